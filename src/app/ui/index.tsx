@@ -1,9 +1,11 @@
 // Runs the app in this terminal and restores the terminal on exit, including after a failure.
+import { setLockWaitReporter } from '../system/report.ts';
 import { AppController } from './app.ts';
 import type { AppDeps } from './appDeps.ts';
 import { mountApp } from './appView.tsx';
 import type { ScreenName } from './context.ts';
 import { ActionRunner } from './screen/actionRunner.ts';
+import { copyToClipboard } from '../system/clipboard.ts';
 import { Keyboard } from './screen/keyboard.ts';
 import { RawTerminal, readWindowSize } from './screen/rawTerminal.ts';
 import { AlternateScreen, restoreSequence } from './screen/screen.ts';
@@ -40,9 +42,6 @@ export function firstFrame(deps: AppDeps): string {
 /** Runs the app, starting at the home screen or at `first`, and then goes to `entry`. Resolves when the user quits. */
 export const runApp = (deps: AppDeps, first?: ScreenName, entry?: EntryPoint, id?: EntrySubject): Promise<void> =>
   new Promise((resolve, reject) => new AppWindow(deps, resolve, reject, first).open(entry, id));
-
-/** Sends OSC 52, which copies the text to the clipboard of the computer that displays the terminal. */
-const copy = (text: string): void => void process.stdout.write(`\x1b]52;c;${Buffer.from(text).toString('base64')}\x07`);
 
 /** The width of the longest notice, so that each notice fully overwrites the previous one. */
 const noticeWidth = 22;
@@ -84,7 +83,7 @@ class AppWindow {
       handOver: this.terminal.handOver,
       runAction: (action) => this.actions.run(action),
       showNotice: drawNotice,
-      copy,
+      copy: copyToClipboard,
       quit: () => this.close(this.closed),
     });
     const output = {
@@ -112,12 +111,20 @@ class AppWindow {
       process.on(signal, () => this.close(() => process.exit(status)));
     process.stdout.on('resize', this.resize);
     this.terminal.acquire();
+    setLockWaitReporter((holder) => this.showWait(this.app.translate('app.waitingForLock', holder)));
     const ink = mountApp(this.app, (frame) => this.screen.show(frame));
     this.ink = ink;
     ink.waitUntilExit().catch(this.fail);
     if (!entry) return;
     entryPoints[entry](this.app, id);
     this.app.changed();
+  }
+
+  /** A wait blocks rendering, so the text is written over the last row. Returns a function that removes it. */
+  private showWait(text: string): () => void {
+    if (this.app.isSuspended) return () => {};
+    process.stdout.write(`\x1b7\x1b[${readWindowSize().rows};1H\x1b[0m\x1b[2K ${text}\x1b8`);
+    return () => this.screen.repaint();
   }
 
   private close(then: () => void): void {
