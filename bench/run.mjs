@@ -18,6 +18,7 @@ import {
   scale,
   startup,
 } from './commands.mjs';
+import { idle, progress } from './idle.mjs';
 import { realKubectl, serve } from './serve.mjs';
 import { nextDrill, nextExamTask, nextItem, review } from './waits.mjs';
 
@@ -45,6 +46,8 @@ const scenarios = {
   'next-drill': nextDrill,
   'next-exam-task': nextExamTask,
   review,
+  idle,
+  progress,
   'real-kubectl': realKubectl,
   serve,
   'catch-up': inProcess('catch-up'),
@@ -71,7 +74,7 @@ function formatRow({ label, value, unit, cpu, otherCpu, aim }) {
   if (value === undefined) return `  ${label}`;
   const cells = [
     label.padEnd(44),
-    `${value.toFixed(1).padStart(8)} ${unit.padEnd(6)}`,
+    `${value.toFixed(unit === '%' ? 2 : 1).padStart(8)} ${unit.padEnd(6)}`,
     (cpu === undefined ? '' : `${cpu.toFixed(0)} ms CPU`).padStart(13),
     (aim === undefined ? '' : `aim ${aim}${value > aim ? ' (missed)' : ''}`).padEnd(16),
     otherCpu ? `${(cpu / otherCpu).toFixed(2)} x the other build's CPU time` : '',

@@ -22,6 +22,8 @@ export type JobMessage = PreparationMessage | ReviewMessage;
 /** The reply to each job. It has no result if the job has failed. */
 export interface JobReply {
   result?: ReviewJobResult;
+  /** The milliseconds after which a prepared item must be renewed. Absent if it does not expire. */
+  renewAfter?: number;
 }
 
 export const encodeReviewJob = ({ snapshot: { eventCount, live }, ...job }: ReviewJob): ReviewMessage => ({

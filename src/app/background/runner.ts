@@ -12,8 +12,11 @@ import { encodeReviewJob, type JobMessage, type JobReply } from './messages.ts';
 
 /** A process that keeps dying, for example for lack of memory, is not started again after this many times. */
 const maxCrashes = 3;
-/** Some prepared states expire, so the same items are requested again after this many milliseconds. */
-const renewalInterval = 15_000;
+/**
+ * The limits of the time between two preparations of an item, in milliseconds. An item that does not expire is still
+ * checked, because its entry may have been deleted, and today's list changes at midnight.
+ */
+const renewalDelay = { min: 15_000, max: 10 * 60_000 };
 
 interface QueuedJob {
   /** Called when the job starts, so that it gets the current progress. */
@@ -34,7 +37,8 @@ export class BackgroundRunner {
   private running: QueuedJob | undefined;
   private reviewJobs: QueuedJob[] = [];
   private preparations: QueuedJob[] = [];
-  private requested: { key: string; at: number } | undefined;
+  /** The monotonic time at which each requested item is due again. Infinity while it is being prepared. */
+  private renewals = new Map<string, number>();
   private crashes = 0;
   private isStopped = false;
 
@@ -46,18 +50,25 @@ export class BackgroundRunner {
 
   /**
    * Prepares the items in this order, instead of those that were requested earlier and have not started. Repeating a
-   * request is cheap.
+   * request prepares only the items that have expired.
    */
   prepare(items: readonly UpcomingItem[]): void {
-    const { store, requested } = this;
-    const key = JSON.stringify([items, summarizePlanInputs(store.readProgress())]);
-    if (key === requested?.key && monotonicNow() < requested.at + renewalInterval) return;
-    this.requested = { key, at: monotonicNow() };
-    this.preparations = items.map((item) => ({
-      createMessage: () => ({ item, progress: store.readProgress(), exam: store.readExam() }),
-      finish: () => {},
-    }));
-    this.scheduleNext();
+    const { store } = this;
+    const inputs = [summarizePlanInputs(store.readProgress()), store.readExam()?.startedAt];
+    const requested = new Map(items.map((item) => [JSON.stringify([item, inputs]), item]));
+    this.renewals = new Map([...this.renewals].filter(([key]) => requested.has(key)));
+    this.preparations = [...requested]
+      .filter(([key]) => (this.renewals.get(key) ?? 0) <= monotonicNow())
+      .map(([key, item]) => ({
+        createMessage: () => {
+          this.renewals.set(key, Number.POSITIVE_INFINITY);
+          return { item, progress: store.readProgress(), exam: store.readExam() };
+        },
+        finish: ({ renewAfter = renewalDelay.max }) => {
+          this.renewals.set(key, monotonicNow() + Math.min(Math.max(renewAfter, renewalDelay.min), renewalDelay.max));
+        },
+      }));
+    if (this.preparations.length > 0) this.scheduleNext();
   }
 
   /** The user is looking at the result, so this precedes the preparations. It never settles after `stop`. */

@@ -20,8 +20,8 @@ const withSentProgress = (store: SessionStore, { progress, exam }: PreparationMe
 
 function runJob(store: SessionStore, message: JobMessage): JobReply {
   if (!('item' in message)) return { result: runReviewJob(store, decodeReviewJob(message)) };
-  prepareUpcomingItem(withSentProgress(store, message), message.item);
-  return { result: {} };
+  const renewAfter = prepareUpcomingItem(withSentProgress(store, message), message.item);
+  return { result: {}, ...(Number.isFinite(renewAfter) && { renewAfter }) };
 }
 
 /** `app` is the ID of the parent process. */

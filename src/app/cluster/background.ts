@@ -1,10 +1,11 @@
 // Keeps a cluster up to date in a process that stays open, in slices that are short enough for it to handle keys and
 // signals in between.
+import { keepAliveInterval } from './clock.ts';
 import { nextEventTime } from './leasedCluster.ts';
 import type { LabLease } from './index.ts';
 
-/** How often an idle process checks for due events, in milliseconds. */
-const idleInterval = 200;
+/** How often a process checks for due events, in milliseconds. */
+const checkInterval = 200;
 
 /** Returns whether the cluster has caught up. This is not a user request, so the next command reports any error. */
 export function catchUpQuietly(lease: LabLease): boolean {
@@ -20,9 +21,26 @@ export function catchUpQuietly(lease: LabLease): boolean {
 export const catchUpIfDue = (lease: LabLease): boolean =>
   lease.isStale() || nextEventTime(lease.cluster) > lease.due() || catchUpQuietly(lease);
 
-/** Runs the cluster's events as they become due, so that the next command has little to catch up on. */
-export function runInBackground(lease: LabLease): void {
-  setTimeout(function run(): void {
-    setTimeout(run, catchUpIfDue(lease) ? idleInterval : 1).unref();
-  }, idleInterval).unref();
+/**
+ * Keeps the cluster awake and runs its events as they become due, so that the next command has little to catch up on.
+ * Returns a function that pauses or continues both.
+ */
+export function runInBackground(lease: LabLease): (isPaused: boolean) => void {
+  let timers: { events: NodeJS.Timeout; visits: NodeJS.Timeout } | undefined;
+  const runEvents = (): void => {
+    if (timers) timers.events = setTimeout(runEvents, catchUpIfDue(lease) ? checkInterval : 1).unref();
+  };
+  const setPaused = (isPaused: boolean): void => {
+    if (isPaused) {
+      clearTimeout(timers?.events);
+      clearInterval(timers?.visits);
+      timers = undefined;
+    } else
+      timers ??= {
+        events: setTimeout(runEvents, checkInterval).unref(),
+        visits: setInterval(() => lease.visit(), keepAliveInterval).unref(),
+      };
+  };
+  setPaused(false);
+  return setPaused;
 }

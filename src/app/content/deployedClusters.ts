@@ -25,6 +25,10 @@ export function writeDeployedClusters(catalog: IncidentCatalog, createCluster: S
 export const chooseDeployedTime = (builtAt: number): number =>
   builtAt + (Math.floor((Date.now() - builtAt) / hour) - 1) * hour;
 
+/** The milliseconds for which a new incident would still start from the cluster that was shifted to this time. */
+export const deployedTimeLeft = (at: number): number =>
+  chooseDeployedTime(at) === at ? at + 2 * hour - Date.now() : 0;
+
 /**
  * Returns undefined when running from source, for a release that the application does not declare, or if the
  * application has changed since the build.

@@ -1,11 +1,11 @@
 // Keeps prepared starting states in the lab home, and brings them to the current time when they are loaded.
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
 import { shiftTimestamps, timeShiftSavedCluster } from '#cluster/timeShift.ts';
 import { canShiftExactly } from '#cluster/timeTraces.ts';
 import type { PreparedStart, StartCache, StartInput } from '#practice/session/starts/cache.ts';
-import { chooseDeployedTime } from '../content/deployedClusters.ts';
+import { deployedTimeLeft } from '../content/deployedClusters.ts';
 import { CacheDirectory } from '../store/cacheDirectory.ts';
+import { startCacheDirectory } from '../store/freeSpace.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
 
 /** A state takes about one megabyte, so this holds the tasks of an exam and the items of a day. */
@@ -16,42 +16,58 @@ function decodeStart([, ...lines]: readonly string[]): PreparedStart {
   return { ...JSON.parse(lines.at(-1) ?? ''), state: unpackCluster(lines) };
 }
 
-function shiftStart(
-  lines: readonly string[],
-  { state, origin }: PreparedStart,
-  input: StartInput,
-): PreparedStart | undefined {
+function canShift(lines: readonly string[], { state, origin, aging }: PreparedStart, input: StartInput): boolean {
+  if (aging !== 'shift') return false;
   const lab = JSON.stringify(input.lab);
   // A date that the lab itself contains must stay as it is.
-  if (shiftTimestamps(lab, origin.at, 1000) !== lab) return undefined;
-  if (!canShiftExactly(lines.slice(1, -1).join('\n'), state, origin.at)) return undefined;
-  return { ...decodeStart(timeShiftSavedCluster(lines, state, Date.now(), origin)), isShifted: true };
+  return (
+    shiftTimestamps(lab, origin.at, 1000) === lab && canShiftExactly(lines.slice(1, -1).join('\n'), state, origin.at)
+  );
 }
 
-function bringToPresent(lines: readonly string[], input: StartInput, margin: number): PreparedStart | undefined {
-  const start = decodeStart(lines);
-  const { origin, aging, state } = start;
-  const now = Date.now();
-  if (aging === 'sleep') return chooseDeployedTime(origin.at) === origin.at ? start : undefined;
-  if (now < origin.at) return undefined;
+/** The milliseconds for which a state can still be used without shifting it. Undefined if it is from the future. */
+function timeLeft({ origin, aging, state }: PreparedStart): number | undefined {
+  if (aging === 'sleep') return deployedTimeLeft(origin.at);
   // A setup leaves the cluster's clock ahead of the computer's. The state is current until that has caught up.
-  if (now + margin <= state.sim.now) return start;
-  return aging === 'shift' ? shiftStart(lines, start, input) : undefined;
+  return Date.now() < origin.at ? undefined : Math.max(0, state.sim.now - Date.now());
+}
+
+function bringToPresent(lines: readonly string[], input: StartInput): PreparedStart | undefined {
+  const start = decodeStart(lines);
+  const left = timeLeft(start);
+  if (left) return start;
+  if (left === undefined || !canShift(lines, start, input)) return undefined;
+  return { ...decodeStart(timeShiftSavedCluster(lines, start.state, Date.now(), start.origin)), isShifted: true };
+}
+
+function computeLifetime(lines: readonly string[], input: StartInput): number {
+  const start = decodeStart(lines);
+  const left = timeLeft(start);
+  if (left === undefined) return 0;
+  return canShift(lines, start, input) ? Number.POSITIVE_INFINITY : left;
 }
 
 /** `build` identifies the program, because a state is valid only for the program that prepared it. */
 export function createStartCache(home: string, build: string, maxBytes = maxCacheBytes): StartCache {
-  const directory = new CacheDirectory(join(home, 'prepared'), maxBytes);
+  const directory = new CacheDirectory(startCacheDirectory(home), maxBytes);
   // Only the hash is stored, because the input includes the solution.
   const nameOf = (input: StartInput): string =>
     createHash('sha256')
       .update(JSON.stringify([build, input]))
       .digest('hex');
+  const read = (input: StartInput): string[] | undefined => {
+    const name = nameOf(input);
+    const lines = directory.read(name)?.toString().split('\n');
+    return lines?.[0] === name ? lines : undefined;
+  };
   return {
-    load: (input, margin) => {
-      const name = nameOf(input);
-      const lines = directory.read(name)?.toString().split('\n');
-      return lines?.[0] === name ? bringToPresent(lines, input, margin) : undefined;
+    load: (input) => {
+      const lines = read(input);
+      return lines && bringToPresent(lines, input);
+    },
+    lifetimeOf: (input) => {
+      const lines = read(input);
+      return lines ? computeLifetime(lines, input) : 0;
     },
     save: (input, { state, ...rest }) => {
       const name = nameOf(input);

@@ -139,6 +139,7 @@ export class AppController implements App {
     this.leaveReplacedCluster();
     this.screen.tick?.();
     this.upcoming.tick();
+    this.deps.setIdle(this.upcoming.isUserIdle && !this.screen.showsCluster);
     if (this.screen.ticks || this.exam.view) this.changed();
   }
 
@@ -156,7 +157,7 @@ export class AppController implements App {
     const now = performance.now();
     const goesOn = now - this.typedAt < typeAheadWindow;
     this.typedAt = goesOn ? now : undefined;
-    return goesOn && ['text', 'paste', 'enter', 'tab'].includes(name);
+    return goesOn && ['text', 'paste', 'enter', 'tab', 'backspace'].includes(name);
   }
 
   press(key: KeyPress): void {
@@ -233,6 +234,7 @@ export class AppController implements App {
   }
 
   leaveExam(to: ScreenName, reason: string): void {
+    if (this.screen.isOfExam && this.screen === this.working?.screen) this.terminalLeft();
     if (this.working?.screen.isOfExam) this.closeWork();
     if (this.screen.isOfExam) this.navigate(to);
     this.showMessage(reason);
@@ -280,6 +282,7 @@ export class AppController implements App {
       return await this.options.handOver(work);
     } finally {
       this.isSuspended = false;
+      this.upcoming.keyPressed();
       this.tick();
     }
   };

@@ -81,6 +81,8 @@ export interface AppDeps {
   session: Session;
   /** Does slow work in another process. */
   background: Pick<BackgroundRunner, 'prepare' | 'runReviewJob' | 'stop'>;
+  /** While the app is idle, it leaves the cluster alone, as if it were closed. */
+  setIdle(isIdle: boolean): void;
   /** The Kubernetes version of new clusters and of the built-in labs. */
   kubernetes: string;
   /** Returns an observer for the cluster in use. */

@@ -44,6 +44,8 @@ export interface AppScreen {
   readonly parent?: AppScreen;
   /** Whether the screen shows a clock and must be redrawn every second. */
   readonly ticks?: boolean;
+  /** Whether the cluster must keep running although the user presses no key. */
+  readonly showsCluster?: boolean;
   /** Whether the screen guides the user and controls where the cluster components are stopped. */
   readonly leads?: boolean;
   /** Whether the screen exists only while an exam is in progress. */

@@ -5,8 +5,8 @@ import { renderMarkdown } from './text/markdown.ts';
 
 /** A selection must stay this long before it is prepared, in milliseconds, so that scrolling prepares nothing. */
 const selectionDelay = 150;
-/** Preparations expire. They are no longer renewed after this many milliseconds without a key press. */
-const maxIdleTime = 30 * 60_000;
+/** After this many milliseconds without a key press, nothing is prepared or renewed until the next one. */
+const maxIdleTime = 110_000;
 /** After this many milliseconds without a key press, the user is reading rather than typing. */
 const minReadingPause = 500;
 
@@ -40,6 +40,10 @@ export class UpcomingItems {
     this.lastKeyAt = performance.now();
   }
 
+  get isUserIdle(): boolean {
+    return performance.now() - this.lastKeyAt > maxIdleTime;
+  }
+
   /** Called once per second, because a check, a drill or another window can change what comes next. */
   tick(): void {
     if (performance.now() - this.lastKeyAt > minReadingPause) this.loadingSteps.shift()?.();
@@ -47,7 +51,7 @@ export class UpcomingItems {
   }
 
   private request(): void {
-    if (this.isClosed || performance.now() - this.lastKeyAt > maxIdleTime) return;
+    if (this.isClosed || this.isUserIdle) return;
     try {
       this.app.deps.background.prepare([...(this.selected ? [this.selected] : []), ...this.listFollowing()]);
     } catch {

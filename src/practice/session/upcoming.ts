@@ -7,8 +7,7 @@ import { createRunningExam, type ExamOptions } from './exams/start.ts';
 import { generateLab } from './generatedLabs.ts';
 import { ProgressTracker } from './progress.ts';
 import type { SessionStore } from './sessionStore.ts';
-import { prepareStart, type StartRequest, StartRequests } from './starts/index.ts';
-import { loadOrPrepareStart } from './starts/setup.ts';
+import { prepareInput, prepareStart, type StartRequest, StartRequests } from './starts/index.ts';
 
 /** Plain JSON. Resolving an item can be slow, for example computing the plan, so that is part of its preparation. */
 export type UpcomingItem =
@@ -35,33 +34,39 @@ function toUpcomingItem({ kind, id }: PlanItem, drawnAt: number): UpcomingItem {
   return { kind: kind === 'tutorial' ? kind : 'lab', id };
 }
 
-function prepareRequest(store: SessionStore, request: StartRequest | undefined): void {
+const never = Number.POSITIVE_INFINITY;
+
+function prepareRequest(store: SessionStore, request: StartRequest | undefined): number {
   // The labs of an exam are saved only when it starts, and reading them takes a lock.
   const labInUse: SessionStore['labInUse'] = (id) => generateLab(store, id) ?? store.findLab(id);
-  if (request) prepareStart({ ...store, labInUse }, request);
+  return request ? prepareStart({ ...store, labInUse }, request) : never;
 }
 
-/** Changes only the cache of starting states. Throws what opening the item would throw. */
-export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): void {
+/**
+ * Changes only the cache of starting states, and returns the milliseconds after which the item must be prepared again.
+ * Throws what opening the item would throw.
+ */
+export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): number {
   const requests = new StartRequests(store);
-  if (item.kind === 'start') prepareRequest(store, item.request);
-  else if (item.kind === 'lab') prepareRequest(store, requests.ofLab(item.id));
-  else if (item.kind === 'examTask') prepareRequest(store, requests.ofExamTask(item.n));
-  else if (item.kind === 'round') {
+  if (item.kind === 'start') return prepareRequest(store, item.request);
+  if (item.kind === 'lab') return prepareRequest(store, requests.ofLab(item.id));
+  if (item.kind === 'examTask') return prepareRequest(store, requests.ofExamTask(item.n));
+  if (item.kind === 'round') {
     const [first] = new DrillRunner(store).plan(item.name, item.drawnAt).ids;
-    if (first !== undefined) prepareRequest(store, requests.ofDrill(first));
-  } else if (item.kind === 'exam') {
+    return first === undefined ? never : prepareRequest(store, requests.ofDrill(first));
+  }
+  if (item.kind === 'exam') {
     const exam = createRunningExam(store, item.id, item.options);
-    prepareUpcomingItem({ ...store, readExam: () => exam }, { kind: 'examTask', n: exam.tasks[0]?.n ?? 1 });
-  } else if (item.kind === 'today') {
+    return prepareUpcomingItem({ ...store, readExam: () => exam }, { kind: 'examTask', n: exam.tasks[0]?.n ?? 1 });
+  }
+  if (item.kind === 'today') {
     const open = store.readProgress().opened?.lab;
     const { items } = new ProgressTracker(store).plan();
     const next = items.filter((one) => isPending(one) && one.kind !== 'page' && one.id !== open)[item.position];
-    if (next) prepareUpcomingItem(store, toUpcomingItem(next, item.drawnAt));
-  } else {
-    const lab = store.tutorials().find(({ id }) => id === item.id);
-    if (lab?.hasOwnCluster) loadOrPrepareStart(store, { lab });
+    return next ? prepareUpcomingItem(store, toUpcomingItem(next, item.drawnAt)) : never;
   }
+  const lab = store.tutorials().find(({ id }) => id === item.id);
+  return lab?.hasOwnCluster ? prepareInput(store, { lab }) : never;
 }
 
 /** Loads the code of hosts, which the first terminal needs. The build defers it until one of its functions is called. */

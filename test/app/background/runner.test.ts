@@ -2,9 +2,10 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { BackgroundRunner } from '#app/background/runner.ts';
 import { processExists } from '#app/store/lockOwner.ts';
+import * as time from '#app/system/sleep.ts';
 import { createEmptyProgress } from '#practice/session/labs/index.ts';
 import type { ReviewJob } from '#practice/session/review/index.ts';
 import { waitUntil } from '../../until.ts';
@@ -18,7 +19,7 @@ process.on('message', ({ item, target }) => {
   appendFileSync(__dirname + '/log', name + ' ');
   if (name === 'crash') process.exit(1);
   while (name === 'hold' && !existsSync(__dirname + '/release')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
-  process.send(name === 'fail' ? {} : { result: { shorter: [] } });
+  process.send(name === 'fail' ? {} : { result: { shorter: [] }, renewAfter: name === 'expiring' ? 40000 : undefined });
 });
 `;
 
@@ -73,6 +74,20 @@ it('repeats a request only if the progress has changed', async () => {
   prepare('same');
   await waitForJob('review same');
   expect(read('log')).toBe('same review review same');
+});
+
+it('renews only the items that have expired, and checks the others after ten minutes', async () => {
+  const { runner, prepare, waitForJob, read } = openRunner();
+  const clock = vi.spyOn(time, 'monotonicNow');
+  onTestFinished(() => clock.mockRestore());
+  const prepareAt = async (seconds: number): Promise<void> => {
+    clock.mockReturnValue(seconds * 1000);
+    prepare('lasting', 'expiring', `at${seconds}`);
+    await waitForJob(`at${seconds}`);
+    await runner.runReviewJob(reviewJob('/'));
+  };
+  for (const seconds of [1, 30, 45, 602]) await prepareAt(seconds);
+  expect(read('log')).toBe('lasting expiring at1 / at30 / expiring at45 / lasting expiring at602 /');
 });
 
 it('continues after a failure or a crash, until the process has crashed three times', async () => {

@@ -1,5 +1,5 @@
 // Tests full frames of the exam screens: exam list, task list, task, notes, warnings and result.
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
@@ -138,7 +138,13 @@ it('leaves a task when the exam moves on or ends in another window', { tags: 'lo
   };
   await type('3', '\r', 'y');
   app.session.exam.open(2);
+  // The rest of the line that the user is typing must not run as shortcuts.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
   const seen = await later(1);
+  await type('cm two', '\r');
+  clock.mockRestore();
+  expect(frame().split('\n')).toEqual(seen);
+  await new Promise((resolve) => setTimeout(resolve, 800));
   expect([seen[0], seen.at(-1)]).toEqual([
     expect.stringMatching(/^ cka-lab: exam tasks/),
     ' The exam was continued in another window.                              ^G Menu',

@@ -271,6 +271,7 @@ export function fakeMachine(): AppDeps & {
   return {
     session,
     background: { prepare() {}, runReviewJob: () => Promise.reject(new Error('there is no process')), stop() {} },
+    setIdle: () => {},
     observeCluster: lookOn,
     openWhy: () => () => ({ steps: [], cause: undefined, state: 'healthy', subject: 'pod/web', base: 'base' }),
     shell,

@@ -56,3 +56,25 @@ it('prepares the next drill of a round', async () => {
   deps.session.drills.nextStart = () => request;
   await expectRequest([{ kind: 'start', request }, ...today]);
 });
+
+it('prepares nothing after two minutes without a key, and lets the cluster rest unless it is shown', async () => {
+  const { app, type, deps, background } = openApp();
+  const [prepare, setIdle] = [vi.spyOn(background, 'prepare'), vi.spyOn(deps, 'setIdle')];
+  const tickAfter = (seconds: number): unknown[] => {
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + seconds * 1000);
+    prepare.mockClear();
+    app.tick();
+    clock.mockRestore();
+    return [prepare.mock.calls.length, setIdle.mock.lastCall?.[0]];
+  };
+  await type('l');
+  expect([tickAfter(60), tickAfter(120)]).toEqual([
+    [1, false],
+    [0, true],
+  ]);
+  await type('claim', '\r');
+  expect([tickAfter(0), tickAfter(120)]).toEqual([
+    [1, false],
+    [0, false],
+  ]);
+});

@@ -8,7 +8,6 @@ import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { deferWarningsUntilExit } from '../../system/report.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { runInBackground } from '../../cluster/background.ts';
-import { keepAliveInterval } from '../../cluster/clock.ts';
 import { Dashboard } from '../../cluster/dashboard.ts';
 import { closeOrphanedCluster, openDrillLab } from '../../session/diskSessionStore.ts';
 import { TutorialWatcher } from '../../cluster/tutorialWatcher.ts';
@@ -93,11 +92,10 @@ export function createAppEnvironment(language?: string): AppDeps {
   };
   const store = { ...createDiskSessionStore(undefined, lease, drillLease), translations: getTranslations };
   const session = new Session(store);
-  setInterval(() => lease.visit(), keepAliveInterval).unref();
-  runInBackground(lease);
   return {
     session,
     background: new BackgroundRunner(store),
+    setIdle: runInBackground(lease),
     kubernetes: release.name,
     observeCluster: () => new ClusterPoller(lease),
     openDashboard: (changed) => new Dashboard(lease, changed),

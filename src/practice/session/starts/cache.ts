@@ -38,9 +38,11 @@ export interface PreparedStart extends PreparedLabCluster {
   unmet?: UnmetRequirement[];
 }
 
-/** Neither method fails or takes a lock. */
+/** No method fails or takes a lock. */
 export interface StartCache {
-  /** Returns undefined if there is no entry that is valid now, and for `margin` more milliseconds. */
-  load(input: StartInput, margin: number): PreparedStart | undefined;
+  /** Returns undefined if there is no entry that is valid now. */
+  load(input: StartInput): PreparedStart | undefined;
+  /** Returns how many more milliseconds the entry is valid: 0 if there is none, or Infinity. Cheaper than `load`. */
+  lifetimeOf(input: StartInput): number;
   save(input: StartInput, start: PreparedStart): void;
 }

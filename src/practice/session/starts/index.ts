@@ -4,7 +4,7 @@ import { labForTask } from '../exams/hosts.ts';
 import { countAttempts, requireLabById } from '../labs/selection.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import type { StartInput, TaskHosts } from './cache.ts';
-import { loadOrPrepareStart } from './setup.ts';
+import { runStartSetup } from './setup.ts';
 
 type RequestedTask = TaskHosts & Pick<RunningTask, 'lab' | 'values'>;
 
@@ -14,7 +14,7 @@ export type StartRequest =
   | { kind: 'drill'; id: string; run: number }
   | { kind: 'examTask'; task: RequestedTask; tasks: TaskHosts[] };
 
-/** An entry that expires this soon is replaced, so that repeating a request more often leaves no gap. */
+/** An entry that expires this soon is replaced, so that a renewal leaves no gap. */
 const renewalMargin = 20_000;
 
 const hostsOfTask = ({ n, host, hostnames }: TaskHosts): TaskHosts => ({
@@ -50,10 +50,21 @@ function resolveRequest(store: SessionStore, request: StartRequest): StartInput 
   return createTaskInput(labForTask(template, task), task, tasks);
 }
 
-/** Puts a starting state in the cache, and changes nothing else. Throws what opening the item would throw. */
-export function prepareStart(store: SessionStore, request: StartRequest): void {
-  if (store.starts) loadOrPrepareStart(store, resolveRequest(store, request), renewalMargin);
+/**
+ * Puts a starting state in the cache, and changes nothing else. Returns the milliseconds after which it must be renewed.
+ * Throws what opening the item would throw.
+ */
+export function prepareInput(store: SessionStore, input: StartInput): number {
+  const { starts } = store;
+  if (!starts) return Number.POSITIVE_INFINITY;
+  const lifetime = starts.lifetimeOf(input);
+  if (lifetime > renewalMargin) return lifetime - renewalMargin;
+  starts.save(input, runStartSetup(store, input));
+  return Math.max(0, starts.lifetimeOf(input) - renewalMargin);
 }
+
+export const prepareStart = (store: SessionStore, request: StartRequest): number =>
+  prepareInput(store, resolveRequest(store, request));
 
 /** Creates the requests for what the user would get by opening an item now. */
 export class StartRequests {

@@ -25,7 +25,7 @@ function prepareGradedDrill(lab: Lab, initialState: ClusterState): Omit<Prepared
 }
 
 /** Runs the setup on a new cluster, without the cache. */
-function runStartSetup(store: SessionStore, { lab, isDrill, exam }: StartInput): PreparedStart {
+export function runStartSetup(store: SessionStore, { lab, isDrill, exam }: StartInput): PreparedStart {
   const { profile, incident } = lab;
   const release = declaredReleaseOf(lab);
   const deployed =
@@ -52,8 +52,8 @@ function withCurrentBaselines(lab: Lab, start: PreparedStart): PreparedStart {
 }
 
 /** Returns a state that the caller may mutate. Only the cache changes, so this can be canceled. */
-export function loadOrPrepareStart(store: SessionStore, input: StartInput, margin = 0): PreparedStart {
-  const cached = store.starts?.load(input, margin);
+export function loadOrPrepareStart(store: SessionStore, input: StartInput): PreparedStart {
+  const cached = store.starts?.load(input);
   if (cached) return withCurrentBaselines(input.lab, cached);
   const start = runStartSetup(store, input);
   store.starts?.save(input, start);

@@ -152,8 +152,10 @@ it('preparing again replaces a state that is about to expire, while opening stil
   home.store.findLab = () => played;
   const request = home.session.starts.ofLab(played.id);
   prepareStart(home.store, request);
-  prepareStart(home.store, request);
-  passTime(50_000);
+  const renewAfter = prepareStart(home.store, request);
+  passTime(renewAfter - 5000);
+  expect(prepareStart(home.store, request)).toBeLessThanOrEqual(5000);
+  passTime(10_000);
   home.session.start(played.id);
   expect(home.setups).toBe(1);
   prepareStart(home.store, request);

@@ -165,6 +165,7 @@ export function componentsScreen(app: App): AppScreen {
   const props = { poller, mayStop: !before?.leads, onSwitch, leave };
   return {
     parent: before,
+    showsCluster: true,
     // Both views keep their selection while the other one is shown.
     view: () => (
       <>

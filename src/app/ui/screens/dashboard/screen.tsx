@@ -148,6 +148,7 @@ export function dashboardScreen(app: App): AppScreen {
   const dashboard = app.deps.openDashboard(() => (app.session.exam.isRunning ? run() : app.changed()));
   return {
     ticks: true,
+    showsCluster: true,
     parent: before,
     view: () => <Dashboard dashboard={dashboard} leave={leaveAction(before, run)} />,
     hidden: () => dashboard.close(),

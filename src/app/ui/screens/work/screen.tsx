@@ -98,6 +98,7 @@ export function workScreen(app: App, work: WorkScreenState, more: Partial<AppScr
   };
   return {
     ticks: true,
+    showsCluster: true,
     view: () => <Work work={work} />,
     listPages: () => (assignment.lab && !assignment.isTest ? app.session.pages.forTask(assignment.lab) : []),
     close: () => tabs.close(),
