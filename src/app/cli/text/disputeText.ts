@@ -19,7 +19,7 @@ function formatDisputeReport({ lab, kind, points, exam, task, commands, checks }
     Mode: kind,
     Exam: exam && `${exam.id}, seed ${exam.seed}, task ${exam.task}`,
     Points: points === undefined ? 'not checked' : `${points} of 100`,
-    'cka-lab version': version ?? 'unknown',
+    'cka-lab version': currentOrigin.version ?? 'unknown',
     'Kubernetes version': task?.kubernetes,
   };
   const sections = {
