@@ -35,10 +35,21 @@ const short: Readonly<Record<string, string>> = {
   U: 'until',
   x: 'catalog',
 };
-const optionsWithValue = new Set(['grep', 'output', 'priority', 'since', 'until', 'unit', 'identifier']);
+const vacuumOptions = ['vacuum-size', 'vacuum-time', 'vacuum-files'];
+const optionsWithValue = new Set([
+  ...vacuumOptions,
+  'grep',
+  'output',
+  'priority',
+  'since',
+  'until',
+  'unit',
+  'identifier',
+]);
 /** Options that take an optional number. */
 const optionsWithOptionalNumber = new Set(['lines', 'boot']);
 const known = new Set([
+  ...vacuumOptions,
   ...Object.values(short),
   'no-pager',
   'no-full',
@@ -231,6 +242,20 @@ function bootTable(host: HostState): string {
   return `IDX ${'BOOT ID'.padEnd(32)} ${'FIRST ENTRY'.padEnd(27)} LAST ENTRY\n${rows.join('')}`;
 }
 
+/** Vacuuming removes only archived files, and the journal of a host is too small to have been rotated. */
+function vacuum(call: CommandCall, host: HostState, options: JournalctlArgs['options']): number {
+  const size = options.get('vacuum-size');
+  if (size !== undefined && !/^(\d+(\.\d+)?[BKMGTPE]? *)+$/.test(size)) {
+    call.err.push(`Failed to parse vacuum size: ${size}\n`);
+    return 1;
+  }
+  const isUnlimited = vacuumOptions.every((name) => /^0\D*$/.test(options.get(name) ?? '0'));
+  if (isUnlimited || options.has('quiet')) return 0;
+  for (const directory of ['/var/log/journal', '/run/log/journal', `/var/log/journal/${host.facts.machineID}`])
+    call.err.push(`Vacuuming done, freed 0B of archived journals from ${directory}.\n`);
+  return 0;
+}
+
 export const journalctl: ShellCommand = function* (call) {
   const machine = machineOf(call);
   const { host } = machine;
@@ -243,6 +268,7 @@ export const journalctl: ShellCommand = function* (call) {
     return 1;
   }
   const { options } = parsedArgs;
+  if (vacuumOptions.some((name) => options.has(name))) return vacuum(call, host, options);
   if (options.has('disk-usage') || options.has('list-boots')) {
     yield* write(
       call.out,

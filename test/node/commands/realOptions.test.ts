@@ -12,7 +12,7 @@ it('prints the notice and fails for a real option or subcommand', async () => {
     'ip -j addr': 'ip -j',
     'ip route show table all': 'ip route show table',
     'ifconfig lo down': 'ifconfig lo down',
-    'journalctl --vacuum-size=100M': 'journalctl --vacuum-size',
+    'journalctl --verify': 'journalctl --verify',
     'date -s 2030-01-01': 'date --set',
     'timedatectl set-time 2030-01-01': 'timedatectl set-time',
     'hostname other': 'hostname NAME',

@@ -336,6 +336,17 @@ Ready
 `);
 });
 
+it('vacuums no journal, because none is archived', async () => {
+  const user = await onNode();
+  const line = "sudo journalctl --vacuum-size 100M 2>&1 | sed -E 's/[0-9a-f]{32}/ID/'; journalctl --vacuum-size=lots";
+  expect(await user.session([line])).toBe(`candidate@node01:~$ ${line}
+Vacuuming done, freed 0B of archived journals from /var/log/journal.
+Vacuuming done, freed 0B of archived journals from /run/log/journal.
+Vacuuming done, freed 0B of archived journals from /var/log/journal/ID.
+Failed to parse vacuum size: lots
+`);
+});
+
 it('reports the overall system state', async () => {
   const user = await onNode();
   expect(
