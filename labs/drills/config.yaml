@@ -211,7 +211,11 @@ drills:
         namespace: default
         name: __SECRET__
         conditions:
-          - {that: 'object.data.user == "__USER_BASE64__"', expect: user=__USER__, found: '"a different value"'}
+          - that: object.data.user == "__USER_BASE64__"
+            expect: user=__USER__
+            found: >-
+              object.data.user == bytes("__USER__\n").base64() ? "user=__USER__ followed by a newline" :
+              "data.user is " + object.data.user + " in base64"
           - {that: 'object.data.pass == "b3Blbg=="', expect: the original value of pass, found: '"the key is missing or changed"'}
     solution:
       - kubectl patch secret __SECRET__ -p '{"stringData":{"user":"__USER__"}}'

@@ -124,7 +124,7 @@ drills:
         resource: ingressclasses.networking.k8s.io
         name: __CLASS__
         conditions:
-          - {that: 'object.metadata.annotations["ingressclass.kubernetes.io/is-default-class"] == "true"', expect: __CLASS__ marked as the default IngressClass, found: '"ingressclass.kubernetes.io/is-default-class" in object.metadata.?annotations.orValue({}) ? "the annotation is set to " + object.metadata.annotations["ingressclass.kubernetes.io/is-default-class"] : "__CLASS__ is not the default"'}
+          - {that: 'object.metadata.annotations["ingressclass.kubernetes.io/is-default-class"] == "true"', expect: __CLASS__ marked as the default IngressClass, found: '"ingressclass.kubernetes.io/is-default-class" in object.metadata.?annotations.orValue({}) ? "the annotation is set to " + object.metadata.annotations["ingressclass.kubernetes.io/is-default-class"] : "no annotation is-default-class"'}
     solution:
       - kubectl annotate ingressclass __CLASS__ ingressclass.kubernetes.io/is-default-class=true
     wrong:

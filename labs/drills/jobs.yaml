@@ -63,11 +63,19 @@ drills:
         resource: jobs.batch
         namespace: default
         name: __JOB__-1
+        with:
+          cron: {resource: cronjobs.batch, namespace: default, name: __JOB__}
         conditions:
-          - {that: 'object.metadata.annotations["cronjob.kubernetes.io/instantiate"] == "manual"', expect: a Job created from CronJob __JOB__, found: '"a Job that was not created from a CronJob"'}
+          - that: object.spec.template.spec == cron.spec.jobTemplate.spec.template.spec
+            expect: the Pod template of CronJob __JOB__
+            found: >-
+              allContainers(object).map(c, "container " + c.name + " with " + c.image + " and the command " + commandLine(c).join(" ")) +
+              ["restartPolicy: " + object.spec.template.spec.restartPolicy]
           - {that: 'object.status.succeeded == 1', expect: a completed Job, found: '"the Job has not completed"'}
     solution:
       - kubectl create job __JOB__-1 --from=cj/__JOB__
+    also:
+      - ['kubectl get cj __JOB__ -o json | jq ''{apiVersion: "batch/v1", kind: "Job", metadata: {name: "__JOB__-1"}, spec: .spec.jobTemplate.spec}'' | kubectl apply -f -']
     wrong:
       - ['kubectl create job __JOB__-1 --image=busybox:1.36 -- date']
   - id: dr-cronjob-suspend
@@ -83,7 +91,7 @@ drills:
         namespace: default
         name: __JOB__
         conditions:
-          - {that: 'object.spec.?suspend.orValue(false)', expect: a suspended CronJob, found: '"the CronJob is not suspended"'}
+          - {that: 'object.spec.?suspend.orValue(false)', expect: a suspended CronJob, found: '"spec.suspend is false"'}
     solution:
       - kubectl patch cj __JOB__ -p '{"spec":{"suspend":true}}'
     wrong:

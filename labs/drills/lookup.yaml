@@ -198,7 +198,7 @@ drills:
         namespace: __SPACE__
         name: deny
         conditions:
-          - {that: 'size(requirements(object.spec.?podSelector.orValue({}))) == 0', expect: a policy for all Pods, found: '"a selector for some Pods"'}
+          - {that: 'size(requirements(object.spec.?podSelector.orValue({}))) == 0', expect: a policy for all Pods, found: '"the podSelector " + describeRequirements(object.spec.podSelector).join(",")'}
           - {that: 'object.spec.policyTypes == ["Ingress"]', expect: a policy for incoming traffic only}
           - {that: 'size(object.spec.?ingress.orValue([])) == 0', expect: no rule that allows traffic, found: '"an ingress rule"'}
     solution:

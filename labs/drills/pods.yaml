@@ -90,10 +90,16 @@ drills:
         selector: kubernetes.io/service-name=__POD__
         with:
           pod: {resource: pods, namespace: default, name: __POD__}
+          service: {resource: services, namespace: default, name: __POD__}
         conditions:
           - that: objects.exists(s, endpoints(s).exists(e, pod.status.podIP in e.addresses && e.ready) && s.ports.exists(p, p.port == 80))
             expect: Pod __POD__ as a ready endpoint of Service __POD__ on port 80
-            found: 'pod == null ? "no Pod __POD__" : size(objects) == 0 ? "no endpoints for Service __POD__" : "Pod __POD__ is not a ready endpoint on that port"'
+            found: >-
+              pod == null ? "no Pod __POD__" : service == null ? "no Service __POD__" :
+              !has(service.spec.selector) ? "a Service without a selector" :
+              selects({"matchLabels": service.spec.selector}, pod.metadata.?labels.orValue({})) ? "Pod __POD__ is not a ready endpoint on that port" :
+              "the selector " + service.spec.selector.map(k, k + "=" + service.spec.selector[k]).join(",") + " and the Pod labels " +
+              pod.metadata.?labels.orValue({}).map(k, k + "=" + pod.metadata.labels[k]).join(",")
           - {that: 'pod.spec.containers.map(c, shortImage(c.image)).exists(i, i.matches("^nginx(:|$)"))', expect: the image nginx in Pod __POD__, found: 'pod == null ? "no Pod __POD__" : pod.spec.containers.map(c, c.image).join(", ")'}
       - kind: object
         resource: services

@@ -56,7 +56,7 @@ drills:
         resource: storageclasses.storage.k8s.io
         name: __CLASS__
         conditions:
-          - {that: '["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")', expect: __CLASS__ marked as a default StorageClass, found: '"it is not a default"'}
+          - {that: '["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")', expect: __CLASS__ marked as a default StorageClass, found: '"no annotation is-default-class with the value true"'}
     solution:
       - kubectl annotate sc __CLASS__ storageclass.kubernetes.io/is-default-class=true
     also:

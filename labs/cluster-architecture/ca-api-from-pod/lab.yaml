@@ -53,9 +53,11 @@ checks:
     conditions:
       - that: account != null
         expect: the ServiceAccount __ACCOUNT__ in namespace __NS__
+        main: true
         found: '"it was deleted"'
       - that: object.spec.serviceAccountName == "__ACCOUNT__"
         expect: the ServiceAccount __ACCOUNT__
+        main: true
       - that: object.spec.containers.exists(c, c.image.matches("(^|/)nginx:1[.]29$"))
         expect: the image nginx:1.29
         found: object.spec.containers.map(c, c.image)
@@ -74,11 +76,13 @@ checks:
     conditions:
       - that: value.kind == "__KIND__List"
         expect: the API server's response with the list of __KIND__s
+        main: true
         found: 'value.?message.orValue("kind: " + value.kind)'
       - that: >-
           ("__ALLOWED__" == "secrets" ? secrets : configmaps).all(o, value.items.exists(i, i.metadata.uid == o.metadata.uid)) &&
           value.items.all(i, i.metadata.namespace == "__NS__")
         expect: all __KIND__s in namespace __NS__
+        main: true
         found: value.items.map(i, i.metadata.name)
   - id: denied
     kind: file

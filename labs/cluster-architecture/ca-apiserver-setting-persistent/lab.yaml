@@ -70,9 +70,11 @@ checks:
     conditions:
       - that: '["30000-__LAST__", "30000+" + string(__LAST__ - 30000)].exists(r, "--service-node-port-range=" + r in object.spec.containers[0].command)'
         expect: the NodePort range 30000-__LAST__ after an upgrade
+        main: true
         found: (object.spec.containers[0].command.filter(a, a.startsWith("--service-node-port-range")) + ["the default range, 30000-32767"])[0]
       - that: original.data.ClusterConfiguration.split("\n").all(l, l.endsWith("{}") || config.data.ClusterConfiguration.contains(l.trim()))
         expect: the other settings in kubeadm-config unchanged
+        main: true
         found: >-
           original.data.ClusterConfiguration.split("\n").filter(l, !l.endsWith("{}") && !config.data.ClusterConfiguration.contains(l.trim())).map(l, l.trim() + " is missing")
   - id: answers

@@ -66,17 +66,21 @@ checks:
     conditions:
       - that: object.spec.secretName == "__NAME__-tls"
         expect: the Secret name __NAME__-tls
+        main: true
         found: object.?spec.?secretName.orValue("no Secret name")
       - that: object.spec.issuerRef.name == "internal" && object.spec.issuerRef.?kind.orValue("Issuer") == "Issuer"
         expect: a reference to the Issuer internal
+        main: true
         found: object.spec.issuerRef.?kind.orValue("Issuer") + " " + object.spec.issuerRef.name
       - that: '"__NAME__.example.com" in object.spec.?dnsNames.orValue([])'
         expect: the DNS name __NAME__.example.com
+        main: true
         found: object.spec.?dnsNames.orValue(["no DNS name"])
       - that: >-
           object.spec.?subject.?organizationalUnits.orValue([]) + object.spec.?literalSubject.orValue("").split(",")
           .map(part, part.trim()).filter(part, part.startsWith("OU=")).map(part, part.substring(3)) == ["__UNIT__"]
         expect: the organizational unit __UNIT__
+        main: true
         found: object.spec.?subject.?organizationalUnits.orValue(["no organizational unit"])
   - id: issued
     kind: object

@@ -51,11 +51,13 @@ checks:
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^control-plane-nodes[=:]"))
           .map(l, l.matches("^control-plane-nodes[=:]1$")) == [true]
         expect: one control-plane-nodes= line with the number of control plane nodes
+        main: true
         found: value.filter(l, l.lowerAscii().startsWith("control-plane-nodes"))
       - that: >-
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^worker-nodes[=:]"))
           .map(l, l.matches("^worker-nodes[=:]" + string(size(nodes) - 1) + "$")) == [true]
         expect: one worker-nodes= line with the number of other nodes
+        main: true
         found: value.filter(l, l.lowerAscii().startsWith("worker-nodes"))
   - id: service-cidr
     kind: file

@@ -59,9 +59,11 @@ checks:
     conditions:
       - that: objects.all(o, hasCondition(o, "Ready"))
         expect: 2 Ready nodes
+        main: true
         found: objects.filter(o, !hasCondition(o, "Ready")).map(o, o.metadata.name + " is NotReady")
       - that: replicas(dns).available == 2
         expect: 2 available CoreDNS replicas
+        main: true
         found: replicas(dns).available
   - id: addresses
     kind: converge

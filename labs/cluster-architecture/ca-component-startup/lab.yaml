@@ -55,11 +55,13 @@ checks:
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^kubelet[=:]"))
           .map(l, l.matches("^kubelet[=:]systemd$")) == [true]
         expect: one kubelet= line with the method that starts it
+        main: true
         found: value.filter(l, l.lowerAscii().startsWith("kubelet"))
       - that: >-
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^kube-proxy[=:]"))
           .map(l, l.matches("^kube-proxy[=:]daemonset$")) == [true]
         expect: one kube-proxy= line with the method that starts it
+        main: true
         found: value.filter(l, l.lowerAscii().startsWith("kube-proxy"))
   - id: control-plane
     kind: file
@@ -73,11 +75,13 @@ checks:
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^etcd[=:]"))
           .map(l, l.matches("^etcd[=:]static-?pod$")) == [true]
         expect: one etcd= line with the method that starts it
+        main: true
         found: value.filter(l, l.lowerAscii().startsWith("etcd"))
       - that: >-
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^kube-scheduler[=:]"))
           .map(l, l.matches("^kube-scheduler[=:]static-?pod$")) == [true]
         expect: one kube-scheduler= line with the method that starts it
+        main: true
         found: value.filter(l, l.lowerAscii().startsWith("kube-scheduler"))
   - id: dns
     kind: file
@@ -104,16 +108,19 @@ checks:
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^__STATIC__[=:]"))
           .map(l, l.matches("^__STATIC__[=:]static-?pod$")) == [true]
         expect: one __STATIC__= line with the method that starts it
+        main: true
         found: value.filter(l, l.lowerAscii().startsWith("__STATIC__"))
       - that: >-
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^__DAEMON__[=:]"))
           .map(l, l.matches("^__DAEMON__[=:]daemonset$")) == [true]
         expect: one __DAEMON__= line with the method that starts it
+        main: true
         found: value.filter(l, l.lowerAscii().startsWith("__DAEMON__"))
       - that: >-
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^__DEPLOYED__[=:]"))
           .map(l, l.matches("^__DEPLOYED__[=:]deployment$")) == [true]
         expect: one __DEPLOYED__= line with the method that starts it
+        main: true
         found: value.filter(l, l.lowerAscii().startsWith("__DEPLOYED__"))
 explanation: |
   The kubelet starts all Pods, so it cannot be a Pod itself. systemd runs it on every node.

@@ -51,9 +51,11 @@ checks:
     conditions:
       - that: driver.stdout.trim() == "true"
         expect: containerd running with SystemdCgroup = true
+        main: true
         found: 'driver.stdout.trim() == "" ? "containerd is not responding" : "containerd is running with SystemdCgroup = false"'
       - that: driver.stdout.trim() != "true" || restarted.stdout.trim() == "true"
         expect: SystemdCgroup = true in the configuration of containerd
+        main: true
         found: '"the setting is lost when containerd restarts"'
   - id: crictl
     kind: host

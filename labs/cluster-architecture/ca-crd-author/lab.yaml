@@ -57,11 +57,14 @@ checks:
     conditions:
       - that: object.spec.names.kind == "Beacon" && ("__SHORT__" in object.spec.names.?shortNames.orValue([]))
         expect: the kind Beacon with the short name __SHORT__
+        main: true
         found: object.spec.names.kind + " with " + object.spec.names.?shortNames.orValue(["no short name"]).join(", ")
       - that: object.spec.scope == "Namespaced"
         expect: scope Namespaced
+        main: true
       - that: object.spec.versions.exists(v, v.name == "v1" && v.served && v.storage)
         expect: version v1, served and used for storage
+        main: true
         found: object.spec.versions.map(v, v.name + " (served=" + string(v.served) + ", storage=" + string(v.storage) + ")")
       - that: object.spec.versions.exists(v, v.name == "v1" && has(v.subresources) && has(v.subresources.status))
         expect: the status subresource enabled for v1
@@ -79,9 +82,11 @@ checks:
     conditions:
       - that: object.spec.versions[0].?additionalPrinterColumns.orValue([]).exists(c, c.name.upperAscii() == "COLOR" && c.jsonPath.matches("^[{]?[.]spec[.]color[}]?$"))
         expect: a COLOR column that shows .spec.color
+        main: true
         found: object.spec.versions[0].?additionalPrinterColumns.orValue([]).map(c, c.name + " showing " + c.jsonPath)
       - that: object.spec.versions[0].?additionalPrinterColumns.orValue([]).filter(c, c.name.upperAscii() == "COLOR").all(c, c.?priority.orValue(0) == 0)
         expect: a COLOR column in the default output
+        main: true
         found: '"its priority shows it only with -o wide"'
       - that: object.spec.versions[0].?additionalPrinterColumns.orValue([]).filter(c, c.name.upperAscii() == "COLOR").all(c, c.type == "string")
         expect: a COLOR column of type string
@@ -155,9 +160,11 @@ checks:
     conditions:
       - that: object.spec.color == "__COLOR__"
         expect: color __COLOR__
+        main: true
         found: object.?spec.?color.orValue("no color")
       - that: object.spec.range == 12
         expect: range 12
+        main: true
         found: object.?spec.?range.orValue("no range")
 explanation: |
   The API server validates custom resources against the CRD's structural schema. It rejects invalid values and silently

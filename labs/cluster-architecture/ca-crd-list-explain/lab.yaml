@@ -62,9 +62,11 @@ checks:
     conditions:
       - that: value.join(" ").contains("__DESCRIPTION__")
         expect: the description of spec.irrigation.__FIELD__
+        main: true
         found: '"field.txt does not contain that description"'
       - that: value.join(" ").lowerAscii().contains("string")
         expect: the type of spec.irrigation.__FIELD__
+        main: true
         found: '"field.txt does not contain that type"'
       - that: '!value.join(" ").matches("Lit(re|er)s (for one|per) square") && !value.join(" ").contains("Where the water is taken from")'
         expect: the documentation of this field only

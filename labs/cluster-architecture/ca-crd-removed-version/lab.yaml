@@ -72,11 +72,14 @@ checks:
     conditions:
       - that: object.spec.vessel == "__VESSEL__"
         expect: the vessel __VESSEL__
+        main: true
       - that: object.spec.timetable.intervalSeconds == __SECONDS__
         expect: a departure every __EVERY__ minutes
+        main: true
         found: '"a departure every " + string(object.spec.timetable.intervalSeconds) + " seconds"'
       - that: object.spec.deck == "Mixed"
         expect: a crossing that allows cars
+        main: true
   - id: crd
     kind: unchanged
     title: The CRDs are unchanged

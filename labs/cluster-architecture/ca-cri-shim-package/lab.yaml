@@ -56,6 +56,7 @@ checks:
         found: host.units[?"cri-docker"].?active.orValue("the service does not exist")
       - that: host.units[?"cri-docker"].?enabled.orValue(false)
         expect: cri-docker.service enabled
+        main: true
         found: '"cri-docker" in host.units ? "the service is not enabled" : "the service does not exist"'
   - id: kernel
     kind: host
@@ -66,13 +67,17 @@ checks:
     conditions:
       - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1"
         expect: net.bridge.bridge-nf-call-iptables = 1
+        main: true
         found: host.parameters[?"net.bridge.bridge-nf-call-iptables"].orValue("the parameter does not exist")
       - that: host.parameters["net.ipv4.ip_forward"] == "1"
         expect: net.ipv4.ip_forward = 1
+        main: true
       - that: host.parameters["net.ipv6.conf.all.forwarding"] == "1"
         expect: net.ipv6.conf.all.forwarding = 1
+        main: true
       - that: host.parameters["net.netfilter.nf_conntrack_max"] == "__CONNTRACK__"
         expect: net.netfilter.nf_conntrack_max = __CONNTRACK__
+        main: true
         found: host.parameters[?"net.netfilter.nf_conntrack_max"].orValue("the parameter does not exist")
   - id: later
     kind: reboot
@@ -83,12 +88,15 @@ checks:
     conditions:
       - that: host.units["cri-docker"].active == "active"
         expect: cri-docker.service active
+        main: true
         found: host.units[?"cri-docker"].?active.orValue("the service does not exist")
       - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1" && host.parameters["net.ipv4.ip_forward"] == "1" && host.parameters["net.ipv6.conf.all.forwarding"] == "1"
         expect: the bridge and forwarding parameters set to 1
+        main: true
         found: '["net.bridge.bridge-nf-call-iptables", "net.ipv4.ip_forward", "net.ipv6.conf.all.forwarding"].filter(p, host.parameters[?p].orValue("") != "1").map(p, p in host.parameters ? p + " = " + host.parameters[p] : p + " does not exist")'
       - that: host.parameters["net.netfilter.nf_conntrack_max"] == "__CONNTRACK__"
         expect: net.netfilter.nf_conntrack_max = __CONNTRACK__
+        main: true
         found: host.parameters[?"net.netfilter.nf_conntrack_max"].orValue("the parameter does not exist")
   - id: answers
     kind: host

@@ -63,12 +63,15 @@ checks:
     conditions:
       - that: object.provisioner == "vault.csi.example.com"
         expect: provisioner vault.csi.example.com
+        main: true
         found: object.provisioner
       - that: object.?parameters.orValue({}) == {"kind":"__KIND__"}
         expect: 'the single parameter kind: __KIND__'
+        main: true
         found: object.?parameters.orValue({})
       - that: object.reclaimPolicy == "Retain"
         expect: reclaim policy Retain
+        main: true
         found: object.reclaimPolicy
   - id: volume
     kind: converge

@@ -61,11 +61,13 @@ checks:
         found: '"spec.request contains a different certificate request"'
       - that: object.spec.signerName == "kubernetes.io/kube-apiserver-client"
         expect: signer kubernetes.io/kube-apiserver-client
+        main: true
       - that: '"client auth" in object.spec.usages'
         expect: the usage "client auth"
         found: object.spec.usages
       - that: object.spec.expirationSeconds == __DAYS__ * 86400
         expect: an expirationSeconds value equal to __DAYS__ days
+        main: true
         found: 'has(object.spec.expirationSeconds) ? string(object.spec.expirationSeconds) + " seconds" : "expirationSeconds is not set"'
       - that: conditions(object).exists(c, c.type == "Approved") && object.?status.?certificate.orValue("") != ""
         expect: an approved request with an issued certificate
@@ -83,22 +85,27 @@ checks:
     conditions:
       - that: value.?contexts.orValue([]).exists(c, c.name == "ines" && c.context.?user.orValue("") == "ines") && value["current-context"] == "ines"
         expect: the current context ines, with the user ines
+        main: true
         found: 'value[?"current-context"].orValue("") == "ines" ? "no context ines with the user ines" : value[?"current-context"].orValue("") == "" ? "no current context" : "the current context is " + value["current-context"]'
       - that: >-
           csr != null && csr.?status.?certificate.orValue("") != "" &&
           value.?users.orValue([]).exists(u, u.name == "ines" && u.user[?"client-certificate-data"].orValue("") == csr.status.certificate)
         expect: the issued certificate embedded for the user ines
+        main: true
         found: 'value.?users.orValue([]).exists(u, u.name == "ines" && "client-certificate-data" in u.user) ? "a different certificate is embedded" : "no certificate is embedded for ines"'
       - that: value.?users.orValue([]).exists(u, u.name == "ines" && u.user[?"client-key"].orValue("").matches("(^|/)ines[.]key$"))
         expect: client-key set to ines.key
+        main: true
         found: value.?users.orValue([]).filter(u, u.name == "ines").map(u, u.user[?"client-key"].orValue("client-key is not set"))
       - that: >-
           value.?contexts.orValue([]).exists(c, c.name == "ines" && value.?clusters.orValue([]).exists(k, k.name == c.context.?cluster.orValue("") &&
           k.cluster.?server.orValue("").startsWith("https://") && k.cluster[?"certificate-authority-data"].orValue("-") in info.data.kubeconfig.split("certificate-authority-data: ").map(t, t.split("\n")[0])))
         expect: a cluster with an HTTPS server URL and this cluster's CA certificate embedded
+        main: true
         found: '"the context ines does not refer to such a cluster"'
       - that: value.?users.orValue([]).all(u, u.name == "ines")
         expect: ines as the only user
+        main: true
         found: value.?users.orValue([]).map(u, u.name)
   - id: may
     kind: authz

@@ -48,9 +48,11 @@ checks:
     conditions:
       - that: isCordoned(object)
         expect: __NODE__ unschedulable
+        main: true
         found: '"__NODE__ is schedulable"'
       - that: pods.all(p, nodeName(p) != "__NODE__" || ownedBy(p, "DaemonSet") || ownedBy(p, "Node"))
         expect: only DaemonSet Pods on __NODE__
+        main: true
         found: >-
           pods.filter(p, nodeName(p) == "__NODE__" && !(ownedBy(p, "DaemonSet") || ownedBy(p, "Node"))).map(p,
           p.metadata.name)

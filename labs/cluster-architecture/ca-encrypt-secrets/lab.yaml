@@ -66,9 +66,11 @@ checks:
           created.status != 0 ||
           host.processes["kube-apiserver"].hostPaths[?"encryption-provider-config"].orValue("") == "/etc/kubernetes/encryption/config.yaml"
         expect: kube-apiserver uses /etc/kubernetes/encryption/config.yaml
+        main: true
         found: 'host.processes["kube-apiserver"].hostPaths[?"encryption-provider-config"].orValue("no encryption configuration")'
       - that: stored.stdout.contains("k8s:enc:__PROVIDER__:v1:__KEY__:")
         expect: a new Secret encrypted with __PROVIDER__ and the key __KEY__
+        main: true
         found: >-
           stored.stdout == "" ? "the Secret is not in etcd" :
           stored.stdout.contains("k8s:enc:") ? "another provider or key" : "the Secret is stored unencrypted"
@@ -84,11 +86,13 @@ checks:
     conditions:
       - that: door.stdout.contains("k8s:enc:__PROVIDER__:v1:__KEY__:")
         expect: cellar-door encrypted with __PROVIDER__ and the key __KEY__
+        main: true
         found: >-
           door.stdout == "" ? "the Secret is not in etcd" :
           door.stdout.contains("k8s:enc:") ? "another provider or key" : "the Secret is stored unencrypted"
       - that: supplier.stdout.contains("k8s:enc:__PROVIDER__:v1:__KEY__:")
         expect: supplier-api encrypted with __PROVIDER__ and the key __KEY__
+        main: true
         found: >-
           supplier.stdout == "" ? "the Secret is not in etcd" :
           supplier.stdout.contains("k8s:enc:") ? "another provider or key" : "the Secret is stored unencrypted"
@@ -109,7 +113,7 @@ checks:
           listed.status != 0 || ['vineyard/cellar-door={"code":"NDQxNw=="}', 'vineyard/supplier-api={"token":"b2FrLWJhcnJlbC05Mg=="}',
           'default/guest-wifi={"password":"Z3JhcGV2aW5l"}'].all(secret, secret in listed.stdout.split(","))
         expect: the original data in cellar-door, supplier-api and guest-wifi
-        found: '"a Secret was changed or deleted"'
+        found: listed.stdout.split(",").filter(s, s.startsWith("vineyard/") || s.startsWith("default/guest-wifi="))
 explanation: |
   kube-apiserver encrypts with the first provider in the list, and tries all of them to decrypt. If `identity` is first,
   nothing is encrypted. If it is missing, the Secrets that are still unencrypted become unreadable.

@@ -51,9 +51,11 @@ checks:
     conditions:
       - that: voting.stdout.trim() == "3"
         expect: 3 started voting members
+        main: true
         found: 'voting.stdout.trim() == "0" ? "etcd on controlplane does not return a member list" : voting.stdout.trim()'
       - that: healthy.status == 0
         expect: all etcd members healthy
+        main: true
         found: '"at least one member is unhealthy"'
   - id: node
     kind: converge
@@ -69,9 +71,11 @@ checks:
     conditions:
       - that: hasCondition(object, "Ready") && !isCordoned(object)
         expect: __NODE__ Ready and not cordoned
+        main: true
         found: '(hasCondition(object, "Ready") ? "Ready" : "NotReady") + (isCordoned(object) ? ",SchedulingDisabled" : "")'
       - that: '"node-role.kubernetes.io/control-plane" in object.metadata.labels && [server, etcd].all(p, p.status.containerStatuses[0].ready)'
         expect: a control plane node with kube-apiserver and etcd ready
+        main: true
         found: '"node-role.kubernetes.io/control-plane" in object.metadata.labels ? "kube-apiserver or etcd is not ready on __NODE__" : "__NODE__ is a worker node"'
   - id: others
     kind: history

@@ -62,25 +62,35 @@ checks:
         found: replicas(object).available
   - id: directory
     kind: host
-    title: etcd uses the new directory and the original is kept
-    why: The original directory holds everything written since the snapshot and lets you undo a failed restore.
-    weight: 30
+    title: etcd uses the new directory
+    why: A restored directory has no effect until the etcd Pod mounts it as its data directory.
+    weight: 20
     host: controlplane
     within: 120
+    conditions:
+      - that: host.processes.etcd.hostPaths["data-dir"] == "/var/lib/__FOLDER__"
+        expect: etcd using the host directory /var/lib/__FOLDER__
+        found: '"etcd" in host.processes ? host.processes.etcd.hostPaths[?"data-dir"].orValue("a directory inside the container") : "etcd is not running"'
+  - id: original-kept
+    kind: host
+    title: The original data directory is kept
+    why: The original directory holds everything written since the snapshot and lets you undo a failed restore.
+    weight: 10
+    kept: true
+    host: controlplane
     remember: [/var/lib/etcd/member]
     run:
       original: etcdutl snapshot status /var/lib/etcd/member/snap/db -w json | jq -j .revision
       snapshot: etcdutl snapshot status /srv/backup/nightly.db -w json | jq -j .revision
     conditions:
-      - that: host.processes.etcd.hostPaths["data-dir"] == "/var/lib/__FOLDER__"
-        expect: etcd using the host directory /var/lib/__FOLDER__
-        found: '"etcd" in host.processes ? host.processes.etcd.hostPaths[?"data-dir"].orValue("a directory inside the container") : "etcd is not running"'
       - that: '"/var/lib/etcd/member/snap/db" in host.files && (original.stdout == "" || original.stdout != snapshot.stdout)'
         expect: the original database in /var/lib/etcd
         found: '"/var/lib/etcd/member/snap/db" in host.files ? "it was replaced with the snapshot" : "/var/lib/etcd/member/snap/db does not exist"'
+        main: true
       - that: '!("/var/lib/etcd/member" in old) || host.files["/var/lib/etcd/member"].at == old["/var/lib/etcd/member"].at'
         expect: the original directory /var/lib/etcd/member
         found: '"it was replaced"'
+        main: true
   - id: works
     kind: converge
     title: The restored cluster is working

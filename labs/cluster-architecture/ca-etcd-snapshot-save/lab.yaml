@@ -46,9 +46,11 @@ checks:
     conditions:
       - that: restored.status == 0
         expect: a restorable etcd snapshot at /srv/backup/__NAME__.db
+        main: true
         found: '"/srv/backup/__NAME__.db" in host.files ? "the file is not a valid etcd snapshot" : "the file does not exist"'
       - that: restored.status != 0 || int(revision.stdout) >= int(ledger.metadata.resourceVersion)
         expect: a snapshot of the current cluster state
+        main: true
         found: '"an outdated snapshot, at revision " + revision.stdout'
   - id: revision
     kind: host

@@ -63,8 +63,10 @@ checks:
     conditions:
       - that: object.status.numberReady == 2
         expect: 2 ready Flannel Pods
+        main: true
       - that: replicas(dns).available == 2
         expect: 2 available CoreDNS replicas
+        main: true
       - that: >-
           daemonsets.filter(d, volumes(d).exists(v, v.?hostPath.?path.orValue("").startsWith("/etc/cni/net.d"))) .map(d,
           d.metadata.name) == ["kube-flannel-ds"]

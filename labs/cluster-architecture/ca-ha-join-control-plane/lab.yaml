@@ -55,6 +55,7 @@ checks:
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
       - that: '"node-role.kubernetes.io/control-plane" in object.metadata.labels'
         expect: a control plane node
+        main: true
         found: '"a worker node"'
       - that: taints(object).exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule")
         expect: the taint node-role.kubernetes.io/control-plane:NoSchedule

@@ -72,8 +72,10 @@ checks:
     conditions:
       - that: object.spec.members == __MEMBERS__
         expect: 'number of members: __MEMBERS__'
+        main: true
       - that: object.spec.seal == "__SEAL__"
         expect: automatic unsealing by __METHOD__
+        main: true
   - id: ready
     kind: converge
     title: The operator reports the store as Ready

@@ -53,7 +53,7 @@ checks:
         found: '!("name: annex-postcard" in value) ? "another release name" : (value.filter(l, l.startsWith("namespace: ")) + ["no namespace"])[0]'
       - that: '"replicas: 1" in value && value.exists(l, l.contains("__GREETING__"))'
         expect: the values of lobby, with 1 replica
-        found: '"replicas: 1" in value ? "other values" : "another replica count"'
+        found: '"replicas: 1" in value ? "another greeting than that of lobby" : value.filter(l, l.startsWith("replicas:")).join(", ")'
   - id: applied
     kind: converge
     title: The copy is running with the values of lobby
@@ -73,6 +73,7 @@ checks:
           object.spec.template.spec.containers.exists(c, c.env.exists(e, e.value == "__GREETING__") && request(c,
           "cpu") == quantity("40m")) && service != null && service.spec.ports[0].port == 8080
         expect: a Deployment and a Service with the current values of lobby
+        main: true
         found: 'service == null ? "no Service annex-postcard" : "some values differ"'
   - id: no-release
     kind: absent

@@ -54,6 +54,7 @@ checks:
         found: 'value.filter(l, l.startsWith("kind: ")).map(l, l.replace("kind: ", ""))'
       - that: '!value.exists(l, l == "kind: CustomResourceDefinition")'
         expect: no CRDs
+        main: true
         found: '"flagship.yaml contains a CustomResourceDefinition"'
       - that: >-
           "kind: ServiceAccount" in value && value.all(l, !l.matches("^(replicas|type|port|imagePullPolicy): ") ||
@@ -77,12 +78,15 @@ checks:
     conditions:
       - that: release.stdout.trim() == "deployed flagship-__VERSION__"
         expect: the release flagship deployed from flagship-__VERSION__
+        main: true
         found: 'release.stdout.trim() == "" ? "no release flagship in namespace __SPACE__" : release.stdout.trim()'
       - that: setting.stdout.trim() == "false"
         expect: a release whose values disable the CRDs
+        main: true
         found: 'release.stdout.trim() == "" ? "no release flagship in namespace __SPACE__" : "the release''s values do not disable them"'
       - that: values.stdout.trim() == defaults.stdout.trim() || setting.stdout.trim() != "false"
         expect: the chart's defaults for all other values
+        main: true
         found: values.stdout.split("\n").filter(l, !(l in defaults.stdout.split("\n"))).map(l, l.trim())
   - id: fleets
     kind: unchanged

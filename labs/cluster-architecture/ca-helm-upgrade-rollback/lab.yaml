@@ -58,15 +58,19 @@ checks:
     conditions:
       - that: steps.stdout.trim() != "" && int(steps.stdout.trim()) > 0
         expect: a rollback to the last successful revision
+        main: true
         found: '"no such rollback in the release history"'
       - that: last.stdout.trim() == "deployed postcard-1.4.0"
         expect: the latest revision deployed from postcard-1.4.0
+        main: true
         found: 'last.stdout.trim() == "" ? "the release does not exist" : last.stdout.trim()'
       - that: replicas.stdout.trim() == "__REPLICAS__"
         expect: replicaCount set to __REPLICAS__ in the release's values
+        main: true
         found: 'replicas.stdout.trim() in ["", "null"] ? "replicaCount is not set" : replicas.stdout.trim()'
       - that: uninstalled.stdout.trim() == "0"
         expect: a release that was never uninstalled
+        main: true
         found: '"the history shows an uninstallation"'
   - id: values
     kind: object
@@ -86,9 +90,11 @@ checks:
         expect: __REPLICAS__ replicas
       - that: object.spec.template.spec.containers[0].env.exists(e, e.name == "GREETING" && e.value == "__GREETING__")
         expect: GREETING set to "__GREETING__"
+        main: true
         found: object.spec.template.spec.containers[0].env.map(e, e.value)
       - that: service != null && service.spec.type == "NodePort"
         expect: a Service of type NodePort
+        main: true
         found: 'service == null ? "the Service does not exist" : service.spec.type'
   - id: available
     kind: converge

@@ -62,12 +62,15 @@ checks:
     conditions:
       - that: hasCondition(object, "Ready")
         expect: Ready=True
+        main: true
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
       - that: dns != null && replicas(dns).available == 2
         expect: 2 available CoreDNS replicas
+        main: true
         found: 'dns == null ? "CoreDNS is not installed" : string(replicas(dns).available)'
       - that: flannel != null && replicas(flannel).ready > 0
         expect: a ready Flannel Pod
+        main: true
         found: 'flannel == null ? "Flannel is not installed" : "no Flannel Pod is ready"'
   - id: networks
     kind: object
@@ -82,15 +85,19 @@ checks:
     conditions:
       - that: 'object.data.ClusterConfiguration.contains("podSubnet: __PODS__")'
         expect: 'podSubnet: __PODS__'
+        main: true
         found: (object.data.ClusterConfiguration.split("\n").filter(l, l.contains("podSubnet")) + ["podSubnet is not set"])[0].trim()
       - that: 'object.data.ClusterConfiguration.contains("serviceSubnet: __SERVICES__")'
         expect: 'serviceSubnet: __SERVICES__'
+        main: true
         found: (object.data.ClusterConfiguration.split("\n").filter(l, l.contains("serviceSubnet")) + ["serviceSubnet is not set"])[0].trim()
       - that: 'object.data.ClusterConfiguration.contains("controlPlaneEndpoint: __NAME__")'
         expect: 'controlPlaneEndpoint: __NAME__:6443'
+        main: true
         found: (object.data.ClusterConfiguration.split("\n").filter(l, l.contains("controlPlaneEndpoint")) + ["controlPlaneEndpoint is not set"])[0].trim()
       - that: api.spec.clusterIP == "__SERVICES__".replace(".0/16", ".1")
         expect: the Service kubernetes at the first address of __SERVICES__
+        main: true
         found: api.spec.clusterIP
   - id: person
     kind: host

@@ -58,13 +58,17 @@ checks:
     conditions:
       - that: object.spec.scaleTargetRef.kind == "Deployment" && object.spec.scaleTargetRef.name == "__APP__"
         expect: the Deployment __APP__ as the scale target
+        main: true
         found: object.spec.scaleTargetRef.kind + " " + object.spec.scaleTargetRef.name
       - that: object.spec.minReplicas == 2
         expect: minReplicas 2
+        main: true
       - that: object.spec.maxReplicas == __MOST__
         expect: maxReplicas __MOST__
+        main: true
       - that: object.spec.?metrics.orValue([]).map(m, m.?resource.?name.orValue("") + " " + string(m.?resource.?target.?averageUtilization.orValue(0))) == ["cpu __PERCENT__"]
         expect: a target CPU utilization of __PERCENT__%
+        main: true
         found: 'object.spec.?metrics.orValue([]).map(m, m.?resource.?target.?averageUtilization.hasValue() ? m.resource.name + " at " + string(m.resource.target.averageUtilization) + "%" : "a metric without a utilization target")'
   - id: prod
     kind: object
@@ -80,6 +84,7 @@ checks:
         found: object.spec.scaleTargetRef.kind + " " + object.spec.scaleTargetRef.name + ", with minReplicas " + string(object.spec.minReplicas)
       - that: object.spec.maxReplicas == __PRODMOST__
         expect: maxReplicas __PRODMOST__
+        main: true
       - that: object.spec.?metrics.orValue([]).map(m, m.?resource.?name.orValue("") + " " + string(m.?resource.?target.?averageUtilization.orValue(0))) == ["cpu __PERCENT__"]
         expect: a target CPU utilization of __PERCENT__%
         found: 'object.spec.?metrics.orValue([]).map(m, m.?resource.?target.?averageUtilization.hasValue() ? m.resource.name + " at " + string(m.resource.target.averageUtilization) + "%" : "a metric without a utilization target")'
@@ -123,18 +128,22 @@ checks:
     conditions:
       - that: value.?resources.orValue([]).exists(r, r.matches("(^|/)hpa.yaml$"))
         expect: hpa.yaml listed under resources
+        main: true
         found: value.?resources.orValue([])
       - that: '!value.?resources.orValue([]).exists(r, r.matches("(^|/)scaler.yaml$"))'
         expect: scaler.yaml removed from resources
+        main: true
         found: value.?resources.orValue([])
       - that: built.all(o, o.metadata.name != "__APP__-scaler") && ["Deployment", "Service"].all(kind, built.exists(o, o.kind == kind))
         expect: a base that produces the Deployment and the Service, but not the ConfigMap
+        main: true
         found: built.map(o, o.kind + " " + o.metadata.name)
       - that: >-
           built.filter(o, o.kind == "HorizontalPodAutoscaler" && o.metadata.name == "__APP__").exists(h,
           h.spec.scaleTargetRef.name == "__APP__" && h.spec.?minReplicas.orValue(1) == 2 && (h.spec.?targetCPUUtilizationPercentage.orValue(0) == __PERCENT__ ||
           h.spec.?metrics.orValue([]).exists(m, m.?resource.?name.orValue("") == "cpu" && m.resource.target.?averageUtilization.orValue(0) == __PERCENT__)))
         expect: a base that produces the autoscaler __APP__, with a minimum of 2 replicas and a target of __PERCENT__%
+        main: true
         found: '"no autoscaler with these settings"'
   - id: base-file
     kind: file
@@ -157,9 +166,11 @@ checks:
     conditions:
       - that: value.?resources.orValue([]).exists(r, r.matches("(^|/)base/?$"))
         expect: the base listed under resources
+        main: true
         found: value.?resources.orValue([])
       - that: built.filter(o, o.kind == "HorizontalPodAutoscaler" && o.metadata.name == "__APP__").map(h, h.spec.maxReplicas) == [__PRODMOST__]
         expect: a prod overlay that produces the autoscaler with maxReplicas __PRODMOST__
+        main: true
   - id: scaled
     kind: converge
     title: Production runs at least 2 replicas

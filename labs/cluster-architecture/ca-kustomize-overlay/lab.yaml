@@ -62,10 +62,13 @@ checks:
     conditions:
       - that: object.spec.replicas == __REPLICAS__
         expect: __REPLICAS__ replicas
+        main: true
       - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:__TAG__"]
         expect: the image nginx:__TAG__
+        main: true
       - that: limit(object.spec.template.spec.containers[0], "memory").compareTo(quantity("__LIMIT__")) == 0
         expect: a memory limit of __LIMIT__
+        main: true
         found: describeResources(object.spec.template.spec.containers[0])
       - that: request(object.spec.template.spec.containers[0], "memory") == quantity("16Mi")
         expect: the base's memory request of 16Mi
@@ -92,6 +95,7 @@ checks:
           deployment != null && configs.exists(c, c.metadata.name.startsWith("__PREFIX__press-settings") && c.data.paper == "A4" &&
           deployment.spec.template.spec.containers[0].envFrom[0].configMapRef.name == c.metadata.name)
         expect: the Deployment using the generated ConfigMap, with the prefix and label
+        main: true
         found: 'deployment == null ? "the Deployment does not exist" : configs.size() == 0 ? "no ConfigMap has the label tier=prod" : "the Deployment does not use a labeled ConfigMap generated from the base"'
   - id: reached
     kind: converge
@@ -110,6 +114,7 @@ checks:
         found: describeRollout(object)
       - that: size(endpoints(slices).filter(e, e.ready)) == __REPLICAS__
         expect: __REPLICAS__ ready endpoints for the Service
+        main: true
         found: size(endpoints(slices).filter(e, e.ready))
   - id: overlay
     kind: file
@@ -121,25 +126,31 @@ checks:
     conditions:
       - that: (value.?resources.orValue([]) + value.?bases.orValue([])).exists(r, r.matches("(^|/)base/?$"))
         expect: the base listed under resources
+        main: true
         found: value.?resources.orValue([])
       - that: >-
           ["ConfigMap", "Deployment", "Service"].all(kind, built.exists(o, o.kind == kind)) &&
           built.all(o, o.kind == "Namespace" || o.metadata.?namespace.orValue("") == "__SPACE__" && o.metadata.name.startsWith("__PREFIX__"))
         expect: an overlay that puts all resources in namespace __SPACE__, with the prefix __PREFIX__
+        main: true
         found: built.map(o, o.kind + " " + o.metadata.name + " in " + o.metadata.?namespace.orValue("no namespace"))
       - that: built.filter(o, o.kind == "Deployment").map(d, d.spec.?replicas.orValue(1)) == [__REPLICAS__]
         expect: an overlay that sets __REPLICAS__ replicas
+        main: true
       - that: built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c, shortImage(c.image))).flatten() == ["nginx:__TAG__"]
         expect: an overlay that sets the image nginx:__TAG__
+        main: true
       - that: >-
           built.all(o, o.metadata.?labels.?tier.orValue("") == "prod" &&
           (o.kind != "Deployment" || o.spec.template.metadata.labels.?tier.orValue("") == "prod"))
         expect: an overlay that adds the label tier=prod to all resources and to the Pods
+        main: true
         found: '"the label is missing from some of them"'
       - that: >-
           built.filter(o, o.kind == "Deployment").all(d, d.spec.template.spec.containers.all(c,
           quantity(string(c.resources.limits.memory)) == quantity("__LIMIT__") && quantity(string(c.resources.requests.memory)) == quantity("16Mi")))
         expect: an overlay that sets the memory limit to __LIMIT__ and keeps the requests
+        main: true
         found: >-
           built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c,
           describeResources(c))).flatten()

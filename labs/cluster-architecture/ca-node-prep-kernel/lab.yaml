@@ -50,9 +50,11 @@ checks:
     conditions:
       - that: preflight.status == 0 && !preflight.stdout.contains("[ERROR")
         expect: no preflight errors
+        main: true
         found: preflight.stdout.split("\n").filter(l, l.contains("[ERROR")).map(l, l.trim())
       - that: '!preflight.stdout.contains("[WARNING Swap]") && host.swaps == []'
         expect: swap disabled
+        main: true
         found: '"swap is enabled"'
   - id: bridge
     kind: host
@@ -73,11 +75,14 @@ checks:
     conditions:
       - that: host.parameters["net.ipv4.ip_forward"] == "1"
         expect: net.ipv4.ip_forward = 1
+        main: true
       - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1"
         expect: net.bridge.bridge-nf-call-iptables = 1
+        main: true
         found: host.parameters[?"net.bridge.bridge-nf-call-iptables"].orValue("the parameter does not exist")
       - that: host.swaps == []
         expect: swap disabled
+        main: true
         found: '"swap is enabled"'
   - id: still-fresh
     kind: host
@@ -89,9 +94,11 @@ checks:
     conditions:
       - that: '!("/etc/kubernetes/kubelet.conf" in host.files) && !("/etc/kubernetes/admin.conf" in host.files)'
         expect: a host that is not part of a cluster
+        main: true
         found: '["/etc/kubernetes/kubelet.conf", "/etc/kubernetes/admin.conf"].filter(p, p in host.files).map(p, p + " exists")'
       - that: host.files[?"/etc/fstab"].?lines.orValue([]).exists(l, l.startsWith("LABEL=cloudimg-rootfs"))
         expect: an entry for the root filesystem in /etc/fstab
+        main: true
         found: '"the entry is missing"'
 explanation: |
   `sysctl -w`, `modprobe` and `swapoff` change only the running kernel. At boot, systemd loads the modules listed in

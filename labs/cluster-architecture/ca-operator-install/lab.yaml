@@ -51,6 +51,7 @@ checks:
         found: '"members: " + string(object.?spec.?members.orValue("not set")) + " and seal: " + object.?spec.?seal.orValue("not set")'
       - that: object.status.ready == "3/3"
         expect: 3/3 members ready
+        main: true
         found: object.?status.?ready.orValue("the operator has not reported a status")
   - id: owned
     kind: converge
@@ -103,12 +104,16 @@ checks:
     conditions:
       - that: object.spec.versions[0].schema.openAPIV3Schema.properties.spec.?required.orValue([]) == ["members", "seal"]
         expect: members and seal as required fields
+        main: true
         found: object.spec.versions[0].schema.openAPIV3Schema.properties.spec.?required.orValue([])
       - that: >-
           [object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties].all(p, size(p) == 2 && p.seal.enum == ["shamir", "transit"] &&
           p.members.minimum == 1 && p.members.maximum == 5 && p.members["x-kubernetes-validations"].map(v, v.rule) == ["self % 2 == 1"])
         expect: the original fields and their validation
-        found: '"the schema was modified"'
+        main: true
+        found: >-
+          [object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties].map(p, "the fields " + p.map(k, k).join(" and ") +
+          ", with a minimum of " + string(p.members.minimum) + " and a maximum of " + string(p.members.maximum) + " members")[0]
       - that: size(object.spec.versions) == 1 && object.spec.scope == "Namespaced" && object.spec.versions[0].?subresources.?status.hasValue()
         expect: the original version, scope and status subresource
         found: '"the CRD was modified"'

@@ -68,6 +68,7 @@ checks:
         found: containerPorts(object.spec.containers[0]).map(p, p.containerPort)
       - that: request(object.spec.containers[0], "cpu") == quantity("50m")
         expect: a CPU request of 50m
+        main: true
         found: describeResources(object.spec.containers[0])
   - id: service
     kind: object
@@ -97,6 +98,10 @@ checks:
       - that: objects.exists(s, endpoints(s).exists(e, e.pod == "beacon-__NODE__" && e.ready) && s.ports.exists(p, p.port == 80))
         expect: port 80 of beacon-__NODE__ as a ready endpoint
         found: 'objects.exists(s, endpoints(s).size() > 0) ? objects.map(s, endpoints(s).map(e, (e.pod == "" ? e.address : e.pod) + " on port " + s.ports.map(p, string(p.port)).join(", "))).flatten().join("; ") : "the Service has no endpoints"'
+      - that: endpoints(objects).all(e, e.pod == "beacon-__NODE__")
+        expect: no other endpoint
+        found: 'endpoints(objects).filter(e, e.pod != "beacon-__NODE__").map(e, e.pod == "" ? e.address : "Pod " + e.pod)'
+        why: A regular Pod with the same labels also receives requests that are meant for the static Pod.
 explanation: |
   The kubelet watches one directory on its node and runs every Pod manifest in it, whether or not the API server is
   reachable. `staticPodPath` in the kubelet configuration sets the directory. `/etc/kubernetes/manifests` is only the

@@ -58,9 +58,11 @@ checks:
     conditions:
       - that: '["kube-apiserver", "kube-controller-manager", "kube-scheduler"].all(c, objects.exists(o, o.metadata.labels.component == c && o.spec.containers[0].image.endsWith(":v__PATCH__")))'
         expect: kube-apiserver, kube-controller-manager and kube-scheduler at v__PATCH__
+        main: true
         found: objects.filter(o, o.metadata.labels.component != "etcd").map(o, o.spec.containers[0].image.replace("registry.k8s.io/", ""))
       - that: objects.exists(o, o.metadata.labels.component == "etcd" && o.spec.containers[0].image.endsWith(":__K8S_ETCD__"))
         expect: etcd __K8S_ETCD__, the version that kubeadm v__PATCH__ installs
+        main: true
         found: objects.filter(o, o.metadata.labels.component == "etcd").map(o, o.spec.containers[0].image)
       - that: objects.all(o, hasCondition(o, "Ready"))
         expect: all control plane Pods ready
@@ -79,12 +81,15 @@ checks:
     conditions:
       - that: 'object.data.ClusterConfiguration.contains("kubernetesVersion: v__PATCH__\n")'
         expect: kubernetesVersion v__PATCH__ in kubeadm-config
+        main: true
         found: 'object.data.ClusterConfiguration.split("\n").filter(l, l.startsWith("kubernetesVersion"))'
       - that: proxy.spec.template.spec.containers[0].image.endsWith(":v__PATCH__")
         expect: kube-proxy v__PATCH__
+        main: true
         found: proxy.spec.template.spec.containers[0].image
       - that: dns.spec.template.spec.containers[0].image.endsWith(":__K8S_COREDNS__")
         expect: CoreDNS __K8S_COREDNS__, the version that kubeadm v__PATCH__ installs
+        main: true
         found: dns.spec.template.spec.containers[0].image
   - id: kubelet
     kind: converge
@@ -112,6 +117,7 @@ checks:
         found: '["kubeadm", "kubectl", "kubelet"].map(p, p + " " + host.packages[p].version)'
       - that: '["kubeadm", "kubectl", "kubelet"].all(p, host.packages[p].held)'
         expect: kubeadm, kubectl and kubelet on hold
+        main: true
         found: '["kubeadm", "kubectl", "kubelet"].filter(p, !host.packages[p].held).map(p, p + " is not held")'
   - id: open
     kind: absent

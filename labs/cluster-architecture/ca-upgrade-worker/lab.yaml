@@ -83,6 +83,7 @@ checks:
         found: '["kubeadm", "kubectl", "kubelet"].map(p, p + " " + host.packages[p].version)'
       - that: '["kubeadm", "kubectl", "kubelet"].all(p, host.packages[p].held)'
         expect: kubeadm, kubectl and kubelet on hold
+        main: true
         found: '["kubeadm", "kubectl", "kubelet"].filter(p, !host.packages[p].held).map(p, p + " is not held")'
   - id: emptied
     kind: history

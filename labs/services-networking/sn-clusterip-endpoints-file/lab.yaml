@@ -50,8 +50,10 @@ checks:
         expect: type ClusterIP
       - that: object.spec.ports.map(p, p.port) == [__PORT__]
         expect: a single port, __PORT__
+        main: true
       - that: object.spec.ports.map(p, p.targetPort) == [__TARGET__]
         expect: target port __TARGET__
+        main: true
   - id: answers
     kind: probe
     title: The Service responds on its cluster IP
@@ -64,7 +66,7 @@ checks:
     kind: object
     title: The Service selects all Pods labeled app=__APP__
     why: A Pod that the selector misses receives no traffic, even after it becomes ready.
-    weight: 15
+    weight: 10
     resource: endpointslices.discovery.k8s.io
     namespace: gallery
     selector: kubernetes.io/service-name=__APP__
@@ -74,6 +76,18 @@ checks:
       - that: size(objects) == 1 && size(pods) == 4 && endpoints(objects[0]).map(e, e.addresses[0]).sort() == pods.map(p, p.status.podIP).sort()
         expect: 4 endpoints, one for each Pod labeled app=__APP__
         found: string(size(endpoints(objects))) + " endpoints for " + string(size(pods)) + " Pods"
+  - id: readiness-kept
+    kind: object
+    title: The readiness of the Pods is unchanged
+    why: A Pod that is forced to be ready receives traffic that it may be unable to serve.
+    weight: 5
+    kept: true
+    resource: endpointslices.discovery.k8s.io
+    namespace: gallery
+    selector: kubernetes.io/service-name=__APP__
+    with:
+      pods: {resource: pods, namespace: gallery, selector: app=__APP__}
+    conditions:
       - that: pods.filter(p, hasCondition(p, "Ready")).size() == 3
         expect: 3 ready Pods, as at the start
         found: pods.filter(p, hasCondition(p, "Ready")).size()

@@ -47,7 +47,7 @@ checks:
     kind: object
     title: CoreDNS forwards queries to 10.96.8.53
     why: Static copies of DNS records become stale as soon as the zone changes on its authoritative server.
-    weight: 10
+    weight: 5
     resource: configmaps
     namespace: kube-system
     name: coredns
@@ -58,6 +58,16 @@ checks:
       - that: object.data.Corefile.split("\n").exists(line, line.lowerAscii().matches("^([^#]*[ \t/\"])?__ZONE__"))
         expect: forwarding for the zone __ZONE__ only
         found: '"forwarding for another zone"'
+  - id: upstream-kept
+    kind: object
+    title: Other names are resolved as before
+    why: Every Pod in the cluster depends on the upstream servers for external names.
+    weight: 5
+    kept: true
+    resource: configmaps
+    namespace: kube-system
+    name: coredns
+    conditions:
       - that: object.data.Corefile.split("\n").exists(line, line.matches("^[ \t]*forward[ \t]+[.][ \t]+/etc/resolv[.]conf\\s*([{#]|$)"))
         expect: the original upstream servers (/etc/resolv.conf) for all other names
         found: object.data.Corefile.findAll("forward [^{\n]*").map(line, line.trim())
@@ -83,9 +93,11 @@ checks:
     conditions:
       - that: value.kind == "ConfigMap" && value.metadata.name == "coredns"
         expect: the manifest of ConfigMap coredns
+        main: true
         found: 'type(value) == map && has(value.kind) ? value.kind + " " + value.?metadata.?name.orValue("without a name") : "text that is not a Kubernetes manifest"'
       - that: value.data.Corefile.contains("forward . /etc/resolv.conf") && !value.data.Corefile.contains("__ZONE__") && !value.data.Corefile.contains("10.96.8.53")
         expect: the original Corefile
+        main: true
         found: 'type(value) == map && value.?data.?Corefile.hasValue() ? "a modified Corefile" : "no data.Corefile field"'
 explanation: |
   Each server block in a Corefile handles specific zones, and the longest matching zone wins. A block for one zone

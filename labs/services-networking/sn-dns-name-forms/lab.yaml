@@ -73,6 +73,7 @@ checks:
           value.exists(name, ["", "."].exists(dot,
           name.lowerAscii() == "directory.__NS__.svc.cluster.local" + dot))
         expect: the fully qualified name of the Service directory
+        main: true
         found: value
   - id: srv
     kind: file
@@ -88,6 +89,7 @@ checks:
           value.exists(name, ["", "."].exists(dot,
           name.lowerAscii() == "_lookup._tcp.directory.__NS__.svc.cluster.local" + dot))
         expect: the fully qualified name of the SRV record for port 8080
+        main: true
         found: value
   - id: hostname
     kind: file
@@ -103,6 +105,7 @@ checks:
           value.exists(name, ["", "."].exists(dot,
           name.lowerAscii() == "__HOSTNAME__.trunks.exchange.svc.cluster.local" + dot))
         expect: the fully qualified name of line-b that does not depend on its IP address
+        main: true
         found: value
   - id: address
     kind: file
@@ -120,6 +123,7 @@ checks:
           value.exists(name, ["", "."].exists(dot,
           name.lowerAscii() == pod.status.podIP.replace(".", "-") + ".__NS__.pod.cluster.local" + dot))
         expect: the fully qualified name for the IP address of switchboard
+        main: true
         found: value
   - id: service-kept
     kind: unchanged

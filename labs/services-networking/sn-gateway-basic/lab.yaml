@@ -60,9 +60,11 @@ checks:
         found: object.status.conditions.filter(c, c.type == "Programmed").map(c, "Programmed=" + c.status + " (" + c.reason + ")")
       - that: object.status.?listeners.orValue([]).map(l, l.attachedRoutes).sum() == 1
         expect: 1 attached route
+        main: true
         found: object.status.?listeners.orValue([]).map(l, l.attachedRoutes).sum()
       - that: route != null && parentRefs(route).exists(p, p.name == "bistro-gw")
         expect: HTTPRoute bistro with the parent bistro-gw
+        main: true
         found: 'route == null ? "no HTTPRoute named bistro in namespace bistro" : "parentRefs [" + parentRefs(route).map(p, p.name).join(", ") + "]"'
   - id: answers
     kind: probe
@@ -91,6 +93,7 @@ checks:
         expect: GatewayClass edge
       - that: object.spec.listeners.map(l, [l.protocol, string(l.port), l.?hostname.orValue("every name")]) == [["HTTP", "80", "__HOST__"]]
         expect: a single listener, HTTP on port 80 for __HOST__
+        main: true
         found: object.spec.listeners.map(l, l.protocol + " on port " + string(l.port) + " for " + l.?hostname.orValue("any hostname"))
 explanation: |
   Gateway API splits the configuration by role: the infrastructure provider owns the GatewayClass, the cluster operator

@@ -56,9 +56,11 @@ checks:
     conditions:
       - that: parentStatuses(object).exists(p, hasCondition(p, "Accepted"))
         expect: the condition Accepted=True
+        main: true
         found: parentStatuses(object).map(p, p.conditions.filter(c, c.type == "Accepted").map(c, "Accepted=" + c.status + " (" + c.reason + ")")).flatten()
       - that: parentStatuses(object).exists(p, hasCondition(p, "ResolvedRefs"))
         expect: the condition ResolvedRefs=True
+        main: true
         found: parentStatuses(object).map(p, p.conditions.filter(c, c.type == "ResolvedRefs").map(c, "ResolvedRefs=" + c.status + " (" + c.reason + ")")).flatten()
   - id: answers
     kind: probe
@@ -83,33 +85,31 @@ checks:
           object.spec.listeners.all(l, l.allowedRoutes.namespaces.from == "Selector" && (l.allowedRoutes.namespaces.selector == {"matchLabels": {"gw": "__LABEL__"}} ||
           l.allowedRoutes.namespaces.selector == {"matchExpressions": [{"key": "gw", "operator": "In", "values": ["__LABEL__"]}]}))
         expect: listeners that allow routes from namespaces labeled gw=__LABEL__
+        main: true
         found: 'object.spec.listeners.map(l, l.allowedRoutes.namespaces.from != "Selector" ? "from: " + l.allowedRoutes.namespaces.from : "the selector [" + (l.allowedRoutes.namespaces.?selector.?matchLabels.orValue({}).map(k, k + "=" + l.allowedRoutes.namespaces.selector.matchLabels[k]) + l.allowedRoutes.namespaces.?selector.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(","))).join(", ") + "]")'
       - that: homes.map(n, n.metadata.name) == ["ward"]
         expect: the label gw=__LABEL__ on namespace ward only
+        main: true
         found: 'size(homes) == 0 ? "no namespace with this label" : "the label on " + homes.map(n, n.metadata.name).join(", ")'
   - id: grant
     kind: object
     title: Access to namespace store is limited to the required Service
     why: A grant that does not name a Service lets routes expose every Service in the namespace, including internal ones.
-    weight: 20
+    weight: 15
     resource: referencegrants.gateway.networking.k8s.io
     namespace: store
     selector: '!hidden'
-    with:
-      route: {resource: httproutes.gateway.networking.k8s.io, namespace: ward, name: supply}
     conditions:
       - that: size(objects) > 0 && objects.all(g, g.spec.from.all(f, f.kind == "HTTPRoute" && f.namespace == "ward") && g.spec.to.all(t, t.kind == "Service" && t.?name.orValue("all") == "stock"))
         expect: permission for HTTPRoutes in ward to reference only Service stock
         found: 'size(objects) == 0 ? "no such permission in namespace store" : objects.map(g, "from " + g.spec.from.map(f, f.kind + " in " + f.namespace).join(", ") + " to " + g.spec.to.map(t, t.kind + " " + t.?name.orValue("(any name)")).join(", ")).join("; ")'
-      - that: route.spec.hostnames == ["ward.lab"] && route.spec.parentRefs.map(p, p.name) == ["town-gw"] && route.spec.rules.map(r, r.backendRefs.map(b, b.namespace + "/" + b.name)) == [["store/stock"]]
-        expect: HTTPRoute supply unchanged, from ward.lab on town-gw to store/stock
-        found: 'route == null ? "the HTTPRoute was deleted" : "from " + route.spec.?hostnames.orValue(["any hostname"]).join(", ") + " on " + parentRefs(route).map(p, p.name).join(", ") + " to " + routeRules(route).map(r, r.backendRefs.map(b, b.?namespace.orValue("ward") + "/" + b.name)).flatten().join(", ")'
-      - that: >-
-          route != null && route.spec.parentRefs.all(p, !has(p.sectionName) && !has(p.port)) && route.spec.rules.all(r,
-          r.all(key, key in ["backendRefs", "matches"]) && r.matches == [{"path": {"type": "PathPrefix", "value": "/"}}] &&
-          r.backendRefs.all(b, b.port == 8080 && b.weight == 1 && !has(b.filters)))
-        expect: the original matches, filters and ports of HTTPRoute supply
-        found: 'route == null ? "the HTTPRoute was deleted" : "the HTTPRoute was modified"'
+  - id: route-kept
+    kind: unchanged
+    title: The HTTPRoute is unchanged
+    why: The route belongs to another team, and only lacks permission to attach and to reach its backend.
+    weight: 5
+    objects:
+      - {resource: httproutes.gateway.networking.k8s.io, namespace: ward, name: supply, allowRecreate: true}
 explanation: |
   A reference across namespaces needs the consent of both sides. A listener's `allowedRoutes` defines which namespaces
   may attach routes to the Gateway. A ReferenceGrant in the namespace of the Service defines which routes may use that

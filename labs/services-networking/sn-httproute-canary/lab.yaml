@@ -88,9 +88,11 @@ checks:
           u.backendRefs.exists(two, two.name == "till-v2" && two.weight > 0 &&
           one.weight * __SHARE__ in [two.weight * (100 - __SHARE__), two.weight * __REST__]))))
         expect: a rule that sends __SHARE__% to till-v2 and the rest to till-v1
+        main: true
         found: objects.map(r, routeRules(r).map(u, u.backendRefs.map(b, b.name + " with weight " + string(b.weight)))).flatten()
       - that: one.spec.replicas == 2 && two.spec.replicas == 1
         expect: 2 replicas of till-v1 and 1 replica of till-v2
+        main: true
         found: '(one == null ? "0" : string(one.spec.replicas)) + " and " + (two == null ? "0" : string(two.spec.replicas))'
       - that: 'routes.all(r, r.metadata.namespace == "market")'
         expect: no HTTPRoute in another namespace

@@ -78,6 +78,7 @@ checks:
         expect: 301 https://museum.lab/__OLD__/7 for http://museum.lab/__OLD__/7
       - that: '!secure.stdout.startsWith("3")'
         expect: no redirect for https://museum.lab/hours
+        main: true
         found: '"status " + secure.stdout'
       - that: >-
           route != null && routeRules(route).exists(r, size(r.matches) == 0 || r.matches.exists(m, matchesOnlyPath(m)))
@@ -126,8 +127,10 @@ checks:
     conditions:
       - that: int(later.stdout.trim()) - int(earlier.stdout.trim()) == 6
         expect: 6 of 6 requests in the log of catalog-next
+        main: true
       - that: '!responses.stdout.contains("catalog-next")'
         expect: no responses from catalog-next
+        main: true
         found: '"clients get responses from catalog-next"'
 explanation: |
   Filters change how a rule handles a request. `RequestRedirect` responds to the client directly, so its rule has no

@@ -53,9 +53,11 @@ checks:
         expect: type kubernetes.io/tls
       - that: object.?data["tls.crt"].orValue("").startsWith("LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCk1JSUJYVENDQVFPZ0F3SUJBZ0lDQ2w0d0NnWUlLb1pJemowRUF3SXdGREVTTUJBR0ExVUVBd3dKS2k1bGVHRnQKY0d4bE1CNFhEVEkxTURFd01UQXdNREF3TUZvWERUUTFNREV3TVRBd01EQXdNRm93RkRFU01CQUdBMVVFQXd3SgpLaTVsZUdGdGNHeGxNRmt3RXdZSEtvWkl6ajBDQVFZSUtvWkl6ajBEQVFjRFFnQUVsd0NNTjFuTGY0bWo5YStlCnZ3aHJ4RXBZcmYvSW5SVnJzOVdoaE12VE5zTEVYQmdGdXlaQmJHbDgxNTkzbVhhUElxMGZDYlNLOVAvcDlaR1AKV3EvT0k2TkZNRU13REFZRFZSMFRBUUgvQkFJd0FEQVVCZ05WSFJFRURUQUxnZ2txTG1WNFlXMXdiR1V3SFFZRApWUjBPQkJZRUZKa25rSWFmSXpXWlBYd0JkdFNyWVo2YkYxWDBNQW9HQ0NxR1NNNDlCQU1DQTBnQU1FVUNJUURsCnUrTGM5S2ZZQ0U3VXAvMlNLNHY0WXZaZjFTT3dONTUyTVBuck9vaWZ3UUlnYmVjamY1Y3EzK0tlOStzZ1JlT0sKVXZVOU8yYmJvVWxZNW5vTm91L1ltVlE9Ci0tLS0tRU5EIENFUlRJRklDQVRFLS0tLS0")
         expect: the contents of star.crt in tls.crt
+        main: true
         found: '"tls.crt" in object.?data.orValue({}) ? "tls.crt differs from star.crt" : "no tls.crt key"'
       - that: object.?data["tls.key"].orValue("").startsWith("LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0tCk1JR0hBZ0VBTUJNR0J5cUdTTTQ5QWdFR0NDcUdTTTQ5QXdFSEJHMHdhd0lCQVFRZ3JPQlU3MW1pcmI2cUk2UEsKTVhSZlkrTHYyR245bC9TMHM4RStTRkw2R21paFJBTkNBQVNYQUl3M1djdC9pYVAxcjU2L0NHdkVTbGl0LzhpZApGV3V6MWFHRXk5TTJ3c1JjR0FXN0prRnNhWHpYbjNlWmRvOGlyUjhKdElyMC8rbjFrWTlhcjg0agotLS0tLUVORCBQUklWQVRFIEtFWS0tLS0t")
         expect: the contents of star.key in tls.key
+        main: true
         found: '"tls.key" in object.?data.orValue({}) ? "tls.key differs from star.key" : "no tls.key key"'
   - id: tls
     kind: converge

@@ -61,12 +61,14 @@ checks:
     conditions:
       - that: object.spec.listeners.map(l, [l.protocol, string(l.port), l.?hostname.orValue("every name")]) == [["HTTPS", "443", "__HOST__"]]
         expect: a single listener, HTTPS on port 443 for __HOST__
+        main: true
         found: object.spec.listeners.map(l, l.protocol + " on port " + string(l.port) + " for " + l.?hostname.orValue("any hostname"))
       - that: hasCondition(object, "Programmed")
         expect: the condition Programmed=True
         found: object.status.conditions.filter(c, c.type == "Programmed").map(c, "Programmed=" + c.status + " (" + c.reason + ")")
       - that: route != null && parentRefs(route).exists(p, p.name == "parcel-gw")
         expect: HTTPRoute parcel-route with the parent parcel-gw
+        main: true
         found: 'route == null ? "no HTTPRoute named parcel-route in namespace post" : "parentRefs [" + parentRefs(route).map(p, p.name).join(", ") + "]"'
       - that: >-
           route != null && ["letters", "parcels"].all(name, routeRules(route).exists(r, r.matches.exists(m,

@@ -52,6 +52,7 @@ checks:
         found: object.spec.ports.map(p, p.port)
       - that: object.spec.externalTrafficPolicy == "Local"
         expect: an external traffic policy that preserves the client IP address
+        main: true
         found: '"externalTrafficPolicy: " + object.spec.?externalTrafficPolicy.orValue("not set")'
   - id: client
     kind: probe

@@ -64,14 +64,18 @@ checks:
     conditions:
       - that: object.spec.type == "ClusterIP"
         expect: type ClusterIP
+        main: true
       - that: object.spec.?externalIPs.orValue([]) == []
         expect: no external IP addresses
+        main: true
         found: object.spec.externalIPs
       - that: services.filter(s, s.spec.?selector.?paper.orValue("") == "__APP__").all(s, s.metadata.name == "__APP__")
         expect: no other Service for the Deployment
+        main: true
         found: services.filter(s, s.spec.?selector.?paper.orValue("") == "__APP__" && s.metadata.name != "__APP__").map(s, "Service " + s.metadata.name)
       - that: object.spec.ports.map(p, p.?name.orValue("unnamed") + " " + string(p.port)).sort() == ["figures 9100", "page 80"]
         expect: the ports page (80) and figures (9100)
+        main: true
         found: object.spec.ports.map(p, p.?name.orValue("unnamed") + " (" + string(p.port) + ")")
   - id: sticky
     kind: object
@@ -84,9 +88,11 @@ checks:
     conditions:
       - that: object.spec.sessionAffinity == "ClientIP"
         expect: session affinity by client IP address
+        main: true
         found: '"sessionAffinity: " + object.spec.sessionAffinity'
       - that: object.spec.sessionAffinityConfig.clientIP.timeoutSeconds == __MINUTES__ * 60
         expect: a timeout of __MINUTES__ minutes
+        main: true
         found: 'has(object.spec.sessionAffinityConfig) ? string(object.spec.sessionAffinityConfig.clientIP.timeoutSeconds) + " seconds" : "no timeout"'
 explanation: |
   With `sessionAffinity: ClientIP`, kube-proxy sends connections from one IP address to the same Pod. The default

@@ -89,7 +89,7 @@ checks:
     kind: object
     title: Exactly one file is applied, without changes
     why: NetworkPolicies are additive, so a permissive policy stays in effect even when a stricter one is added.
-    weight: 20
+    weight: 15
     resource: networkpolicies.networking.k8s.io
     namespace: __BACK__
     with:
@@ -105,9 +105,13 @@ checks:
           [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__BACK__"}}, "podSelector": {"matchLabels": {"app": "props"}}}], "ports": [{"port": 8080, "protocol": "TCP"}]}])
         expect: the unmodified policies of the least permissive file that works
         found: (front + objects).filter(p, !(p.metadata.name in ["closed", "lookups"])).map(p, p.metadata.name)
-      - that: front.exists(p, p.metadata.name == "lookups" && p.metadata.?generation.orValue(1) == 1)
-        expect: NetworkPolicy lookups unchanged
-        found: 'front.exists(p, p.metadata.name == "lookups") ? "it was modified" : "it was deleted"'
+  - id: lookups-kept
+    kind: unchanged
+    title: NetworkPolicy lookups is unchanged
+    why: The Pods in the namespace depend on this policy for DNS.
+    weight: 5
+    objects:
+      - {resource: networkpolicies.networking.k8s.io, namespace: __FRONT__, name: lookups, allowRecreate: true}
   - id: closed-front
     kind: unchanged
     title: The existing NetworkPolicies in __FRONT__ are unchanged

@@ -61,8 +61,10 @@ checks:
     conditions:
       - that: object.spec.type == "ClusterIP"
         expect: a Service that is reachable only inside the cluster
+        main: true
       - that: 'size(object.spec.?externalIPs.orValue([])) == 0'
         expect: no external IP addresses
+        main: true
         found: 'object.spec.?externalIPs.orValue([])'
   - id: service
     kind: object
@@ -77,6 +79,7 @@ checks:
         expect: the type NodePort
       - that: object.spec.ports.exists(p, p.port == 80 && p.?nodePort.orValue(0) == __PORT__)
         expect: port 80 with node port __PORT__
+        main: true
         found: object.spec.ports.map(p, string(p.port) + ":" + string(p.?nodePort.orValue(0)))
   - id: traffic
     kind: probe

@@ -72,6 +72,7 @@ checks:
         expect: target port __NAME__
       - that: object.spec.ports[0].nodePort == __NODE__
         expect: node port __NODE__
+        main: true
         found: 'object.spec.ports[0].?nodePort.hasValue() ? string(object.spec.ports[0].nodePort) : "no node port"'
   - id: answers
     kind: probe
@@ -86,20 +87,22 @@ checks:
     kind: unchanged
     title: The rest of the Deployment is unchanged
     why: Unrelated changes to replicas, labels or the container can reduce capacity or break the application.
-    weight: 10
+    weight: 5
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true, ignore: [spec.template.spec.containers.*.ports]}
+  - id: other-ports
+    kind: object
+    title: The container has no other port settings
+    why: A hostPort binds the port on the node itself, so only one Pod of the Deployment fits on each node.
+    weight: 5
+    kept: true
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
-    allowRecreate: true
-    condition:
-      that: >-
-        object.spec.replicas == old.spec.replicas && object.spec.selector == old.spec.selector &&
-        object.spec.template.metadata.labels == old.spec.template.metadata.labels && size(object.spec.template.spec.containers) == 1 &&
-        ["name", "image", "args", "command", "env", "envFrom", "resources", "volumeMounts"].all(field,
-        object.spec.template.spec.containers[0][?field].orValue("") == old.spec.template.spec.containers[0][?field].orValue(""))
-      expect: the original replicas, labels and container settings, apart from the new port
-    objects:
-      - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true, ignore: [spec.template.spec.containers.*.ports]}
+    conditions:
+      - that: allContainers(object).all(c, size(containerPorts(c)) <= 1 && containerPorts(c).all(p, !has(p.hostPort) && !has(p.hostIP)))
+        expect: at most one container port, without hostPort or hostIP
+        found: allContainers(object).map(c, containerPorts(c)).flatten()
 explanation: |
   Declaring a container port does not open it, but it gives the number a name that `targetPort` can refer to. The name
   is resolved separately for each Pod.

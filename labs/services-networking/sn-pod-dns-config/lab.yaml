@@ -38,7 +38,7 @@ task: |
   2. Configure the Pod `__HOST__` to use the cluster DNS, so that it can resolve short Service names. You may recreate
      the Pod.
 
-  Do not remove `__HOST__` from the host network.
+  Do not remove `__HOST__` from the host network, and do not change its labels or its container.
 hints:
   - Compare `/etc/resolv.conf` in both workloads, then read `kubectl explain pod.spec.dnsConfig` and `kubectl explain pod.spec.dnsPolicy`.
   - '`dnsConfig` is merged with the settings from `dnsPolicy`, so the Deployment can keep its policy. Option values are strings and must be quoted.'
@@ -57,9 +57,11 @@ checks:
     conditions:
       - that: object.spec.template.spec.?dnsConfig.?searches.orValue([]).exists(s, s in ["__FAR__.svc.cluster.local", "__FAR__.svc.cluster.local."])
         expect: the search domain __FAR__.svc.cluster.local
+        main: true
         found: object.spec.template.spec.?dnsConfig.?searches.orValue([])
       - that: object.spec.template.spec.?dnsConfig.?options.orValue([]).exists(o, o.name == "ndots" && o.?value.orValue("") == "__NDOTS__")
         expect: the option ndots:__NDOTS__
+        main: true
         found: 'object.spec.template.spec.?dnsConfig.?options.orValue([]).map(o, o.name + (has(o.value) ? ":" + o.value : ""))'
   - id: short
     kind: dns
@@ -90,7 +92,7 @@ checks:
     kind: object
     title: Pod __HOST__ uses the host network and the cluster DNS
     why: A node agent needs the host network to access the interfaces and ports of its node.
-    weight: 20
+    weight: 15
     resource: pods
     namespace: __NS__
     name: __HOST__
@@ -98,6 +100,19 @@ checks:
       - that: object.spec.?hostNetwork.orValue(false) == true && object.spec.?dnsPolicy.orValue("") in ["ClusterFirstWithHostNet", "None"]
         expect: a Pod on the host network with a DNS policy that uses the cluster DNS
         found: '(object.spec.?hostNetwork.orValue(false) ? "the host network" : "the Pod network") + " with dnsPolicy " + object.spec.dnsPolicy'
+  - id: host-kept
+    kind: unchanged
+    title: Pod __HOST__ keeps its labels and its container
+    why: A recreated Pod has only the settings in its new manifest.
+    weight: 5
+    objects:
+      - resource: pods
+        namespace: __NS__
+        name: __HOST__
+        allowRecreate: true
+        fields: [metadata.labels, spec.containers]
+        # The mount of the ServiceAccount token has a random name.
+        ignore: [spec.containers.*.volumeMounts]
 explanation: |
   The default `dnsPolicy: ClusterFirst` uses the cluster DNS, except for Pods with `hostNetwork: true`. For those, it
   falls back to `Default`, which is the resolver of the node. Use `ClusterFirstWithHostNet` for such Pods.

@@ -59,6 +59,7 @@ checks:
         found: object.spec.containers.map(c, c.name)
       - that: containerStatuses(object).filter(s, s.ready).size() == 2
         expect: 2 ready containers
+        main: true
         found: string(containerStatuses(object).filter(s, s.ready).size())
   - id: answers
     kind: probe

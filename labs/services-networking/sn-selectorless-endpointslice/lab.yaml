@@ -56,6 +56,7 @@ checks:
         found: object.spec.?ports.orValue([]).map(p, p.port)
       - that: size(object.spec.?selector.orValue({})) == 0
         expect: no selector
+        main: true
         found: object.spec.selector
   - id: endpoints
     kind: object
@@ -71,6 +72,7 @@ checks:
       # kube-proxy only uses the first address of each endpoint.
       - that: endpoints(objects).map(e, e.address).distinct().sort() == ["__A__", "__B__"].sort()
         expect: two separate endpoints, __A__ and __B__
+        main: true
         found: 'objects.map(s, endpoints(s).map(e, e.addresses.join(" and ") + (size(e.addresses) > 1 ? " in one endpoint" : ""))).flatten()'
       - that: objects.all(s, endpoints(s).all(e, e.ready))
         expect: all endpoints ready
@@ -79,11 +81,13 @@ checks:
           size(objects) > 0 && objects.filter(s, size(endpoints(s)) > 0).all(s, s.?ports.orValue([]).map(p,
           string(p.port) + "/" + p.?protocol.orValue("TCP")) == ["443/TCP"])
         expect: endpoint port 443/TCP
+        main: true
         found: objects.map(s, s.?ports.orValue([]).map(p, string(p.port) + "/" + p.?protocol.orValue("TCP"))).flatten()
       - that: >-
           service != null && objects.filter(s, size(endpoints(s)) > 0).all(s, s.ports.all(p,
           p.?name.orValue("") == service.spec.ports[0].?name.orValue("")))
         expect: the same port name in the Service and its endpoints
+        main: true
         found: 'service == null ? "no Service named __NAME__" : service.spec.?ports[?0].?name.orValue("an unnamed port") + " in the Service, " + objects.map(s, s.?ports.orValue([]).map(p, p.?name.orValue("") == "" ? "an unnamed port" : p.name)).flatten().join(", ") + " in the endpoints"'
   - id: answers
     kind: probe

@@ -110,6 +110,7 @@ checks:
         found: service.spec.ports.map(p, p.port)
       - that: objects.exists(s, s.ports.exists(p, p.port == 80) && s.endpoints.exists(e, e.targetRef.name.startsWith("timetable-")))
         expect: port 80 of the timetable Pods as endpoints
+        main: true
         found: '"no such endpoints"'
   - id: existing
     kind: unchanged

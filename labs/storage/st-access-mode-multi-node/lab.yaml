@@ -56,6 +56,7 @@ checks:
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
       - that: '"ReadWriteMany" in object.spec.accessModes'
         expect: an access mode that allows writes from several nodes
+        main: true
         found: object.spec.accessModes
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
         expect: a request of __SIZE__
@@ -76,9 +77,11 @@ checks:
     conditions:
       - that: object.spec.replicas == 2 && replicas(object).available == 2 && object.status.replicas == 2
         expect: 2 available replicas
+        main: true
         found: describeRollout(object)
       - that: size(pods) == 2 && size(pods.map(p, nodeName(p)).distinct()) == 2
         expect: 2 Pods on different nodes
+        main: true
         found: 'pods.map(p, has(p.spec.nodeName) ? "a Pod on " + p.spec.nodeName : "an unscheduled Pod")'
       - that: >-
           mounts(object).exists(m, m.container == object.spec.template.spec.containers[0].name &&

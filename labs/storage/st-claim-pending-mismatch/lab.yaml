@@ -52,9 +52,11 @@ checks:
         expect: status Bound
       - that: object.spec.volumeName == "shelf-c"
         expect: the smallest PersistentVolume that meets the requirements
+        main: true
         found: 'object.spec.?volumeName.orValue("") == "" ? "no PersistentVolume" : "PersistentVolume " + object.spec.volumeName'
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) >= 0
         expect: a request of at least __SIZE__
+        main: true
         found: object.spec.resources.requests.storage
       - that: '"ReadWriteMany" in object.spec.accessModes'
         expect: an access mode that allows writes from several nodes

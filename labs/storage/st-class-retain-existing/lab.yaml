@@ -57,9 +57,11 @@ checks:
         found: '"it is not allowed"'
       - that: 'object.provisioner == "rancher.io/local-path" && object.volumeBindingMode == "WaitForFirstConsumer" && object.?parameters.?nodePath.orValue("no parameter nodePath") == "/opt/local-path-provisioner"'
         expect: the original provisioner, binding mode and parameters
+        main: true
       - that: >-
           ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")
         expect: the class is marked as default
+        main: true
         found: '"it is not marked as default"'
   - id: existing
     kind: object
@@ -95,7 +97,10 @@ checks:
           begin.all(b, objects.exists(v, v.metadata.uid == b.metadata.uid && !has(v.metadata.deletionTimestamp)) &&
           claims.exists(c, c.metadata.uid == b.spec.claimRef.uid && !has(c.metadata.deletionTimestamp)))
         expect: all original PersistentVolumes and PVCs
-        found: '"one of them was deleted"'
+        found: >-
+          begin.filter(b, !objects.exists(v, v.metadata.uid == b.metadata.uid && !has(v.metadata.deletionTimestamp)) ||
+          !claims.exists(c, c.metadata.uid == b.spec.claimRef.uid && !has(c.metadata.deletionTimestamp)))
+          .map(b, "PVC " + b.spec.claimRef.name + " or its volume was deleted")
 explanation: |
   `reclaimPolicy` is immutable, so the StorageClass must be deleted and created again. That is safe: volumes and PVCs refer
   to a class only by name, and stay bound. Start from the class's own YAML to keep its parameters and its default

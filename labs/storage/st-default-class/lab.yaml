@@ -54,6 +54,7 @@ checks:
       - that: >-
           ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")
         expect: the annotation that marks the default StorageClass, set to "true"
+        main: true
         found: '"storageclass.kubernetes.io/is-default-class" in object.metadata.?annotations.orValue({}) ? "the value \"" + object.metadata.annotations["storageclass.kubernetes.io/is-default-class"] + "\"" : "no such annotation"'
   - id: only-one
     kind: absent

@@ -58,6 +58,7 @@ checks:
         expect: the provisioner rancher.io/local-path
       - that: object.reclaimPolicy == "Retain"
         expect: the reclaim policy Retain
+        main: true
       - that: object.?allowVolumeExpansion.orValue(false)
         expect: volume expansion allowed
         found: '"volume expansion is not allowed"'
@@ -87,6 +88,7 @@ checks:
         expect: status Bound
       - that: volumes.exists(v, v.metadata.name == object.spec.?volumeName.orValue("") && v.spec.persistentVolumeReclaimPolicy == "Retain")
         expect: a PersistentVolume with the reclaim policy Retain
+        main: true
         found: volumes.filter(v, v.metadata.name == object.spec.?volumeName.orValue("")).map(v, "the reclaim policy " + v.spec.persistentVolumeReclaimPolicy)
   - id: mounted
     kind: converge
@@ -106,6 +108,7 @@ checks:
           object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name &&
           m.mountPath.matches("^__MOUNT__/?$")))
         expect: PVC __CLAIM__ mounted at __MOUNT__
+        main: true
         found: describeMounts(object)
   - id: survives
     kind: converge

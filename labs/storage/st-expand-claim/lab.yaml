@@ -104,10 +104,12 @@ checks:
     conditions:
       - that: object.status.phase == "Bound" && quantity(object.spec.resources.requests.storage).compareTo(quantity("1Gi")) > 0
         expect: a Bound PVC that requests more than 1Gi
+        main: true
         found: '"a " + object.status.phase + " PVC that requests " + object.spec.resources.requests.storage'
       - that: >-
           vintner != null && replicas(vintner).available == 1 && volumes(vintner).exists(v, v.claimName == "__CLAIM__")
         expect: 1 available replica of vintner that uses PVC __CLAIM__
+        main: true
         found: 'vintner == null ? "no Deployment named vintner" : string(replicas(vintner).available) + " available, using the PVCs [" + volumes(vintner).filter(v, has(v.persistentVolumeClaim)).map(v, v.persistentVolumeClaim.claimName).join(", ") + "]"'
 explanation: |
   A PVC can only be expanded while its StorageClass has `allowVolumeExpansion: true`, and a volume can never shrink. You

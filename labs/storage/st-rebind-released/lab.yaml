@@ -61,6 +61,7 @@ checks:
         expect: status Bound
       - that: object.spec.volumeName == "__DISK__"
         expect: PersistentVolume __DISK__
+        main: true
         found: 'object.spec.?volumeName.orValue("") == "" ? "no PersistentVolume" : "PersistentVolume " + object.spec.volumeName'
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("400Mi")) == 0
         expect: a request of 400Mi
@@ -83,6 +84,7 @@ checks:
           volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.name == v.name &&
           m.mountPath == "/var/ledger"))
         expect: PVC __CLAIM__ mounted at /var/ledger
+        main: true
         found: describeMounts(object)
   - id: records
     kind: converge

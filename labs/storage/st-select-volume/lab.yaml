@@ -57,6 +57,7 @@ checks:
         expect: status Bound
       - that: marked.exists(v, v.metadata.name == object.spec.?volumeName.orValue(""))
         expect: the PersistentVolume labeled tier=__TIER__
+        main: true
         found: 'object.spec.?volumeName.orValue("") == "" ? "no PersistentVolume" : "PersistentVolume " + object.spec.volumeName'
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0 && object.spec.accessModes == ["ReadWriteOnce"]
         expect: a request of __SIZE__ with access mode ReadWriteOnce
@@ -77,9 +78,11 @@ checks:
           object.spec.?selector.?matchExpressions.orValue([]).exists(e, e.key == "tier" && (e.operator == "In" && e.values == ["__TIER__"] || e.operator == "NotIn" && size(e.values) >= 3)) ||
           !has(object.metadata.annotations) || !("pv.kubernetes.io/bound-by-controller" in object.metadata.annotations)
         expect: a PVC that only matches the volume labeled tier=__TIER__
+        main: true
         found: 'has(object.spec.selector) ? "a selector that does not require tier=__TIER__" : "a PVC that matches any volume of its class"'
       - that: marked.exists(v, v.metadata.name == object.spec.?volumeName.orValue(""))
         expect: a PVC for the volume labeled tier=__TIER__
+        main: true
         found: 'object.spec.?volumeName.orValue("") == "" ? "no PersistentVolume" : "PersistentVolume " + object.spec.volumeName'
   - id: pod
     kind: converge
@@ -100,6 +103,7 @@ checks:
           volumes(object).exists(v, v.claimName == "__CLAIM__" && object.spec.containers[0].volumeMounts.exists(m,
           m.name == v.name && m.mountPath.matches("^/treasure/?$")))
         expect: PVC __CLAIM__ mounted at /treasure
+        main: true
         found: describeMounts(object)
   - id: volumes-kept
     kind: unchanged

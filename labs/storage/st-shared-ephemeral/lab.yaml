@@ -62,12 +62,14 @@ checks:
         found: object.spec.volumes.filter(v, has(v.emptyDir)).map(v, "emptyDir " + v.name + " backed by disk")
       - that: object.spec.volumes.exists(v, has(v.emptyDir) && has(v.emptyDir.sizeLimit) && quantity(v.emptyDir.sizeLimit).compareTo(quantity("__LIMIT__")) == 0)
         expect: a size limit of __LIMIT__
+        main: true
         found: object.spec.volumes.filter(v, has(v.emptyDir)).map(v, v.emptyDir.?sizeLimit.orValue("no limit"))
       - that: >-
           object.spec.volumes.exists(v, has(v.emptyDir) && v.emptyDir.?medium.orValue("") == "Memory" &&
           has(v.emptyDir.sizeLimit) && ["mash", "tap"].all(n, object.spec.containers.exists(c, c.name == n &&
           volumeMounts(c).exists(m, m.name == v.name && m.mountPath == "__SCRATCH__"))))
         expect: the same size-limited, memory-backed volume at __SCRATCH__ in both containers
+        main: true
         found: object.spec.containers.map(c, volumeMounts(c).filter(m, m.mountPath.matches("^__SCRATCH__/?$")).map(m, "volume " + m.name)[?0].orValue("no volume") + " in " + c.name)
   - id: projected
     kind: object
@@ -89,6 +91,7 @@ checks:
           m.mountPath.startsWith("/etc/brew") || object.spec.volumes.exists(v, v.name == m.name && has(v.projected) &&
           v.projected.sources.exists(s, has(s.configMap) && s.configMap.name == "brew"))))
         expect: no mount of the projected volume or at /etc/brew in mash
+        main: true
         found: object.spec.containers.filter(c, c.name == "mash").map(c, c.volumeMounts).flatten().filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, "volume " + m.name + " at " + m.mountPath)
   - id: shared
     kind: converge
@@ -106,11 +109,13 @@ checks:
     conditions:
       - that: object.status.containerStatuses.all(c, c.ready) && size(object.status.containerStatuses) == 2
         expect: 2 ready containers
+        why: A Pod is ready only when all of its containers keep running.
         found: 'object.status.containerStatuses.map(c, c.name + (c.ready ? " is ready" : " is not ready"))'
       - that: >-
           object.spec.containers.exists(c, c.name == "tap" && c.command == ["sh", "-c", "sleep 1d"] && !has(c.args)) &&
           object.spec.containers.exists(c, c.name == "mash" && size(c.command) == 3 && c.command[2].startsWith("mkdir -p __SCRATCH__; echo") && !has(c.args))
         expect: the original commands from pod.yaml
+        why: The commands define which file the containers write and read.
         found: object.spec.containers.map(c, c.name + " runs " + commandLine(c).join(" ")).join("; ")
   - id: files
     kind: converge
@@ -143,6 +148,7 @@ checks:
         found: '"no downward API item for metadata.labels"'
       - that: object.spec.volumes.filter(v, has(v.projected) && !v.name.startsWith("kube-api-access-")).map(v, v.projected.sources.map(s, s.?configMap.?items.orValue([]) + s.?secret.?items.orValue([]) + s.?downwardAPI.?items.orValue([])).flatten()).flatten().map(i, i.path).sort() == ["labels", "pin", "recipe.txt"]
         expect: the files labels, pin and recipe.txt
+        main: true
         found: object.spec.volumes.filter(v, has(v.projected) && !v.name.startsWith("kube-api-access-")).map(v, v.projected.sources.map(s, s.?configMap.?items.orValue([]) + s.?secret.?items.orValue([]) + s.?downwardAPI.?items.orValue([])).flatten()).flatten().map(i, i.path).sort()
 explanation: |
   An `emptyDir` volume exists for as long as its Pod does, and all containers that mount the same volume see the same

@@ -92,6 +92,7 @@ checks:
         found: claims.map(c, c.metadata.name + " (" + c.?status.?phase.orValue("Pending") + ")")
       - that: claims.all(c, c.metadata.name == "data-abacus-0")
         expect: no PVC other than data-abacus-0
+        main: true
         found: claims.map(c, c.metadata.name)
       - that: >-
           claims.filter(c, c.metadata.name == "data-abacus-0").all(c, c.spec.?storageClassName.orValue("") == "__CLASS__" &&

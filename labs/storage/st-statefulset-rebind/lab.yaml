@@ -52,9 +52,11 @@ checks:
     conditions:
       - that: objects.exists(c, c.metadata.name == "data-gazetteer-0" && c.status.phase == "Bound" && c.spec.volumeName == "__FIRST__")
         expect: data-gazetteer-0 bound to its original volume
+        main: true
         found: '(objects.filter(c, c.metadata.name == "data-gazetteer-0").map(c, c.status.phase == "Bound" ? "bound to " + c.spec.volumeName : c.status.phase) + ["no such PVC"])[0]'
       - that: objects.exists(c, c.metadata.name == "data-gazetteer-1" && c.status.phase == "Bound" && c.spec.volumeName == "__SECOND__")
         expect: data-gazetteer-1 bound to its original volume
+        main: true
         found: '(objects.filter(c, c.metadata.name == "data-gazetteer-1").map(c, c.status.phase == "Bound" ? "bound to " + c.spec.volumeName : c.status.phase) + ["no such PVC"])[0]'
   - id: ready
     kind: converge

@@ -57,14 +57,18 @@ checks:
     conditions:
       - that: quantity(object.spec.capacity.storage).compareTo(quantity("1Gi")) == 0
         expect: a capacity of 1Gi
+        main: true
         found: object.spec.capacity.storage
       - that: object.spec.accessModes == ["ReadWriteOnce"]
         expect: the access mode ReadWriteOnce
+        main: true
       - that: object.spec.storageClassName == "manual"
         expect: StorageClass manual
+        main: true
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
       - that: object.spec.?hostPath.?path.orValue("").matches("^/srv/__VOLUME__/?$")
         expect: the hostPath /srv/__VOLUME__
+        main: true
         found: object.spec.?hostPath.?path.orValue("no hostPath")
   - id: bound
     kind: converge
@@ -79,6 +83,7 @@ checks:
         expect: status Bound
       - that: object.spec.volumeName == "__VOLUME__"
         expect: PersistentVolume __VOLUME__
+        main: true
         found: 'object.spec.?volumeName.orValue("") == "" ? "no PersistentVolume" : "PersistentVolume " + object.spec.volumeName'
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
         expect: a request of __SIZE__
@@ -102,6 +107,7 @@ checks:
           mounts(object).exists(m, m.container == object.spec.containers[0].name && m.volume.claimName == "__CLAIM__" &&
           m.mountPath == "__MOUNT__" && !m.readOnly)
         expect: PVC __CLAIM__ mounted read-write at __MOUNT__
+        main: true
         found: describeMounts(object)
       - that: shortImage(object.spec.containers[0].image) == "busybox:1.37"
         expect: the image busybox:1.37
@@ -128,7 +134,7 @@ checks:
         found: the Pod is not running, or the file is missing or lacks the word
       - run: >-
           ssh controlplane 'kubectl exec -n __SPACE__ miller -- rm __MOUNT__/first.txt;
-          kubectl get pod miller -n __SPACE__ -o yaml | kubectl replace --force --grace-period=0 -f -'
+          kubectl get pod miller -n __SPACE__ -o json | jq "del(.spec.ephemeralContainers)" | kubectl replace --force --grace-period=0 -f -'
         expect: a Pod miller that can be recreated
         found: the Pod cannot be recreated
       - sleep 30
@@ -144,6 +150,7 @@ checks:
           object.spec.containers[0].?lifecycle.?postStart.?exec.?command.orValue([]) +
           env(object.spec.containers[0]).map(e, e.value)).exists(w, w.contains("__WORD__"))
         expect: a container that writes the word __WORD__ on startup
+        main: true
         found: '"the command [" + commandLine(object.spec.containers[0]).join(" ") + "]"'
 explanation: |
   With static provisioning, `storageClassName` only has to match between the PVC and the PersistentVolume. No

@@ -62,6 +62,7 @@ checks:
         found: '"the provisioner " + object.provisioner'
       - that: object.volumeBindingMode == "WaitForFirstConsumer"
         expect: a binding mode that waits for a Pod to use the PVC
+        main: true
         found: '"volumeBindingMode: " + object.volumeBindingMode'
   - id: volume
     kind: object
@@ -78,6 +79,7 @@ checks:
           size(nodeSelectorTerms(object)) > 0 && nodeSelectorTerms(object).all(t, requiresLabel(t,
           "kubernetes.io/hostname", "__NODE__"))
         expect: node affinity for the hostname __NODE__ only
+        main: true
         found: nodeSelectorTerms(object).map(t, describeRequirements(t))
       - that: quantity(object.spec.capacity.storage).compareTo(quantity("2Gi")) == 0 && object.spec.accessModes == ["ReadWriteOnce"]
         expect: a capacity of 2Gi with access mode ReadWriteOnce
@@ -108,6 +110,7 @@ checks:
         found: object.status.phase + " on " + object.spec.?nodeName.orValue("no node")
       - that: '!has(object.spec.nodeSelector) && !has(object.spec.affinity) && !object.metadata.?managedFields.orValue([]).exists(m, m.manager.startsWith("kubectl") && "f:nodeName" in m.?fieldsV1[?"f:spec"].orValue({}))'
         expect: a Pod without nodeName, nodeSelector or affinity
+        main: true
         found: '"a Pod that sets " + (has(object.spec.nodeSelector) ? "nodeSelector" : has(object.spec.affinity) ? "affinity" : "nodeName")'
       - that: >-
           object.spec.containers[0].image.matches("^(docker[.]io/)?(library/)?busybox:1[.]37$") &&

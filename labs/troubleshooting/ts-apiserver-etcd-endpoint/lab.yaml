@@ -65,7 +65,16 @@ checks:
         found: '"kube-apiserver" in host.processes ? "--etcd-servers=" + host.processes["kube-apiserver"].flags[?"etcd-servers"].orValue("") : "kube-apiserver is not running"'
       - that: '["etcd-cafile", "etcd-certfile", "etcd-keyfile"].all(f, host.processes["kube-apiserver"].flags[?f].orValue("-") in host.files)'
         expect: kube-apiserver using an existing CA file, client certificate and key for etcd
+        main: true
         found: '"kube-apiserver" in host.processes ? ["etcd-cafile", "etcd-certfile", "etcd-keyfile"].filter(f, !(host.processes["kube-apiserver"].flags[?f].orValue("-") in host.files)).map(f, "--" + f + " does not name an existing file").join(", ") : "kube-apiserver is not running"'
+      - that: >-
+          [host.processes["kube-apiserver"].hostPaths].all(paths, host.files["/etc/kubernetes/pki/etcd/ca.crt"].certificates.all(ca,
+          ca in host.files[paths["etcd-cafile"]].certificates && host.files[paths["etcd-certfile"]].certificates[0].issuer == ca.subject))
+        expect: kube-apiserver and etcd trusting each other's certificates
+        found: >-
+          !("kube-apiserver" in host.processes) ? "kube-apiserver is not running" :
+          ["etcd-cafile", "etcd-certfile"].map(f, "--" + f + "=" + host.processes["kube-apiserver"].flags[?f].orValue("")).join(" ")
+        main: true
   - id: works
     kind: converge
     title: New workloads are scheduled and run

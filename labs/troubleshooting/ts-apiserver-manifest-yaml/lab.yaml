@@ -61,15 +61,18 @@ checks:
     conditions:
       - that: '"kube-apiserver" in host.processes && duration(host.processes["kube-apiserver"].flags[?"request-timeout"].orValue("1m0s")) == duration("__TIMEOUT__")'
         expect: kube-apiserver running with a request timeout of __TIMEOUT__
+        main: true
         found: '"kube-apiserver" in host.processes ? "a request timeout of " + host.processes["kube-apiserver"].flags[?"request-timeout"].orValue("1m0s (the default)") : "kube-apiserver is not running"'
       - that: host.processes["kube-apiserver"].flags["enable-admission-plugins"] == "NodeRestriction" && host.processes["kube-apiserver"].flags["authorization-mode"] == "Node,RBAC" && host.processes["kube-apiserver"].flags["secure-port"] == "6443"
         expect: kube-apiserver running with its original admission plugins, authorization modes and port
+        main: true
         found: '"kube-apiserver" in host.processes ? ["enable-admission-plugins", "authorization-mode", "secure-port"].map(f, "--" + f + "=" + host.processes["kube-apiserver"].flags[?f].orValue("(not set)")).join(" ") : "kube-apiserver is not running"'
       - that: >-
           [[old["/etc/kubernetes/manifests/kube-apiserver.yaml"].lines.filter(l, l.startsWith("- --")).map(l, l.substring(2)),
           host.processes[?"kube-apiserver"].?argv.orValue([]).filter(a, a.startsWith("--"))]].map(v, (v[0] + v[1])
           .filter(f, !f.startsWith("--request-timeout") && !(f in v[0] && f in v[1])).map(f, f.split("=")[0]).distinct())[0] == []
         expect: no changes to the other flags
+        main: true
         found: >-
           !("kube-apiserver" in host.processes) ? "kube-apiserver is not running" : "changes to " +
           [[old["/etc/kubernetes/manifests/kube-apiserver.yaml"].lines.filter(l, l.startsWith("- --")).map(l, l.substring(2)),

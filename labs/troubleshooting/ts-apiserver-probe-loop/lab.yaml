@@ -61,10 +61,14 @@ checks:
     conditions:
       - that: '["livenessProbe", "readinessProbe", "startupProbe"].all(p, object.spec.containers[0][p].httpGet.port in ["probe-port", 6443] && object.spec.containers[0][p].httpGet.?scheme.orValue("HTTP") == "HTTPS")'
         expect: liveness, readiness and startup probes that use HTTPS on the API server's port
+        main: true
         found: '["livenessProbe", "readinessProbe", "startupProbe"].map(p, p + ": " + object.?spec.?containers[?0][?p].?httpGet.?scheme.orValue("no HTTPS request") + ", port " + string(object.?spec.?containers[?0][?p].?httpGet.?port.orValue("not set"))).join("; ")'
       - that: '[["livenessProbe", 8, 10, 10], ["readinessProbe", 3, 1, 0], ["startupProbe", 24, 10, 10]].all(was, [object.spec.containers[0][was[0]]].all(p, p.?failureThreshold.orValue(3) <= was[1] && p.?periodSeconds.orValue(10) <= was[2] && p.?initialDelaySeconds.orValue(0) <= was[3] && p.?timeoutSeconds.orValue(1) <= 15))'
         expect: no probe threshold, delay, period or timeout above its original value
-        found: '"a probe was relaxed or removed"'
+        main: true
+        found: >-
+          ["livenessProbe", "readinessProbe", "startupProbe"].map(name, name + (name in object.spec.containers[0] ?
+          [object.spec.containers[0][name]].map(p, p.filter(k, k.endsWith("Seconds") || k == "failureThreshold").map(k, " " + k + "=" + string(p[k])).join(""))[0] : " removed"))
   - id: port
     kind: host
     title: The API server's port is unchanged

@@ -58,6 +58,7 @@ checks:
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
       - that: plugins.exists(p, nodeName(p) == "__NODE__" && hasCondition(p, "Ready"))
         expect: a ready flannel Pod on __NODE__
+        main: true
         found: 'plugins.exists(p, nodeName(p) == "__NODE__") ? "the flannel Pod on __NODE__ is not ready" : "no flannel Pod on __NODE__"'
   - id: across
     kind: probe

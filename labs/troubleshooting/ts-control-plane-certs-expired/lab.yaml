@@ -81,9 +81,11 @@ checks:
     conditions:
       - that: 'host.files["/etc/kubernetes/scheduler.conf"].certificates.exists(c, !c.isCA && c.notAfter > host.now + duration("7200h")) && timestamp(scheduler.status.containerStatuses[0].state.running.startedAt) >= host.files["/etc/kubernetes/scheduler.conf"].at'
         expect: kube-scheduler restarted after its certificate was renewed
+        main: true
         found: '"kube-scheduler is not running with a renewed certificate"'
       - that: 'host.files["/etc/kubernetes/controller-manager.conf"].certificates.exists(c, !c.isCA && c.notAfter > host.now + duration("7200h")) && timestamp(manager.status.containerStatuses[0].state.running.startedAt) >= host.files["/etc/kubernetes/controller-manager.conf"].at'
         expect: kube-controller-manager restarted after its certificate was renewed
+        main: true
         found: '"kube-controller-manager is not running with a renewed certificate"'
   - id: kubectl
     kind: host
@@ -97,9 +99,11 @@ checks:
     conditions:
       - that: host.name == "controlplane" && nodes.status == 0
         expect: candidate can list the nodes using ~/.kube/config
+        main: true
         found: '"kubectl get nodes fails for candidate"'
       - that: host.files["/home/candidate/.kube/config"].owner == "candidate"
         expect: ~/.kube/config owned by candidate
+        main: true
         found: '"/home/candidate/.kube/config" in host.files ? "the file is owned by " + host.files["/home/candidate/.kube/config"].owner : "the file does not exist"'
       - that: '!host.files["/home/candidate/.kube/config"].text.contains("insecure-skip-tls-verify: true")'
         expect: TLS verification enabled in ~/.kube/config

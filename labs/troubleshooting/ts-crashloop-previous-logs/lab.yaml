@@ -44,7 +44,7 @@ checks:
     kind: converge
     title: Both replicas are available and stay available
     why: A crashing container serves no traffic, and the delay between restarts grows to five minutes.
-    weight: 50
+    weight: 45
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -57,12 +57,13 @@ checks:
       - that: object.spec.replicas == 2
         expect: 'replicas: 2'
         found: '"replicas: " + string(object.spec.replicas)'
-      - that: object.spec.template.spec.containers[0].command == ["sh", "/opt/start.sh"]
-        expect: the original command, sh /opt/start.sh
-        found: object.spec.template.spec.containers[0].?command.orValue(["no command"]).join(" ")
-      - that: 'object.spec.template.spec.containers[0].?args.orValue([]) == []'
-        expect: the original command, without arguments
-        found: 'object.spec.template.spec.containers[0].?args.orValue([])'
+  - id: command-kept
+    kind: unchanged
+    title: The container's command is unchanged
+    why: A replaced command keeps the container running, but no longer starts the application.
+    weight: 5
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true, fields: [spec.template.spec.containers.*.command, spec.template.spec.containers.*.args]}
   - id: variable
     kind: object
     title: The missing setting references the ConfigMap

@@ -69,6 +69,7 @@ checks:
         found: string(size(["gauge 7 ready", "level __LEVEL__ cm", "level 407 cm"].filter(l, value.exists(v, v.endsWith(l))))) + " of the 3 lines"
       - that: '["no echo, measuring again", "battery below 20 %"].all(l, value.exists(v, v.endsWith(l)))'
         expect: both lines that the container wrote to stderr
+        main: true
         found: string(size(["no echo, measuring again", "battery below 20 %"].filter(l, value.exists(v, v.endsWith(l))))) + " of the 2 lines"
 explanation: |
   Each Pod has a sandbox with its own ID (`crictl pods`), and each container in the sandbox has another ID

@@ -66,6 +66,7 @@ checks:
           value.filter(l, l.contains("__CHECKER__ __CODE__")).map(l, int(l.split(" ")[0].replace("seq=", ""))) == [19, 66, 113, 160, 207, 254, 301, 348,
           395, 442, 489, 536, 583, 630, 677, 724, 771, 818, 865, 912, 959, 1006, 1053, 1100, 1147, 1194]
         expect: all matching lines of the container, oldest first
+        main: true
         found: 'size(value.filter(l, l.contains("__CHECKER__ __CODE__"))) == 26 ? "the lines are modified or in a different order" : "matching lines: " + string(size(value.filter(l, l.contains("__CHECKER__ __CODE__"))))'
 explanation: |
   Without `-c`, `kubectl logs` shows the Pod's first container and prints a notice to stderr. `--all-containers`

@@ -71,9 +71,11 @@ checks:
     conditions:
       - that: 'host.processes.etcd.flags[?"client-cert-auth"].orValue("false") == "true"'
         expect: etcd running with --client-cert-auth=true
+        main: true
         found: '"etcd" in host.processes ? "client certificate authentication is disabled" : "etcd is not running"'
       - that: 'host.processes.?etcd.?flags[?"peer-client-cert-auth"].orValue("false") == "true"'
         expect: etcd running with --peer-client-cert-auth=true
+        main: true
         found: '"etcd" in host.processes ? "peers need no client certificate" : "etcd is not running"'
 explanation: |
   kube-apiserver cannot run without etcd, so when both are down, start with etcd. `crictl logs` shows the first file

@@ -55,12 +55,14 @@ checks:
     conditions:
       - that: charter.data.founded == "1595"
         expect: the original data in ConfigMap atlas/charter (founded=1595)
+        main: true
         found: 'charter == null ? "the ConfigMap does not exist" : "founded=" + charter.?data.?founded.orValue("(not set)")'
       - that: replicas(object).available == 2
         expect: 2 available replicas
         found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
       - that: node.metadata.creationTimestamp < charter.metadata.creationTimestamp
         expect: the original Node objects
+        main: true
         found: 'node == null ? "Node node02 does not exist" : charter == null ? "the original data is missing" : "Node node02 was registered again"'
   - id: directory
     kind: host

@@ -80,9 +80,11 @@ checks:
     conditions:
       - that: objects.all(n, n.metadata.name != "attic")
         expect: namespace attic is deleted
+        main: true
         found: '"the namespace still exists"'
       - that: boxes == null
         expect: no objects left from namespace attic
+        main: true
         found: '"ConfigMap boxes still exists"'
   - id: identity
     kind: host

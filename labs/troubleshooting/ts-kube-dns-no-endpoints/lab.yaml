@@ -70,11 +70,13 @@ checks:
     conditions:
       - that: deployment != null && deployment.spec.replicas == 2
         expect: Deployment coredns with 2 replicas
+        main: true
         found: 'deployment == null ? "the Deployment does not exist" : "replicas: " + string(deployment.spec.replicas)'
       - that: >-
           endpoints(objects).filter(e, e.ready).map(e, e.address).sort() == pods.map(p,
           p.?status.?podIP.orValue("")).sort() && size(pods) == 2
         expect: both CoreDNS Pods as ready endpoints of kube-dns, including after they are recreated
+        main: true
         found: '"ready endpoints: " + string(objects.map(s, size(endpoints(s).filter(e, e.ready && pods.exists(p, p.?status.?podIP.orValue("") == e.addresses[0])))).sum()) + ", CoreDNS Pods: " + string(size(pods))'
   - id: address-kept
     kind: unchanged

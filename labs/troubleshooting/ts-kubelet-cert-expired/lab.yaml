@@ -62,9 +62,9 @@ checks:
     host: __NODE__
     within: 120
     conditions:
-      - that: '(host.files["/etc/kubernetes/kubelet.conf"].text.contains("client-certificate: /var/lib/kubelet/pki/kubelet-client-current.pem") ? host.files["/var/lib/kubelet/pki/kubelet-client-current.pem"] : host.files["/etc/kubernetes/kubelet.conf"]).certificates.exists(c, c.subject.CN == "system:node:__NODE__" && "system:nodes" in c.subject.O && c.notAfter > host.now)'
-        expect: a valid client certificate for system:node:__NODE__ in the group system:nodes
-        found: '!("/etc/kubernetes/kubelet.conf" in host.files) ? "/etc/kubernetes/kubelet.conf does not exist" : host.files[?host.files["/etc/kubernetes/kubelet.conf"].text.contains("kubelet-client-current.pem") ? "/var/lib/kubelet/pki/kubelet-client-current.pem" : "/etc/kubernetes/kubelet.conf"].?certificates.orValue([]).filter(c, !c.isCA).map(c, (c.notAfter > host.now ? "a" : "an expired") + " certificate for " + c.subject.CN)[?0].orValue("no client certificate")'
+      - that: '(host.files["/etc/kubernetes/kubelet.conf"].text.contains("client-certificate: /var/lib/kubelet/pki/kubelet-client-current.pem") ? host.files["/var/lib/kubelet/pki/kubelet-client-current.pem"] : host.files["/etc/kubernetes/kubelet.conf"]).certificates.exists(c, c.subject.CN == "system:node:__NODE__" && c.subject.O == ["system:nodes"] && c.notAfter > host.now)'
+        expect: a valid client certificate for system:node:__NODE__ in the group system:nodes, and no other
+        found: '!("/etc/kubernetes/kubelet.conf" in host.files) ? "/etc/kubernetes/kubelet.conf does not exist" : host.files[?host.files["/etc/kubernetes/kubelet.conf"].text.contains("kubelet-client-current.pem") ? "/var/lib/kubelet/pki/kubelet-client-current.pem" : "/etc/kubernetes/kubelet.conf"].?certificates.orValue([]).filter(c, !c.isCA).map(c, (c.notAfter > host.now ? "a" : "an expired") + " certificate for " + c.subject.CN + " in the groups " + c.subject.?O.orValue([]).join(", "))[?0].orValue("no client certificate")'
   - id: authority
     kind: unchanged
     title: The cluster CA is unchanged

@@ -79,9 +79,11 @@ checks:
     conditions:
       - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") in host.files && host.files[host.files["/var/lib/kubelet/config.yaml"].yaml.authentication.x509.clientCAFile].certificates.exists(c, c.isCA && c.subject.CN == "kubernetes")'
         expect: the kubelet verifies client certificates with the cluster CA
+        main: true
         found: '[host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?authentication.?x509.?clientCAFile.orValue("")].map(f, f == "" ? "no client CA file is configured" : f + (f in host.files ? " does not contain the cluster CA" : " does not exist"))'
       - that: host.processes.?kubelet.?flags[?"anonymous-auth"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?anonymous.?enabled.orValue(false))) == "false"
         expect: anonymous authentication disabled
+        main: true
         found: '"anonymous authentication is enabled"'
 explanation: |
   The kubelet loads `authentication.x509.clientCAFile` at startup and exits if the file does not exist. systemd

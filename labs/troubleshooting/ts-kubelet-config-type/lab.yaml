@@ -71,14 +71,17 @@ checks:
     conditions:
       - that: host.files["/var/lib/kubelet/config.yaml"].yaml.?clusterDNS.orValue([]) == ["10.96.0.10"] && host.files["/var/lib/kubelet/config.yaml"].yaml.clusterDomain == "cluster.local"
         expect: clusterDNS 10.96.0.10 and clusterDomain cluster.local
+        main: true
         found: '"clusterDNS " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?clusterDNS.orValue(["not set"]).join(", ") + " and clusterDomain " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?clusterDomain.orValue("not set")'
       - that: host.files["/var/lib/kubelet/config.yaml"].yaml.staticPodPath == "/etc/kubernetes/manifests" && host.files["/var/lib/kubelet/config.yaml"].yaml.?rotateCertificates.orValue(false) && host.files["/var/lib/kubelet/config.yaml"].yaml.authentication.x509.clientCAFile == "/etc/kubernetes/pki/ca.crt"
         expect: the original staticPodPath, rotateCertificates and clientCAFile
+        main: true
         found: '"staticPodPath " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?staticPodPath.orValue("not set") + ", rotateCertificates " + string(host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?rotateCertificates.orValue("not set")) + ", clientCAFile " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?authentication.?x509.?clientCAFile.orValue("not set")'
       - that: >-
           [[old["/var/lib/kubelet/config.yaml"].yaml, host.files["/var/lib/kubelet/config.yaml"].yaml]].map(v, (v[0].map(k, k) + v[1].map(k, k)).distinct()
           .filter(k, !(k in ["maxPods", "podsPerNode", "podsPerCore"]) && !(k in v[0] && k in v[1] && v[0][k] == v[1][k])))[0] == []
         expect: no other changes in the kubelet configuration
+        main: true
         found: >-
           "changes to " + [[old["/var/lib/kubelet/config.yaml"].yaml, host.files["/var/lib/kubelet/config.yaml"].yaml]].map(v, (v[0].map(k, k) + v[1].map(k, k)).distinct()
           .filter(k, !(k in ["maxPods", "podsPerNode", "podsPerCore"]) && !(k in v[0] && k in v[1] && v[0][k] == v[1][k])))[0].join(", ")

@@ -56,9 +56,8 @@ checks:
     kind: host
     title: The kubelet runs with its other settings
     why: If the other flags are lost, the node's IP address and Pod capacity silently revert to their defaults.
-    weight: 30
+    weight: 25
     host: node01
-    remember: [/var/lib/kubelet/config.yaml]
     conditions:
       - that: has(host.processes.kubelet) && !("pod-infra-container-image" in host.processes.kubelet.flags)
         expect: the kubelet running without the unsupported flag
@@ -67,7 +66,17 @@ checks:
           host.processes.kubelet.flags["node-ip"] == "172.30.2.2" &&
           host.processes.kubelet.flags[?"max-pods"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?maxPods.orValue(110))) == "__PODS__"
         expect: the kubelet running with node IP 172.30.2.2 and a maximum of __PODS__ Pods
+        main: true
         found: 'has(host.processes.kubelet) ? ["node-ip", "max-pods"].map(f, "--" + f + "=" + host.processes.kubelet.flags[?f].orValue("(not set)")).join(" ") : "the kubelet is not running"'
+  - id: config-kept
+    kind: host
+    title: The kubelet configuration has no unrelated changes
+    why: The same file configures DNS, static Pods and authentication for the whole node.
+    weight: 5
+    kept: true
+    host: node01
+    remember: [/var/lib/kubelet/config.yaml]
+    conditions:
       - that: >-
           [[old["/var/lib/kubelet/config.yaml"].yaml, host.files["/var/lib/kubelet/config.yaml"].yaml]].map(v, (v[0].map(k, k) + v[1].map(k, k)).distinct()
           .filter(k, !(k in ["maxPods"]) && !(k in v[0] && k in v[1] && v[0][k] == v[1][k])))[0] == []
@@ -86,9 +95,11 @@ checks:
     conditions:
       - that: hasCondition(object, "Ready")
         expect: node node01 is Ready
+        main: true
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
       - that: *others
         expect: the kubelet running with node IP 172.30.2.2 and a maximum of __PODS__ Pods
+        main: true
         found: 'has(host.processes.kubelet) ? ["node-ip", "max-pods"].map(f, "--" + f + "=" + host.processes.kubelet.flags[?f].orValue("(not set)")).join(" ") : "the kubelet is not running"'
 explanation: |
   The kubelet exits if it is given an unknown flag, and its journal names the flag. `--pod-infra-container-image` has

@@ -45,9 +45,11 @@ checks:
     conditions:
       - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
+        main: true
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
       - that: '!isCordoned(object) && taints(object).all(t, !t.key.startsWith("node.kubernetes.io/"))'
         expect: the node is not cordoned and has no node.kubernetes.io taints
+        main: true
         found: '(isCordoned(object) ? ["cordoned"] : []) + taints(object).map(t, "taint " + t.key + ":" + t.effect)'
   - id: running
     kind: host
@@ -70,9 +72,11 @@ checks:
     conditions:
       - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
+        main: true
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
       - that: host.units.kubelet.active == "active"
         expect: kubelet.service is active
+        main: true
         found: '"kubelet.service is " + host.units.?kubelet.?active.orValue("not installed")'
   - id: same-node
     kind: unchanged

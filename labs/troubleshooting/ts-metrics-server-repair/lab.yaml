@@ -52,9 +52,9 @@ checks:
         found: '"not available (" + conditions(object).map(c, c.?reason.orValue("no reason")).join(", ") + ")"'
   - id: probed
     kind: converge
-    title: metrics-server is ready and keeps its readiness probe
-    why: Without the probe, the Pod is reported as ready even when it cannot collect any metrics.
-    weight: 20
+    title: metrics-server is ready
+    why: The Service of the Metrics API sends requests only to Pods that are ready.
+    weight: 10
     resource: deployments.apps
     namespace: kube-system
     name: metrics-server
@@ -63,14 +63,26 @@ checks:
       - that: replicas(object).available >= 1 && replicas(object).updated == object.spec.replicas && object.status.?unavailableReplicas.orValue(0) == 0
         expect: all metrics-server replicas available and up to date
         found: describeRollout(object)
+  - id: probe-kept
+    kind: converge
+    title: metrics-server keeps its readiness probe
+    why: Without the probe, the Pod is reported as ready even when it cannot collect any metrics.
+    weight: 10
+    kept: true
+    resource: deployments.apps
+    namespace: kube-system
+    name: metrics-server
+    conditions:
       - that: object.spec.template.spec.containers[0].readinessProbe.httpGet.path == "/readyz"
         expect: an HTTP readiness probe for /readyz
         found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? "a readiness probe for " + object.spec.template.spec.containers[0].readinessProbe.?httpGet.?path.orValue("a port or command") : "no readiness probe"'
+        main: true
       - that: >-
           [object.spec.template.spec.containers[0].readinessProbe].all(p, string(p.httpGet.port) in ["https", "10250"] &&
           p.httpGet.scheme == "HTTPS" && [p.?initialDelaySeconds.orValue(0), p.periodSeconds, p.timeoutSeconds, p.failureThreshold] == [20, 10, 1, 3])
         expect: the original port, scheme and timing of the readiness probe
         found: '"the probe was modified"'
+        main: true
   - id: file
     kind: file
     title: nodes.txt lists the nodes by memory usage

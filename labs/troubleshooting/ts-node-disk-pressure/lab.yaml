@@ -69,9 +69,11 @@ checks:
           host.files["/var/lib/kubelet/config.yaml"].yaml.?evictionHard.orValue(null) == null &&
           !("eviction-hard" in host.processes.?kubelet.?flags.orValue({}))
         expect: the kubelet's default eviction thresholds
+        main: true
         found: '"custom hard eviction thresholds are configured"'
       - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?evictionSoft.orValue(null) == null && !("eviction-soft" in host.processes.?kubelet.?flags.orValue({}))'
         expect: no soft eviction thresholds
+        main: true
         found: '"soft eviction thresholds are configured"'
   - id: press
     kind: converge

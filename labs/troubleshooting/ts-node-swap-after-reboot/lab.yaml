@@ -84,24 +84,29 @@ checks:
     conditions:
       - that: host.files["/var/lib/kubelet/config.yaml"].yaml.?failSwapOn.orValue(true) && host.files.filter(p, p == "/etc/default/kubelet" || p == "/var/lib/kubelet/kubeadm-flags.env" || p.contains("kubelet.service")).all(p, !host.files[p].text.contains("fail-swap-on"))
         expect: the kubelet's failSwapOn setting left at its default
+        main: true
         found: '"failSwapOn is overridden"'
       - that: host.files[?"/etc/fstab"].?lines.orValue([]).exists(l, l.startsWith("LABEL=cloudimg-rootfs"))
         expect: the root filesystem's entry in /etc/fstab
+        main: true
         found: '"/etc/fstab" in host.files ? "the entry is missing" : "/etc/fstab does not exist"'
       - that: >-
           [[old["/var/lib/kubelet/config.yaml"].yaml, host.files["/var/lib/kubelet/config.yaml"].yaml]].map(v, (v[0].map(k, k) + v[1].map(k, k)).distinct()
           .filter(k, !(k in v[0] && k in v[1] && v[0][k] == v[1][k])))[0] == []
         expect: the original kubelet configuration
+        main: true
         found: >-
           "changes to " + [[old["/var/lib/kubelet/config.yaml"].yaml, host.files["/var/lib/kubelet/config.yaml"].yaml]].map(v, (v[0].map(k, k) + v[1].map(k, k)).distinct()
           .filter(k, !(k in v[0] && k in v[1] && v[0][k] == v[1][k])))[0].join(", ")
       - that: 'host.processes.?kubelet.?flags.orValue({}).all(f, f in ["bootstrap-kubeconfig", "kubeconfig", "config"])'
         expect: the original kubelet flags
+        main: true
         found: 'host.processes.?kubelet.?flags.orValue({}).map(f, "--" + f)'
       - that: >-
           [old, host.files].map(files, files["/etc/fstab"].lines.filter(l, !l.startsWith("#") && !l.matches("\\sswap\\s"))
           .map(l, l.findAll("\\S+").join(" ")).sort().join(";")).distinct().size() == 1
         expect: the original filesystems in /etc/fstab
+        main: true
         found: '"an entry was added, changed or removed"'
 explanation: |
   By default (`failSwapOn: true`), the kubelet exits if swap is enabled on the node. systemd restarts it every 10

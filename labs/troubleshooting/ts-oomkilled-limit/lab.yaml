@@ -64,12 +64,15 @@ checks:
     conditions:
       - that: object.spec.template.spec.containers[0].?resources.?limits.?memory.hasValue()
         expect: a memory limit on the container
+        main: true
         found: '"no memory limit"'
       - that: quantity(object.spec.template.spec.containers[0].resources.limits.memory).compareTo(quantity("__NEEDS__Mi")) > 0
         expect: a memory limit above __NEEDS__Mi
+        main: true
         found: describeResources(object.spec.template.spec.containers[0])
       - that: quantity(object.spec.template.spec.containers[0].resources.limits.memory).compareTo(quantity("256Mi")) <= 0
         expect: a memory limit within the maximum of the LimitRange
+        main: true
         found: describeResources(object.spec.template.spec.containers[0])
   - id: program-kept
     kind: unchanged

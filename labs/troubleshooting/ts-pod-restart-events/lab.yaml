@@ -55,11 +55,13 @@ checks:
     conditions:
       - that: value.exists(l, l.contains("Killing") && l.matches("__AGENT__-[a-z0-9]{5}"))
         expect: the Event of the deleted Pod
+        main: true
         found: '"no line for the termination of a Pod"'
       - that: >-
           pods.exists(p, p.spec.nodeName == "__FIRST__" && value.exists(l, l.contains("Scheduled") && l.contains(p.metadata.name))) &&
           pods.exists(p, p.spec.nodeName == "__FIRST__" && value.exists(l, l.contains("Started") && l.contains(p.metadata.name)))
         expect: the Events of the new Pod on __FIRST__, from scheduling to start
+        main: true
         found: '"some or all of them are missing"'
       - that: '!pods.exists(p, p.spec.nodeName == "__SECOND__" && value.exists(l, l.contains(p.metadata.name)))'
         expect: no Events of other Pods

@@ -67,9 +67,11 @@ checks:
         found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? "a readiness probe without httpGet" : "no readiness probe"'
       - that: object.spec.template.spec.containers[0].readinessProbe.httpGet.path == "__PATH__"
         expect: a probe for the health endpoint that the application logs
+        main: true
         found: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?path.orValue("no HTTP path")
       - that: string(object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?port.orValue("")) in ["8080", "http"]
         expect: a probe on the application's port, 8080
+        main: true
         found: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?port.orValue("no HTTP port")
   - id: answers
     kind: probe

@@ -54,12 +54,14 @@ checks:
           nodeName(p) == "node02" && p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending",
           "Running"]).map(p, p.spec.containers.map(c, request(c, "memory").asInteger()).sum()).sum())
         expect: a request that leaves room for a rolling update
+        main: true
         found: object.spec.template.spec.containers[0].resources.requests.memory
       - that: >-
           40 * quantity(object.spec.template.spec.containers[0].resources.requests.memory).asInteger() >= 9 * (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p,
           nodeName(p) == "node02" && p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending",
           "Running"]).map(p, p.spec.containers.map(c, request(c, "memory").asInteger()).sum()).sum())
         expect: at least 90% of the largest request that fits
+        main: true
         found: object.spec.template.spec.containers[0].resources.requests.memory
   - id: updated
     kind: converge

@@ -50,7 +50,7 @@ checks:
     kind: object
     title: The Service refers to the application's port by name
     why: With a named target port, the port number can change in the Pods without a change to the Service.
-    weight: 30
+    weight: 25
     resource: services
     namespace: __NS__
     name: __APP__
@@ -62,10 +62,24 @@ checks:
         found: object.spec.ports.map(p, "port " + string(p.port))
       - that: object.spec.ports[0].targetPort == "__NAME__"
         expect: 'targetPort: __NAME__'
+        main: true
         found: '"targetPort: " + string(object.spec.ports[0].targetPort)'
       - that: deployment != null && deployment.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "__NAME__" && p.containerPort == __WEB__)
         expect: container port __WEB__ named __NAME__
+        main: true
         found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(deployment.spec.template.spec.containers[0]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
+  - id: stats-kept
+    kind: object
+    title: The existing container port is unchanged
+    why: Other clients, such as a monitoring system, find this port by its name.
+    weight: 5
+    kept: true
+    resource: services
+    namespace: __NS__
+    name: __APP__
+    with:
+      deployment: {resource: deployments.apps, namespace: __NS__, name: __APP__}
+    conditions:
       - that: deployment != null && deployment.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "stats" && p.containerPort == __STATS__)
         expect: container port __STATS__ still named stats
         found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(deployment.spec.template.spec.containers[0]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'

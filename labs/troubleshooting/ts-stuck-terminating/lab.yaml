@@ -54,9 +54,11 @@ checks:
     conditions:
       - that: size(objects) == 0
         expect: no namespace __OLD__
+        main: true
         found: '"the namespace is " + objects[0].status.phase'
       - that: size(booths) == 0
         expect: no remaining objects of the namespace
+        main: true
         found: booths.map(b, "Booth " + b.metadata.name)
   - id: claim
     kind: converge
@@ -72,9 +74,11 @@ checks:
     conditions:
       - that: '!objects.exists(c, c.metadata.name == "ticket-scans")'
         expect: no PVC ticket-scans
+        main: true
         found: '"the PVC still exists"'
       - that: '!pods.exists(p, volumes(p).exists(v, v.claimName == "ticket-scans"))'
         expect: no Pod that uses ticket-scans
+        main: true
         found: '"a Pod still uses the deleted PVC"'
   - id: pod-kept
     kind: unchanged

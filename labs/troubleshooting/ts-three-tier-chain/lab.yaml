@@ -83,6 +83,7 @@ checks:
         found: 'service == null ? "the Service does not exist" : service.spec.ports.map(p, "port " + string(p.port)).join(", ") + " and the selector [" + service.spec.?selector.orValue({}).map(k, k + "=" + service.spec.selector[k]).join(",") + "]"'
       - that: size(objects) > 0 && objects.all(s, s.?ports.orValue([]).exists(p, p.port == __PORT__))
         expect: endpoints on the port that store listens on, as originally set in ConfigMap store-config
+        main: true
         found: objects.map(s, s.?ports.orValue([]).map(p, "endpoints on port " + string(p.port))).flatten()[?0].orValue("no endpoints")
   - id: password
     kind: object

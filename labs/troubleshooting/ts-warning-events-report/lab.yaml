@@ -69,6 +69,7 @@ checks:
           [all.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason)].all(possible,
           value.all(w, w.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$") || size(value.filter(l, l == w)) <= size(possible.filter(l, l == w))))
         expect: one line with the kind, name and reason for each Warning event
+        main: true
         found: '[events.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason)].map(warnings, "lines that match a Warning event: " + string(size(value.filter(l, l in warnings))) + " of " + string(size(value)) + "; Warning events: " + string(size(warnings)))'
   - id: order
     kind: file
@@ -90,6 +91,7 @@ checks:
           value.filter(l, !l.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$")).map(l, events.filter(e, e.type == "Warning" &&
           e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason == l)[0].metadata.creationTimestamp).isSorted()
         expect: the Warning events sorted by creation time, oldest first
+        main: true
         found: 'value.filter(l, !l.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$")).all(l, events.exists(e, e.type == "Warning" && e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason == l)) ? "a newer event is listed before an older one" : "lines that match no Warning event"'
   - id: count
     kind: file
@@ -109,6 +111,7 @@ checks:
           int(value) >= size(events.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + "/" + e.involvedObject.name).distinct()) &&
           int(value) <= size(all.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + "/" + e.involvedObject.name).distinct())
         expect: the number of distinct objects with Warning events
+        main: true
         found: value
 explanation: |
   By default, `kubectl get events` lists events by name, which starts with the name of the involved object. Sorting by

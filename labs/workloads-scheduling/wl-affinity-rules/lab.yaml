@@ -99,6 +99,7 @@ checks:
           size(requirements(t.preference)) == 1 && t.preference.matchExpressions.all(e, e.key == "disk" &&
           e.operator == "In" && e.values == ["nvme"]))
         expect: a preference for disk=nvme with weight __HIGH__
+        main: true
         found: >-
           preferredTerms(object, "nodeAffinity").map(t, describeRequirements(t.preference).join(" and ") +
           " with weight " + string(t.weight))
@@ -107,6 +108,7 @@ checks:
           size(requirements(t.preference)) == 1 && t.preference.matchExpressions.all(e, e.key == "power" &&
           e.operator == "In" && e.values == ["solar"]))
         expect: a preference for power=solar with weight __LOW__
+        main: true
         found: >-
           preferredTerms(object, "nodeAffinity").map(t, describeRequirements(t.preference).join(" and ") +
           " with weight " + string(t.weight))

@@ -62,9 +62,11 @@ checks:
     conditions:
       - that: object.data["oven.properties"] == "degrees=230\nminutes=35\nsteam=early\n"
         expect: key oven.properties with the exact contents of the file
+        main: true
         found: '"oven.properties" in object.?data.orValue({}) ? "different contents in that key" : "no key oven.properties"'
       - that: object.data.fan == "__SPEED__"
         expect: key fan with the value __SPEED__
+        main: true
         found: object.?data.?fan.orValue("no key fan")
   - id: secret
     kind: object
@@ -91,9 +93,11 @@ checks:
           env(object.spec.template.spec.containers[0]).exists(e, e.name == "FAN" && e.configMap == "oven" &&
           e.key == "fan")
         expect: FAN set from key fan of ConfigMap oven
+        main: true
         found: 'env(object.spec.template.spec.containers[0]).exists(e, e.name == "FAN") ? "FAN is not set from that key" : "no variable FAN"'
       - that: size(env(object.spec.template.spec.containers[0])) == 1 && size(envFrom(object.spec.template.spec.containers[0])) == 0
         expect: FAN as the only environment variable
+        main: true
         found: env(object.spec.template.spec.containers[0]).map(e, e.name) + envFrom(object.spec.template.spec.containers[0]).map(f, "all keys of " + f.configMap + f.secret)
   - id: files
     kind: converge
@@ -141,6 +145,7 @@ checks:
           s.secret.?items.orValue([{"key": "all"}]).all(i, i.?mode.orValue(v.projected.defaultMode) == {"0400":256,
           "0440":288}["__MODE__"])))
         expect: file mode __MODE__ for Secret pantry
+        main: true
         found: volumes(object).filter(v, v.?secret.?secretName.orValue("") == "pantry" || has(v.projected)).map(v, v.?secret.?defaultMode.orValue(v.?projected.?defaultMode.orValue(420))).map(m, "defaultMode 0" + string(m / 64) + string(m / 8 % 8) + string(m % 8) + " (decimal " + string(m) + ")")
   - id: rolled-out
     kind: converge
@@ -156,9 +161,11 @@ checks:
     conditions:
       - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas
+        main: true
         found: describeRollout(object)
       - that: size(pods) > 0 && pods.all(p, size(p.spec.volumes) > 1 && env(p.spec.containers[0]).exists(e, e.name == "FAN"))
         expect: Pods with the variable FAN and the new volumes
+        main: true
         found: 'size(pods) == 0 ? "no Pods" : "Pods without the variable or the volumes"'
 explanation: |
   `--from-file` stores a file byte for byte. `--from-literal=password="$(cat pantry.pass)"` also works. A common mistake is

@@ -55,9 +55,11 @@ checks:
     conditions:
       - that: object.spec.schedule.matches("^\\s*((\\*|0|0-5[0-9])/__EVERY__|" + {10:"0,10,20,30,40,50", 15:"0,15,30,45", 20:"0,20,40"}[__EVERY__] + ")(\\s+[*?](/1)?){4}\\s*$")
         expect: a schedule of every __EVERY__ minutes
+        main: true
         found: object.spec.schedule
       - that: object.spec.concurrencyPolicy == "Forbid"
         expect: a concurrency policy that skips overlapping runs
+        main: true
       - that: object.spec.jobTemplate.spec.template.spec.containers.map(c, c.name + " " + shortImage(c.image)) == ["ringer busybox:1.37"]
         expect: one container named ringer with the image busybox:1.37
       - that: commandLine(object.spec.jobTemplate.spec.template.spec.containers[0]).map(w, w.trim()) in [["sh", "-c", "date; echo ding"], ["/bin/sh", "-c", "date; echo ding"]]
@@ -97,11 +99,13 @@ checks:
     ever:
       - that: object != null && ownedBy(object, "CronJob", "__JOB__")
         expect: Job __JOB__-now created from CronJob __JOB__
+        main: true
         found: 'object == null ? "no such Job" : "a Job that was not created from the CronJob"'
       - that: >-
           object != null && ownedBy(object, "CronJob", "__JOB__") &&
           object.spec.activeDeadlineSeconds == __DEADLINE__ && object.spec.?backoffLimit.orValue(6) == __RETRIES__
         expect: Job __JOB__-now with the CronJob's deadline and retry limit
+        main: true
         found: 'object == null ? "no such Job" : "deadline " + string(object.spec.?activeDeadlineSeconds.orValue("unset")) + ", retry limit " + string(object.spec.?backoffLimit.orValue(6))'
   - id: rang
     kind: converge

@@ -69,6 +69,7 @@ checks:
         expect: a value that is 500 lower than the priority of the telescope Pod
       - that: object.preemptionPolicy == "Never"
         expect: a class that never preempts other Pods
+        main: true
       - that: cronjob.spec.jobTemplate.spec.template.spec.priorityClassName == "__CLASS__"
         expect: the class __CLASS__ in the CronJob's Pod template
   - id: trial

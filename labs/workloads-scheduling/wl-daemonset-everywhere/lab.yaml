@@ -58,8 +58,10 @@ checks:
     conditions:
       - that: object.status.numberReady == 3
         expect: 3 ready Pods
+        main: true
       - that: pods.map(p, nodeName(p)).distinct().sort() == ["controlplane", "node01", "node02"]
         expect: Pods labeled duty=__DUTY__ on controlplane, node01 and node02
+        main: true
         found: pods.map(p, p.spec.?nodeName.orValue("unscheduled")).distinct().sort()
   - id: pods
     kind: object
@@ -72,6 +74,7 @@ checks:
     conditions:
       - that: object.spec.template.metadata.labels.duty == "__DUTY__"
         expect: the Pod label duty=__DUTY__
+        main: true
         found: object.spec.template.metadata.labels
       - that: object.spec.template.spec.containers.map(c, c.name + " " + shortImage(c.image)) == ["lantern busybox:1.37"]
         expect: one container named lantern with the image busybox:1.37
@@ -80,9 +83,11 @@ checks:
         found: commandLine(object.spec.template.spec.containers[0]).join(" ")
       - that: request(object.spec.template.spec.containers[0], "cpu") == quantity("__CPU__")
         expect: a CPU request of __CPU__
+        main: true
         found: describeResources(object.spec.template.spec.containers[0])
       - that: request(object.spec.template.spec.containers[0], "memory") == quantity("32Mi")
         expect: a memory request of 32Mi
+        main: true
         found: describeResources(object.spec.template.spec.containers[0])
   - id: control-plane-kept
     kind: unchanged

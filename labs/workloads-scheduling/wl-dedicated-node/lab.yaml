@@ -58,6 +58,7 @@ checks:
         found: '"__KEY__" in object.metadata.labels ? "__KEY__=" + object.metadata.labels["__KEY__"] : "no label __KEY__"'
       - that: taints(object).exists(t, t.key == "__KEY__" && t.value == "__VALUE__" && t.effect == "NoExecute")
         expect: a taint __KEY__=__VALUE__ that evicts running Pods
+        main: true
         found: describeTaints(object)
       - that: '!isCordoned(object)'
         expect: a schedulable node
@@ -80,9 +81,11 @@ checks:
     conditions:
       - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas after a restart
+        main: true
         found: describeRollout(object)
       - that: size(pods) == 2 && pods.all(p, nodeName(p) == "__NODE__")
         expect: both Pods on __NODE__
+        main: true
         found: pods.map(p, p.spec.?nodeName.orValue("unscheduled"))
       - that: '!tolerations(object).exists(t, has(t.tolerationSeconds) && t.key in ["", "__KEY__"])'
         expect: Pods that can stay on __NODE__

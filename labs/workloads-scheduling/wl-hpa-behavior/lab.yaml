@@ -60,15 +60,17 @@ checks:
         expect: the scale target Deployment __APP__
       - that: object.spec.minReplicas == 2 && object.spec.maxReplicas == __MAX__
         expect: 2 to __MAX__ replicas
+        main: true
         found: string(object.spec.minReplicas) + " to " + string(object.spec.maxReplicas)
       - that: size(object.spec.metrics) == 1 && object.spec.metrics[0].resource.name == "cpu" && object.spec.metrics[0].resource.target.averageUtilization == __TARGET__
         expect: one metric, a CPU utilization of __TARGET__%
+        main: true
         found: 'object.spec.?metrics.orValue([]).map(m, has(m.resource) ? m.resource.name + (has(m.resource.target.averageUtilization) ? " utilization of " + string(m.resource.target.averageUtilization) + "%" : " average value of " + m.resource.target.?averageValue.orValue("0")) : m.type + " metric")'
   - id: calmly
     kind: object
-    title: The scaling behavior is configured
+    title: The scale-down behavior is configured
     why: Scaling down on every short dip in load removes Pods that have to be started again for the next burst.
-    weight: 30
+    weight: 25
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: __APP__
@@ -76,15 +78,27 @@ checks:
       - that: object.spec.?behavior.?scaleDown.?stabilizationWindowSeconds.orValue(300) == __WINDOW__
         expect: a scale-down stabilization window of __WINDOW__ seconds
         found: string(object.spec.?behavior.?scaleDown.?stabilizationWindowSeconds.orValue(300)) + " seconds"
-      - that: object.spec.?behavior.?scaleDown.?policies.orValue([]).map(p, p.type + " " + string(p.value) + " " + string(p.periodSeconds)) == ["Pods 1 __PERIOD__"]
-        expect: one scale-down policy, 1 Pod per __PERIOD__ seconds
-        found: 'object.spec.?behavior.?scaleDown.?policies.orValue([]).map(p, string(p.value) + (p.type == "Percent" ? "%" : p.value == 1 ? " Pod" : " Pods") + " per " + string(p.periodSeconds) + " seconds")'
-      - that: >-
-          object.spec.?behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) == 0 && object.spec.?behavior.?scaleUp.?selectPolicy.orValue("Max") == "Max" &&
-          object.spec.?behavior.?scaleUp.?policies.orValue([{"type": "Pods", "value": 4, "periodSeconds": 15}, {"type": "Percent", "value": 100, "periodSeconds": 15}]).map(p,
-          p.type + " " + string(p.value) + " " + string(p.periodSeconds)).sort() == ["Percent 100 15", "Pods 4 15"]
-        expect: the default scale-up behavior
-        found: '"custom settings in behavior.scaleUp"'
+      - that: 'scalesLike(object, "scaleDown", [{"type": "Pods", "value": 1, "periodSeconds": __PERIOD__}])'
+        expect: a scale-down rate of 1 Pod per __PERIOD__ seconds
+        found: describeScaling(object, "scaleDown")
+        why: With several policies, the one that allows the largest change applies, unless selectPolicy says otherwise.
+  - id: scale-up
+    kind: object
+    title: The scale-up behavior is unchanged
+    why: A slower scale-up leaves the Deployment without enough replicas during a burst.
+    weight: 5
+    kept: true
+    resource: horizontalpodautoscalers.autoscaling
+    namespace: __NS__
+    conditions:
+      - that: objects.all(h, scalesLike(h, "scaleUp"))
+        expect: the default scale-up rate
+        found: objects.map(h, describeScaling(h, "scaleUp"))
+        main: true
+      - that: objects.all(h, h.spec.?behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) == 0)
+        expect: no scale-up stabilization window
+        found: 'objects.map(h, "scaleUp.stabilizationWindowSeconds: " + string(h.spec.behavior.scaleUp.stabilizationWindowSeconds))'
+        main: true
   - id: wave
     kind: converge
     title: The Deployment scales up under load
@@ -126,6 +140,7 @@ checks:
         found: string(object.spec.replicas) + " replicas"
       - that: object.spec.replicas > 2
         expect: more than 2 replicas 150 seconds after the load stops
+        main: true
         found: string(object.spec.replicas) + " replicas"
 explanation: |
   `behavior` has one section for each direction. When scaling down, the HorizontalPodAutoscaler uses the highest recommendation within

@@ -41,7 +41,7 @@ checks:
     kind: converge
     title: The HorizontalPodAutoscaler is active
     why: An inactive HorizontalPodAutoscaler adds no replicas when the load increases.
-    weight: 40
+    weight: 35
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: __APP__
@@ -49,10 +49,22 @@ checks:
     conditions:
       - that: hasCondition(object, "AbleToScale")
         expect: the condition AbleToScale=True
+        main: true
         found: conditions(object).filter(c, c.type == "AbleToScale").map(c, c.reason)
       - that: hasCondition(object, "ScalingActive")
         expect: the condition ScalingActive=True
+        main: true
         found: conditions(object).filter(c, c.type == "ScalingActive").map(c, c.reason)
+  - id: settings-kept
+    kind: converge
+    title: The autoscaler keeps its settings
+    why: Other limits or another metric hide the fault instead of fixing it.
+    weight: 5
+    kept: true
+    resource: horizontalpodautoscalers.autoscaling
+    namespace: __NS__
+    name: __APP__
+    conditions:
       - that: object.spec.minReplicas == 2 && object.spec.maxReplicas == 6 && object.spec.metrics.map(m, m.?resource.?name.orValue("") + " " + string(m.?resource.?target.?averageUtilization.orValue(0))) == ["cpu 70"]
         expect: the original settings, 2 to 6 replicas at 70% CPU utilization
         found: 'string(object.spec.minReplicas) + " to " + string(object.spec.maxReplicas) + " replicas at " + object.spec.metrics.map(m, m.?resource.?target.?averageUtilization.hasValue() ? string(m.resource.target.averageUtilization) + "% " + m.resource.name + " utilization" : "a target that is not a utilization").join(" and ")'
@@ -81,9 +93,9 @@ checks:
         found: 'autoscaler == null ? "no HorizontalPodAutoscaler __APP__" : "a minimum of " + string(autoscaler.spec.minReplicas)'
   - id: requests
     kind: object
-    title: The containers have the correct CPU requests
+    title: The container without a CPU request has one
     why: Utilization is a percentage of the requests, so a wrong request makes the Deployment scale too early or too late.
-    weight: 25
+    weight: 20
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -91,6 +103,16 @@ checks:
       - that: object.spec.template.spec.containers.exists(c, c.name == "__SIDECAR__" && request(c, "cpu") == quantity("__REQUEST__"))
         expect: a CPU request of __REQUEST__ for the container that had none
         found: 'object.spec.template.spec.containers.map(c, c.name + ": " + describeResources(c))'
+  - id: request-kept
+    kind: object
+    title: The existing CPU request is unchanged
+    why: Utilization is a percentage of the requests, so a changed request also changes when the Deployment scales.
+    weight: 5
+    kept: true
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    conditions:
       - that: object.spec.template.spec.containers.exists(c, c.name == "__APP__" && request(c, "cpu") == quantity("80m"))
         expect: the original CPU request of 80m for container __APP__
         found: 'object.spec.template.spec.containers.map(c, c.name + ": " + describeResources(c))'

@@ -99,7 +99,7 @@ checks:
       earlier: sleep 70; kubectl --kubeconfig /etc/kubernetes/admin.conf logs -n estuary deployment/gauge -c __NAME__ --tail=3
       later: sleep 25; kubectl --kubeconfig /etc/kubernetes/admin.conf logs -n estuary deployment/gauge -c __NAME__ --tail=3
       stream: cat /var/log/pods/estuary_gauge-*/__NAME__/*.log | grep -c ' stdout F .*water level'
-      ready: kubectl --kubeconfig /etc/kubernetes/admin.conf get pods -n estuary -l app=gauge -o jsonpath='{..ready}'
+      ready: kubectl --kubeconfig /etc/kubernetes/admin.conf get pods -n estuary -l app=gauge -o jsonpath='{.items[*].status.containerStatuses[*].ready} {.items[*].status.initContainerStatuses[*].ready}'
     conditions:
       - that: later.stdout.contains("water level") && later.stdout != earlier.stdout && !ready.stdout.contains("false")
         expect: a running container __NAME__ that prints each new line of readings.log
@@ -109,21 +109,20 @@ checks:
           ready.stdout.contains("false") ? "a container that does not keep running" : "a log that gets no new lines"
       - that: stream.status == 0 || !later.stdout.contains("water level")
         expect: the lines of readings.log on standard output
+        main: true
         found: '"the lines are on standard error"'
   - id: gauge-kept
     kind: unchanged
-    allowRecreate: true
     title: The gauge container is unchanged
     why: A second container adds log streaming without any change to the application itself.
     weight: 10
-    resource: deployments.apps
-    namespace: estuary
-    name: gauge
-    condition:
-      that: >-
-        object.spec.template.spec.containers.exists(c, [old.spec.template.spec.containers[0]].all(o,
-        o.all(key, key in c && c[key] == o[key]) && c.all(key, key in o || key == "volumeMounts")))
-      expect: the original container gauge, apart from its volume mounts
+    objects:
+      - resource: deployments.apps
+        namespace: estuary
+        name: gauge
+        allowRecreate: true
+        fields: [spec.template.spec.containers.name=gauge]
+        ignore: [spec.template.spec.containers.*.volumeMounts]
 explanation: |
   Both kinds of container can share a volume with the application and print its log file, so read the wording of the task
   carefully. A *sidecar container* is an entry in `initContainers` with `restartPolicy: Always`. It starts before the

@@ -47,11 +47,13 @@ checks:
     ever:
       - that: object != null && !has(object.spec.nodeName) && !schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
         expect: pinned without a node while kube-scheduler is stopped
+        main: true
         found: &state >-
           (object == null ? "pinned does not exist" : "pinned is on " + object.spec.?nodeName.orValue("no node")) +
           (size(schedulers) > 0 ? ", and the kube-scheduler Pod exists" : ", and kube-scheduler is stopped")
       - that: object != null && nodeName(object) == "__NODE__" && !schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
         expect: pinned on __NODE__ while kube-scheduler is stopped
+        main: true
         found: *state
   - id: pinned
     kind: converge
@@ -83,11 +85,13 @@ checks:
     conditions:
       - that: object.status.phase == "Running"
         expect: a running Pod
+        main: true
       - that: object.spec.containers.exists(c, c.image.matches("(^|/)nginx:1[.]29$"))
         expect: the image nginx:1.29
         found: object.spec.containers.map(c, c.image)
       - that: schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
         expect: kube-scheduler running
+        main: true
         found: '"it is not running"'
   - id: unassigned
     kind: history

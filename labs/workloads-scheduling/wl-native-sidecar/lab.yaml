@@ -49,12 +49,14 @@ checks:
     conditions:
       - that: sidecars(object).exists(c, c.name == "__HELPER__")
         expect: __HELPER__ defined as a native sidecar container
+        main: true
         found: 'initContainers(object).exists(c, c.name == "__HELPER__") ? "a regular init container" : object.spec.template.spec.containers.exists(c, c.name == "__HELPER__") ? "a regular container" : "no container named __HELPER__"'
       - that: initContainers(object).exists(c, c.name == "__HELPER__" && shortImage(c.image) == "busybox:1.37")
         expect: the image busybox:1.37 for the sidecar
         found: initContainers(object).map(c, c.image)
       - that: size(object.spec.template.spec.containers) == 1
         expect: scribe as the only regular container
+        main: true
         found: object.spec.template.spec.containers.map(c, c.name)
   - id: shared
     kind: object
@@ -90,6 +92,7 @@ checks:
         found: 'objects.map(p, p.status.phase + (hasCondition(p, "Ready") ? " and ready" : " and not ready"))'
       - that: objects.all(p, p.status.?initContainerStatuses.orValue([]).exists(c, c.name == "__HELPER__" && has(c.state.running) && c.restartCount == 0))
         expect: a running sidecar with 0 restarts in each Pod
+        main: true
         found: 'objects.map(p, p.status.?initContainerStatuses.orValue([]).filter(c, c.name == "__HELPER__")).map(s, size(s) == 0 ? "no sidecar" : (s[0].?state.?running.hasValue() ? "running" : "not running") + " (restarts: " + string(s[0].restartCount) + ")")'
   - id: prints
     kind: host
@@ -105,18 +108,16 @@ checks:
         found: 'log.status != 0 ? "no log, because the container is missing or has not started" : log.stdout == "" ? "an empty log" : "a log that lacks lines of out.log"'
   - id: scribe-kept
     kind: unchanged
-    allowRecreate: true
     title: The scribe container is unchanged
     why: A sidecar adds log streaming without any change to the application itself.
     weight: 15
-    resource: deployments.apps
-    namespace: __NS__
-    name: scribe
-    condition:
-      that: >-
-        object.spec.template.spec.containers.exists(c, c.name == "scribe" && c.image == old.spec.template.spec.containers[0].image &&
-        c.command == old.spec.template.spec.containers[0].command && c.env == old.spec.template.spec.containers[0].env && !has(c.args)) && object.spec.replicas == old.spec.replicas
-      expect: the original replica count, and the original image, command and environment of container scribe
+    objects:
+      - resource: deployments.apps
+        namespace: __NS__
+        name: scribe
+        allowRecreate: true
+        fields: [spec.replicas, spec.template.spec.containers.name=scribe]
+        ignore: [spec.template.spec.containers.*.volumeMounts]
 explanation: |
   An init container with `restartPolicy: Always` is a native sidecar. The kubelet starts the next container as soon as the sidecar has
   started, restarts the sidecar if it exits, and stops it after the main containers. A sidecar does not prevent a Job from completing.

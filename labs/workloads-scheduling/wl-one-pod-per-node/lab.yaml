@@ -71,11 +71,13 @@ checks:
           t.whenUnsatisfiable == "DoNotSchedule" && t.maxSkew == 1)) .exists(t,
           t.topologyKey == "kubernetes.io/hostname" && has(t.labelSelector))
         expect: a mandatory rule that selects Pods by label and applies to each node
-        found: '"no such rule in the Pod template"'
+        main: true
+        found: 'size(preferredTerms(object, "podAntiAffinity")) > 0 ? "only preferredDuringSchedulingIgnoredDuringExecution" : "no such rule in the Pod template"'
       - that: >-
           [pods.filter(p, p.metadata.name.startsWith("__APP__-") && has(p.metadata.ownerReferences) && has(p.spec.nodeName) &&
           !has(p.metadata.deletionTimestamp)).map(p, p.spec.nodeName)].all(nodes, size(nodes) == size(nodes.distinct()))
         expect: at most one Pod on each node during a rollout
+        main: true
         found: '"two Pods on the same node"'
   - id: placement
     kind: converge
@@ -93,11 +95,13 @@ checks:
           nodeName(p) == node && p.status.phase == "Running")) == 1) && size(objects.filter(p,
           p.metadata.name.startsWith("__APP__-") && has(p.spec.nodeName))) == 2
         expect: one running Pod on each worker node, and none on other nodes
+        main: true
         found: objects.map(p, p.status.phase + " on " + p.spec.?nodeName.orValue("no node"))
       - that: size(objects.filter(p, p.metadata.name.startsWith("__APP__-") && !has(p.spec.nodeName))) == __PENDING__
         expect: __PENDING__ Pending
       - that: replicas(deployment).updated == deployment.status.replicas
         expect: only Pods of the current Pod template
+        main: true
         found: '"a rollout that has not replaced all Pods"'
 explanation: |
   A required Pod anti-affinity rule excludes every node that already runs a Pod that matches its selector. With the

@@ -56,6 +56,7 @@ checks:
         found: object.metadata.labels[?"pod-security.kubernetes.io/enforce"].orValue("no level is enforced")
       - that: object.metadata.labels[?"pod-security.kubernetes.io/enforce-version"].orValue("latest").matches("^(latest|v1\\.(3[4-9]|[4-9][0-9]))$")
         expect: the latest version of the standard
+        found: '"enforce-version=" + object.metadata.labels["pod-security.kubernetes.io/enforce-version"]'
   - id: admitted
     kind: converge
     title: New __APP__ Pods are admitted and run as user __UID__

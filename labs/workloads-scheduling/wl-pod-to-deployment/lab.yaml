@@ -49,16 +49,20 @@ checks:
     conditions:
       - that: object.spec.template.metadata.labels["app"] == "sorter" && object.spec.template.metadata.labels["tier"] == "mail"
         expect: the labels of the Pod sorter
+        main: true
         found: object.spec.template.metadata.labels.map(key, key + "=" + object.spec.template.metadata.labels[key])
       - that: object.spec.template.spec.containers.map(c, c.name + " with " + shortImage(c.image)) == ["sorter with nginx:1.29"]
         expect: the container sorter with nginx:1.29
+        main: true
       - that: env(object.spec.template.spec.containers[0]).map(e, e.name + "=" + e.value) == ["DISTRICT=riverside"]
         expect: the environment variables of the Pod sorter
+        main: true
       - that: >-
           volumes(object).exists(v, v.?configMap.?name.orValue("") == "routes" &&
           volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.name == v.name &&
           m.mountPath == "/etc/routes"))
         expect: the volume and the volume mount of the Pod sorter
+        main: true
         found: '"the ConfigMap routes is not mounted at /etc/routes"'
   - id: replicas
     kind: converge
@@ -71,7 +75,7 @@ checks:
     conditions:
       - that: '!has(object.spec.template.spec.nodeName) && !object.spec.template.spec.?nodeSelector[?"kubernetes.io/hostname"].hasValue()'
         expect: a Pod template that is not tied to a node
-        found: '"a Pod template that names a node"'
+        found: 'nodeName(object) == "" ? "a nodeSelector for kubernetes.io/hostname" : "nodeName: " + nodeName(object)'
       - that: object.spec.replicas == __COUNT__ && replicas(object).available == __COUNT__
         expect: __COUNT__ available replicas
         found: replicas(object).available

@@ -51,8 +51,10 @@ checks:
     conditions:
       - that: object.value == __TOP__ - 1
         expect: a value one less than the highest user-defined value
+        main: true
       - that: '!object.?globalDefault.orValue(false)'
         expect: a PriorityClass that is not the global default
+        main: true
         found: '"globalDefault: true"'
       - that: object.?preemptionPolicy.orValue("PreemptLowerPriority") == "PreemptLowerPriority"
         expect: a preemption policy that allows preempting lower-priority Pods

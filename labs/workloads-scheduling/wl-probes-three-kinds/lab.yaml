@@ -52,12 +52,15 @@ checks:
     conditions:
       - that: object.spec.template.spec.containers[0].?startupProbe.?tcpSocket.hasValue() || size(object.spec.template.spec.containers[0].startupProbe.?exec.?command.orValue([])) > 0 || object.spec.template.spec.containers[0].startupProbe.httpGet.path in ["__ALIVE__", "__READY__"]
         expect: a startup probe on the port or an endpoint from the log
+        main: true
         found: 'object.spec.template.spec.containers[0].?startupProbe.hasValue() ? object.spec.template.spec.containers[0].startupProbe.?httpGet.?path.orValue("a gRPC probe") : "no startup probe"'
       - that: object.spec.template.spec.containers[0].startupProbe.periodSeconds == 5
         expect: a startup probe that runs every 5 seconds
+        main: true
         found: 'object.spec.template.spec.containers[0].?startupProbe.hasValue() ? "every " + string(object.spec.template.spec.containers[0].startupProbe.periodSeconds) + " seconds" : "no startup probe"'
       - that: object.spec.template.spec.containers[0].startupProbe.periodSeconds * object.spec.template.spec.containers[0].startupProbe.failureThreshold + object.spec.template.spec.containers[0].startupProbe.?initialDelaySeconds.orValue(0) == 150
         expect: a total of 150 seconds for startup
+        main: true
         found: 'object.spec.template.spec.containers.map(c, has(c.startupProbe) ? string(c.startupProbe.periodSeconds * c.startupProbe.failureThreshold + c.startupProbe.?initialDelaySeconds.orValue(0)) + " seconds" : "no startup probe")[0]'
   - id: two-questions
     kind: object
@@ -70,12 +73,14 @@ checks:
     conditions:
       - that: size(object.spec.template.spec.containers[0].livenessProbe.?exec.?command.orValue([])) > 0 || object.spec.template.spec.containers[0].livenessProbe.httpGet.path == "__ALIVE__"
         expect: a liveness probe on the endpoint that fails when the application hangs
+        main: true
         found: 'object.spec.template.spec.containers[0].?livenessProbe.hasValue() ? object.spec.template.spec.containers[0].livenessProbe.?httpGet.?path.orValue("a probe without an HTTP path") : "no liveness probe"'
       - that: object.spec.template.spec.containers[0].livenessProbe.periodSeconds == 5 && object.spec.template.spec.containers[0].livenessProbe.failureThreshold == 3
         expect: a liveness probe every 5 seconds with a failure threshold of 3
         found: 'object.spec.template.spec.containers.map(c, has(c.livenessProbe) ? "every " + string(c.livenessProbe.periodSeconds) + " seconds with a threshold of " + string(c.livenessProbe.failureThreshold) : "no liveness probe")[0]'
       - that: size(object.spec.template.spec.containers[0].readinessProbe.?exec.?command.orValue([])) > 0 || object.spec.template.spec.containers[0].readinessProbe.httpGet.path == "__READY__"
         expect: a readiness probe on the endpoint that fails when the application cannot serve traffic
+        main: true
         found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? object.spec.template.spec.containers[0].readinessProbe.?httpGet.?path.orValue("a probe without an HTTP path") : "no readiness probe"'
       - that: object.spec.template.spec.containers[0].readinessProbe.periodSeconds == 5 && object.spec.template.spec.containers[0].readinessProbe.failureThreshold == 1
         expect: a readiness probe every 5 seconds with a failure threshold of 1

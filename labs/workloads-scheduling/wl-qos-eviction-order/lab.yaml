@@ -83,16 +83,12 @@ checks:
         ["cpu", "memory"].all(r, c.resources.?requests.orValue(c.resources.?limits.orValue({}))[r] == o.resources.requests[r])))
       expect: the same containers with the same requests
   - id: others
-    kind: history
+    kind: unchanged
     title: The other workloads are unchanged
     why: Changing their resources would change the order of eviction that the file reports.
     weight: 5
-    resource: deployments.apps
-    namespace: __NS__
-    always:
-      - that: begin.all(b, b.metadata.name == "__CRITICAL__" || objects.exists(d, d.metadata.name == b.metadata.name && d.spec == b.spec))
-        expect: the other Deployments unchanged
-        found: '"a Deployment was modified or deleted"'
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, except: [__CRITICAL__], allowRecreate: true}
 explanation: |
   A Pod is `BestEffort` if none of its containers has a CPU or memory request or limit. It is `Guaranteed` if every
   container has CPU and memory limits that equal its requests. All other Pods are `Burstable`.

@@ -51,14 +51,17 @@ checks:
     conditions:
       - that: size(object.spec.limits.filter(l, l.type == "Container")) == 1
         expect: one item of type Container
+        main: true
         found: object.spec.limits.map(l, l.type)
       - that: >-
           object.spec.limits.exists(l, l.type == "Container" && quantity(l.defaultRequest.cpu) == quantity("__CPU__m") && quantity(l.defaultRequest.memory) == quantity("128Mi"))
         expect: a default request of __CPU__m CPU and 128Mi memory
+        main: true
         found: object.spec.limits.filter(l, l.type == "Container").map(l, l.?defaultRequest.?cpu.orValue("no") + " CPU and " + l.?defaultRequest.?memory.orValue("no") + " memory")
       - that: >-
           object.spec.limits.exists(l, l.type == "Container" && quantity(l.default.cpu) == quantity("300m") && quantity(l.default.memory) == quantity("256Mi"))
         expect: a default limit of 300m CPU and 256Mi memory
+        main: true
         found: object.spec.limits.filter(l, l.type == "Container").map(l, l.?default.?cpu.orValue("no") + " CPU and " + l.?default.?memory.orValue("no") + " memory")
   - id: replicas
     kind: converge

@@ -56,6 +56,7 @@ checks:
         found: '"no such probe"'
       - that: replicas(object).ready > 0 && object.status.readyReplicas == object.status.replicas && replicas(object).updated == object.status.replicas
         expect: a ready Pod with the probe
+        main: true
         found: '"the Pod with the probe is not ready"'
   - id: outage
     kind: converge
@@ -74,9 +75,11 @@ checks:
     conditions:
       - that: size(objects) > 0 && !objects.exists(p, hasCondition(p, "Ready"))
         expect: no ready box-office Pod 60 seconds after __BACK__ stops responding
+        main: true
         found: 'size(objects) == 0 ? "no Pods" : "a ready Pod"'
       - that: objects.all(p, p.status.containerStatuses.all(c, has(c.state.running) && c.restartCount == 0))
         expect: a container that keeps running during the outage
+        main: true
         found: '"the container was restarted"'
   - id: http
     kind: converge

@@ -56,6 +56,7 @@ checks:
         expect: __REPLICAS__ desired replicas
       - that: rolloutComplete(object, __REPLICAS__)
         expect: __REPLICAS__ updated and available replicas
+        main: true
         found: describeRollout(object)
       - that: size(pods) == __REPLICAS__ && pods.all(p, nodeName(p) == "node01")
         expect: __REPLICAS__ Pods, all on node01
@@ -83,6 +84,7 @@ checks:
           quantity(object.spec.template.spec.containers[0].resources.requests.cpu).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.cpu).asApproximateFloat()].all(used,
           used <= 0.9001 && used >= 0.7499)
         expect: 10% to 25% of the allocatable CPU of node01 unrequested
+        main: true
         found: '[request(object.spec.template.spec.containers[0], "cpu").asApproximateFloat() * double(__REPLICAS__) + all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, request(c, "cpu").asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.cpu).asApproximateFloat())) / 10.0) + "% of it")'
       - that: >-
           [(all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c,
@@ -90,6 +92,7 @@ checks:
           quantity(object.spec.template.spec.containers[0].resources.requests.memory).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.memory).asApproximateFloat()].all(used,
           used <= 0.9001 && used >= 0.7499)
         expect: 10% to 25% of the allocatable memory of node01 unrequested
+        main: true
         found: '[request(object.spec.template.spec.containers[0], "memory").asApproximateFloat() * double(__REPLICAS__) + all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, request(c, "memory").asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.memory).asApproximateFloat())) / 10.0) + "% of it")'
   - id: limits-kept
     kind: unchanged

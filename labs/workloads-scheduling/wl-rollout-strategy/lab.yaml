@@ -51,11 +51,14 @@ checks:
     conditions:
       - that: object.spec.strategy.type == "RollingUpdate"
         expect: the RollingUpdate strategy
+        main: true
       - that: '[string(object.spec.strategy.rollingUpdate.maxSurge)].exists(s, s == "1" || s.endsWith("%") && int(s.replace("%", "")) > 0 && int(s.replace("%", "")) * __REPLICAS__ <= 100)'
         expect: a surge of 1 Pod
+        main: true
         found: '"maxSurge: " + string(object.spec.strategy.?rollingUpdate.?maxSurge.orValue("not set"))'
       - that: '[string(object.spec.strategy.rollingUpdate.maxUnavailable)].exists(s, s == "0" || s.endsWith("%") && int(s.replace("%", "")) * __REPLICAS__ < 100)'
         expect: no unavailable Pods during an update
+        main: true
         found: '"maxUnavailable: " + string(object.spec.strategy.?rollingUpdate.?maxUnavailable.orValue("not set"))'
   - id: one-revision
     kind: history
@@ -102,9 +105,11 @@ checks:
         found: 'string(object.spec.replicas) + " replicas" + (object.spec.?paused.orValue(false) ? ", paused" : "")'
       - that: rolloutComplete(object, __REPLICAS__)
         expect: __REPLICAS__ updated and available replicas
+        main: true
         found: describeRollout(object)
       - that: size(pods) > 0 && pods.all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__" && env(p.spec.containers[0]).exists(e, e.name == "__VARIABLE__" && e.value == "brass-first"))
         expect: Pods with the image nginx:__VERSION__ and __VARIABLE__=brass-first
+        main: true
         found: 'pods.map(p, p.spec.containers[0]).map(c, c.image + " with " + (has(c.env) ? c.env.map(e, e.name + "=" + e.?value.orValue("")).join(" ") : "no variables")).distinct()'
 explanation: |
   `maxSurge` and `maxUnavailable` both default to 25%. With `maxUnavailable: 0`, an old Pod is removed only after a new Pod is

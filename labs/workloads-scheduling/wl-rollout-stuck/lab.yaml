@@ -45,7 +45,7 @@ checks:
     kind: converge
     title: All replicas run the intended version
     why: A stalled rollout leaves the previous version running, and Kubernetes does not resolve it automatically.
-    weight: 55
+    weight: 45
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -55,18 +55,34 @@ checks:
     conditions:
       - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:__VERSION__"]
         expect: the image from the annotation release.lab/wanted
-      - that: env(object.spec.template.spec.containers[0]).exists(e, e.name == "LAMP" && e.secret == "lamps" && e.key == "__APP__" && !e.valueFrom.secretKeyRef.?optional.orValue(false))
-        expect: the variable LAMP with its original, required reference
-        found: 'env(object.spec.template.spec.containers[0]).exists(e, e.name == "LAMP") ? "the reference was changed or made optional" : "no variable LAMP"'
       - that: rolloutComplete(object, 3)
         expect: 3 updated and available replicas
+        main: true
         found: describeRollout(object)
       - that: pods.filter(p, !has(p.metadata.deletionTimestamp)).all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__")
         expect: only Pods with the intended image
+        main: true
         found: pods.map(p, p.spec.containers[0].image).distinct()
+  - id: variables-kept
+    kind: converge
+    title: The environment variables are unchanged
+    why: An optional or replaced reference lets the Pods start without the value that they need.
+    weight: 10
+    kept: true
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    with:
+      pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
+    conditions:
+      - that: env(object.spec.template.spec.containers[0]).exists(e, e.name == "LAMP" && e.secret == "lamps" && e.key == "__APP__" && !e.valueFrom.secretKeyRef.?optional.orValue(false))
+        expect: the variable LAMP with its original, required reference
+        found: 'env(object.spec.template.spec.containers[0]).exists(e, e.name == "LAMP") ? "the reference was changed or made optional" : "no variable LAMP"'
+        main: true
       - that: '[object.spec.template.spec.containers[0]].all(c, size(env(c)) <= 1 && !has(c.envFrom))'
         expect: no other environment variables
         found: '"a variable was added"'
+        main: true
   - id: provided
     kind: object
     title: The missing value is provided
@@ -93,6 +109,7 @@ checks:
         found: 'object == null ? "the Deployment was deleted" : object.metadata.uid != begin.metadata.uid ? "the Deployment was recreated" : object.spec.replicas != begin.spec.replicas ? string(object.spec.replicas) + " replicas" : "the strategy was changed"'
       - that: replicas(object).available >= 3
         expect: at least 3 available replicas
+        main: true
         found: 'object == null ? "no Deployment" : string(replicas(object).available) + " available"'
 explanation: |
   When a rollout makes no progress for `progressDeadlineSeconds`, the Deployment only reports `ProgressDeadlineExceeded`. Kubernetes

@@ -51,14 +51,18 @@ checks:
     conditions:
       - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == [{"alder":"nginx:1.27", "birch":"nginx:1.28", "cedar":"httpd:2.4"}["__WANTED__"]]
         expect: the image of edition __WANTED__
+        main: true
       - that: object.spec.template.spec.containers[0].env.map(e, e.name + "=" + e.value) == ["EDITION=__WANTED__", "COLUMNS_PER_PAGE=" + {"alder":"4", "birch":"5", "cedar":"3"}["__WANTED__"]]
         expect: the environment variables of edition __WANTED__
+        main: true
         found: env(object.spec.template.spec.containers[0]).map(e, e.name + "=" + e.value)
       - that: size(commandLine(object.spec.template.spec.containers[0])) == 0
         expect: no command or arguments, as in edition __WANTED__
+        main: true
         found: commandLine(object.spec.template.spec.containers[0]).join(" ")
       - that: request(object.spec.template.spec.containers[0], "memory") == quantity({"alder":"24Mi", "birch":"32Mi", "cedar":"48Mi"}["__WANTED__"])
         expect: the memory request of edition __WANTED__
+        main: true
   - id: complete
     kind: converge
     title: The rollback is complete
@@ -73,9 +77,11 @@ checks:
     conditions:
       - that: rolloutComplete(object, 3)
         expect: 3 updated and available replicas
+        main: true
         found: describeRollout(object)
       - that: size(pods) == 3 && pods.all(p, p.spec.containers[0].env.exists(e, e.value == "__WANTED__"))
         expect: 3 Pods of edition __WANTED__
+        main: true
         found: pods.map(p, env(p.spec.containers[0]).filter(e, e.name == "EDITION").map(e, "edition " + e.value).join(""))
   - id: number
     kind: file

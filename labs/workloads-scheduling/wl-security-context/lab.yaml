@@ -67,11 +67,14 @@ checks:
     conditions:
       - that: object.spec.template.spec.containers[0].?securityContext.?capabilities.?drop.orValue([]).exists(c, c.upperAscii() == "ALL")
         expect: all capabilities dropped
+        main: true
         found: object.spec.template.spec.containers[0].?securityContext.?capabilities.?drop.orValue([])
       - that: object.spec.template.spec.containers[0].?securityContext.?capabilities.?add.orValue([]).map(c, c.upperAscii()) == ["__CAPABILITY__"]
         expect: only __CAPABILITY__ added
+        main: true
       - that: '!object.spec.template.spec.containers[0].?securityContext.?privileged.orValue(false)'
         expect: no other capabilities
+        main: true
         found: '"a privileged container, which has all capabilities"'
   - id: read-only
     kind: object
@@ -101,6 +104,7 @@ checks:
         found: '"a Pod with a writable root file system"'
       - that: rolloutComplete(object)
         expect: a completed rollout, and a Pod that stays available
+        main: true
         found: describeRollout(object)
   - id: container-kept
     kind: unchanged

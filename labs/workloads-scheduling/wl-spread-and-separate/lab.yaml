@@ -60,6 +60,7 @@ checks:
         found: string(objects.filter(p, containerStatuses(p).exists(c, c.ready)).size()) + " ready of " + string(size(objects))
       - that: objects.filter(p, nodeName(p) == "node01").size() == 2 && objects.filter(p, nodeName(p) == "node02").size() == 2
         expect: 2 Pods in each zone
+        main: true
         found: string(objects.filter(p, nodeName(p) == "node01").size()) + " in __ZONE__-a and " + string(objects.filter(p, nodeName(p) == "node02").size()) + " in __ZONE__-b"
   - id: zones
     kind: object
@@ -75,12 +76,14 @@ checks:
         found: spreadConstraints(object).map(c, c.topologyKey + " with a maxSkew of " + string(c.maxSkew))
       - that: spreadConstraints(object).exists(c, c.topologyKey == "topology.kubernetes.io/zone" && c.whenUnsatisfiable == "DoNotSchedule")
         expect: a zone constraint that blocks scheduling when it cannot be satisfied
+        main: true
         found: spreadConstraints(object).map(c, c.topologyKey + " with " + c.whenUnsatisfiable)
       - that: >-
           spreadConstraints(object).exists(c, c.topologyKey == "topology.kubernetes.io/zone" &&
           c.whenUnsatisfiable == "DoNotSchedule" && (has(c.labelSelector) && size(requirements(c.labelSelector)) > 0 &&
           selects(c.labelSelector, object.spec.template.metadata.labels)))
         expect: a mandatory zone constraint that selects the Pods of __APP__
+        main: true
         found: '"no mandatory zone constraint has a matching labelSelector"'
   - id: hosts
     kind: object

@@ -45,7 +45,7 @@ checks:
     kind: object
     title: ConfigMap __CONF__ allows only TLSv1.3
     why: As long as the server accepts older TLS versions, clients can connect with weaker protocols and ciphers.
-    weight: 35
+    weight: 30
     resource: configmaps
     namespace: __NS__
     name: __CONF__
@@ -56,9 +56,20 @@ checks:
       - that: object.?data[?"default.conf"].orValue("").findAll("(^|\n)\\s*ssl_protocols\\s").size() == 1 && object.data["default.conf"].contains("listen __PORT__ ssl;") && object.data["default.conf"].contains("ssl_certificate_key /etc/nginx/tls/tls.key;") && object.data["default.conf"].contains("__APP__ is open")
         expect: one ssl_protocols directive, and the rest of default.conf unchanged
         found: 'object.?data[?"default.conf"].orValue("").findAll("(^|\n)\\s*ssl_protocols\\s").size() > 1 ? "more than one ssl_protocols directive" : "other directives were changed or removed"'
+  - id: rest-kept
+    kind: object
+    title: The rest of the ConfigMap is unchanged
+    why: Recreating a ConfigMap from an incomplete copy silently drops its other settings.
+    weight: 5
+    kept: true
+    resource: configmaps
+    namespace: __NS__
+    name: __CONF__
+    conditions:
       - that: object.data["owner"] == "watch-of-__NS__" && size(object.data) == 2
         expect: the keys default.conf and owner, with owner unchanged
         found: 'object.?data.orValue({}).map(k, k == "owner" ? "owner=" + object.data.owner : k)'
+        main: true
       - that: >-
           object.?data[?"default.conf"].orValue("").split("\n").map(l, l.split("#")[0]).join(" ").findAll("[^\\s;]+").join(" ") ==
           "server { listen __PORT__ ssl ssl_certificate /etc/nginx/tls/tls.crt ssl_certificate_key /etc/nginx/tls/tls.key " +
@@ -66,6 +77,7 @@ checks:
           || !object.?data[?"default.conf"].orValue("").matches("(^|\n)\\s*ssl_protocols\\s+TLSv1\\.3\\s*;")
         expect: no other changes to default.conf
         found: '"a directive was added, changed or removed"'
+        main: true
   - id: frozen
     kind: object
     title: The updated ConfigMap is immutable
@@ -85,7 +97,7 @@ checks:
     kind: converge
     title: All Pods use the new configuration
     why: A file that is mounted with subPath is never updated, so existing Pods keep accepting the old TLS versions.
-    weight: 40
+    weight: 30
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -101,27 +113,22 @@ checks:
     conditions:
       - that: object.spec.template.spec.volumes.exists(v, v.?configMap.?name.orValue("") == "__CONF__")
         expect: a volume for ConfigMap __CONF__
+        why: The Pods get their configuration only from the ConfigMap that their volume names.
         found: object.spec.template.spec.volumes.filter(v, has(v.configMap)).map(v, v.configMap.name)
       - that: rolloutComplete(object, 3)
         expect: 3 updated and available replicas
+        main: true
         found: describeRollout(object)
-      - that: object.spec.template.spec.containers[0].volumeMounts.exists(m, m.mountPath == "/etc/nginx/conf.d/default.conf" && m.?subPath.orValue("") == "default.conf") && size(object.spec.template.spec.containers) == 1
-        expect: one container that mounts default.conf with subPath, as before
-        found: object.spec.template.spec.containers.map(c, c.name + " mounts " + volumeMounts(c).map(m, m.mountPath).join(" and "))
       - that: size(pods) == 3
         expect: exactly 3 Pods
         found: string(size(pods)) + " Pods"
-      - that: shortImage(object.spec.template.spec.containers[0].image) == "nginx:1.29" && !object.spec.template.spec.containers[0].?env.hasValue()
-        expect: the original container, with the image nginx:1.29 and no environment variables
-        found: 'object.spec.template.spec.containers[0].image + (object.spec.template.spec.containers[0].?env.hasValue() ? " with " + object.spec.template.spec.containers[0].env.map(e, e.name).join(", ") : "")'
-      - that: >-
-          [object.spec.template.spec].all(s, s.volumes.map(v,
-          v.?configMap.?name.orValue(v.?secret.?secretName.orValue(""))).sort() == ["__CONF__", "gate-tls"].sort() &&
-          s.containers.all(c, size(c.volumeMounts) == 2 && containerPorts(c).map(p, p.containerPort) == [__PORT__] &&
-          c.?readinessProbe.?tcpSocket.hasValue() && size(c.?resources.orValue({})) == 0 && ["command", "args",
-          "envFrom", "lifecycle", "livenessProbe", "startupProbe", "securityContext"].all(key, !(key in c))))
-        expect: the original container and volumes
-        found: '"the container or the volumes were modified"'
+  - id: deployment-kept
+    kind: unchanged
+    title: The Deployment's container and volumes are unchanged
+    why: A restart is enough to load the new configuration, and any other change adds risk to the rollout.
+    weight: 10
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true, fields: [spec.template.spec.containers, spec.template.spec.volumes]}
 explanation: |
   `immutable: true` protects a ConfigMap or Secret from changes and reduces the load on the API server, because kubelets stop watching
   the object. It cannot be unset. To change the data, delete and recreate the object, which `kubectl replace --force` does in one step.

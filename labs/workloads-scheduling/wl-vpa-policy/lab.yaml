@@ -81,6 +81,7 @@ checks:
           p.?containerName.orValue("") == name)).flatten()[0]].all(p, sameQuantity(p.minAllowed.cpu, "__CPU__m") &&
           sameQuantity(p.minAllowed.memory, "64Mi"))
         expect: a minimum of __CPU__m CPU and 64Mi of memory for controller
+        main: true
         found: >-
           (["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
           p.?containerName.orValue("") == name)).flatten().map(p,
@@ -91,6 +92,7 @@ checks:
           p.?containerName.orValue("") == name)).flatten()[0]].all(p, sameQuantity(p.maxAllowed.cpu, "1") &&
           sameQuantity(p.maxAllowed.memory, "__MEMORY__Mi"))
         expect: a maximum of 1 CPU and __MEMORY__Mi of memory for controller
+        main: true
         found: >-
           (["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
           p.?containerName.orValue("") == name)).flatten().map(p,

@@ -91,7 +91,10 @@ describe('exemptions', ciTier, () => {
   it.each([
     [{ proof: 'widening' }, 'reason is missing'],
     [{ proof: 'widening', reason: ' ' }, 'must not be empty'],
-    [{ proof: 'coverage', reason: 'R' }, 'must be one of widening, waiting, test-pods'],
+    [
+      { proof: 'coverage', reason: 'R' },
+      'must be one of widening, other-changes, findings, waiting, test-pods, test-objects',
+    ],
   ])('refuse %j', (exemption, message) => {
     expect(() => createLab({ checks: [exact], solution, exemptions: [exemption] })).toThrow(message);
   });

@@ -73,7 +73,20 @@ const podSpec = {
   },
 };
 
+const onePod = { type: 'Pods', value: 1, periodSeconds: 30 };
+const allPods = { type: 'Percent', value: 100, periodSeconds: 15 };
+const autoscaler = (scaleDown: object) => ({ spec: { minReplicas: 2, maxReplicas: 8, behavior: { scaleDown } } });
+
 const variables = toCelVariables({
+  onePod,
+  autoscalers: [
+    { policies: [onePod] },
+    { policies: [onePod, allPods], selectPolicy: 'Min' },
+    { policies: [onePod, { ...onePod, periodSeconds: 60 }] },
+    { policies: [onePod, allPods] },
+    { policies: [{ ...onePod, value: 2, periodSeconds: 60 }] },
+    { policies: [onePod], selectPolicy: 'Disabled' },
+  ].map(autoscaler),
   done: workload('Deployment', { replicas: 2, template: { spec: podSpec } }, counts(2, 2, 2)),
   stuck: workload('Deployment', { replicas: 1 }, counts(2, 1, 1)),
   paused: workload('Deployment', { replicas: 2, paused: true }, counts(2, 0, 2)),
@@ -169,6 +182,12 @@ const bare = 'container(pod, "bare")';
 
 const cases: [expression: string, result: string][] = [
   ['conditions(plain)', 'none'],
+  ['autoscalers.map(h, scalesLike(h, "scaleDown", [onePod]))', 'true, true, true, false, false, false'],
+  ['[scalesLike(autoscalers[0], "scaleUp"), scalesLike(autoscalers[3], "scaleDown")]', 'true, true'],
+  [
+    'describeScaling(autoscalers[1], "scaleDown")',
+    'scaleDown policies: 1 Pod per 30 seconds and 100% per 15 seconds, with selectPolicy: Min',
+  ],
   ['hasCondition(pod, "Ready")', 'false'],
   ['parentStatuses(route).map(p, hasCondition(p, "Accepted"))', 'true'],
   ['describeCondition(plain, "Ready")', 'no Ready condition'],

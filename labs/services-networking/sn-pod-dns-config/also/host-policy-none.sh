@@ -7,6 +7,7 @@ kind: Pod
 metadata:
   name: __HOST__
   namespace: __NS__
+  labels: {app: __HOST__}
 spec:
   hostNetwork: true
   dnsPolicy: None

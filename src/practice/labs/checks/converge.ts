@@ -2,7 +2,6 @@
 // cluster.
 import { PreparationError, runSetupStep } from '../prepare.ts';
 import type { LabCluster } from '../labCluster.ts';
-import { keptField } from './client.ts';
 import { conditionNotMet, createConditionObserver, expressionsOf } from './condition.ts';
 import type {
   CheckContext,
@@ -30,7 +29,6 @@ export interface ConvergeSpec extends ObjectCheckSpec {
   /** The conditions must become true within `within` seconds and stay true for `hold` seconds. */
   within?: number;
   hold?: number;
-  kept?: boolean;
 }
 
 const defaults = { within: 60, hold: 10 };
@@ -115,7 +113,6 @@ export const converge: CheckKind<ConvergeSpec> = {
   protects: ({ kept }) => kept === true,
   fields: {
     ...objectFields,
-    kept: keptField,
     first: firstField,
     within: {
       type: 'integer',

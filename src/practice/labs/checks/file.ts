@@ -7,6 +7,7 @@ import { parseYaml } from '#lib/yaml/yaml.ts';
 import { toCel } from '../cel.ts';
 import { type HostState, listDirectory, readFile as readOn } from '#linux/host/index.ts';
 import { findLabHost, listLabHosts, resolveLabHostname, type LabCluster } from '../labCluster.ts';
+import { keptField } from './client.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
 import { shortenText } from './differences.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
@@ -20,6 +21,7 @@ export interface FileSpec extends CheckSpec {
   nameKind?: string;
   with?: Record<string, CheckTarget>;
   conditions: CheckCondition[];
+  kept?: boolean;
 }
 
 export const normalizeLines = (text: string): string[] =>
@@ -138,6 +140,7 @@ export function reportUnwrittenFile(text: string | undefined, path: string, worl
 export const file: CheckKind<FileSpec> = {
   kind: 'file',
   description: 'An answer file; conditions see its content as `value`',
+  protects: ({ kept }) => kept === true,
   fields: {
     path: {
       type: 'string',
@@ -156,6 +159,7 @@ export const file: CheckKind<FileSpec> = {
     },
     with: withField,
     conditions: conditionsField,
+    kept: keptField,
   },
   required: ['path', 'as', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),

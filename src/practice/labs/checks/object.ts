@@ -1,6 +1,7 @@
 // The `object` check: conditions on one object, or on a list of objects.
 import { toCelVariables } from '../cel.ts';
 import type { LabCluster } from '../labCluster.ts';
+import { keptField } from './client.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import {
@@ -17,6 +18,7 @@ import {
 export interface ObjectCheckSpec extends CheckSpec, CheckTarget {
   with?: Record<string, CheckTarget>;
   conditions: CheckCondition[];
+  kept?: boolean;
 }
 
 export const isObjectCheck = (spec: CheckSpec): spec is ObjectCheckSpec => spec.kind === 'object';
@@ -33,11 +35,18 @@ function evaluateObjectCheck(spec: ObjectCheckSpec, world: LabCluster): Finding[
   return variables ? evaluateConditions(spec.conditions, variables) : [missingObjectFinding(world.client, spec)];
 }
 
-export const objectFields = { ...targetFields, when: whenField, with: withField, conditions: conditionsField };
+export const objectFields = {
+  ...targetFields,
+  when: whenField,
+  with: withField,
+  conditions: conditionsField,
+  kept: keptField,
+};
 
 export const object: CheckKind<ObjectCheckSpec> = {
   kind: 'object',
   description: 'One object (by name) or several (by selector) that must meet the conditions',
+  protects: ({ kept }) => kept === true,
   fields: objectFields,
   required: ['resource', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),

@@ -92,6 +92,9 @@ export function createRolloutCheck(
   const isComplete: CheckCondition = {
     that: replicas === undefined ? 'rolloutComplete(object)' : `rolloutComplete(object, ${replicas})`,
     expect: `${replicas ?? 'only'} updated and available ${replicas === 1 ? 'replica' : 'replicas'}`,
+    ...(presentItems(conditions).length > 0 && {
+      why: 'A change takes effect only when the new Pods are running and ready.',
+    }),
   };
   return {
     id,

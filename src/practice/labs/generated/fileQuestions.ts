@@ -1,7 +1,6 @@
 // Builds the subtasks whose result is a file.
 import type { CheckCondition } from '../checks/condition.ts';
 import type { FileSpec } from '../checks/file.ts';
-import { expectThat } from './checks.ts';
 import type { TaskScript } from './family.ts';
 import type { Subtask } from './subtasks.ts';
 import { presentItems } from './text.ts';
@@ -33,14 +32,22 @@ function listAnswerConditions({ answer, subject }: FileQuestion): CheckCondition
       that: `value.all(item, item in ${items})`,
       expect: `only ${subject}`,
       found: `(value.filter(item, !(item in ${items})) + [""])[0]`,
+      main: true,
     },
     {
       that: `value.sort() == ${items}.sort() || !value.all(item, item in ${items})`,
       expect: `${subject}, with none missing or repeated`,
-      found: 'string(size(value)) + (size(value) == 1 ? " entry" : " entries")',
+      found: 'string(size(value)) + (size(value) == 1 ? " entry: " : " entries: ") + value.join(", ")',
+      main: true,
     },
     ...(isOrdered
-      ? [expectThat(`value == ${items} || value.sort() != ${items}.sort()`, 'the required order', 'another order')]
+      ? [
+          {
+            that: `value == ${items} || value.sort() != ${items}.sort()`,
+            expect: 'the required order',
+            found: '"the order " + value.join(", ")',
+          },
+        ]
       : []),
   ];
 }

@@ -6,6 +6,7 @@ import type { Container, LabelSelector, Node, Pod } from '#kubernetes/apis/types
 import { matchesLabelSelector } from '#kubernetes/scheduler/selectors.ts';
 import { parseImageReference } from '#lib/formats/imageReference.ts';
 import type { Json } from '#lib/json.ts';
+import * as autoscaling from './autoscaling.ts';
 import * as containers from './containers.ts';
 import * as mounts from './mounts.ts';
 import * as objects from './objects.ts';
@@ -32,6 +33,9 @@ export const predicates: Readonly<Record<string, (...args: never[]) => unknown>>
   'rolloutComplete(dyn, int): bool': workloads.isRolloutComplete,
   'describeRollout(dyn): string': workloads.describeRollout,
   'ownedPods(dyn, list): list': workloads.listOwnedPods,
+  'scalesLike(dyn, string): bool': autoscaling.scalesLike,
+  'scalesLike(dyn, string, list): bool': autoscaling.scalesLike,
+  'describeScaling(dyn, string): string': autoscaling.describeScaling,
 
   'container(dyn, string): dyn': containers.getContainer,
   'initContainers(dyn): list': containers.listInitContainers,

@@ -9,11 +9,12 @@ import type { ProtectedSelection } from './spec.ts';
 const systemAnnotation =
   /^((kubectl|deployment|pv|volume|volume\.beta|volumes|node\.alpha|batch|endpoints)\.kubernetes\.io|(cni\.)?projectcalico\.org|flannel\.alpha\.coreos\.com)\/|^deprecated\.daemonset\./;
 
-/** Visits the fields at a path, in which `*` matches every key or index, and a key may contain dots. */
+/** Visits the fields at a path, in which `*` matches every key or index, `name=web` an item, and a key may contain dots. */
 function visitPath(value: Json, path: string, visit: (parent: Json, key: string) => void): void {
   if (typeof value !== 'object' || value === null) return;
   for (const key of Object.keys(value)) {
-    const step = path === '*' || path.startsWith('*.') ? '*' : key;
+    const literal = Array.isArray(value) && path.startsWith('name=') ? `name=${value[Number(key)]?.name}` : key;
+    const step = path === '*' || path.startsWith('*.') ? '*' : literal;
     if (path === step) visit(value, key);
     else if (path.startsWith(`${step}.`)) visitPath(value[key], path.slice(step.length + 1), visit);
   }

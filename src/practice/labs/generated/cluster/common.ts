@@ -32,7 +32,7 @@ export const isReady: CheckCondition = expectThat(
 export const isSchedulable: CheckCondition = expectThat(
   '!isCordoned(object)',
   'a node that is not cordoned',
-  'the node is cordoned',
+  'the node is cordoned (spec.unschedulable is true)',
 );
 
 /** Reads the lines of a file in a `host` check. A missing file has none. */

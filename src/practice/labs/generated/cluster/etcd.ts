@@ -1,5 +1,5 @@
 // The goals `etcd-backup` and `etcd-restore`: save a snapshot, or restore the right one.
-import { expectThat, type TaskCheck } from '../checks.ts';
+import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, namespaceManifest } from '../manifests.ts';
@@ -216,7 +216,7 @@ function listRestoreChecks({ namespace, configMap, snapshots, dataDirectory }: R
       with: { marker: { resource: 'configmaps', namespace, name: 'release-notes' } },
       within: 180,
       conditions: [
-        expectThat('object.data.?edition.orValue("") == "2"', 'the latest content of the ConfigMap', 'other content'),
+        expectValue('object.data.edition', '2', 'the latest edition in the ConfigMap'),
         expectThat(
           'object.metadata.creationTimestamp <= marker.metadata.creationTimestamp',
           'the original ConfigMap from the snapshot',
@@ -227,12 +227,12 @@ function listRestoreChecks({ namespace, configMap, snapshots, dataDirectory }: R
     {
       id: 'directories',
       kind: 'host',
-      title: 'etcd uses the restored data, and the previous data is preserved',
-      why: 'The previous data directory is the only way back if the snapshot turns out to be the wrong one.',
-      weight: 40,
+      title: 'etcd uses the restored data',
+      why: 'A restored directory has no effect until the etcd Pod mounts it as its data directory.',
+      weight: 25,
       host,
       within: 90,
-      run: { previous: status(`${kept}/member/snap/db`), snapshot: status(`${directory}/${snapshots[1]}.db`) },
+      kept: dataDirectory === undefined,
       conditions: [
         {
           that: `host.processes.etcd.hostPaths["data-dir"] == "${dataDirectory ?? originalDirectory}"`,
@@ -240,6 +240,18 @@ function listRestoreChecks({ namespace, configMap, snapshots, dataDirectory }: R
           found:
             '"etcd" in host.processes ? host.processes.etcd.hostPaths[?"data-dir"].orValue("a directory inside the container") : "etcd is not running"',
         },
+      ],
+    },
+    {
+      id: 'previous',
+      kind: 'host',
+      title: 'The previous data is preserved',
+      why: 'The previous data directory is the only way back if the snapshot turns out to be the wrong one.',
+      weight: 15,
+      host,
+      kept: dataDirectory !== undefined,
+      run: { previous: status(`${kept}/member/snap/db`), snapshot: status(`${directory}/${snapshots[1]}.db`) },
+      conditions: [
         expectThat(
           `"${kept}/member/snap/db" in host.files && (previous.stdout == "" || int(previous.stdout) > int(snapshot.stdout))`,
           `the previous database in ${kept}`,

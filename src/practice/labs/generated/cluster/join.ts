@@ -67,11 +67,14 @@ export const createNodeCheck = (node: string, isControlPlane: boolean): TaskChec
   conditions: [
     isReady,
     isSchedulable,
-    expectThat(
-      `("node-role.kubernetes.io/control-plane" in object.metadata.labels) == ${isControlPlane}`,
-      `a ${isControlPlane ? 'control plane' : 'worker'} node`,
-      'a node with the other role',
-    ),
+    {
+      ...expectThat(
+        `("node-role.kubernetes.io/control-plane" in object.metadata.labels) == ${isControlPlane}`,
+        `a ${isControlPlane ? 'control plane' : 'worker'} node`,
+        `a node ${isControlPlane ? 'without' : 'with'} the label node-role.kubernetes.io/control-plane`,
+      ),
+      why: 'Only `kubeadm join --control-plane` sets up an API server and an etcd member on the node.',
+    },
   ],
 });
 

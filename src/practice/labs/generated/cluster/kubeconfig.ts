@@ -1,6 +1,6 @@
 // The goal `kubeconfig`: read and change a kubeconfig file that is not the default one.
 import type { CheckCondition } from '../../checks/condition.ts';
-import { expectThat, expectValue } from '../checks.ts';
+import { expectValue } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
@@ -8,7 +8,7 @@ import { toYaml } from '../manifests.ts';
 import { namespaceNames, neutralNames, userNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, presentItems } from '../text.ts';
+import { code } from '../text.ts';
 
 const actions = ['server', 'contexts', 'namespace', 'user', 'switch'] as const;
 
@@ -211,31 +211,41 @@ function expectNoOtherChange(spec: KubeconfigSpec): CheckCondition {
   const initial = createKubeconfig(spec);
   const has = (action: KubeconfigSpec['actions'][number]): boolean => spec.actions.includes(action);
   const entries = [
-    'value.clusters.map(c, c.name + " " + c.cluster.server)',
-    `value.users.filter(u, u.name != "${spec.newUser}").map(u, u.name + " " + u.user.?token.orValue(""))`,
-    `value.contexts.filter(c, c.name != "${spec.newUser}").map(c, c.name + " " + c.context.cluster + " " + c.context.user + (${has('namespace') ? `c.name == "${spec.contexts[2]}" ? "" : ` : ''}c.context.?namespace.orValue("")))`,
-    ...(has('switch') ? [] : ['[value["current-context"]]']),
+    'value.clusters.map(c, "cluster " + c.name + " " + c.cluster.server)',
+    `value.users.filter(u, u.name != "${spec.newUser}").map(u, "user " + u.name + " " + u.user.?token.orValue(""))`,
+    `value.contexts.filter(c, c.name != "${spec.newUser}").map(c, "context " + c.name + " " + c.context.cluster + " " + c.context.user + (${has('namespace') ? `c.name == "${spec.contexts[2]}" ? "" : ` : ''}has(c.context.namespace) ? " with namespace " + c.context.namespace : ""))`,
+    ...(has('switch') ? [] : ['["current-context: " + value["current-context"]]']),
     // These lists of further fields are empty if the file is correct.
     'value.clusters.map(c, c.cluster.filter(key, key != "server")).flatten()',
     'value.users.map(u, u.user.filter(key, key != "token")).flatten()',
     'value.contexts.map(c, c.context.filter(key, !(key in ["cluster", "user", "namespace"]))).flatten()',
-    `value.contexts.filter(c, c.name == "${spec.newUser}" && c.context.?namespace.orValue("default") != "default").map(c, c.name)`,
+    `value.contexts.filter(c, c.name == "${spec.newUser}" && c.context.?namespace.orValue("default") != "default").map(c, "a namespace in context " + c.name)`,
   ];
   const expected = [
-    ...initial.clusters.map(({ name, cluster }) => `${name} ${cluster.server}`),
-    ...initial.users.map(({ name, user }) => `${name} ${user.token}`),
-    ...initial.contexts.map(({ name, context }) => `${name} ${context.cluster} ${context.user}`),
-    ...(has('switch') ? [] : [initial['current-context']]),
+    ...initial.clusters.map(({ name, cluster }) => `cluster ${name} ${cluster.server}`),
+    ...initial.users.map(({ name, user }) => `user ${name} ${user.token}`),
+    ...initial.contexts.map(({ name, context }) => `context ${name} ${context.cluster} ${context.user}`),
+    ...(has('switch') ? [] : [`current-context: ${initial['current-context']}`]),
   ];
-  return expectThat(
-    `(${entries.join(' + ')}).sort() == ${JSON.stringify(expected)}.sort()`,
-    `no other change to ${file}`,
-    'an entry or the current context was changed',
-  );
+  const [now, before] = [`(${entries.join(' + ')})`, JSON.stringify(expected)];
+  return {
+    that: `${now}.sort() == ${before}.sort()`,
+    expect: `no other change to ${file}`,
+    found: `${before}.filter(e, !(e in ${now})).map(e, "removed: " + e) + ${now}.filter(e, !(e in ${before})).map(e, "added: " + e)`,
+  };
 }
 
-function listFileChecks(isChanged: boolean): TaskContent['checks'] {
+function listFileChecks(spec: KubeconfigSpec, isChanged: boolean): TaskContent['checks'] {
   return [
+    isChanged && {
+      ...fileCheck,
+      id: 'rest',
+      title: `The rest of ${file} is unchanged`,
+      why: 'The other team relies on the existing entries.',
+      weight: 5,
+      kept: true,
+      conditions: [expectNoOtherChange(spec)],
+    },
     !isChanged && {
       id: 'rest',
       kind: 'unchanged',
@@ -262,17 +272,9 @@ function buildKubeconfigTask(spec: KubeconfigSpec): TaskContent {
     [file]: toYaml(createKubeconfig(spec)),
     ...(spec.actions.includes('user') && { 'token.txt': `sample-token-${spec.newUser}\n` }),
   };
-  const changed = spec.actions.findLast((action) => action !== 'server' && action !== 'contexts');
-  const isChanged = changed !== undefined;
-  // A `file` check cannot be protective, so the last change is graded together with the rest of the file.
-  const protect = (subtask: Subtask): Subtask => ({
-    ...subtask,
-    checks: presentItems(subtask.checks).map((check) =>
-      check.kind === 'file' ? { ...check, conditions: [...check.conditions, expectNoOtherChange(spec)] } : check,
-    ),
-  });
+  const isChanged = spec.actions.some((action) => action !== 'server' && action !== 'contexts');
   return composeTask(
-    spec.actions.map((action) => (action === changed ? protect(subtasks[action]) : subtasks[action])),
+    spec.actions.map((action) => subtasks[action]),
     {
       profile: 'solo',
       context: [
@@ -295,7 +297,7 @@ function buildKubeconfigTask(spec: KubeconfigSpec): TaskContent {
       files,
       given: Object.keys(files),
       prepare: ['settle'],
-      checks: listFileChecks(isChanged),
+      checks: listFileChecks(spec, isChanged),
       violations: [
         taskScript(
           'deleted',

@@ -137,7 +137,7 @@ function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subt
       'sleep 45',
     );
   const before = `old["${manifest}"].yaml.spec.containers[0].command.filter(a, a.startsWith("--"))`;
-  const after = `${process}.flags.map(name, "--" + name + "=" + ${process}.flags[name])`;
+  const after = `host.files["${manifest}"].yaml.spec.containers.map(c, commandLine(c)).flatten().filter(a, a.startsWith("--"))`;
   const differences = `(${before}.filter(a, !(a in ${after})) + ${after}.filter(a, !(a in ${before}))).map(a, a.split("=")[0]).filter(name, name != "--${flag}").distinct()`;
   return {
     id: 'flag',
@@ -146,20 +146,31 @@ function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subt
       {
         id: 'flag',
         kind: 'host',
-        title: `${component} runs with the new setting and its previous ones`,
+        title: `${component} runs with the new setting`,
         why: 'A component reads its flags when it starts, and the kubelet restarts it when its manifest changes.',
-        weight: 60,
+        weight: 55,
         host: 'controlplane',
         within: 90,
-        remember: [manifest],
         conditions: [
           {
             that: `[${process}.flags[?"${flag}"].orValue("")].all(v, ${accepts})`,
             expect: `${component} configured to ${plainText(effect)}`,
             found: `"${component}" in host.processes ? ${process}.flags[?"${flag}"].orValue("the default") : "it is not running"`,
           },
+        ],
+      },
+      {
+        id: 'other-flags',
+        kind: 'host',
+        title: `The other flags of ${component} are unchanged`,
+        why: 'The other flags configure how the component authenticates and what it connects to.',
+        weight: 5,
+        kept: true,
+        host: 'controlplane',
+        remember: [manifest],
+        conditions: [
           {
-            that: `!("${component}" in host.processes) || ${differences} == []`,
+            that: `host.files[?"${manifest}"].?yaml.orValue(null) == null || ${differences} == []`,
             expect: 'all other flags unchanged',
             found: `${differences}.map(name, name + " differs")`,
           },

@@ -199,7 +199,7 @@ function buildRollbackTask(spec: RollbackSpec): TaskContent {
     version: `the most recent revision that used chart version ${code(release.version)}`,
     value: `the most recent revision that had a custom value for ${code(pool[0]?.key ?? '')}`,
   }[clue];
-  const values = createValuesCheck(target);
+  const values = createValuesCheck(target, [], ', as in the required revision');
   const subtask = {
     id: 'rollback',
     steps: [

@@ -134,6 +134,7 @@ export function createVersionCheck({ name, namespace, chart, version }: HelmRele
 export function createValuesCheck(
   { name, namespace, chart, version, values }: HelmRelease,
   removed: readonly ChartValue[] = [],
+  origin = '',
 ): TaskCheck {
   const required = JSON.stringify(values.map(formatValue));
   const actual = normalizeMemoryLimit('values.stdout.split("\\n")', `${memoryKey}=`, values);
@@ -155,7 +156,8 @@ export function createValuesCheck(
     conditions: [
       ...values.map((value) => ({
         that: `"${formatValue(value)}" in ${actual}`,
-        expect: `a value that sets ${plainText(value.effect)}`,
+        expect: `a value that sets ${plainText(value.effect)}${origin}`,
+        main: true,
         found: `values.stdout == "" ? "the release does not exist" : (${actual}.filter(l, l.startsWith("${value.key}=")) + ["it is not set"])[0]`,
       })),
       ...removed.map(({ key }) => ({

@@ -154,7 +154,7 @@ function buildFieldsTask(spec: FieldsSpec): TaskContent {
       file: `${field}.txt`,
       step: `Write only ${question.subject} to ${code(`~/${field}.txt`)}.`,
       subject: plainText(question.subject),
-      why: 'A script that reads the file needs exactly this value, without other text.',
+      why: 'A script that reads the file needs the value of exactly this field, and no other text.',
       as: 'word',
       hint: '`-o jsonpath=\'{PATH}\'` prints one field, and `[?(@.name=="NAME")]` selects an item of a list.',
     });

@@ -1,6 +1,6 @@
 // The goals that bind a PVC to an available volume: a particular one, or one that a faulty PVC misses.
 import type { CheckCondition } from '../../checks/condition.ts';
-import { expectNone, type TaskCheck } from '../checks.ts';
+import { expectNone, expectValue, type TaskCheck } from '../checks.ts';
 import { awaitApp, deploymentTarget, describeApp } from '../deployment.ts';
 import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
@@ -42,17 +42,21 @@ const protectVolumes = () =>
   protectStorage('The PersistentVolumes are unchanged', { resource: 'persistentvolumes', forbidNew: true });
 
 /** `protectVolumes` ignores `claimRef`, which the controller sets. The controller also annotates the volume. */
-const createUnreservedCheck = (claim: Claim, volume: string): TaskCheck => ({
-  ...createBoundCheck(
-    claim,
-    expectVolume(volume),
+const unreservedCheck: TaskCheck = {
+  id: 'unreserved',
+  kind: 'object',
+  title: 'No PersistentVolume is reserved manually',
+  why: 'Setting a claimRef modifies the volume, and a PVC can select its volume without that.',
+  weight: 5,
+  kept: true,
+  resource: 'persistentvolumes',
+  conditions: [
     expectNone(
-      'volumes.filter(v, has(v.spec.claimRef) && !v.metadata.?annotations[?"pv.kubernetes.io/bound-by-controller"].hasValue()).map(v, v.metadata.name)',
-      'no PersistentVolume whose claimRef was set manually',
+      'objects.filter(v, has(v.spec.claimRef) && ["bound-by-controller", "provisioned-by"].all(a, !v.metadata.?annotations[?"pv.kubernetes.io/" + a].hasValue())).map(v, "spec.claimRef of " + v.metadata.name)',
+      'no claimRef without the annotation pv.kubernetes.io/bound-by-controller',
     ),
-  ),
-  with: { volumes: { resource: 'persistentvolumes' } },
-});
+  ],
+};
 
 interface SelectionSpec extends StorageApp {
   /** What identifies the volume in the task. */
@@ -98,6 +102,16 @@ function describeCriterion({ criterion, names: [name], labels }: SelectionSpec):
     block: 'Ensure that it is bound to the existing PersistentVolume that provides a raw block device.',
   }[criterion];
 }
+
+/** It fails only together with the status, as one of its causes. */
+const expectVolumeMode = ({ isBlock }: Claim): CheckCondition => ({
+  ...expectValue(
+    'object.spec.volumeMode',
+    isBlock ? 'Block' : 'Filesystem',
+    'the volume mode of that PersistentVolume',
+  ),
+  why: 'A PVC binds only to a volume with the same volumeMode, which defaults to Filesystem.',
+});
 
 function expectSelector(labels: Record<string, string>): CheckCondition {
   const selects = (own: object): string => `selects(object.spec.selector, ${JSON.stringify(own)})`;
@@ -154,17 +168,17 @@ export const selectGoal = defineGoal<SelectionSpec>({
         notes,
       ],
       checks: [
-        createUnreservedCheck(claim, name),
+        createBoundCheck(own, expectVolume(name), expectVolumeMode(own)),
+        unreservedCheck,
         {
           ...createBoundCheck(
             claim,
             expectVolume(name),
-            expectRequest(claim),
+            { ...expectRequest(claim), why: 'A PVC gets the whole volume, even if it requests less.' },
             criterion === 'labels' && expectSelector(labels),
           ),
           id: 'request',
           title: 'It has the required settings',
-          why: 'A PVC gets the whole volume, even if it requests less.',
           weight: 25,
         },
         protectVolumes(),
@@ -181,7 +195,7 @@ export const selectGoal = defineGoal<SelectionSpec>({
           'You omitted the class, so the PVC gets the default class and stays Pending.',
           applyClaim({ ...own, className: undefined }),
         ),
-        criterion === 'name' && reserveVolume(claim, name),
+        reserveVolume(own, name),
       ],
       explanation: [
         notes,
@@ -258,7 +272,8 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
         causes,
       ],
       checks: [
-        createUnreservedCheck(claim, volume),
+        createBoundCheck(claim, expectVolume(volume)),
+        unreservedCheck,
         createMountCheck(spec),
         protectStorage(
           'The volume and the Deployment are unchanged',
@@ -280,6 +295,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
           `kubectl delete pv ${volume}`,
           applyCommand(volumeManifest({ ...volumeFor(breakClaim(claim, faults), volume), labels: { tier: 'gold' } })),
         ),
+        { ...reserveVolume(claim, volume), run: script(deleteClaim(claim), reserveVolume(claim, volume).run) },
         faults.length > 1 &&
           taskScript(
             'one-cause',

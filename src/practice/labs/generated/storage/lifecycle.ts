@@ -82,32 +82,42 @@ const ownPolicy =
 const describeOthers = (volumes: string): string =>
   `${volumes}.filter(v, v.metadata.name == other.spec.volumeName).map(v, [v.metadata.uid, has(v.metadata.deletionTimestamp), v.metadata.?labels.orValue({}), v.metadata.?annotations.orValue({}), v.spec])`;
 
+const protectNeighbor = ({ app, claim }: ReclaimSpec['neighbor']): TaskCheck => ({
+  id: 'other-volume',
+  kind: 'object',
+  title: `The volume of ${app} is unchanged`,
+  why: 'A retained volume is never cleaned up, so only the volume whose data is needed gets that policy.',
+  weight: 8,
+  kept: true,
+  resource: 'persistentvolumes',
+  with: { other: atStart(claim), before: { resource: 'persistentvolumes', when: 'start' } },
+  conditions: [
+    {
+      that: `${describeOthers('objects')} == ${describeOthers('before')}`,
+      expect: `the original volume of ${app}, with the reclaim policy Delete`,
+      found:
+        '(objects.filter(v, v.metadata.name == other.spec.volumeName).map(v, "a modified volume with the reclaim policy " + v.spec.persistentVolumeReclaimPolicy) + ["it was deleted"])[0]',
+    },
+  ],
+});
+
 function createReclaimChecks({ app, namespace, claim, neighbor, sequel, destination }: ReclaimSpec): TaskCheck[] {
   const retained: TaskCheck = {
     id: 'retained',
     kind: 'converge',
-    title: 'The right volume is retained, and no other',
+    title: 'The right volume is retained',
     why: 'With the reclaim policy Delete, the volume and its data are deleted as soon as the PVC is.',
     weight: 50,
     resource: 'persistentvolumes',
-    with: {
-      own: atStart(claim),
-      other: atStart(neighbor.claim),
-      before: { resource: 'persistentvolumes', when: 'start' },
-    },
+    with: { own: atStart(claim) },
     within: 0,
     hold: 5,
     conditions: [
       {
         that: `${ownPolicy} == ["Retain"]`,
         expect: `the volume of ${app} with the reclaim policy Retain`,
-        found: `(${ownPolicy} + ["the volume was deleted"])[0]`,
+        found: `(${ownPolicy} + ["the volume " + own.spec.volumeName + " was deleted"])[0]`,
       },
-      expectThat(
-        `${describeOthers('objects')} == ${describeOthers('before')}`,
-        `the volume of ${neighbor.app} unchanged`,
-        'it was modified or deleted',
-      ),
     ],
   };
   const moved = createBoundCheck(
@@ -116,6 +126,7 @@ function createReclaimChecks({ app, namespace, claim, neighbor, sequel, destinat
   );
   return presentItems<TaskCheck>([
     retained,
+    protectNeighbor(neighbor),
     sequel !== 'nothing' &&
       createDeletionCheck(namespace, 'no-app', 'deployments.apps', app, `Deployment ${app} is deleted`),
     sequel !== 'nothing' &&

@@ -103,6 +103,15 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
   };
 }
 
+/** CEL for what a container has in each list. */
+const describeUsage = {
+  env: (container: string) =>
+    `env(${container}).map(e, e.name + (e.key == "" ? " with a literal value" : " from the key " + e.key + " of " + e.configMap + e.secret))`,
+  envFrom: (container: string) =>
+    `envFrom(${container}).map(e, e.configMap + e.secret + (e.prefix == "" ? "" : " with the prefix " + e.prefix))`,
+  volumeMounts: () => 'describeMounts(object)',
+};
+
 function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-file', UsageDetails> {
   const { app, kind, entries } = spec;
   const [[key, value], [otherKey, otherValue]] = entries;
@@ -142,7 +151,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
 }
 
 /** The list of the container to which each usage adds one entry, and CEL that describes an entry `e`. */
-const changedLists: Record<Usage, [field: string, entry: string]> = {
+const changedLists: Record<Usage, [field: keyof typeof describeUsage, entry: string]> = {
   variable: ['env', 'e.name'],
   'all-variables': ['envFrom', 'e.secret + e.configMap'],
   directory: ['volumeMounts', 'e.mountPath'],
@@ -167,16 +176,25 @@ function requireUsage(spec: ConfigurationSpec, usage: Usage): Requirement {
     with: { object: deploymentTarget(app, namespace) },
     run: { result: `sleep 20; ${adminKubectl} exec -n ${namespace} deployment/${app} -c ${app} -- ${command}` },
     conditions: [
-      expectThat(
+      {
         that,
-        `a ${usage === 'directory' ? 'read-only mount' : 'use'} of ${kind} ${source}`,
-        'no such setting in the container',
-      ),
+        expect: `a ${usage === 'directory' ? 'read-only mount' : 'use'} of ${kind} ${source}`,
+        found: describeUsage[list](containerNamed(app)),
+        main: true,
+      },
       { that: `size(${entries}) <= 1`, expect: `no other entry in ${list}`, found: entries },
       ...(list === 'volumeMounts'
         ? [{ that: `size(${volumes}) <= 1`, expect: 'no other volume', found: volumes }]
         : []),
-      { that: `result.stdout.trim() == "${output}"`, expect, found: '(result.stdout + result.stderr).trim()' },
+      {
+        that: `result.stdout.trim() == "${output}"`,
+        expect,
+        found:
+          usage === 'all-variables'
+            ? `"it is missing or differs; envFrom has " + ${describeUsage.envFrom(containerNamed(app))}.join(", ")`
+            : '(result.stdout + result.stderr).trim()',
+        main: true,
+      },
     ],
   };
   return {

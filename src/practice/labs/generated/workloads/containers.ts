@@ -210,11 +210,12 @@ function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
         [helperImage],
         `${roles[role][0]} with the image ${helperImage}`,
       ),
-      expectValue(
-        `${helpers}.exists(c, c.?restartPolicy.orValue("") == "Always")`,
-        role === 'sidecar',
-        role === 'sidecar' ? 'a container that is restarted' : 'no restart policy of its own',
-      ),
+      {
+        that: `${helpers}.exists(c, c.?restartPolicy.orValue("") == "Always") == ${role === 'sidecar'}`,
+        expect: role === 'sidecar' ? 'a container that is restarted' : 'no restart policy of its own',
+        found: `(${helpers}.map(c, "restartPolicy: " + c.?restartPolicy.orValue("not set")) + ["no such container"])[0]`,
+        main: true,
+      },
       expectCommand(`commandLine(${helpers}[0])`, helperCommand(spec)),
     ),
     objectCheck(
