@@ -80,3 +80,7 @@ apiServicePort: APIService {name} uses port {port}, which Service {service} does
 noBackend: Namespace {namespace} has no Service {service}.
 backendElsewhere: APIService {name} refers to Service {service} in namespace {namespace}, but that Service is in {home}.
 backendMissing: APIService {name} refers to Service {namespace}/{service}, which does not exist.
+dataDirectory: The cluster's objects are missing, and etcd stores its data in {used}.
+otherDatabase: The host has another database in {others}.
+emptyDatabase: etcd has created an empty database in {used} instead of using the one in {others}.
+unmountedDatabase: No volume is mounted at --data-dir={directory}, so etcd has created an empty database instead of using the one in {others}.

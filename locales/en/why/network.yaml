@@ -40,3 +40,5 @@ portName: Service {name} forwards to the {protocol} port named {target}, but the
 noSelector: Service {name} has no selector, and no EndpointSlice lists an address for it.
 podsNotReady: None of the Pods that it selects is ready.
 readyNotListed: Pod {pod} is ready and matches the selector, but no EndpointSlice of Service {name} lists it.
+strayPod: The selector {selector} of Service {name} also matches Pod {pod}, which does not listen on the target port.
+missingWorkload: a new workload with these labels

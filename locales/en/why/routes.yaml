@@ -33,3 +33,5 @@ hostDiffers: The request is for the host {host}, but {kind} {names} serves only 
 pathDiffers: The request is for {path}, but {kind} {names} matches only {values}.
 forwards: "{kind} {owner} matches the request and sends it to a Pod of Service {name}."
 proxyReturns: The request for {url} reaches the proxy in Pod {pod}, which returns HTTP {status}.
+needsController: An Ingress has no effect without a running ingress controller.
+controller: a new ingress controller, such as ingress-nginx

@@ -80,3 +80,7 @@ apiServicePort: APIService {name}은(는) Service {service}에 없는 포트 {po
 noBackend: 네임스페이스 {namespace}에 Service {service}이(가) 없습니다.
 backendElsewhere: APIService {name}은(는) 네임스페이스 {namespace}의 Service {service}을(를) 참조하지만 이 Service는 {home}에 있습니다.
 backendMissing: APIService {name}이(가) 참조하는 Service {namespace}/{service}이(가) 없습니다.
+dataDirectory: 클러스터의 오브젝트가 없으며, etcd는 데이터를 {used}에 저장합니다.
+otherDatabase: 호스트의 {others}에 다른 데이터베이스가 있습니다.
+emptyDatabase: etcd가 {others}의 데이터베이스를 사용하지 않고 {used}에 빈 데이터베이스를 생성했습니다.
+unmountedDatabase: --data-dir={directory}에 마운트된 볼륨이 없어 etcd가 {others}의 데이터베이스 대신 빈 데이터베이스를 생성했습니다.

@@ -40,3 +40,5 @@ portName: Service {name}은(는) 이름이 {target}인 {protocol} 포트로 전�
 noSelector: Service {name}에 셀렉터가 없고, 주소를 나열하는 EndpointSlice도 없습니다.
 podsNotReady: 선택된 Pod 중 준비된 Pod가 없습니다.
 readyNotListed: Pod {pod}은(는) 준비되었고 셀렉터와 일치하지만 Service {name}의 EndpointSlice에 없습니다.
+strayPod: Service {name}의 셀렉터 {selector}이(가) 대상 포트에서 수신하지 않는 Pod {pod}와(과)도 일치합니다.
+missingWorkload: 이 레이블을 가진 새 워크로드

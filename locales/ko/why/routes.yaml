@@ -33,3 +33,5 @@ hostDiffers: 요청의 호스트는 {host}이지만 {kind} {names}은(는) {valu
 pathDiffers: 요청 경로는 {path}이지만 {kind} {names}은(는) {values}만 매칭합니다.
 forwards: "{kind} {owner}이(가) 요청과 일치하며 Service {name}의 Pod로 전달합니다."
 proxyReturns: "{url} 요청이 Pod {pod}의 프록시에 도달하고, 프록시가 HTTP {status}을(를) 반환합니다."
+needsController: 실행 중인 인그레스 컨트롤러가 없으면 Ingress는 동작하지 않습니다.
+controller: ingress-nginx 같은 새 인그레스 컨트롤러

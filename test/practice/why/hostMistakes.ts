@@ -48,6 +48,19 @@ export const hostMistakes: Readonly<Record<string, readonly [setup: string, comm
     'kubectl delete daemonset kube-proxy -n kube-system\nsleep 10\nkubectl expose deployment web --name=new --port=80',
     get('new'),
   ],
+  'a deleted Deployment': ['kubectl delete deployment web\nsleep 5', get('web:8080')],
+  'a selector that matches another Pod': ['kubectl label pod client app=web'],
+  'a static Pod that exits': [
+    onHost(
+      'node01',
+      'mkdir -p /etc/kubernetes/manifests\nprintf "%s\\n" --- "{apiVersion: v1, kind: Pod, metadata: {name: s}, spec: {containers: [{name: s, image: busybox}]}}" > /etc/kubernetes/manifests/s.yaml',
+    ),
+  ],
+  'a new etcd data directory': [
+    editManifest('etcd', 's,/var/lib/etcd,/var/lib/etcd-new,'),
+    'kubectl get deployment web',
+  ],
+  'an etcd data directory without a volume': [editManifest('etcd', 's,dir=/var/lib/etcd,dir=/var/lib/etcd-new,')],
   'a stopped kubelet': [onHost('node01', 'systemctl stop kubelet')],
   'a kubelet configuration that is not YAML': [editKubelet('s/^kind:/ kind:/')],
   'a kubelet with a wrong server': [editKubelet('s/:6443/:6444/', '/etc/kubernetes/kubelet.conf')],

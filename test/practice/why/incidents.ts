@@ -35,6 +35,7 @@ function isChanged(location: Location, states: readonly [ClusterState, ClusterSt
     const host = hosts.find(({ name }) => name === location.host);
     if (path === 'iptables') return host?.kernel?.filter;
     if (/^\w+\.service$/.test(path)) return host?.units[path.replace('.service', '')]?.active === 'inactive';
+    if (host?.gone?.includes(path)) return 'removed';
     return Object.entries(host?.files ?? {}).flatMap(([each, { text }]) =>
       `${each}/`.startsWith(`${path}/`) ? [each, text] : [],
     );

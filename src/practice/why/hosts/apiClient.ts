@@ -44,13 +44,17 @@ export function showFlag(host: HostState, program: string, flag: string, value: 
   return step(text, `sudo grep ${value === undefined ? '-c' : '-n'} -e --${flag} ${path}`, value ?? /^0$/m, host.name);
 }
 
+/** A kubeconfig may also be the user's own. */
+export const sudoFor = (path: string): string => (/^\/(etc|root|var\/lib)\//.test(path) ? 'sudo ' : '');
+
 const withField = (source: Location | undefined, field: string): Location[] =>
   source ? [{ ...source, ...(!('text' in source) && !source.field && { field }) }] : [];
 
 function showServer({ source, access, program }: FailingClient): Step[] {
   if (!source || !access || 'text' in source) return [];
   const text = sentence('controlPlane.server', { program, server: access.server });
-  if ('host' in source) return [step(text, `sudo grep server: ${source.path}`, access.server, source.host)];
+  if ('host' in source)
+    return [step(text, `${sudoFor(source.path)}grep server: ${source.path}`, access.server, source.host)];
   const object = {
     apiVersion: 'v1',
     kind: source.kind,

@@ -7,16 +7,20 @@ import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
-import { explainApiClient } from './apiClient.ts';
+import { explainApiClient, sudoFor } from './apiClient.ts';
 import { listControlPlaneHosts } from './components.ts';
+import { explainEmptyDatabase } from './etcd.ts';
 
 const connectionErrors =
   /The connection to the server \S+ was refused|Unable to connect to the server|couldn't get current server API group list|Kubernetes cluster unreachable|must be logged in to the server|error loading config file|context was not found|Error in configuration|invalid configuration|error: stat \S+: no such file|Please enter Username/;
 
-export const findApiFailure = (trace: CommandTrace): Question | undefined =>
-  trace.status !== 0 && connectionErrors.test(trace.output)
-    ? { about: 'apiServer', host: trace.host, trace }
-    : undefined;
+export function findApiFailure(trace: CommandTrace, context: WhyContext): Question | undefined {
+  if (trace.status === 0 || !trace.command) return undefined;
+  if (connectionErrors.test(trace.output)) return { about: 'apiServer', host: trace.host, trace };
+  // With an empty database, every object and every permission is missing.
+  const host = listControlPlaneHosts(context).find((each) => explainEmptyDatabase(each, context));
+  return host && { about: 'staticPod', host: host.name, name: 'etcd' };
+}
 
 /** Finds the host on which a command ran kubectl, and the kubeconfig that it used there. */
 function findKubeconfig(
@@ -50,14 +54,16 @@ function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
   if (read(path) === undefined)
     return /localhost:8080|no such file/.test(trace.output)
       ? {
-          steps: [step(sentence('hosts.noFile', params), `sudo ls -l ${path}`, 'No such file', host.name)],
+          steps: [step(sentence('hosts.noFile', params), `${sudoFor(path)}ls -l ${path}`, 'No such file', host.name)],
           cause: { text: sentence('controlPlane.noKubeconfig', params), where: [source] },
         }
       : { steps: [] };
   const { error: invalid } = tryLoad(() => loadKubeconfig(path, read));
   if (invalid)
     return {
-      steps: [step(sentence('controlPlane.kubeconfig', params), `sudo grep -v -e -data: ${path}`, /^/, host.name)],
+      steps: [
+        step(sentence('controlPlane.kubeconfig', params), `${sudoFor(path)}grep -v -e -data: ${path}`, /^/, host.name),
+      ],
       cause: { text: sentence('hosts.invalidFile', { ...params, error: invalid }), where: [source] },
     };
   const access = loadCurrentContext(path, read);

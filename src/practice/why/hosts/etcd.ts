@@ -3,8 +3,9 @@ import { findEtcd } from '#cluster/profiles/etcdConnection.ts';
 import { getProgramCommandLine, listRunningInstances, type RunningProgram } from '#cluster/profiles/programs.ts';
 import { tryOr } from '#lib/errors.ts';
 import { isSignedByCa } from '#lib/pki/x509.ts';
-import { parseArgvFlags } from '#linux/host/index.ts';
+import { findCommandLine, type HostState, parseArgvFlags } from '#linux/host/index.ts';
 import { containerLogs } from '#node/kubelet/logs.ts';
+import { staticPodsOf } from '#node/kubelet/staticPods.ts';
 import { withSteps } from '../objects.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
@@ -125,4 +126,35 @@ export function explainMemberExit({ sync, container, slot, run }: HostContainer)
   return where && /database/.test(line)
     ? { steps, cause: { text: sentence('controlPlane.damagedDatabase'), where: [where] } }
     : { steps };
+}
+
+/** Returns undefined unless etcd has created a new database, although the host has another one. */
+export function explainEmptyDatabase(host: HostState, { cluster, client }: WhyContext): Answer | undefined {
+  if (!cluster.transport || client.find('configmaps', 'kubeadm-config', 'kube-system')) return undefined;
+  const manifest = staticPodsOf(host).find(({ pod }) => pod.spec.containers[0]?.name === 'etcd');
+  const [container] = manifest?.pod.spec.containers ?? [];
+  const directory = parseArgvFlags(findCommandLine(host, 'etcd') ?? []).get('data-dir');
+  if (!manifest || !container || directory === undefined) return undefined;
+  const mounted = locateMountedFile(host, manifest.pod, container, directory);
+  const used = mounted && 'path' in mounted ? mounted.path : undefined;
+  const others = Object.keys(host.files)
+    .flatMap((path) => /^(.*)\/member\/snap\/db$/.exec(path)?.[1] ?? [])
+    .filter((path) => path !== used);
+  if (others.length === 0) return undefined;
+  const params = { directory, used: used ?? directory, others: others.join(', ') };
+  return {
+    steps: [
+      step(
+        sentence('controlPlane.dataDirectory', params),
+        `sudo grep -n -e data-dir -e path: -e mountPath ${manifest.path}`,
+        directory,
+        host.name,
+      ),
+      step(sentence('controlPlane.otherDatabase', params), `sudo ls -l ${others[0]}/member/snap`, 'db', host.name),
+    ],
+    cause: {
+      text: sentence(used ? 'controlPlane.emptyDatabase' : 'controlPlane.unmountedDatabase', params),
+      where: [{ host: host.name, path: manifest.path, field: '--data-dir, spec.volumes' }],
+    },
+  };
 }

@@ -7,6 +7,7 @@ import {
   type HostState,
   type KernelState,
   listSysctlFiles,
+  nodeNameOf,
   readFile,
 } from '#linux/host/index.ts';
 import { sentence, step } from '../steps.ts';
@@ -79,9 +80,18 @@ function explainFilter(
   };
 }
 
-/** Returns undefined if no host drops the packets. */
-export function explainPacketDrop(flow: NetworkFlow, { cluster }: WhyContext): Answer | undefined {
-  const hosts = allMachines(cluster.state);
+/** The packets of a Pod take another path than those of its host, and the Pod may have been deleted. */
+function withClientPod(host: HostState, ip: string): HostState {
+  const sandbox = { id: '', readyAt: 0, ip };
+  const client = { uid: '', namespace: '', name: '', seenAt: 0, containers: {}, since: {}, sandbox };
+  return { ...host, pods: { ...host.pods, client } };
+}
+
+/** Returns undefined if no host drops the packets. `clientNode` is set if the client is a Pod. */
+export function explainPacketDrop(flow: NetworkFlow, { cluster }: WhyContext, clientNode?: string): Answer | undefined {
+  const hosts = allMachines(cluster.state).map((host) =>
+    nodeNameOf(host) === clientNode ? withClientPod(host, flow.client) : host,
+  );
   const sent: NetworkFlow = { ...flow, outcome: 'open' };
   if (!findPacketDrop(hosts, sent)) return undefined;
   for (const host of hosts) {

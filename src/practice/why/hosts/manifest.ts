@@ -29,6 +29,12 @@ export function listInvalidManifests(host: HostState): { path: string; name: str
   });
 }
 
+/** Lists the names of the manifests in the usual directory, if the kubelet watches another one. */
+export const listIgnoredManifests = (host: HostState): string[] =>
+  (manifestDirectory(host) === standardManifestDirectory ? [] : (listDirectory(host, standardManifestDirectory) ?? []))
+    .filter((file) => file.endsWith('.yaml'))
+    .map((file) => file.replace('.yaml', ''));
+
 export function explainMissingPod(host: HostState, name: string): Answer {
   const directory = manifestDirectory(host);
   const standard = `${standardManifestDirectory}/${name}.yaml`;

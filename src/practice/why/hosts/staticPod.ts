@@ -7,6 +7,8 @@ import { predictProgram } from '#node/kubelet/programs.ts';
 import { type StaticPod, staticPodsOf } from '#node/kubelet/staticPods.ts';
 import { findPluginMountBlocker, volumeSourceOf } from '#node/kubelet/volumePlugins.ts';
 import { withSteps } from '../objects.ts';
+import { explainExit } from '../pods/exits.ts';
+import { explainProbes as explainPodProbes } from '../pods/probes.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, Location, Question, WhyContext } from '../types.ts';
 import { explainCandidate } from './components.ts';
@@ -20,7 +22,7 @@ import {
   showExitedContainer,
   showJournal,
 } from './containers.ts';
-import { explainEtcdConnection, explainMemberExit } from './etcd.ts';
+import { explainEmptyDatabase, explainEtcdConnection, explainMemberExit } from './etcd.ts';
 import { explainMissingPod, explainRejection } from './manifest.ts';
 import { explainPodSetup } from './sandbox.ts';
 import { explainStartError } from './startFailure.ts';
@@ -143,6 +145,9 @@ function explainContainer(found: HostContainer, context: WhyContext): Answer | u
   } = found;
   const early = explainImage(found);
   if (early || !run) return early;
+  // The mirror Pod of an application shows the same as any other Pod.
+  if (!/^(kube-|etcd$)/.test(name) && context.cluster.transport)
+    return explainPodProbes(found.sync, found.container, context) ?? explainExit(found.sync, found.container, context);
   const hasExited = run.exit !== undefined && run.exit.at <= now;
   const exited = hasExited ? [showExitedContainer(host, name)] : [];
   const killed = explainRuntimeExit(found);
@@ -155,7 +160,7 @@ function explainContainer(found: HostContainer, context: WhyContext): Answer | u
     );
   const answer =
     (name === 'kube-apiserver' ? explainEtcdConnection({ host, arguments: run.argv }, context) : undefined) ??
-    (name === 'etcd' ? explainMemberExit(found) : undefined) ??
+    (name === 'etcd' ? (explainMemberExit(found) ?? explainEmptyDatabase(host, context)) : undefined) ??
     explainCandidate(found, context) ??
     explainProbes(found);
   if (answer) return withSteps(exited, answer);

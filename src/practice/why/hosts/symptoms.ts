@@ -3,8 +3,9 @@ import { isMirror } from '#node/kubelet/staticPods.ts';
 import { findHostOfNode, nodeNameOf } from '#linux/host/index.ts';
 import type { Symptom, WhyContext } from '../types.ts';
 import { explainComponent, listControlPlaneHosts } from './components.ts';
+import { explainEmptyDatabase } from './etcd.ts';
 import { explainKubeletApi } from './kubeletApi.ts';
-import { listInvalidManifests } from './manifest.ts';
+import { listIgnoredManifests, listInvalidManifests } from './manifest.ts';
 import { explainNode } from './node.ts';
 import { findProgramQuestion } from './program.ts';
 import { explainMirrorPod, explainStaticPod } from './staticPod.ts';
@@ -17,6 +18,7 @@ function listStaticPodSymptoms(context: WhyContext): Symptom[] {
     const names = [
       ...(controlPlane.includes(host) ? ['kube-apiserver', ...leaders] : []),
       ...listInvalidManifests(host).map(({ name }) => name),
+      ...(controlPlane.includes(host) ? [] : listIgnoredManifests(host)),
     ];
     return names.map((name) => ({
       subject: `pod/${name}-${nodeNameOf(host)} -n kube-system`,
@@ -61,6 +63,14 @@ function listAddonSymptoms(context: WhyContext): Symptom[] {
 export function listHostSymptoms(context: WhyContext): Symptom[] {
   const { client, cluster } = context;
   if (!cluster.transport) return [{ subject: 'kube-apiserver', question: { about: 'apiServer', host: 'base' } }];
+  const empty = listControlPlaneHosts(context).find((host) => explainEmptyDatabase(host, context));
+  if (empty)
+    return [
+      {
+        subject: `pod/etcd-${nodeNameOf(empty)} -n kube-system`,
+        question: { about: 'staticPod', host: empty.name, name: 'etcd' },
+      },
+    ];
   const nodes = client.list('nodes').map(({ metadata: { name } }) => name);
   const unhealthy = nodes.filter((name) => explainNode({ about: 'node', name }, context).state !== 'healthy');
   const components = leaders

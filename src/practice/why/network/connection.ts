@@ -140,7 +140,7 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
       context,
     );
   if (flow.outcome === 'open') return explainResponse(question, server, context);
-  const dropped = explainPacketDrop(flow, context);
+  const dropped = explainPacketDrop(flow, context, client?.spec.nodeName);
   if (dropped) return dropped;
   if (server && flow.outcome === 'refused')
     return podExists(server, context) ? explainClosedPort(server, port, service, context) : { steps: [] };

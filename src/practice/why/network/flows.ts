@@ -94,11 +94,12 @@ export function findFailedConnection(trace: CommandTrace, context: WhyContext): 
   // The trace of a container's program has no command line, and starts with a connection of that program.
   if (!trace.command) return findFailedFlow(trace.flows, ({ client }) => client === trace.flows[0]?.client);
   const pods = listClientPods(trace, context);
-  const words = [trace.host === 'base' ? workHostOf(state).name : trace.host, ...trace.command.split(/[\s@]+/)];
-  // A command that only calls the API makes no other connection from its host.
-  const hosts = trace.requests.length > 0 ? [] : allMachines(state).filter(({ name }) => words.includes(name));
+  const entered = [...trace.command.matchAll(/\bssh (?:-\S+ )*(?:\w+@)?(\S+)/g)].map(([, name]) => name);
+  const names = [trace.host === 'base' ? workHostOf(state).name : trace.host, ...entered];
+  const hosts = allMachines(state).filter(({ name }) => names.includes(name));
   const addresses = [...pods.map(({ status }) => status?.podIP), ...hosts.map(({ facts }) => facts.address)];
-  const isApiCall = ({ asked, outcome }: NetworkFlow): boolean => asked.port === port && outcome === 'open';
+  const isApiCall = ({ asked, outcome }: NetworkFlow): boolean =>
+    (asked.port === port && outcome === 'open') || (asked.port === 10250 && trace.requests.length > 0);
   return findFailedFlow(
     trace.flows,
     (flow) => addresses.includes(flow.client) && !isApiCall(flow) && !isProbe(flow),

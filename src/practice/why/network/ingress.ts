@@ -139,7 +139,12 @@ export function explainIngress(ingress: Ingress, context: WhyContext): Answer {
     component === 'ingress-nginx' || component === 'traefik';
   if (context.cluster.state.hosts.flatMap(listComponentRuns).some((run) => isController(run) && !run.exit))
     return { steps: [], state: 'healthy' };
-  return {
-    steps: [step(sentence('routes.noController', { name: ingress.metadata.name }), 'kubectl get pods -A', 'NAMESPACE')],
-  };
+  const text = sentence('routes.noController', { name: ingress.metadata.name });
+  const steps = [step(text, 'kubectl get pods -A', 'NAMESPACE')];
+  const controller = context.client
+    .list('deployments.apps')
+    .find(({ spec }) => spec.template.spec?.containers.some(({ image }) => /ingress|traefik/.test(image ?? '')));
+  if (controller && controller.spec.replicas !== 0) return { steps, next: { about: 'workload', object: controller } };
+  const where = controller ? locate(controller, 'spec.replicas') : { text: sentence('routes.controller') };
+  return { steps, cause: { text: sentence('routes.needsController'), where: [where] } };
 }

@@ -13,7 +13,7 @@ import { locateInPod } from '../hosts/locations.ts';
 import { isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { withSteps } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
-import type { Answer, Question, Step, Symptom, WhyContext } from '../types.ts';
+import type { Answer, Cause, Question, Step, Symptom, WhyContext } from '../types.ts';
 import { createNetworkView, findOnly, formatList, isSimilar, locateInClient } from './peers.ts';
 
 const describeNoEndpoints = (service: Service): Step =>
@@ -26,6 +26,24 @@ const describeNoEndpoints = (service: Service): Step =>
 function listListeningPorts(pod: Pod, context: WhyContext): number[] | undefined {
   const host = findHostOfNode(context.cluster.state.hosts, pod.spec.nodeName ?? '');
   return host && host.runtime !== 'hollow' ? listPodPorts(host, pod, createKubeletContext(host, context)) : undefined;
+}
+
+/** A Service often declares optional ports, so a Pod serves it if it listens on any of them. Undefined if unknown. */
+const servesService = (pod: Pod, service: Service, context: WhyContext): boolean | undefined =>
+  listListeningPorts(pod, context)?.some((port) =>
+    resolveEndpointPorts(pod, service).some((each) => each.port === port),
+  );
+
+/** Returns undefined unless the selector also matches Pods of another workload, which do serve the Service. */
+function explainStrayPod(pod: Pod, service: Service, context: WhyContext): Cause | undefined {
+  const labels = locateInPod(pod, 'metadata.labels', context);
+  const serving = podsOfService(service, context.client.list('pods', { namespace: pod.metadata.namespace ?? '' })).find(
+    (each) =>
+      servesService(each, service, context) && !deepEqual(locateInPod(each, 'metadata.labels', context), labels),
+  );
+  if (!serving || !hasSelector(service)) return undefined;
+  const params = { name: service.metadata.name, selector: formatLabels(service.spec.selector), pod: pod.metadata.name };
+  return { text: sentence('network.strayPod', params), where: [locate(service, 'spec.selector'), labels] };
 }
 
 /** Explains why a Pod refuses connections to a port, to which `service` may forward. */
@@ -45,6 +63,8 @@ export function explainClosedPort(pod: Pod, port: number, service: Service | und
   const steps = isVisible
     ? [step(sentence('network.refuses', params), `nc -zv -w 2 ${ip} ${port}`, 'refused', host.name)]
     : [];
+  const stray = service && explainStrayPod(pod, service, context);
+  if (stray) return { steps, cause: stray };
   const index = service?.spec.ports?.findIndex(
     (each) => resolveEndpointPorts(pod, { ...service, spec: { ports: [each] } })[0]?.port === port,
   );
@@ -87,7 +107,8 @@ function findIntendedPod(service: Service, pods: readonly Pod[], context: WhyCon
       return isRelated && podsOfService(withSelector(others), [pod]).length > 0;
     });
   const near = pods.filter(isNear);
-  const candidates = near.length > 0 ? near : pods;
+  const listens = (pod: Pod): boolean => servesService(pod, service, context) === true;
+  const candidates = near.length > 0 ? near : pods.filter(listens);
   const [first] = candidates;
   const ownerOf = (pod: Pod) => locateInPod(pod, 'metadata.labels', context);
   return first && candidates.every((pod) => deepEqual(ownerOf(pod), ownerOf(first))) ? first : undefined;
@@ -147,7 +168,14 @@ function explainSelector(service: Service, context: WhyContext): Answer {
         where: [locate(service, 'metadata.namespace'), ...where],
       },
     };
-  if (!pod) return { steps, cause: { text: sentence('network.selectsNothing', params), where } };
+  if (!pod)
+    return {
+      steps,
+      cause: {
+        text: sentence('network.selectsNothing', params),
+        where: [...where, { text: sentence('network.missingWorkload') }],
+      },
+    };
   const found = { ...params, pod: pod.metadata.name, labels: formatLabels(pod.metadata.labels) };
   return {
     steps: [
@@ -212,7 +240,6 @@ export function explainService({ service }: Question<'service'>, context: WhyCon
       next: { about: 'pod', pod: first },
     };
   }
-  const resolved = resolveEndpointPorts(ready, service);
   const unresolved = (service.spec.ports ?? []).findIndex(
     (port) => !pods.some((pod) => resolveEndpointPorts(pod, service).some((each) => each.name === (port.name ?? ''))),
   );
@@ -231,16 +258,14 @@ export function explainService({ service }: Question<'service'>, context: WhyCon
       next: { about: 'component', name: 'kube-controller-manager', controller: endpointSlice.name },
     };
   }
-  const listening = listListeningPorts(ready, context);
-  const [port] = resolved;
-  // A Service often declares optional ports, so it works if its Pods listen on any of them.
-  if (!port || !listening || resolved.some((each) => listening.includes(each.port)))
-    return { steps: [], state: 'healthy' };
-  const endpoint = `${ready.status?.podIP}:${port.port}`;
+  const closed = pods.find((pod) => isReady(pod) && servesService(pod, service, context) === false);
+  const [port] = closed ? resolveEndpointPorts(closed, service) : [];
+  if (!closed || !port) return { steps: [], state: 'healthy' };
+  const endpoint = `${closed.status?.podIP}:${port.port}`;
   const forwards = sentence('network.forwards', { name, port: service.spec.ports?.[0]?.port ?? port.port, endpoint });
   return withSteps(
     [step(forwards, kubectlCommand('describe', service), `:${port.port}`)],
-    explainClosedPort(ready, port.port, service, context),
+    explainClosedPort(closed, port.port, service, context),
   );
 }
 
