@@ -84,3 +84,8 @@ dataDirectory: The cluster's objects are missing, and etcd stores its data in {u
 otherDatabase: The host has another database in {others}.
 emptyDatabase: etcd has created an empty database in {used} instead of using the one in {others}.
 unmountedDatabase: No volume is mounted at --data-dir={directory}, so etcd has created an empty database instead of using the one in {others}.
+needsFlag: The TLS connection between kube-apiserver and etcd needs --{flag}, which {program} does not have.
+noHostNetwork: The static Pod {pod} does not use the host network, so it does not listen on the addresses of its host.
+probeFails: "The {field} of {name} fails: {problem}"
+wrongProbe: The {field} sends a request that {name} does not serve.
+anonymousProbes: The kubelet's probes have no credentials, and kube-apiserver rejects anonymous requests because of its {flag} setting.

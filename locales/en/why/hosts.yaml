@@ -82,3 +82,4 @@ unverifiedKubelet: "Because of --kubelet-certificate-authority, the API server v
 untrustedApiServer: The kubelet on {host} does not accept the API server's client certificate with its client CA.
 noClientCertificate: The API server has no client certificate for kubelets, so the kubelet on {host} rejects its requests.
 kubeletApi: Logs and exec go through the kubelet of node {node}, and the API server's requests to it fail.
+badSetting: "systemd refuses the {unit} unit: {error}"

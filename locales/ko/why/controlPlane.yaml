@@ -84,3 +84,8 @@ dataDirectory: 클러스터의 오브젝트가 없으며, etcd는 데이터를 {
 otherDatabase: 호스트의 {others}에 다른 데이터베이스가 있습니다.
 emptyDatabase: etcd가 {others}의 데이터베이스를 사용하지 않고 {used}에 빈 데이터베이스를 생성했습니다.
 unmountedDatabase: --data-dir={directory}에 마운트된 볼륨이 없어 etcd가 {others}의 데이터베이스 대신 빈 데이터베이스를 생성했습니다.
+needsFlag: kube-apiserver와 etcd 사이의 TLS 연결에 필요한 --{flag}이(가) {program}에 없습니다.
+noHostNetwork: 스태틱 Pod {pod}이(가) 호스트 네트워크를 사용하지 않아 호스트의 주소에서 수신하지 않습니다.
+probeFails: "{name}의 {field}이(가) 실패합니다: {problem}"
+wrongProbe: "{field}이(가) {name}이(가) 처리하지 않는 요청을 보냅니다."
+anonymousProbes: kubelet의 프로브에는 자격 증명이 없으며, kube-apiserver는 {flag} 설정 때문에 익명 요청을 거부합니다.

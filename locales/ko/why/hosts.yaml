@@ -82,3 +82,4 @@ unverifiedKubelet: "--kubelet-certificate-authority 때문에 API 서버가 {hos
 untrustedApiServer: "{host}의 kubelet이 자신의 클라이언트 CA로 API 서버의 클라이언트 인증서를 검증하지 못합니다."
 noClientCertificate: API 서버에 kubelet용 클라이언트 인증서가 없어 {host}의 kubelet이 요청을 거부합니다.
 kubeletApi: 로그와 exec는 노드 {node}의 kubelet을 거치는데, API 서버가 kubelet에 보내는 요청이 실패합니다.
+badSetting: "systemd가 {unit} 유닛을 거부합니다: {error}"

@@ -81,6 +81,15 @@ export const hostMistakes: Readonly<Record<string, readonly [setup: string, comm
   'a wrong etcd client certificate': [
     editManifest('kube-apiserver', 's/apiserver-etcd-client/apiserver-kubelet-client/'),
   ],
+  'no etcd client certificate': [editManifest('kube-apiserver', '/--etcd-\\(cert\\|key\\)file/d')],
+  'etcd without the host network': [editManifest('etcd', '/hostNetwork/d')],
+  'no anonymous requests': [editManifest('kube-apiserver', 's/--allow-privileged=true/--anonymous-auth=false/')],
+  'a second ExecStart': [
+    onHost(
+      'node01',
+      'printf "[Service]\\nExecStart=/usr/bin/kubelet\\n" > /usr/lib/systemd/system/kubelet.service.d/20.conf\nsystemctl daemon-reload\nsystemctl stop kubelet',
+    ),
+  ],
   'a wrong etcd port': [editManifest('kube-apiserver', 's/:2379/:2399/')],
   'a moved scheduler manifest': [
     `${onHost('controlplane', 'mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp')}\nkubectl run new --image=nginx:1.29`,

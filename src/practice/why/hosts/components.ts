@@ -1,12 +1,12 @@
 // Explains a scheduler or a controller that does not act although its container may be running.
 import { leaderWatches } from '#cluster/apiClients/programs.ts';
 import { findApiConnectionError, type RequiredRequest } from '#cluster/apiServerConnectivity.ts';
-import { leaderOf, usesLeaderElection } from '#cluster/election/candidates.ts';
+import { leaderOf, readCandidateOptions, usesLeaderElection } from '#cluster/election/candidates.ts';
 import { getProgramCommandLine } from '#cluster/profiles/programs.ts';
 import { isControllerEnabled } from '#kubernetes/client/controllerNames.ts';
 import { credentialFromKubeconfig, loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
 import { deepEqual } from '#lib/json.ts';
-import { findRunOfProgram, type HostState, parseArgvFlags, readFile } from '#linux/host/index.ts';
+import { findRunOfProgram, type HostState, readFile } from '#linux/host/index.ts';
 import { withSteps } from '../objects.ts';
 import { sentence } from '../steps.ts';
 import type { Answer, Question, WhyContext } from '../types.ts';
@@ -28,7 +28,7 @@ export function explainCandidate(
 ): Answer | undefined {
   if (!usesLeaderElection(name) || !run) return undefined;
   const { state, server } = context.cluster;
-  const path = parseArgvFlags(run.argv).get('kubeconfig');
+  const path = readCandidateOptions(name, { host, arguments: run.argv }).kubeconfig;
   const current = loadCurrentContext(path, (file) => readFile(host, file));
   const access = (!run.exit && host.candidates?.[name]?.access) || current;
   if (!access || !path) return undefined;

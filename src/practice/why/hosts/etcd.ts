@@ -3,7 +3,7 @@ import { findEtcd } from '#cluster/profiles/etcdConnection.ts';
 import { getProgramCommandLine, listRunningInstances, type RunningProgram } from '#cluster/profiles/programs.ts';
 import { tryOr } from '#lib/errors.ts';
 import { isSignedByCa } from '#lib/pki/x509.ts';
-import { findCommandLine, type HostState, parseArgvFlags } from '#linux/host/index.ts';
+import { findCommandLine, findProgramByArgv, type HostState, parseArgvFlags } from '#linux/host/index.ts';
 import { containerLogs } from '#node/kubelet/logs.ts';
 import { staticPodsOf } from '#node/kubelet/staticPods.ts';
 import { withSteps } from '../objects.ts';
@@ -30,9 +30,17 @@ function explainSignature(certificate: FileFlag, authority: FileFlag): Answer {
     owner: certificate.program,
   };
   const { host } = authority.running;
+  if (!path || !ca) {
+    const { running, program, flag } = path ? authority : certificate;
+    return {
+      steps: [showFlag(running.host, program, flag, undefined)],
+      cause: {
+        text: sentence('controlPlane.needsFlag', { program, flag }),
+        where: [locateFlag(running.host, program, flag)],
+      },
+    };
+  }
   const isChecked =
-    path &&
-    ca &&
     certificate.running.host === host &&
     !tryOr(() => isSignedByCa(host.files[path]?.text ?? '', host.files[ca]?.text ?? ''), false);
   // The API server's side is more likely to be wrong, because etcd's own members accept each other.
@@ -84,6 +92,9 @@ function explainError(server: RunningProgram, etcd: RunningProgram, error: strin
   };
 }
 
+const usesHostNetwork = ({ host, arguments: argv }: RunningProgram): boolean =>
+  (findProgramByArgv(host, argv)?.pod?.sandbox?.ip ?? host.facts.address) === host.facts.address;
+
 /** Returns undefined if an API server with this command line could use etcd. */
 export function explainEtcdConnection(server: RunningProgram, { cluster }: WhyContext): Answer | undefined {
   const { hosts } = cluster.state;
@@ -108,7 +119,7 @@ export function explainEtcdConnection(server: RunningProgram, { cluster }: WhyCo
       error.address,
     ),
   ];
-  const etcd = members.find((member) => member.host === host);
+  const etcd = members.find((member) => member.host === host && usesHostNetwork(member));
   return etcd
     ? withSteps(steps, explainError(server, etcd, error.error))
     : { steps, next: { about: 'staticPod', host: host.name, name: 'etcd' } };

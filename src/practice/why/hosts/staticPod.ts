@@ -1,14 +1,15 @@
 // Explains a static Pod that does not work, from the state of its host, because the API server may be down.
-import type { Container } from '#kubernetes/apis/types.ts';
+import { readApiServerFlags } from '#cluster/serverFlags.ts';
 import { findHostOfNode, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { lookUpImage } from '#node/containers/registry.ts';
 import type { PodSyncContext } from '#node/kubelet/podSyncContext.ts';
+import { runProbe } from '#node/kubelet/probes.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { type StaticPod, staticPodsOf } from '#node/kubelet/staticPods.ts';
 import { findPluginMountBlocker, volumeSourceOf } from '#node/kubelet/volumePlugins.ts';
 import { withSteps } from '../objects.ts';
 import { explainExit } from '../pods/exits.ts';
-import { explainProbes as explainPodProbes } from '../pods/probes.ts';
+import { explainProbes as explainPodProbes, isFailingProbe } from '../pods/probes.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, Location, Question, WhyContext } from '../types.ts';
 import { explainCandidate } from './components.ts';
@@ -27,6 +28,8 @@ import { explainMissingPod, explainRejection } from './manifest.ts';
 import { explainPodSetup } from './sandbox.ts';
 import { explainStartError } from './startFailure.ts';
 import { explainRuntime, explainUnit } from './units.ts';
+
+const probeFields = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
 
 const locateField = ({ host, record }: PodSyncContext, field: string): Location[] => [
   { host: host.name, path: record.manifest ?? '', field },
@@ -114,7 +117,7 @@ function explainRuntimeExit({ sync, container, run }: HostContainer): Answer | u
 
 function explainProbes({ sync, container, run }: HostContainer): Answer | undefined {
   const ports = run && predictProgram(sync, container, asNewRun(run, sync.now))?.ports.map(({ port }) => port);
-  for (const field of ['startupProbe', 'livenessProbe', 'readinessProbe'] satisfies (keyof Container)[]) {
+  for (const field of probeFields) {
     const target = (container[field]?.httpGet ?? container[field]?.tcpSocket)?.port;
     const port = container.ports?.find(({ name }) => name === target)?.containerPort ?? target;
     if (!ports || typeof port !== 'number' || ports.includes(port)) continue;
@@ -133,6 +136,40 @@ function explainProbes({ sync, container, run }: HostContainer): Answer | undefi
         where: [...locateField(sync, field), ...locateField(sync, 'command')],
       },
     };
+  }
+  return undefined;
+}
+
+/** Explains a probe of a running component that reaches the right port, but fails. */
+function explainProbeResult({ sync, container, run }: HostContainer, { cluster }: WhyContext): Answer | undefined {
+  const { host, record } = sync;
+  const program = run && !run.exit && isFailingProbe(sync, container) && predictProgram(sync, container, run);
+  if (!program) return undefined;
+  for (const field of probeFields) {
+    const probe = container[field];
+    const problem = probe && runProbe(sync, container, probe, program).problem;
+    if (!problem) continue;
+    const params = { name: container.name, field, problem };
+    const steps = [
+      step(sentence('controlPlane.probeFails', params), `sudo grep -A8 ${field} ${record.manifest}`, field, host.name),
+    ];
+    if (problem.includes('401') && !readApiServerFlags([host, ...cluster.state.hosts]).anonymousAuth) {
+      const flag = run.argv.some((each) => each.startsWith('--anonymous-auth'))
+        ? '--anonymous-auth'
+        : '--authorization-mode';
+      return {
+        steps,
+        cause: {
+          text: sentence('controlPlane.anonymousProbes', { flag }),
+          where: [...locateField(sync, flag), ...locateField(sync, field)],
+        },
+      };
+    }
+    // Other results can mean that the component is starting, or depends on something that is down.
+    const isMisdirected = /statuscode: 40[04]|gave HTTP response/.test(problem);
+    return isMisdirected
+      ? { steps, cause: { text: sentence('controlPlane.wrongProbe', params), where: locateField(sync, field) } }
+      : { steps };
   }
   return undefined;
 }
@@ -162,7 +199,8 @@ function explainContainer(found: HostContainer, context: WhyContext): Answer | u
     (name === 'kube-apiserver' ? explainEtcdConnection({ host, arguments: run.argv }, context) : undefined) ??
     (name === 'etcd' ? (explainMemberExit(found) ?? explainEmptyDatabase(host, context)) : undefined) ??
     explainCandidate(found, context) ??
-    explainProbes(found);
+    explainProbes(found) ??
+    explainProbeResult(found, context);
   if (answer) return withSteps(exited, answer);
   return hasExited ? { steps: exited, state: 'starting' } : undefined;
 }
@@ -171,6 +209,17 @@ function explainPod(host: HostState, manifest: StaticPod, context: WhyContext): 
   const { pod } = manifest;
   const sync = findPodOnHost(pod, context);
   if (!sync || sync.record.failed) return explainRejection(host, manifest, context) ?? { steps: [], state: 'starting' };
+  if (
+    !pod.spec.hostNetwork &&
+    /^(kube-apiserver|etcd)-/.test(pod.metadata.name) &&
+    pod.metadata.namespace === 'kube-system'
+  ) {
+    const text = sentence('controlPlane.noHostNetwork', { pod: pod.metadata.name });
+    return {
+      steps: [step(text, `sudo grep -c 'hostNetwork: true' ${manifest.path}`, /^0$/m, host.name)],
+      cause: { text, where: locateField(sync, 'spec.hostNetwork') },
+    };
+  }
   const containers = pod.spec.containers.flatMap(({ name }) => findContainer(pod, name, context) ?? []);
   return (
     (sync.record.mounted ? undefined : explainVolumes(sync)) ??

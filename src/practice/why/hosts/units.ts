@@ -213,6 +213,15 @@ export function explainUnit(host: HostState, unit: UnitName, context: WhyContext
   ];
   if (fileState === undefined) return { steps, cause: cause('notInstalled', params, where) };
   if (fileState === 'masked') return { steps, cause: cause('masked', params, where) };
+  if (definition.badSetting) {
+    const { badSetting: error } = readUnitDefinition(host, unit);
+    return {
+      steps,
+      cause: error
+        ? cause('badSetting', { unit, error }, locateInUnit(host, unit, 'ExecStart'))
+        : cause('notReloaded', params, where),
+    };
+  }
   if (active === 'inactive')
     return { steps, cause: cause(fileState === 'disabled' ? 'disabled' : 'stopped', params, where) };
   const failure = explainStart(host, unit, expandExecStart(host, definition).argv, context);

@@ -52,7 +52,14 @@ export function findCauseInLog(
   return rules.map((rule) => rule(crash)).find(Boolean);
 }
 
-function findMissingToken({ sync: { pod, spec }, container, lines, mounts, inPod, blame }: Crash): Cause | undefined {
+function findMissingToken({
+  sync: { pod, spec, context },
+  container,
+  lines,
+  mounts,
+  inPod,
+  blame,
+}: Crash): Cause | undefined {
   const needsToken = lines.some(
     (line) => line.includes(tokenDirectory) || /localhost:8080.*(did you specify|\/api\b)|in-cluster config/.test(line),
   );
@@ -64,6 +71,12 @@ function findMissingToken({ sync: { pod, spec }, container, lines, mounts, inPod
     namespace: pod.metadata.namespace,
     field,
   };
+  // A Pod keeps its volumes after the ServiceAccount has been repaired.
+  if (
+    spec[field] !== false &&
+    context.client.find('serviceaccounts', account.name, account.namespace)?.[field] !== false
+  )
+    return undefined;
   return blame('noToken', {}, spec[field] === false ? inPod(field) : account);
 }
 
