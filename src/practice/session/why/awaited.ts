@@ -22,9 +22,12 @@ export function listAwaitedTargets(spec: ConvergeSpec, { findings }: CheckResult
   const failed = spec.conditions.filter(
     ({ that, expect }) => readsStatus.test(that) && findings.some(({ expected }) => expected.startsWith(expect)),
   );
-  return Object.entries({ 'objects?': spec, ...spec.with }).flatMap(([name, target]) =>
-    !target.when && failed.some(({ that }) => new RegExp(`(?<![\\w."'])${name}\\b`).test(that)) ? [target] : [],
-  );
+  const isRead = (name: string): boolean => failed.some(({ that }) => new RegExp(`(?<![\\w."'])${name}\\b`).test(that));
+  // Next to the check's own target, the other variables only supply expected values.
+  const targets = isRead('objects?')
+    ? [spec]
+    : Object.entries(spec.with ?? {}).flatMap(([name, target]) => (isRead(name) ? [target] : []));
+  return targets.filter(({ when }) => !when);
 }
 
 /** Whether the check is of a kind, or has failed in a way, that can have a cause. It does not read the cluster. */

@@ -14,7 +14,7 @@ import type { CheckResult, Lab } from '../../labs/index.ts';
 import { findCommandFailure } from '../../why/explainers.ts';
 import { followChain } from '../../why/index.ts';
 import { askAbout } from '../../why/subjects.ts';
-import type { Chain, Question, WhyContext } from '../../why/types.ts';
+import type { Chain, Location, Question, WhyContext } from '../../why/types.ts';
 import { workloadResources } from '../../why/workloads/index.ts';
 import { createLabWorld } from '../world.ts';
 import { isAuthz, isDns, isOnObjects, isProbe, listAwaitedTargets } from './awaited.ts';
@@ -112,12 +112,22 @@ function* askAboutCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context:
   }
 }
 
+/** The task defines a check's request, so the mistake is never in its name, port or identity. */
+const isInRequest = (location: Location): boolean =>
+  'text' in location && /^(network\.client|access\.caller)/.test(location.text.key);
+
 /** Returns the chain to the cause of a failed check, without the steps that only work in the check's own copy. */
 export function explainCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: WhyContext): Chain | undefined {
   try {
-    for (const chain of askAboutCheck(spec, result, lab, context))
-      if (chain.cause)
-        return { ...chain, steps: chain.steps.filter(({ command }) => !command.includes(checkClientName)) };
+    for (const { steps, cause, state } of askAboutCheck(spec, result, lab, context)) {
+      const [first] = cause?.where ?? [];
+      if (!cause || !first || isInRequest(first)) continue;
+      return {
+        steps: steps.filter(({ command }) => !command.includes(checkClientName)),
+        cause: { ...cause, where: cause.where.filter((location) => !isInRequest(location)) },
+        state,
+      };
+    }
   } catch (error) {
     if (!(error instanceof ApiError || error instanceof ConnectionRefusedError)) throw error;
   }

@@ -45,8 +45,8 @@ export function explainProbes(sync: PodSyncContext, container: Container, contex
     const killed = type === 'readiness' ? undefined : [run, slot.last].find((each) => wasKilled(sync, each));
     const { problem, isRemote } = runProbe(sync, container, probe, program);
     if (problem === undefined && !killed) continue;
-    const failure = { type, probe, program, run, problem, isKilled: killed !== undefined };
-    const answer = isRemote ? { steps: [] } : explainProbe(sync, container, failure, context);
+    const failure = { type, probe, program, run, problem, isRemote, isKilled: killed !== undefined };
+    const answer = isRemote && probe.exec ? { steps: [] } : explainProbe(sync, container, failure, context);
     if (!answer) continue;
     const text = sentence(`probes.${type}`, { container: container.name, name: sync.pod.metadata.name });
     return withSteps([describeStep(text, sync.pod, /probe failed|failed \w+ probe/)], answer);
@@ -61,6 +61,8 @@ interface ProbeFailure {
   run: ContainerRun;
   /** Undefined if the probe succeeds now. */
   problem: string | undefined;
+  /** Whether the probe connects to an address outside the Pod. */
+  isRemote: boolean | undefined;
   isKilled: boolean;
 }
 
@@ -70,7 +72,7 @@ function explainProbe(
   failure: ProbeFailure,
   context: WhyContext,
 ): Answer | undefined {
-  const { type, probe, program, run, problem, isKilled } = failure;
+  const { type, probe, program, run, problem, isRemote, isKilled } = failure;
   const blame = (key: string, field: string, params: Sentence['params'] = {}): Answer => ({
     steps: [],
     cause: {
@@ -85,6 +87,7 @@ function explainProbe(
     return problem === undefined ? undefined : blame('command', 'exec.command', { command });
   }
   const action = probe.httpGet ? 'httpGet' : probe.tcpSocket ? 'tcpSocket' : 'grpc';
+  if (isRemote) return problem === undefined ? undefined : blame('host', `${action}.host`);
   const given = probe[action]?.port ?? 0;
   const port = resolveContainerPort(container, given);
   const opening = program.ports.find((each) => each.port === port);
@@ -104,8 +107,8 @@ function explainProbe(
   const path = toRequestPath(probe.httpGet?.path);
   const status = Number(/statuscode: (\d+)/.exec(problem)?.[1]);
   if (status < 500) return blame('status', 'httpGet.path', { path, status });
-  if (!status && /refused|unreachable|no route|i\/o timeout/.test(problem))
-    return (probe.httpGet ?? probe.tcpSocket)?.host ? blame('host', `${action}.host`) : { steps: [] };
+  // The program may listen on the loopback interface only.
+  if (!status && problem.includes('dial tcp')) return { steps: [] };
   if (!status) return blame('protocol', action, { port, message: quoteMessage(problem) });
   // The server reports an error, which may come from a connection of its own.
   const request = `curl -fsS -m 70 ${quoteArgument(`http://${sync.record.sandbox?.ip}:${port}${path}`)}`;

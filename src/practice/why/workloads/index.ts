@@ -121,9 +121,15 @@ function explainPaused(object: KubeObject): Answer {
 
 function explainUnplacedDaemonSet(set: DaemonSet, context: WhyContext): Answer {
   const { spec } = set.spec.template;
-  const isSelected = context.client
+  const selected = context.client
     .list('nodes')
-    .some(({ metadata }) => matchesRequiredNodeAffinity(spec, metadata.labels ?? {}, metadata.name));
+    .filter(({ metadata }) => matchesRequiredNodeAffinity(spec, metadata.labels ?? {}, metadata.name));
+  // Such a taint follows from the node's conditions.
+  const broken = selected.find((node) =>
+    node.spec?.taints?.some(({ key }) => /^node\.kubernetes\.io\/(?!unschedulable)/.test(key)),
+  );
+  if (broken) return { steps: [], next: { about: 'node', name: broken.metadata.name } };
+  const isSelected = selected.length > 0;
   const field = isSelected ? 'tolerations' : spec.nodeSelector ? 'nodeSelector' : 'affinity.nodeAffinity';
   const object = nameOf(set);
   return {
