@@ -26,8 +26,6 @@ export interface Assignment extends Pick<ShellOptions, 'follow'>, Pick<TerminalO
   readonly isTest?: boolean;
   /** True if there is no task to solve. */
   readonly isFree?: boolean;
-  /** A test offers no help. */
-  readonly isTest?: boolean;
   /** The first line of the task in a full-screen editor, where the header is not visible. Defaults to the title. */
   readonly heading?: string;
   /** Renders the full text. */
