@@ -156,7 +156,9 @@ function addName({ dnsName }: CertificatesSpec): Subtask {
     ],
     hint: '`kubeadm init phase certs apiserver` creates the certificate if its files do not exist, and has a flag for extra names.',
     explanation:
-      '`kubeadm certs renew` copies the names from the old certificate, so a new name needs `kubeadm init phase certs apiserver`. `--apiserver-cert-extra-sans` must repeat the earlier extra names, here `localhost` and `127.0.0.1`.',
+      '`kubeadm certs renew` copies the names from the old certificate, ' +
+      'so a new name needs `kubeadm init phase certs apiserver`. ' +
+      '`--apiserver-cert-extra-sans` must repeat the earlier extra names, here `localhost` and `127.0.0.1`.',
   };
 }
 
@@ -214,7 +216,10 @@ function reportCertificate({ certificate: { file, role, issuer }, change, report
 
 function buildCertificatesTask(spec: CertificatesSpec): TaskContent {
   const { certificate, change, report } = spec;
-  const shorten = `printf "apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v__K8S_VERSION__\\ncertificateValidityPeriod: 480h0m0s\\n" > /tmp/short.yaml && kubeadm certs renew ${certificate.name} --config /tmp/short.yaml && rm /tmp/short.yaml`;
+  const shorten =
+    `printf "apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: ` +
+    `v__K8S_VERSION__\\ncertificateValidityPeriod: 480h0m0s\\n" > /tmp/short.yaml && ` +
+    `kubeadm certs renew ${certificate.name} --config /tmp/short.yaml && rm /tmp/short.yaml`;
   const context = {
     renew: 'One of the control plane certificates on `controlplane` expires soon.',
     name: `Clients will connect to the API server through the DNS name ${code(spec.dnsName)}.`,

@@ -69,7 +69,9 @@ function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
     explanation: paragraph(
       action === 'replace' &&
         'kubeadm refuses to join while etcd has an unhealthy member, so `etcdctl member remove` comes first.',
-      'A control plane node needs the CA keys of the cluster. `upload-certs` stores them in an encrypted Secret, and `kubeadm join --control-plane --certificate-key` downloads them and adds the etcd member.',
+      'A control plane node needs the CA keys of the cluster. ' +
+        '`upload-certs` stores them in an encrypted Secret, ' +
+        'and `kubeadm join --control-plane --certificate-key` downloads them and adds the etcd member.',
     ),
   };
 }
@@ -132,7 +134,10 @@ function buildControlPlaneTask(spec: ControlPlaneSpec): TaskContent {
   const isRemoval = action === 'remove';
   const context = {
     add: `The cluster has two control plane nodes with stacked etcd. The host ${code(node)} has a container runtime and the Kubernetes packages installed.`,
-    replace: `The cluster has three control plane nodes with stacked etcd. ${code(node)} lost its disk, and has been reinstalled with a container runtime and the Kubernetes packages. Its old Node object and etcd member are still registered.`,
+    replace:
+      `The cluster has three control plane nodes with stacked etcd. ` +
+      `${code(node)} lost its disk, and has been reinstalled with a container runtime and the Kubernetes packages. ` +
+      `Its old Node object and etcd member are still registered.`,
     remove: `The cluster has three control plane nodes with stacked etcd. The hardware of ${code(node)} is being retired.`,
   }[action];
   const reset =

@@ -287,7 +287,8 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
     steps: [
       !dataDirectory &&
         `Move the current data directory of etcd, ${code(originalDirectory)}, to ${code(savedDirectory)}.`,
-      `Restore ${mustChoose ? 'the snapshot with the higher revision' : 'the snapshot'} to ${dataDirectory ? `the new data directory ${code(dataDirectory)}, and configure etcd to use it` : code(originalDirectory)}.`,
+      `Restore ${mustChoose ? 'the snapshot with the higher revision' : 'the snapshot'} to ` +
+        `${dataDirectory ? `the new data directory ${code(dataDirectory)}, and configure etcd to use it` : code(originalDirectory)}.`,
       'Ensure that the API server is working, and that the ConfigMap is available again.',
     ],
     checks: listRestoreChecks(spec),

@@ -76,7 +76,10 @@ function configureKernel({ host, parameters }: HostSpec): Subtask {
           ),
     ],
     hint: `\`sysctl --system\` applies the files in \`/etc/sysctl.d\`.${modules.length > 0 ? ' Some parameters exist only after their kernel module is loaded.' : ''}`,
-    explanation: `A file in \`/etc/sysctl.d\` sets the parameters at boot, and \`sysctl --system\` applies it now.${modules.length > 0 ? ` They require ${codeList(modules)}. A file in \`/etc/modules-load.d\` loads a module at boot.` : ''}`,
+    explanation:
+      `A file in \`/etc/sysctl.d\` sets the parameters at boot, ` +
+      `and \`sysctl --system\` applies it ` +
+      `now.${modules.length > 0 ? ` They require ${codeList(modules)}. A file in \`/etc/modules-load.d\` loads a module at boot.` : ''}`,
   };
 }
 

@@ -189,7 +189,9 @@ function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subt
       taskScript('unsaved', 'You printed the changed manifest without saving it.', edit(value, '-e')),
     ],
     hint: `Find the flag in the reference of ${code(component)}, and set it in ${code(manifest)}.`,
-    explanation: `The flag is ${code(`--${flag}=${value}`)}. The kubelet recreates the static Pod when ${code(manifest)} changes. Keep backup copies outside that directory, because the kubelet reads them too.`,
+    explanation:
+      `The flag is ${code(`--${flag}=${value}`)}. The kubelet recreates the static Pod when ${code(manifest)} ` +
+      `changes. Keep backup copies outside that directory, because the kubelet reads them too.`,
   };
 }
 
@@ -197,7 +199,8 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
   const section = component === 'kube-apiserver' ? 'apiServer' : 'controllerManager';
   const values = `object.spec.containers[0].command.filter(a, a.startsWith("--${flag}=")).map(a, a.substring(${flag.length + 3}))`;
   const store = (own: string): string =>
-    `kubectl get configmap kubeadm-config -n kube-system -o yaml |\n  sed -E 's/^    ${own}:( \\{\\})?$/    ${own}:\\n      extraArgs:\\n      - name: ${flag}\\n        value: "${value}"/' | kubectl replace -f -`;
+    `kubectl get configmap kubeadm-config -n kube-system -o yaml |\n  sed -E 's/^    ${own}:( \\{\\})?$/    ` +
+    `${own}:\\n      extraArgs:\\n      - name: ${flag}\\n        value: "${value}"/' | kubectl replace -f -`;
   return {
     id: 'persist',
     steps: ['Ensure that the setting persists after the next `kubeadm upgrade`.'],

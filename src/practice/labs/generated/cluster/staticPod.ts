@@ -29,7 +29,9 @@ const container = 'object.spec.containers[0]';
 const originalContainer = 'original.spec.containers[0]';
 
 /** The image has its own condition, which accepts every spelling. */
-const changedFields = `(${container}.map(key, key) + ${originalContainer}.map(key, key)).distinct().filter(key, key != "image" && ${container}[?key].orValue("") != ${originalContainer}[?key].orValue("")).map(key, key + " differs")`;
+const changedFields =
+  `(${container}.map(key, key) + ${originalContainer}.map(key, key)).distinct().filter(key, key != "image" && ` +
+  `${container}[?key].orValue("") != ${originalContainer}[?key].orValue("")).map(key, key + " differs")`;
 
 const details: Record<StaticPodSpec['detail'], { text: string; fields: Partial<Container>; that: string }> = {
   port: {

@@ -105,7 +105,9 @@ function createSchemaCheck({ custom, group, version, features: own, maximum }: D
     ...[0, maximum + 1].map((value): [string, string] => [withAmount(value), has('range') ? '' : `${valid}/${value}`]),
   ];
   const create = (fields: string): string =>
-    `echo '{apiVersion: ${group}/${version}, kind: ${kind}, metadata: {name: schema-sample}, spec: {${fields}}}' | sed '1i ---' | ${adminKubectl} create --dry-run=server -f - -o jsonpath='{.spec.${choice.field}}/{.spec.${amount.field}}'`;
+    `echo '{apiVersion: ${group}/${version}, kind: ${kind}, metadata: {name: schema-sample}, ` +
+    `spec: {${fields}}}' | sed '1i ---' | ${adminKubectl} create --dry-run=server -f - -o ` +
+    `jsonpath='{.spec.${choice.field}}/{.spec.${amount.field}}'`;
   return {
     id: 'schema',
     kind: 'host',
@@ -285,7 +287,10 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   };
   return composeTask([subtask], {
     profile: 'solo',
-    lead: `Create a CustomResourceDefinition (CRD) for the ${isNamespaced ? 'namespaced' : 'cluster-scoped'} kind ${code(custom.kind)}, with the plural name ${code(custom.plural)} and the API version ${code(`${group}/${version}`)}:`,
+    lead:
+      `Create a CustomResourceDefinition (CRD) for the ${isNamespaced ? 'namespaced' : 'cluster-scoped'} kind ` +
+      `${code(custom.kind)}, with the plural name ${code(custom.plural)} and the API version ` +
+      `${code(`${group}/${version}`)}:`,
     constraints: ['Do not use CEL validation rules, and do not add other restrictions or defaults.'],
     docs: [
       kubernetesDocs(

@@ -206,7 +206,8 @@ export const installGoal = defineGoal<InstallSpec>({
 
 /** Matches the lines of the manifests that no value affects, or that have a condition of their own. */
 const fixedLine =
-  '^(#|---$|[{][}]$|(metadata|labels|spec|selector|matchLabels|template|containers|ports|env|resources|limits):( [{][}])?$|(apiVersion|kind|namespace|containerPort|targetPort|helm.sh/chart|app.kubernetes.io/(instance|version|managed-by|component)): )';
+  '^(#|---$|[{][}]$|(metadata|labels|spec|selector|matchLabels|template|containers|ports|env|resources|limits):( [{][}])?$|' +
+  '(apiVersion|kind|namespace|containerPort|targetPort|helm.sh/chart|app.kubernetes.io/(instance|version|managed-by|component)): )';
 
 /** The other lines that the chart renders with its defaults, without quotes. */
 function listDefaultLines({ name, chart, version }: HelmRelease): string[] {

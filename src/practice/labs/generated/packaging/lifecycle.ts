@@ -235,7 +235,9 @@ function buildRollbackTask(spec: RollbackSpec): TaskContent {
       reinstall(target),
     ],
     hint: '`helm rollback RELEASE REVISION` restores a revision.',
-    explanation: `${clue === 'value' ? '`helm get values --revision N`' : '`helm history`'} shows that revision ${revision} is the one to restore. A rollback creates a new revision with the chart and the values of the old one.`,
+    explanation:
+      `${clue === 'value' ? '`helm get values --revision N`' : '`helm history`'} shows that revision ${revision} is ` +
+      `the one to restore. A rollback creates a new revision with the chart and the values of the old one.`,
   };
   return composeTask([subtask], {
     profile: 'solo',

@@ -72,7 +72,8 @@ const describeRepairTask = (
   role: { name: string },
 ): TaskContent['task'] => ({
   context: [
-    `In namespace ${code(namespace)}, the Role and the RoleBinding named ${code(role.name)} are meant to give the ${nameSubject(subject)} these permissions: ${describeAccesses(accesses)}. Requests fail with \`Forbidden\`.`,
+    `In namespace ${code(namespace)}, the Role and the RoleBinding named ${code(role.name)} are meant to give the ` +
+      `${nameSubject(subject)} these permissions: ${describeAccesses(accesses)}. Requests fail with \`Forbidden\`.`,
   ],
   steps: [
     'Fix the Role, the RoleBinding or both, so that they grant exactly these permissions, and only to this subject.',
@@ -250,7 +251,9 @@ export const auditGoal = defineGoal<AuditSpec>({
     const matching = accounts.filter(({ how }) => auditCases[how][0] !== isInverted).map(({ subject }) => subject.name);
     const answer = presentItems([...matching, isInverted && 'default']).sort();
     const loop = (flags: string): string =>
-      `for name in $(kubectl get serviceaccounts -n ${namespace} -o jsonpath='{.items[*].metadata.name}'); do\n  if ${isInverted ? '! ' : ''}kubectl auth can-i ${access.verbs.join()} ${access.resource} --quiet ${flags}; then echo "$name"; fi\ndone > ~/accounts.txt`;
+      `for name in $(kubectl get serviceaccounts -n ${namespace} -o jsonpath='{.items[*].metadata.name}'); ` +
+      `do\n  if ${isInverted ? '! ' : ''}kubectl auth can-i ${access.verbs.join()} ${access.resource} --quiet ` +
+      `${flags}; then echo "$name"; fi\ndone > ~/accounts.txt`;
     const account = `--as="system:serviceaccount:${namespace}:$name"`;
     return {
       namespace,
@@ -265,7 +268,9 @@ export const auditGoal = defineGoal<AuditSpec>({
       ],
       task: {
         steps: [
-          `Find all ServiceAccounts in namespace ${code(namespace)} that are ${isInverted ? 'not ' : ''}allowed to ${code(access.verbs.join())} ${access.noun} in that namespace. Write their names to \`~/accounts.txt\`, one per line.`,
+          `Find all ServiceAccounts in namespace ${code(namespace)} that are ${isInverted ? 'not ' : ''}allowed to ` +
+            `${code(access.verbs.join())} ${access.noun} in that namespace. ` +
+            `Write their names to \`~/accounts.txt\`, one per line.`,
         ],
         constraints: ['Do not create, modify or delete any role or binding.'],
       },

@@ -174,7 +174,9 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
       'The kubeconfig is self-contained, and has one user',
       'Referenced files are missing on other computers, and every credential in the file is handed over with it.',
       20,
-      `{ ${kubectl} config view --minify | grep -oE '^ +certificate-authority(-data)?:'; ${kubectl} config view | grep -oE '^ +(client-certificate|client-key|token|password|exec|auth-provider|as)(-data|File)?:'; } | tr -d ' :' | xargs`,
+      `{ ${kubectl} config view --minify | grep -oE '^ +certificate-authority(-data)?:'; ${kubectl} config view | ` +
+        `grep -oE '^ +(client-certificate|client-key|token|password|exec|auth-provider|as)(-data|File)?:'; } | ` +
+        `tr -d ' :' | xargs`,
       [
         [
           prints(

@@ -53,7 +53,8 @@ const listenerOf = ({ secret }: Site, namespaces: Fields): Listener => ({
 function describeAccess(site: Site, isLabeled: boolean): Obstacle {
   const label = `${labelKey}=${labelValue}`;
   const allow = (namespaces: Fields): string =>
-    `kubectl patch gateway ${site.parent.name} -n ${gatewayNamespace} --type=json \\\n  -p '${JSON.stringify([{ op: 'replace', path: '/spec/listeners/0/allowedRoutes/namespaces', value: namespaces }])}'`;
+    `kubectl patch gateway ${site.parent.name} -n ${gatewayNamespace} --type=json \\\n  -p ` +
+    `'${JSON.stringify([{ op: 'replace', path: '/spec/listeners/0/allowedRoutes/namespaces', value: namespaces }])}'`;
   const selector = { matchLabels: { [labelKey]: labelValue } };
   const addLabel = `kubectl label namespace ${site.namespace} ${label}`;
   const terms = 'describeRequirements(n.selector)';
@@ -119,7 +120,10 @@ function describeGrant({ from, to }: Reference): Obstacle {
       namespace: to.namespace,
       conditions: [
         {
-          that: `size(objects) > 0 && objects.all(g, g.spec.from.all(f, f.group == "${gatewayGroup}" && f.kind == "${from.kind}" && f.namespace == "${from.namespace}") && g.spec.to.all(t, t.kind == "${to.kind}" && t.?name.orValue("") == "${to.name}"))`,
+          that:
+            `size(objects) > 0 && objects.all(g, g.spec.from.all(f, f.group == "${gatewayGroup}" && ` +
+            `f.kind == "${from.kind}" && f.namespace == "${from.namespace}") && ` +
+            `g.spec.to.all(t, t.kind == "${to.kind}" && t.?name.orValue("") == "${to.name}"))`,
           expect: `access from ${from.kind} in ${from.namespace} to ${to.kind} ${to.name}`,
           found:
             'objects.map(g, "from " + g.spec.from.map(f, f.kind + " in " + f.namespace).join(", ") + " to " + g.spec.to.map(t, t.kind + " " + t.?name.orValue("(any name)")).join(", "))',
@@ -227,7 +231,9 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
       prepare: [createSecretStep(site, secretNamespace)],
       task: {
         context: [
-          `The HTTPRoute ${code(name)} in namespace ${code(namespace)} is meant to serve ${code(`http${secret ? 's' : ''}://${host}${rules[0]?.path}`)} through the Gateway ${code(parent.name)} in namespace ${code(gatewayNamespace)}, but requests fail.`,
+          `The HTTPRoute ${code(name)} in namespace ${code(namespace)} is meant to serve ` +
+            `${code(`http${secret ? 's' : ''}://${host}${rules[0]?.path}`)} through the Gateway ${code(parent.name)} in ` +
+            `namespace ${code(gatewayNamespace)}, but requests fail.`,
         ],
         steps: obstacles.map(({ step }) => step),
         constraints: [

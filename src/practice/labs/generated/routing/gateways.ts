@@ -104,7 +104,9 @@ function listRedirectChecks(site: Site): TaskCheck[] {
       name: `${site.name}-redirect`,
       conditions: [
         {
-          that: `size(${redirects}) > 0 && ${redirects}.map(f, f.requestRedirect).all(r, r.scheme == "https" && !has(r.path) && r.?port.orValue(443) == 443 && r.?hostname.orValue("${site.host}") == "${site.host}")`,
+          that:
+            `size(${redirects}) > 0 && ${redirects}.map(f, f.requestRedirect).all(r, r.scheme == "https" && ` +
+            `!has(r.path) && r.?port.orValue(443) == 443 && r.?hostname.orValue("${site.host}") == "${site.host}")`,
           expect: 'a redirect that changes only the scheme, to https',
           found: `${redirects}.map(f, f.requestRedirect)`,
         },
@@ -271,7 +273,9 @@ export const migrateGoal = defineGoal<{ site: Site; deletesIngress: boolean }>({
           `The Ingress ${code(name)} in namespace ${code(namespace)} no longer has a controller, and must be migrated to Gateway API.`,
         ],
         steps: [
-          `Create a Gateway named ${code(parent.name)} of the class ${code(controllerClass)} in the same namespace. Give it one ${secret ? 'HTTPS listener on port `443`, with the hostname and the TLS Secret' : 'HTTP listener on port `80`, with the hostname'} of the Ingress.`,
+          `Create a Gateway named ${code(parent.name)} of the class ${code(controllerClass)} in the same namespace. ` +
+            `Give it one ${secret ? 'HTTPS listener on port `443`, with the hostname and the TLS Secret' : 'HTTP listener on port `80`, with the hostname'} ` +
+            `of the Ingress.`,
           `Create an HTTPRoute named ${code(name)} in that namespace. Attach it to the Gateway, and give it the same routing rules as the Ingress.`,
           deletesIngress && 'Delete the Ingress.',
         ],

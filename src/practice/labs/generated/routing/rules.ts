@@ -143,7 +143,9 @@ export const createGoal = (kind: SiteKind): TaskGoal =>
             describeDefault(site),
           ],
         },
-        hint: `${code(`kubectl get services -n ${namespace}`)} shows the ports. ${isIngress ? '`kubectl create ingress --help` has examples.' : '`kubectl explain httproute.spec.rules` describes the fields.'}`,
+        hint:
+          `${code(`kubectl get services -n ${namespace}`)} shows the ports. ` +
+          `${isIngress ? '`kubectl create ingress --help` has examples.' : '`kubectl explain httproute.spec.rules` describes the fields.'}`,
         ruleChecks: createRuleChecks(site),
       });
     },

@@ -294,7 +294,9 @@ function describeSpreadTask(spec: SpreadSpec): TaskContent['task'] {
       isZonal && `The worker nodes have the label ${code(topologyKey)}.`,
     ],
     steps: [
-      `Add a topology spread constraint that spreads these Pods across ${isZonal ? 'zones' : 'worker nodes'}, with a maximum difference of ${maxSkew} between their Pod counts. If the constraint cannot be satisfied, a new Pod must ${isStrict ? 'stay Pending' : 'be scheduled anyway'}.`,
+      `Add a topology spread constraint that spreads these Pods across ${isZonal ? 'zones' : 'worker nodes'}, ` +
+        `with a maximum difference of ${maxSkew} between their Pod counts. ` +
+        `If the constraint cannot be satisfied, a new Pod must ${isStrict ? 'stay Pending' : 'be scheduled anyway'}.`,
       `${ensureAvailable(spec).slice(0, -1)} on the worker nodes.`,
     ],
     constraints: ['Do not add a second constraint, and do not modify the nodes.'],
@@ -323,7 +325,8 @@ export const spreadGoal = defineGoal<SpreadSpec>({
     const edit = (change: object = {}): string =>
       patchApp(spec, { topologySpreadConstraints: [{ ...constraintOf(spec), ...change }] });
     const notes = paragraph(
-      `\`maxSkew\` is the allowed difference, and \`whenUnsatisfiable: ${constraintOf(spec).whenUnsatisfiable}\` makes it a ${isStrict ? 'requirement' : 'preference'}. Without a \`labelSelector\`, no Pods are counted.`,
+      `\`maxSkew\` is the allowed difference, and \`whenUnsatisfiable: ${constraintOf(spec).whenUnsatisfiable}\` ` +
+        `makes it a ${isStrict ? 'requirement' : 'preference'}. Without a \`labelSelector\`, no Pods are counted.`,
       needsTaintPolicy(spec) &&
         'The tainted control plane node counts as a node with 0 Pods, unless you set `nodeTaintsPolicy: Honor`.',
     );

@@ -390,7 +390,9 @@ export const quotaFitGoal = defineGoal<QuotaFitSpec>({
         taskScript('too-low', 'You gave each Pod half of its share.', setResources(spec, 0.5)),
       ],
       explanation: [
-        `A quota rejects Pods that omit a request or limit that it covers. ${neighbor ? `After subtracting what ${code(neighbor)} uses, each` : 'Each'} Pod gets ${joinWithAnd(shares.map(({ field, name, amount }) => `${code(formatAmount(name, amount))} of ${code(`${field}.${name}`)}`))}.`,
+        `A quota rejects Pods that omit a request or limit that it covers. ` +
+          `${neighbor ? `After subtracting what ${code(neighbor)} uses, each` : 'Each'} Pod gets ` +
+          `${joinWithAnd(shares.map(({ field, name, amount }) => `${code(formatAmount(name, amount))} of ${code(`${field}.${name}`)}`))}.`,
       ],
     };
   },

@@ -129,7 +129,8 @@ export const addressesGoal = defineGoal<AddressSpec>({
       setup: listObjects(spec),
       task: {
         context: [
-          `In namespace ${code(namespace)}, the Pod ${code(name)} serves HTTP behind the Service ${code(name)}. The Pod ${code(client.name)} in namespace ${code(client.namespace)} has \`wget\` and \`nslookup\`.`,
+          `In namespace ${code(namespace)}, the Pod ${code(name)} serves HTTP behind the Service ${code(name)}. ` +
+            `The Pod ${code(client.name)} in namespace ${code(client.namespace)} has \`wget\` and \`nslookup\`.`,
         ],
         steps: answers.map(({ step, path }) => `${step} to ${code(`~/${path}`)}.`),
         constraints: ['Do not modify the Pods or the Service.'],

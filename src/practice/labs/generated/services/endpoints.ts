@@ -143,7 +143,8 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
         steps: [
           exists
             ? `Replace the Service with a headless Service that has the same name, selector and port.`
-            : `Create ${namesService ? `a headless Service named ${code(service)}` : 'the headless Service that the StatefulSet refers to'}, with the selector of the StatefulSet and the TCP port ${code(podPort)}.`,
+            : `Create ${namesService ? `a headless Service named ${code(service)}` : 'the headless Service that the StatefulSet refers to'}, ` +
+              `with the selector of the StatefulSet and the TCP port ${code(podPort)}.`,
           `Ensure that each Pod has its own DNS name under this Service${isUnready ? ', even while it is not ready' : ''}.`,
         ],
         constraints: ['Do not modify the StatefulSet.'],

@@ -303,7 +303,8 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
         run: features.length === 0 ? `${expose} --target-port=${podPort}` : task.run,
         also: [features.length === 0 && taskScript('manifest', 'Writes the manifest of the Service.', task.run)],
         explanation: [
-          `\`port\` is the port of the Service, and \`targetPort\` is that of the container, ${code(podPort)}.${hasLookalike ? ` The Pod ${code(`${name}-debug`)} has the same \`app\` label, so the selector needs \`track=stable\`.` : ''}`,
+          `\`port\` is the port of the Service, and \`targetPort\` is that of the container, ` +
+            `${code(podPort)}.${hasLookalike ? ` The Pod ${code(`${name}-debug`)} has the same \`app\` label, so the selector needs \`track=stable\`.` : ''}`,
           task.explanation,
         ],
       };

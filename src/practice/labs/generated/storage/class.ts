@@ -140,7 +140,9 @@ export const classGoal = defineGoal<ClassSpec>({
       ],
       task: {
         steps: [
-          `Create a StorageClass named ${code(name)} with the provisioner ${code(provisioner)}. Its volumes must be provisioned only when a Pod needs them, ${expands ? 'be expandable, ' : ''}and be ${retains ? 'kept' : 'deleted'} when they are released.`,
+          `Create a StorageClass named ${code(name)} with the provisioner ${code(provisioner)}. ` +
+            `Its volumes must be provisioned only when a Pod needs them, ` +
+            `${expands ? 'be expandable, ' : ''}and be ${retains ? 'kept' : 'deleted'} when they are released.`,
           isDefault && 'Make it the only default StorageClass.',
           isUsed &&
             `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} of this class with the access mode ${code(claim.mode)}.`,

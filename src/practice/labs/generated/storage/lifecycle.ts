@@ -80,7 +80,8 @@ const ownPolicy =
 
 /** The names of provisioned volumes are not known in advance, so a protected selection cannot tell them apart. */
 const describeOthers = (volumes: string): string =>
-  `${volumes}.filter(v, v.metadata.name == other.spec.volumeName).map(v, [v.metadata.uid, has(v.metadata.deletionTimestamp), v.metadata.?labels.orValue({}), v.metadata.?annotations.orValue({}), v.spec])`;
+  `${volumes}.filter(v, v.metadata.name == other.spec.volumeName).map(v, [v.metadata.uid, ` +
+  `has(v.metadata.deletionTimestamp), v.metadata.?labels.orValue({}), v.metadata.?annotations.orValue({}), v.spec])`;
 
 const protectNeighbor = ({ app, claim }: ReclaimSpec['neighbor']): TaskCheck => ({
   id: 'other-volume',

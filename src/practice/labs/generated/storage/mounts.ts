@@ -88,7 +88,10 @@ function planMount({ app, claim, limit }: MountSpec, type: MountType): MountPlan
       source: { ephemeral: { volumeClaimTemplate: { spec: request } } },
       mount: { mountPath: '/work' },
       text: `a ${code(size)} \`ReadWriteOnce\` volume of the StorageClass ${code(defaultClass)} that is created and deleted with each Pod`,
-      that: `has(m.volume.ephemeral) && ${template}.?storageClassName.orValue("${defaultClass}") == "${defaultClass}" && ${template}.accessModes == ["ReadWriteOnce"] && quantity(${template}.resources.requests.storage) == quantity("${size}")`,
+      that:
+        `has(m.volume.ephemeral) && ${template}.?storageClassName.orValue("${defaultClass}") == "${defaultClass}" && ` +
+        `${template}.accessModes == ["ReadWriteOnce"] && ` +
+        `quantity(${template}.resources.requests.storage) == quantity("${size}")`,
       note: 'A generic `ephemeral` volume has a `volumeClaimTemplate`, from which each Pod gets its own PVC.',
       section: 'Generic ephemeral volumes',
     },

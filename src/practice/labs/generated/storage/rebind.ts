@@ -36,7 +36,8 @@ function describeRebindTask(spec: RebindSpec): TaskContent['task'] {
   const { namespace, claim, volume, rival } = spec;
   return {
     context: [
-      `The PersistentVolumeClaim (PVC) ${code(claim.name)} in namespace ${code(namespace)} was deleted by accident. Its PersistentVolume${rival ? '' : `, ${code(volume)},`} was retained and still has the data.`,
+      `The PersistentVolumeClaim (PVC) ${code(claim.name)} in namespace ${code(namespace)} was deleted by accident. ` +
+        `Its PersistentVolume${rival ? '' : `, ${code(volume)},`} was retained and still has the data.`,
     ],
     steps: ['Create the PVC again, and bind it to that volume. Request its full capacity.', describeMountStep(spec)],
     constraints: [

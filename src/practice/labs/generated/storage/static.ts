@@ -76,7 +76,9 @@ function describeStaticTask(spec: StaticSpec) {
       : `the access mode ${code(claim.mode)}`;
   return {
     steps: [
-      `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. Give it a capacity of ${code(`${volume.size}Gi`)}, ${describeClass(claim.className)}, and ${mode}. Its data must be kept when it is released.`,
+      `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. ` +
+        `Give it a capacity of ${code(`${volume.size}Gi`)}, ${describeClass(claim.className)}, and ${mode}. ` +
+        `Its data must be kept when it is released.`,
       `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} and is bound to this volume.`,
       isMounted && describeMountStep(spec),
     ],

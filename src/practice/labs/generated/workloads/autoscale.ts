@@ -86,7 +86,8 @@ function requireMetric(spec: AutoscaleSpec): Requirement {
     why: 'A target of the type `Utilization` is a percentage of the resource requests of the Pods.',
     conditions: [
       expectValue(
-        `object.spec.metrics.map(m, m.?containerResource.?container.orValue("") == "${spec.app}" ? m.containerResource : m.resource).map(r, r.name + " at " + string(r.target.averageUtilization) + "%")`,
+        `object.spec.metrics.map(m, m.?containerResource.?container.orValue("") == "${spec.app}" ? ` +
+          `m.containerResource : m.resource).map(r, r.name + " at " + string(r.target.averageUtilization) + "%")`,
         [`${metric} at ${percent}%`],
         `${metric} at ${percent}%`,
       ),

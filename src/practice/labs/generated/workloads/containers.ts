@@ -195,7 +195,9 @@ function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
   const mountsVolume = (container: string): string =>
     `volumeMounts(${container}).exists(m, m.name == v.name && m.mountPath == "${directory}")`;
   const shared = expectThat(
-    `${pod}.volumes.exists(v, has(v.emptyDir)${spec.hasVolume ? ' && v.name == "shared"' : ''} && ${mountsVolume(containerNamed(app))} && allContainers(object).exists(c, c.name == "${helperName}" && ${mountsVolume('c')}))`,
+    `${pod}.volumes.exists(v, has(v.emptyDir)${spec.hasVolume ? ' && v.name == "shared"' : ''} && ` +
+      `${mountsVolume(containerNamed(app))} && allContainers(object).exists(c, c.name == "${helperName}" && ` +
+      `${mountsVolume('c')}))`,
     `${spec.hasVolume ? 'the existing' : 'one emptyDir'} volume at ${directory} in both containers`,
     'no such volume',
   );
@@ -341,7 +343,9 @@ export const sidecarGoal = defineGoal<SidecarSpec>({
       setup: [namespaceManifest(namespace), deploymentManifest(app, namespace, initialPodOf(spec))],
       task: {
         context: [
-          `The ${describeApp(spec)} ${role === 'init' ? `needs the file ${code(`${directory}/status`)} before it starts` : `writes its log to ${code(`${directory}/app.log`)}, where \`kubectl logs\` cannot read it`}.`,
+          role === 'init'
+            ? `The ${describeApp(spec)} needs the file ${code(`${directory}/status`)} before it starts.`
+            : `The ${describeApp(spec)} writes its log to ${code(`${directory}/app.log`)}, where \`kubectl logs\` cannot read it.`,
         ],
         steps: [
           `Add ${roles[role][0]} named ${code(helperName)} to the Deployment. Use the image ${code(helperImage)} and the command ${code(`sh -c '${helperCommand(spec)}'`)}.`,
