@@ -75,14 +75,14 @@ checks:
       pods: {resource: pods, namespace: __SPACE__, selector: app=__APP__}
     within: 90
     conditions:
-      - that: object.spec.replicas == 2 && replicas(object).available == 2 && object.status.replicas == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 available replicas
         main: true
         found: describeRollout(object)
-      - that: size(pods) == 2 && size(pods.map(p, nodeName(p)).distinct()) == 2
+      - that: size(ownedPods(object, pods)) == 2 && size(ownedPods(object, pods).map(p, nodeName(p)).distinct()) == 2
         expect: 2 Pods on different nodes
         main: true
-        found: 'pods.map(p, has(p.spec.nodeName) ? "a Pod on " + p.spec.nodeName : "an unscheduled Pod")'
+        found: 'ownedPods(object, pods).map(p, has(p.spec.nodeName) ? "a Pod on " + p.spec.nodeName : "an unscheduled Pod")'
       - that: >-
           mounts(object).exists(m, m.container == object.spec.template.spec.containers[0].name &&
           m.volume.claimName == "__CLAIM__" && m.mountPath == "/hymns" && !m.readOnly)

@@ -65,7 +65,7 @@ checks:
     name: poster
     within: 120
     conditions:
-      - that: object.spec.replicas == __REPLICAS__ && object.status.?observedGeneration.orValue(0) == object.metadata.generation && replicas(object).available == __REPLICAS__
+      - that: rolloutComplete(object, __REPLICAS__)
         expect: __REPLICAS__ available replicas
         found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
   - id: attic

@@ -50,9 +50,9 @@ checks:
     within: 120
     hold: 120
     conditions:
-      - that: object.status.desiredNumberScheduled == 3 && replicas(object).ready == 3 && replicas(object).updated == 3
+      - that: rolloutComplete(object, 3)
         expect: 3 ready, up-to-date kube-proxy Pods
-        found: string(replicas(object).ready) + " ready, " + string(replicas(object).updated) + " up to date"
+        found: describeRollout(object)
   - id: answers
     kind: probe
     title: The Service responds at its cluster IP and node port

@@ -203,7 +203,7 @@ steps:
         namespace: kube-system
         name: kube-proxy
         conditions:
-          - that: replicas(object).ready == 3 && replicas(object).updated == 3
+          - that: rolloutComplete(object, 3)
             expect: proxying
     explanation: >-
       kube-proxy read all Services when it started, and added the missing rules. A request to `cart` now succeeds.

@@ -61,9 +61,9 @@ checks:
       - that: rolloutComplete(object)
         expect: a completed rollout
         found: describeRollout(object)
-      - that: size(pods) > 0 && pods.all(p, nodeName(p) == "__CACHE_NODE__")
+      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, nodeName(p) == "__CACHE_NODE__")
         expect: all Pods on __CACHE_NODE__, with frame-cache
-        found: pods.map(p, p.spec.?nodeName.orValue("no node"))
+        found: ownedPods(object, pods).map(p, p.spec.?nodeName.orValue("no node"))
   - id: follows
     kind: converge
     title: New previewer Pods follow frame-cache to another node

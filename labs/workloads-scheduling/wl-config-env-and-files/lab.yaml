@@ -163,10 +163,10 @@ checks:
         expect: 2 updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: size(pods) > 0 && pods.all(p, size(p.spec.volumes) > 1 && env(p.spec.containers[0]).exists(e, e.name == "FAN"))
+      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, size(p.spec.volumes) > 1 && env(p.spec.containers[0]).exists(e, e.name == "FAN"))
         expect: Pods with the variable FAN and the new volumes
         main: true
-        found: 'size(pods) == 0 ? "no Pods" : "Pods without the variable or the volumes"'
+        found: 'size(ownedPods(object, pods)) == 0 ? "no Pods" : "Pods without the variable or the volumes"'
 explanation: |
   `--from-file` stores a file byte for byte. `--from-literal=password="$(cat pantry.pass)"` also works. A common mistake is
   `echo secret | base64`, which encodes the trailing newline as part of the value.

@@ -59,10 +59,10 @@ checks:
       - that: object.status.numberReady == 3
         expect: 3 ready Pods
         main: true
-      - that: pods.map(p, nodeName(p)).distinct().sort() == ["controlplane", "node01", "node02"]
+      - that: ownedPods(object, pods).map(p, nodeName(p)).distinct().sort() == ["controlplane", "node01", "node02"]
         expect: Pods labeled duty=__DUTY__ on controlplane, node01 and node02
         main: true
-        found: pods.map(p, p.spec.?nodeName.orValue("unscheduled")).distinct().sort()
+        found: ownedPods(object, pods).map(p, p.spec.?nodeName.orValue("unscheduled")).distinct().sort()
   - id: pods
     kind: object
     title: The Pod template matches the specification

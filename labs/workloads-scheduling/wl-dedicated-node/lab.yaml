@@ -83,10 +83,10 @@ checks:
         expect: 2 updated and available replicas after a restart
         main: true
         found: describeRollout(object)
-      - that: size(pods) == 2 && pods.all(p, nodeName(p) == "__NODE__")
+      - that: size(ownedPods(object, pods)) == 2 && ownedPods(object, pods).all(p, nodeName(p) == "__NODE__")
         expect: both Pods on __NODE__
         main: true
-        found: pods.map(p, p.spec.?nodeName.orValue("unscheduled"))
+        found: ownedPods(object, pods).map(p, p.spec.?nodeName.orValue("unscheduled"))
       - that: '!tolerations(object).exists(t, has(t.tolerationSeconds) && t.key in ["", "__KEY__"])'
         expect: Pods that can stay on __NODE__
         found: '"a toleration with tolerationSeconds, after which the Pods are evicted"'

@@ -80,9 +80,9 @@ checks:
       - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas after a restart
         found: describeRollout(object)
-      - that: size(pods) > 0 && pods.all(p, p.spec.containers.all(c, runAsUser(p, c) == __UID__))
+      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, p.spec.containers.all(c, runAsUser(p, c) == __UID__))
         expect: containers that run as user __UID__
-        found: pods.map(p, p.spec.containers.map(c, "user " + string(c.?securityContext.?runAsUser.orValue(p.spec.?securityContext.?runAsUser.orValue("not set")))).join(", ")).distinct()
+        found: ownedPods(object, pods).map(p, p.spec.containers.map(c, "user " + string(c.?securityContext.?runAsUser.orValue(p.spec.?securityContext.?runAsUser.orValue("not set")))).join(", ")).distinct()
       - that: object.spec.template.spec.containers.map(c, c.name + " " + shortImage(c.image)) == ["relay nginxinc/nginx-unprivileged:1.29"]
         expect: one container named relay with the image nginxinc/nginx-unprivileged:1.29
   - id: refused

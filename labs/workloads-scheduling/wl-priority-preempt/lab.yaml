@@ -76,9 +76,9 @@ checks:
       - that: rolloutComplete(object, 1)
         expect: 1 updated and available replica
         found: describeRollout(object)
-      - that: size(pods) == 1 && pods[0].spec.priority == __TOP__ - 1
+      - that: size(ownedPods(object, pods)) == 1 && ownedPods(object, pods)[0].spec.priority == __TOP__ - 1
         expect: one Pod, with a priority one less than the highest user-defined value
-        found: pods.map(p, "priority " + string(p.spec.priority))
+        found: ownedPods(object, pods).map(p, "priority " + string(p.spec.priority))
   - id: others-kept
     kind: unchanged
     title: Deployment hold is unchanged

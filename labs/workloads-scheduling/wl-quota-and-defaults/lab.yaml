@@ -82,7 +82,7 @@ checks:
         expect: no requests or limits in the Deployment's Pod template
         found: '"the Pod template sets its own resources"'
       - that: >-
-          pods.all(p, p.spec.containers.all(c, quantity(c.resources.requests.cpu) == quantity("__CPU__m") && quantity(c.resources.requests.memory) == quantity("128Mi") &&
+          ownedPods(object, pods).all(p, p.spec.containers.all(c, quantity(c.resources.requests.cpu) == quantity("__CPU__m") && quantity(c.resources.requests.memory) == quantity("128Mi") &&
           quantity(c.resources.limits.cpu) == quantity("300m") && quantity(c.resources.limits.memory) == quantity("256Mi")))
         expect: Pods that have the required default requests and limits
         found: '"Pods that were created with other values"'

@@ -58,9 +58,9 @@ checks:
         expect: __REPLICAS__ updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: size(pods) == __REPLICAS__ && pods.all(p, nodeName(p) == "node01")
+      - that: size(ownedPods(object, pods)) == __REPLICAS__ && ownedPods(object, pods).all(p, nodeName(p) == "node01")
         expect: __REPLICAS__ Pods, all on node01
-        found: pods.map(p, p.spec.?nodeName.orValue("unscheduled"))
+        found: ownedPods(object, pods).map(p, p.spec.?nodeName.orValue("unscheduled"))
   - id: shares
     kind: object
     title: The requests leave the required headroom

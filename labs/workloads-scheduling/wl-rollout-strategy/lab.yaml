@@ -107,10 +107,10 @@ checks:
         expect: __REPLICAS__ updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: size(pods) > 0 && pods.all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__" && env(p.spec.containers[0]).exists(e, e.name == "__VARIABLE__" && e.value == "brass-first"))
+      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__" && env(p.spec.containers[0]).exists(e, e.name == "__VARIABLE__" && e.value == "brass-first"))
         expect: Pods with the image nginx:__VERSION__ and __VARIABLE__=brass-first
         main: true
-        found: 'pods.map(p, p.spec.containers[0]).map(c, c.image + " with " + (has(c.env) ? c.env.map(e, e.name + "=" + e.?value.orValue("")).join(" ") : "no variables")).distinct()'
+        found: 'ownedPods(object, pods).map(p, p.spec.containers[0]).map(c, c.image + " with " + (has(c.env) ? c.env.map(e, e.name + "=" + e.?value.orValue("")).join(" ") : "no variables")).distinct()'
 explanation: |
   `maxSurge` and `maxUnavailable` both default to 25%. With `maxUnavailable: 0`, an old Pod is removed only after a new Pod is
   available. `maxSurge` must then be at least 1, or the rollout could never start.

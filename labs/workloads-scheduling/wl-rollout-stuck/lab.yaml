@@ -59,10 +59,10 @@ checks:
         expect: 3 updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: pods.filter(p, !has(p.metadata.deletionTimestamp)).all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__")
+      - that: ownedPods(object, pods).all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__")
         expect: only Pods with the intended image
         main: true
-        found: pods.map(p, p.spec.containers[0].image).distinct()
+        found: ownedPods(object, pods).map(p, p.spec.containers[0].image).distinct()
   - id: variables-kept
     kind: converge
     title: The environment variables are unchanged

@@ -79,10 +79,10 @@ checks:
         expect: 3 updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: size(pods) == 3 && pods.all(p, p.spec.containers[0].env.exists(e, e.value == "__WANTED__"))
+      - that: size(ownedPods(object, pods)) == 3 && ownedPods(object, pods).all(p, p.spec.containers[0].env.exists(e, e.value == "__WANTED__"))
         expect: 3 Pods of edition __WANTED__
         main: true
-        found: pods.map(p, env(p.spec.containers[0]).filter(e, e.name == "EDITION").map(e, "edition " + e.value).join(""))
+        found: ownedPods(object, pods).map(p, env(p.spec.containers[0]).filter(e, e.name == "EDITION").map(e, "edition " + e.value).join(""))
   - id: number
     kind: file
     title: revision.txt contains the current revision number

@@ -119,9 +119,9 @@ checks:
         expect: 3 updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: size(pods) == 3
+      - that: size(ownedPods(object, pods)) == 3
         expect: exactly 3 Pods
-        found: string(size(pods)) + " Pods"
+        found: string(size(ownedPods(object, pods))) + " Pods"
   - id: deployment-kept
     kind: unchanged
     title: The Deployment's container and volumes are unchanged
