@@ -213,7 +213,9 @@ function expectNoOtherChange(spec: KubeconfigSpec): CheckCondition {
   const entries = [
     'value.clusters.map(c, "cluster " + c.name + " " + c.cluster.server)',
     `value.users.filter(u, u.name != "${spec.newUser}").map(u, "user " + u.name + " " + u.user.?token.orValue(""))`,
-    `value.contexts.filter(c, c.name != "${spec.newUser}").map(c, "context " + c.name + " " + c.context.cluster + " " + c.context.user + (${has('namespace') ? `c.name == "${spec.contexts[2]}" ? "" : ` : ''}has(c.context.namespace) ? " with namespace " + c.context.namespace : ""))`,
+    `value.contexts.filter(c, c.name != "${spec.newUser}").map(c, "context " + c.name + " " + c.context.cluster + ` +
+      `" " + c.context.user + (${has('namespace') ? `c.name == "${spec.contexts[2]}" ? "" : ` : ''}has(c.context.namespace) ` +
+      `? " with namespace " + c.context.namespace : ""))`,
     ...(has('switch') ? [] : ['["current-context: " + value["current-context"]]']),
     // These lists of further fields are empty if the file is correct.
     'value.clusters.map(c, c.cluster.filter(key, key != "server")).flatten()',

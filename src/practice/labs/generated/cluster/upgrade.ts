@@ -163,7 +163,9 @@ function listUpgradeSetup(spec: UpgradeSpec): string[] {
   const { node, isMinor } = spec;
   if (isControlPlane(spec)) return [];
   const install = (version: string): string =>
-    `apt-get update && apt-get install -y --allow-change-held-packages --allow-downgrades ${kubernetesPackages.map((name) => `${name}=${version}-1.1`).join(' ')} && apt-mark hold ${kubernetesPackages.join(' ')}`;
+    `apt-get update && apt-get install -y --allow-change-held-packages --allow-downgrades ` +
+    `${kubernetesPackages.map((name) => `${name}=${version}-1.1`).join(' ')} && ` +
+    `apt-mark hold ${kubernetesPackages.join(' ')}`;
   return [
     isMinor
       ? onHost(

@@ -52,7 +52,8 @@ const unreservedCheck: TaskCheck = {
   resource: 'persistentvolumes',
   conditions: [
     expectNone(
-      'objects.filter(v, has(v.spec.claimRef) && ["bound-by-controller", "provisioned-by"].all(a, !v.metadata.?annotations[?"pv.kubernetes.io/" + a].hasValue())).map(v, "spec.claimRef of " + v.metadata.name)',
+      'objects.filter(v, has(v.spec.claimRef) && ["bound-by-controller", "provisioned-by"].all(a, ' +
+        '!v.metadata.?annotations[?"pv.kubernetes.io/" + a].hasValue())).map(v, "spec.claimRef of " + v.metadata.name)',
       'no claimRef without the annotation pv.kubernetes.io/bound-by-controller',
     ),
   ],
