@@ -1,20 +1,19 @@
-// The goals `etcd-backup` and `etcd-restore`: save a snapshot, or restore the right one.
-import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
+// The goal `etcd-backup`: save a snapshot. `etcdRestore.ts` shares its paths and its documentation link.
+import { expectThat, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { coreManifest, namespaceManifest } from '../manifests.ts';
-import { namespaceNames, neutralNames, serverNames } from '../names.ts';
-import { onHost, script, taskScript } from '../scripts.ts';
+import { namespaceNames } from '../names.ts';
+import { onHost, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
 import { describeFile, etcdctl, linesOf } from './common.ts';
 
-const host = 'controlplane';
-const manifest = '/etc/kubernetes/manifests/etcd.yaml';
-const directory = '/srv/backup';
-const toolsSentence = '`etcdctl` and `etcdutl` are installed on `controlplane`.';
+export const host = 'controlplane';
+export const manifest = '/etc/kubernetes/manifests/etcd.yaml';
+export const directory = '/srv/backup';
+export const toolsSentence = '`etcdctl` and `etcdutl` are installed on `controlplane`.';
 
-const etcdLink = (section: string) =>
+export const etcdLink = (section: string) =>
   kubernetesDocs(
     'Operating etcd clusters for Kubernetes',
     'tasks/administer-cluster/configure-upgrade-etcd',
@@ -185,217 +184,4 @@ export const backupGoal = defineGoal<BackupSpec>({
     shape: [hasOtherPort && 'endpoint', report],
   }),
   build: buildBackupTask,
-});
-
-interface RestoreSpec {
-  namespace: string;
-  configMap: string;
-  /** The first is older, and exists only if the user must choose. */
-  snapshots: [string, string];
-  mustChoose: boolean;
-  /** Without it, the restored data must be in the original directory. */
-  dataDirectory?: string;
-}
-
-const originalDirectory = '/var/lib/etcd';
-const savedDirectory = '/var/lib/etcd-old';
-
-function listRestoreChecks({ namespace, configMap, snapshots, dataDirectory }: RestoreSpec): TaskCheck[] {
-  const kept = dataDirectory ? originalDirectory : savedDirectory;
-  const status = (path: string): string => `etcdutl snapshot status ${path} -w json | jq -j .revision`;
-  return [
-    {
-      id: 'restored',
-      kind: 'converge',
-      title: 'The cluster serves the data of the snapshot',
-      why: 'A restored directory has no effect until etcd runs with it.',
-      weight: 60,
-      resource: 'configmaps',
-      namespace,
-      name: configMap,
-      with: { marker: { resource: 'configmaps', namespace, name: 'release-notes' } },
-      within: 180,
-      conditions: [
-        expectValue('object.data.edition', '2', 'the latest edition in the ConfigMap'),
-        expectThat(
-          'object.metadata.creationTimestamp <= marker.metadata.creationTimestamp',
-          'the original ConfigMap from the snapshot',
-          'the ConfigMap was recreated',
-        ),
-      ],
-    },
-    {
-      id: 'directories',
-      kind: 'host',
-      title: 'etcd uses the restored data',
-      why: 'A restored directory has no effect until the etcd Pod mounts it as its data directory.',
-      weight: 25,
-      host,
-      within: 90,
-      kept: dataDirectory === undefined,
-      conditions: [
-        {
-          that: `host.processes.etcd.hostPaths["data-dir"] == "${dataDirectory ?? originalDirectory}"`,
-          expect: `etcd using the host directory ${dataDirectory ?? originalDirectory}`,
-          found:
-            '"etcd" in host.processes ? host.processes.etcd.hostPaths[?"data-dir"].orValue("a directory inside the container") : "etcd is not running"',
-        },
-      ],
-    },
-    {
-      id: 'previous',
-      kind: 'host',
-      title: 'The previous data is preserved',
-      why: 'The previous data directory is the only way back if the snapshot turns out to be the wrong one.',
-      weight: 15,
-      host,
-      kept: dataDirectory !== undefined,
-      run: { previous: status(`${kept}/member/snap/db`), snapshot: status(`${directory}/${snapshots[1]}.db`) },
-      conditions: [
-        expectThat(
-          `"${kept}/member/snap/db" in host.files && (previous.stdout == "" || int(previous.stdout) > int(snapshot.stdout))`,
-          `the previous database in ${kept}`,
-          'it is missing or was replaced',
-        ),
-      ],
-    },
-  ];
-}
-
-function formatRestore({ dataDirectory }: RestoreSpec, snapshot: string, omitted?: 'switch' | 'keep'): string {
-  const restore = `sudo etcdutl snapshot restore ${directory}/${snapshot}.db --data-dir ${dataDirectory ?? originalDirectory} 2>&1`;
-  const commands = dataDirectory
-    ? [
-        restore,
-        omitted !== 'switch' && `sudo sed -i "s,path: ${originalDirectory}$,path: ${dataDirectory}," ${manifest}`,
-        omitted === 'keep' && `sleep 30; sudo rm -r ${originalDirectory}`,
-      ]
-    : [
-        `sudo mv ${manifest} /root/ && sleep 30`,
-        omitted === 'keep' ? `sudo rm -r ${originalDirectory}` : `sudo mv ${originalDirectory} ${savedDirectory}`,
-        restore,
-        omitted !== 'switch' && `sudo mv /root/etcd.yaml ${manifest}`,
-      ];
-  return script(onHost(host, ...commands), 'sleep 60');
-}
-
-function restoreSnapshot(spec: RestoreSpec): Subtask {
-  const { snapshots, mustChoose, dataDirectory } = spec;
-  const [older, newer] = snapshots;
-  return {
-    id: 'restore',
-    steps: [
-      !dataDirectory &&
-        `Move the current data directory of etcd, ${code(originalDirectory)}, to ${code(savedDirectory)}.`,
-      `Restore ${mustChoose ? 'the snapshot with the higher revision' : 'the snapshot'} to ` +
-        `${dataDirectory ? `the new data directory ${code(dataDirectory)}, and configure etcd to use it` : code(originalDirectory)}.`,
-      'Ensure that the API server is working, and that the ConfigMap is available again.',
-    ],
-    checks: listRestoreChecks(spec),
-    run: script(
-      mustChoose &&
-        onHost(
-          host,
-          ...snapshots.toSorted().map((name) => `sudo etcdutl snapshot status ${directory}/${name}.db -w table`),
-        ),
-      formatRestore(spec, newer),
-    ),
-    also: [
-      dataDirectory !== undefined &&
-        taskScript(
-          'all-paths',
-          'Also changes `--data-dir` and the mount path.',
-          formatRestore(spec, newer, 'switch').replace(
-            'sleep 60',
-            onHost(host, `sudo sed -i s,${originalDirectory},${dataDirectory}, ${manifest}`),
-          ),
-          'sleep 60',
-        ),
-    ],
-    wrong: [
-      taskScript(
-        'unused',
-        'You restored the data, but did not start etcd with it.',
-        formatRestore(spec, newer, 'switch'),
-      ),
-      taskScript(
-        'deleted',
-        'You deleted the previous data directory, which must be kept.',
-        formatRestore(spec, newer, 'keep'),
-      ),
-      mustChoose &&
-        taskScript(
-          'older',
-          'You restored the older snapshot instead of the one that the task names.',
-          formatRestore(spec, older),
-        ),
-    ],
-    hint: dataDirectory
-      ? `Change the \`hostPath\` of the data volume in ${code(manifest)}.`
-      : 'To stop etcd, move its manifest out of `/etc/kubernetes/manifests`. Move it back after the restore.',
-    explanation: paragraph(
-      mustChoose && `\`etcdutl snapshot status\` shows that ${code(`${newer}.db`)} has the higher revision.`,
-      '`etcdutl snapshot restore` only writes a data directory.',
-      dataDirectory
-        ? 'Changing the `hostPath` volume makes the kubelet recreate the etcd Pod with it. `--data-dir` is a path inside the container, and can stay as it is.'
-        : 'etcd must be stopped while its directory is replaced, and the kubelet stops a static Pod when its manifest is removed.',
-    ),
-  };
-}
-
-function buildRestoreTask(spec: RestoreSpec): TaskContent {
-  const { namespace, configMap, snapshots, mustChoose, dataDirectory } = spec;
-  const [older, newer] = snapshots;
-  const save = (name: string): string =>
-    onHost(host, `mkdir -p ${directory} && ${etcdctl} snapshot save ${directory}/${name}.db`);
-  const subtask = restoreSnapshot(spec);
-  return composeTask([subtask], {
-    profile: 'solo',
-    host,
-    context: [
-      `The ConfigMap ${code(configMap)} in namespace ${code(namespace)} was deleted by accident.`,
-      mustChoose
-        ? `Two etcd snapshots from before the deletion are in ${code(directory)}.`
-        : `The etcd snapshot ${code(`${directory}/${newer}.db`)} was taken before the deletion.`,
-      toolsSentence,
-    ],
-    constraints: [
-      dataDirectory
-        ? `Do not delete or overwrite the original data directory, ${code(originalDirectory)}.`
-        : 'Do not delete the previous data.',
-    ],
-    docs: [etcdLink('Restoring an etcd cluster')],
-    hints: ['`etcdutl snapshot restore FILE --data-dir DIRECTORY` creates a data directory from a snapshot.'],
-    setup: [namespaceManifest(namespace), coreManifest('ConfigMap', configMap, namespace, { data: { edition: '1' } })],
-    prepare: [
-      mustChoose && save(older),
-      `kubectl patch configmap ${configMap} -n ${namespace} -p '{"data":{"edition":"2"}}'`,
-      `kubectl create configmap release-notes -n ${namespace}`,
-      save(newer),
-      mustChoose && onHost(host, `touch ${directory}/*.db`),
-      'sleep 60',
-      `kubectl delete configmap ${configMap} -n ${namespace}`,
-    ],
-  });
-}
-
-export const restoreGoal = defineGoal<RestoreSpec>({
-  id: 'etcd-restore',
-  levels: [2, 3],
-  draw: (draw, level) => ({
-    namespace: draw.name(namespaceNames),
-    configMap: `${draw.name(serverNames)}-config`,
-    snapshots: [draw.name(neutralNames), draw.name(neutralNames)],
-    mustChoose: level === 3,
-    ...(draw.chance(0.6) && {
-      dataDirectory: draw.pick(['/var/lib/etcd-restored', '/var/lib/etcd-from-backup', '/srv/etcd-data']),
-    }),
-  }),
-  outline: ({ mustChoose, dataDirectory }) => ({
-    title: 'Restore etcd from a snapshot',
-    skills: ['etcd-backup', 'static-pods'],
-    minutes: mustChoose ? 11 : 9,
-    shape: [mustChoose && 'choose', dataDirectory ? 'new-directory' : 'in-place'],
-  }),
-  build: buildRestoreTask,
 });

@@ -139,6 +139,37 @@ function addUser({ clusters, newUser }: KubeconfigSpec): Subtask {
   };
 }
 
+function switchContext({ contexts }: KubeconfigSpec): Subtask {
+  const [, , other = ''] = contexts;
+  return {
+    id: 'switch',
+    steps: [`Make ${code(other)} the current context.`],
+    checks: [
+      {
+        ...fileCheck,
+        id: 'current',
+        title: 'The current context is changed',
+        conditions: [expectValue('value["current-context"]', other, `the current context ${other}`)],
+      },
+    ],
+    run: `${config} use-context ${other}`,
+    wrong: [
+      taskScript(
+        'set-context',
+        'You used `set-context`, which only edits a context.',
+        `${config} set-context ${other}`,
+      ),
+      taskScript(
+        'other',
+        'You selected a different context than the one that the task requires.',
+        `${config} use-context ${contexts[1]}`,
+      ),
+    ],
+    hint: '`kubectl config use-context` changes the current context.',
+    explanation: '`use-context` writes `current-context` to the file.',
+  };
+}
+
 function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switch', Subtask> {
   const { contexts, namespace } = spec;
   const [current, , other = ''] = contexts;
@@ -177,33 +208,7 @@ function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switc
       explanation: '`set-context --namespace` sets the namespace for commands that have no `-n`.',
     },
     user: addUser(spec),
-    switch: {
-      id: 'switch',
-      steps: [`Make ${code(other)} the current context.`],
-      checks: [
-        {
-          ...fileCheck,
-          id: 'current',
-          title: 'The current context is changed',
-          conditions: [expectValue('value["current-context"]', other, `the current context ${other}`)],
-        },
-      ],
-      run: `${config} use-context ${other}`,
-      wrong: [
-        taskScript(
-          'set-context',
-          'You used `set-context`, which only edits a context.',
-          `${config} set-context ${other}`,
-        ),
-        taskScript(
-          'other',
-          'You selected a different context than the one that the task requires.',
-          `${config} use-context ${contexts[1]}`,
-        ),
-      ],
-      hint: '`kubectl config use-context` changes the current context.',
-      explanation: '`use-context` writes `current-context` to the file.',
-    },
+    switch: switchContext(spec),
   };
 }
 

@@ -124,9 +124,51 @@ const reconfigureLink = kubernetesDocs(
   'kubeadm reconfigure',
 );
 
-function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subtask {
-  const manifest = `/etc/kubernetes/manifests/${component}.yaml`;
+function listFlagChecks({ component, flag, effect, accepts }: FlagSetting, manifest: string): TaskCheck[] {
   const process = `host.processes["${component}"]`;
+  const before = `old["${manifest}"].yaml.spec.containers[0].command.filter(a, a.startsWith("--"))`;
+  const after = `host.files["${manifest}"].yaml.spec.containers.map(c, commandLine(c)).flatten().filter(a, a.startsWith("--"))`;
+  const differences = `(${before}.filter(a, !(a in ${after})) + ${after}.filter(a, !(a in ${before}))).map(a, a.split("=")[0]).filter(name, name != "--${flag}").distinct()`;
+  return [
+    {
+      id: 'flag',
+      kind: 'host',
+      title: `${component} runs with the new setting`,
+      why: 'A component reads its flags when it starts, and the kubelet restarts it when its manifest changes.',
+      weight: 55,
+      host: 'controlplane',
+      within: 90,
+      conditions: [
+        {
+          that: `[${process}.flags[?"${flag}"].orValue("")].all(v, ${accepts})`,
+          expect: `${component} configured to ${plainText(effect)}`,
+          found: `"${component}" in host.processes ? ${process}.flags[?"${flag}"].orValue("the default") : "it is not running"`,
+        },
+      ],
+    },
+    {
+      id: 'other-flags',
+      kind: 'host',
+      title: `The other flags of ${component} are unchanged`,
+      why: 'The other flags configure how the component authenticates and what it connects to.',
+      weight: 5,
+      kept: true,
+      host: 'controlplane',
+      remember: [manifest],
+      conditions: [
+        {
+          that: `host.files[?"${manifest}"].?yaml.orValue(null) == null || ${differences} == []`,
+          expect: 'all other flags unchanged',
+          found: `${differences}.map(name, name + " differs")`,
+        },
+      ],
+    },
+  ];
+}
+
+function setFlag(setting: FlagSetting): Subtask {
+  const { component, flag, value, effect } = setting;
+  const manifest = `/etc/kubernetes/manifests/${component}.yaml`;
   const isPresent = flag === 'enable-admission-plugins';
   const edit = (own: string, option = '-i'): string =>
     script(
@@ -136,47 +178,10 @@ function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subt
       ),
       'sleep 45',
     );
-  const before = `old["${manifest}"].yaml.spec.containers[0].command.filter(a, a.startsWith("--"))`;
-  const after = `host.files["${manifest}"].yaml.spec.containers.map(c, commandLine(c)).flatten().filter(a, a.startsWith("--"))`;
-  const differences = `(${before}.filter(a, !(a in ${after})) + ${after}.filter(a, !(a in ${before}))).map(a, a.split("=")[0]).filter(name, name != "--${flag}").distinct()`;
   return {
     id: 'flag',
     steps: [`Configure ${code(component)} to ${effect}.`, 'Ensure that the component is running with the new setting.'],
-    checks: [
-      {
-        id: 'flag',
-        kind: 'host',
-        title: `${component} runs with the new setting`,
-        why: 'A component reads its flags when it starts, and the kubelet restarts it when its manifest changes.',
-        weight: 55,
-        host: 'controlplane',
-        within: 90,
-        conditions: [
-          {
-            that: `[${process}.flags[?"${flag}"].orValue("")].all(v, ${accepts})`,
-            expect: `${component} configured to ${plainText(effect)}`,
-            found: `"${component}" in host.processes ? ${process}.flags[?"${flag}"].orValue("the default") : "it is not running"`,
-          },
-        ],
-      },
-      {
-        id: 'other-flags',
-        kind: 'host',
-        title: `The other flags of ${component} are unchanged`,
-        why: 'The other flags configure how the component authenticates and what it connects to.',
-        weight: 5,
-        kept: true,
-        host: 'controlplane',
-        remember: [manifest],
-        conditions: [
-          {
-            that: `host.files[?"${manifest}"].?yaml.orValue(null) == null || ${differences} == []`,
-            expect: 'all other flags unchanged',
-            found: `${differences}.map(name, name + " differs")`,
-          },
-        ],
-      },
-    ],
+    checks: listFlagChecks(setting, manifest),
     run: edit(value),
     wrong: [
       isPresent

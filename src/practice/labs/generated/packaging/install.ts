@@ -275,6 +275,38 @@ const createNotInstalledCheck = (release: HelmRelease): TaskCheck => ({
   expect: 'no Deployment from the chart',
 });
 
+function listTemplateMistakes(spec: InstallSpec, hasCrds: boolean): TaskContent['wrong'] {
+  const { command } = describeInstall(spec);
+  return [
+    taskScript(
+      'latest',
+      'You omitted `--version`, so Helm rendered the latest chart version.',
+      command('template', '', { version: '' }),
+    ),
+    taskScript(
+      'namespace',
+      'You rendered the chart for the `default` namespace.',
+      command('template', '', { namespace: 'default' }),
+    ),
+    taskScript(
+      'extra-value',
+      'You also changed the image tag, which the task does not mention.',
+      command('template', `--set-string ${hasCrds ? 'bridge.' : ''}image.tag=1.25`),
+    ),
+    hasCrds
+      ? taskScript(
+          'skip-crds',
+          'You passed `--skip-crds`, which does not affect CRDs that are templates.',
+          command('template', '--skip-crds', { values: [] }),
+        )
+      : taskScript(
+          'defaults',
+          'You rendered the chart with its default values instead of the required ones.',
+          command('template', '', { values: [] }),
+        ),
+  ];
+}
+
 function buildTemplateTask(spec: InstallSpec): TaskContent {
   const { release } = spec;
   const { version, values, command, explanation, shared, constraints } = describeInstall(spec);
@@ -289,34 +321,7 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     answer: listRenderConditions(release),
     run: command('template', ''),
     also: [taskScript('direct', 'Passes the repository with `--repo`.', directCommand('template', release))],
-    wrong: [
-      taskScript(
-        'latest',
-        'You omitted `--version`, so Helm rendered the latest chart version.',
-        command('template', '', { version: '' }),
-      ),
-      taskScript(
-        'namespace',
-        'You rendered the chart for the `default` namespace.',
-        command('template', '', { namespace: 'default' }),
-      ),
-      taskScript(
-        'extra-value',
-        'You also changed the image tag, which the task does not mention.',
-        command('template', `--set-string ${hasCrds ? 'bridge.' : ''}image.tag=1.25`),
-      ),
-      hasCrds
-        ? taskScript(
-            'skip-crds',
-            'You passed `--skip-crds`, which does not affect CRDs that are templates.',
-            command('template', '--skip-crds', { values: [] }),
-          )
-        : taskScript(
-            'defaults',
-            'You rendered the chart with its default values instead of the required ones.',
-            command('template', '', { values: [] }),
-          ),
-    ],
+    wrong: listTemplateMistakes(spec, hasCrds),
     hint: '`helm template` takes the same arguments as `helm install`, and prints the manifests.',
     explanation: paragraph(
       '`helm template` renders a chart without changing the cluster.',

@@ -222,8 +222,47 @@ function listOverlayChecks(spec: OverlaySpec): TaskCheck[] {
   ];
 }
 
+function listOverlayMistakes(
+  { app, features, team }: OverlaySpec,
+  write: (own: readonly Feature[], extra?: object) => string,
+  apply: string,
+): Subtask['wrong'] {
+  return [
+    taskScript('not-applied', 'You wrote the overlay but did not apply it.', write(features)),
+    taskScript(
+      'incomplete',
+      'The overlay lacks the last of the required changes.',
+      write(features.slice(0, -1)),
+      apply,
+    ),
+    taskScript(
+      'reverted',
+      'You changed the cluster, but did not keep the changes in the overlay.',
+      write(features),
+      apply,
+      write([]),
+    ),
+    features.includes('label') &&
+      taskScript(
+        'selectors',
+        'You also added the label to the selectors.',
+        write(features, { labels: [{ pairs: { team }, includeSelectors: true }] }),
+        apply,
+      ),
+    features.includes('config') &&
+      taskScript(
+        'replace',
+        'You replaced the ConfigMap, which drops its other key.',
+        write(features, {
+          configMapGenerator: [{ name: `${app}-settings`, behavior: 'replace', literals: ['LOG_LEVEL=debug'] }],
+        }),
+        apply,
+      ),
+  ];
+}
+
 function writeOverlay(spec: OverlaySpec): Subtask {
-  const { exists, app, namespace, features, team } = spec;
+  const { exists, namespace, features } = spec;
   const directory = overlayPath(spec);
   const path = `${directory}/kustomization.yaml`;
   const described = features.map((feature) => describeFeatures(spec)[feature]);
@@ -248,38 +287,7 @@ function writeOverlay(spec: OverlaySpec): Subtask {
           apply,
         ),
     ],
-    wrong: [
-      taskScript('not-applied', 'You wrote the overlay but did not apply it.', write(features)),
-      taskScript(
-        'incomplete',
-        'The overlay lacks the last of the required changes.',
-        write(features.slice(0, -1)),
-        apply,
-      ),
-      taskScript(
-        'reverted',
-        'You changed the cluster, but did not keep the changes in the overlay.',
-        write(features),
-        apply,
-        write([]),
-      ),
-      features.includes('label') &&
-        taskScript(
-          'selectors',
-          'You also added the label to the selectors.',
-          write(features, { labels: [{ pairs: { team }, includeSelectors: true }] }),
-          apply,
-        ),
-      features.includes('config') &&
-        taskScript(
-          'replace',
-          'You replaced the ConfigMap, which drops its other key.',
-          write(features, {
-            configMapGenerator: [{ name: `${app}-settings`, behavior: 'replace', literals: ['LOG_LEVEL=debug'] }],
-          }),
-          apply,
-        ),
-    ],
+    wrong: listOverlayMistakes(spec, write, apply),
     hint: paragraph(...described.map(({ note }) => note)),
     explanation: paragraph(
       'An overlay lists the base under `resources`, and changes the result without modifying the files of the base.',

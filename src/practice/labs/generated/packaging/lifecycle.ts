@@ -50,7 +50,20 @@ interface UpgradeSpec {
   removed: ChartValue[];
 }
 
-function upgradeRelease({ initial, version, added, removed }: UpgradeSpec): Subtask {
+function listUpgradeSteps({ version, added, removed }: UpgradeSpec, target: HelmRelease): Subtask['steps'] {
+  return [
+    version !== 'keep' &&
+      `Upgrade the release to ${version === 'latest' ? 'the latest version of the chart' : `chart version ${code(target.version)}`}.`,
+    added.length > 0 && `Using Helm, configure ${joinWithAnd(added.map(({ effect }) => effect))}.`,
+    ...removed.map(
+      ({ key }) => `Remove the custom value ${code(key)} from the release, so that the chart's default applies.`,
+    ),
+    `Keep the release's ${added.length > 0 ? 'other ' : ''}custom values${version === 'keep' ? '' : ', and ensure that its Pods are available'}.`,
+  ];
+}
+
+function upgradeRelease(spec: UpgradeSpec): Subtask {
+  const { initial, version, added, removed } = spec;
   const kept = initial.values.filter((value) => !removed.includes(value));
   const target = {
     ...initial,
@@ -64,15 +77,7 @@ function upgradeRelease({ initial, version, added, removed }: UpgradeSpec): Subt
 
   return {
     id: 'upgrade',
-    steps: [
-      version !== 'keep' &&
-        `Upgrade the release to ${version === 'latest' ? 'the latest version of the chart' : `chart version ${code(target.version)}`}.`,
-      added.length > 0 && `Using Helm, configure ${joinWithAnd(added.map(({ effect }) => effect))}.`,
-      ...removed.map(
-        ({ key }) => `Remove the custom value ${code(key)} from the release, so that the chart's default applies.`,
-      ),
-      `Keep the release's ${added.length > 0 ? 'other ' : ''}custom values${version === 'keep' ? '' : ', and ensure that its Pods are available'}.`,
-    ],
+    steps: listUpgradeSteps(spec, target),
     checks: [
       { ...createVersionCheck(target), ...(version === 'keep' && { kept: true, weight: 20 }) },
       { ...createValuesCheck(target, removed), ...(added.length + removed.length === 0 && { kept: true }) },
@@ -188,7 +193,7 @@ const createRollbackCheck = ({ name, namespace, chart, version }: HelmRelease): 
   ],
 });
 
-function buildRollbackTask(spec: RollbackSpec): TaskContent {
+function rollBackRelease(spec: RollbackSpec): Subtask {
   const { release, pool, clue, revision } = spec;
   const { name, namespace } = release;
   const revisions = listRevisions(spec);
@@ -200,7 +205,7 @@ function buildRollbackTask(spec: RollbackSpec): TaskContent {
     value: `the most recent revision that had a custom value for ${code(pool[0]?.key ?? '')}`,
   }[clue];
   const values = createValuesCheck(target, [], ', as in the required revision');
-  const subtask = {
+  return {
     id: 'rollback',
     steps: [
       `Using Helm, roll back the release to ${wanted}.`,
@@ -239,7 +244,13 @@ function buildRollbackTask(spec: RollbackSpec): TaskContent {
       `${clue === 'value' ? '`helm get values --revision N`' : '`helm history`'} shows that revision ${revision} is ` +
       `the one to restore. A rollback creates a new revision with the chart and the values of the old one.`,
   };
-  return composeTask([subtask], {
+}
+
+function buildRollbackTask(spec: RollbackSpec): TaskContent {
+  const { release, clue } = spec;
+  const { name, namespace } = release;
+  const revisions = listRevisions(spec);
+  return composeTask([rollBackRelease(spec)], {
     profile: 'solo',
     namespace,
     context: [

@@ -3,7 +3,7 @@ import { expectThat, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
-import { composeTask } from '../subtasks.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
 import { chartVersions, drawRelease, helmLink, type HelmRelease, prepareRelease } from './release.ts';
 
@@ -52,13 +52,13 @@ function listUninstallChecks({ releases, keepsHistory }: UninstallSpec): TaskChe
   ];
 }
 
-function buildUninstallTask(spec: UninstallSpec): TaskContent {
+function uninstallRelease(spec: UninstallSpec): Subtask {
   const { releases, clue, keepsHistory } = spec;
   const [target, namesake] = releases;
   const uninstall = ({ name, namespace }: HelmRelease, keep = keepsHistory): string =>
     `helm uninstall ${name} -n ${namespace}${keep ? ' --keep-history' : ''}`;
   const find = clue === 'version' ? 'helm list -A' : 'kubectl get deployments -A -o wide';
-  const subtask = {
+  return {
     id: 'uninstall',
     steps: [
       paragraph(
@@ -95,7 +95,12 @@ function buildUninstallTask(spec: UninstallSpec): TaskContent {
       keepsHistory && '`--keep-history` deletes the resources but keeps the revisions.',
     ),
   };
-  return composeTask([subtask], {
+}
+
+function buildUninstallTask(spec: UninstallSpec): TaskContent {
+  const { releases, clue } = spec;
+  const [target] = releases;
+  return composeTask([uninstallRelease(spec)], {
     profile: 'solo',
     context: [
       'Helm releases are installed in several namespaces.',

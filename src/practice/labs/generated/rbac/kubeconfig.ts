@@ -127,6 +127,26 @@ const createCommandCheck = (
 
 const prints = (text: string | number): string => `result.stdout.trim() == "${text}"`;
 
+const createPortableCheck = ({ credential }: KubeconfigSpec, kubectl: string): TaskCheck =>
+  createCommandCheck(
+    'portable',
+    'The kubeconfig is self-contained, and has one user',
+    'Referenced files are missing on other computers, and every credential in the file is handed over with it.',
+    20,
+    `{ ${kubectl} config view --minify | grep -oE '^ +certificate-authority(-data)?:'; ${kubectl} config view | ` +
+      `grep -oE '^ +(client-certificate|client-key|token|password|exec|auth-provider|as)(-data|File)?:'; } | ` +
+      `tr -d ' :' | xargs`,
+    [
+      [
+        prints(
+          `certificate-authority-data ${credential === 'certificate' ? 'client-certificate-data client-key-data' : 'token'}`,
+        ),
+        'an embedded CA certificate and one embedded credential',
+      ],
+    ],
+    '"a file with the fields " + output.replace(" ", ", ")',
+  );
+
 function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
   const { namespace, subject, credential, group, days } = spec;
   const kubectl = `kubectl --kubeconfig=${pathOf(spec)}`;
@@ -169,24 +189,7 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
       view('{.current-context}/{.contexts[0].context.namespace}'),
       [[`result.stdout.trim().endsWith("/${namespace}")`, `a current context with the namespace ${namespace}`]],
     ),
-    createCommandCheck(
-      'portable',
-      'The kubeconfig is self-contained, and has one user',
-      'Referenced files are missing on other computers, and every credential in the file is handed over with it.',
-      20,
-      `{ ${kubectl} config view --minify | grep -oE '^ +certificate-authority(-data)?:'; ${kubectl} config view | ` +
-        `grep -oE '^ +(client-certificate|client-key|token|password|exec|auth-provider|as)(-data|File)?:'; } | ` +
-        `tr -d ' :' | xargs`,
-      [
-        [
-          prints(
-            `certificate-authority-data ${credential === 'certificate' ? 'client-certificate-data client-key-data' : 'token'}`,
-          ),
-          'an embedded CA certificate and one embedded credential',
-        ],
-      ],
-      '"a file with the fields " + output.replace(" ", ", ")',
-    ),
+    createPortableCheck(spec, kubectl),
   ];
 }
 
