@@ -18,7 +18,7 @@ services: The Services in namespace {namespace} are {names}.
 noService: Pod {pod} looks up {name}, but namespace {namespace} has no Service {label}.
 serviceIn: The name {name} does not resolve. Service {service} is in namespace {home}.
 otherNamespace: The name {name} refers to namespace {namespace}, but Service {service} is in {home}. Its full name is {full}.
-similarName: Pod {pod} looks up {name}, but the Service is named {service}.
+similarName: Pod {pod} looks up {name}, but there is no Service {label}. The closest name is {service}.
 wrongForm: Pod {pod} looks up {name}, but the full name of the Service is {full}.
 hostLookup: The DNS server of {host} does not resolve {name}.
 serviceOnHost: The names of Services, such as {name}, resolve only in Pods. {host} does not use the cluster DNS.

@@ -42,3 +42,4 @@ podsNotReady: None of the Pods that it selects is ready.
 readyNotListed: Pod {pod} is ready and matches the selector, but no EndpointSlice of Service {name} lists it.
 strayPod: The selector {selector} of Service {name} also matches Pod {pod}, which does not listen on the target port.
 missingWorkload: a new workload with these labels
+namedTarget: Service {name} has no endpoint for its target port {target}.

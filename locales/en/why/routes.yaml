@@ -1,6 +1,6 @@
 # Ingress and the Gateway API.
 backend: "{kind} {owner} sends requests to port {port} of Service {name} in namespace {namespace}."
-similarService: "{kind} {owner} refers to Service {namespace}/{name}, but the Service is {home}/{service}."
+similarService: "{kind} {owner} refers to Service {namespace}/{name}, which does not exist. The closest is {home}/{service}."
 noService: "{kind} {owner} refers to Service {name}, which does not exist in namespace {namespace}."
 noPort: "{kind} {owner} refers to port {port}, but Service {name} has only {ports}."
 ignored: The ingress controller ignores Ingress {name}, whose class is {requested}.

@@ -18,7 +18,7 @@ services: 네임스페이스 {namespace}의 Service는 {names}입니다.
 noService: Pod {pod}이(가) {name}을(를) 조회하지만 네임스페이스 {namespace}에 Service {label}이(가) 없습니다.
 serviceIn: 이름 {name}이(가) 해석되지 않습니다. Service {service}은(는) 네임스페이스 {home}에 있습니다.
 otherNamespace: 이름 {name}은(는) 네임스페이스 {namespace}을(를) 가리키지만 Service {service}은(는) {home}에 있습니다. 전체 이름은 {full}입니다.
-similarName: Pod {pod}이(가) {name}을(를) 조회하지만 Service의 이름은 {service}입니다.
+similarName: Pod {pod}이(가) {name}을(를) 조회하지만 Service {label}이(가) 없습니다. 가장 비슷한 이름은 {service}입니다.
 wrongForm: Pod {pod}이(가) {name}을(를) 조회하지만 Service의 전체 이름은 {full}입니다.
 hostLookup: "{host}의 DNS 서버가 {name}을(를) 해석하지 못합니다."
 serviceOnHost: "{name} 같은 Service 이름은 Pod 안에서만 해석됩니다. {host}은(는) 클러스터 DNS를 사용하지 않습니다."

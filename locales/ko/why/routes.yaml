@@ -1,6 +1,6 @@
 # Ingress and the Gateway API.
 backend: "{kind} {owner}은(는) 네임스페이스 {namespace}의 Service {name} 포트 {port}(으)로 요청을 보냅니다."
-similarService: "{kind} {owner}은(는) Service {namespace}/{name}을(를) 참조하지만 실제 Service는 {home}/{service}입니다."
+similarService: "{kind} {owner}은(는) Service {namespace}/{name}을(를) 참조하지만 이 Service는 없습니다. 가장 비슷한 것은 {home}/{service}입니다."
 noService: "{kind} {owner}이(가) 참조하는 Service {name}이(가) 네임스페이스 {namespace}에 없습니다."
 noPort: "{kind} {owner}은(는) 포트 {port}을(를) 참조하지만 Service {name}에는 {ports}만 있습니다."
 ignored: 인그레스 컨트롤러가 클래스가 {requested}인 Ingress {name}을(를) 무시합니다.

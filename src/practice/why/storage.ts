@@ -81,12 +81,15 @@ function explainUnbound(claim: PersistentVolumeClaim, context: WhyContext): Answ
       ? explainVolume(claim, volume, context)
       : explainMissingObject(missing, locate(claim, 'spec.volumeName'), context);
   }
-  const storageClass = client.find(classes, classOf(claim));
+  const storageClass = classOf(claim) ? client.find(classes, classOf(claim)) : undefined;
   const closest = findClosestVolume(claim, context);
   const isDynamic = storageClass && storageClass.provisioner !== 'kubernetes.io/no-provisioner';
   if (
     isDynamic &&
-    (!closest || classOf(closest) !== classOf(claim) || storageClass.provisioner === localPathProvisionerName)
+    (!closest ||
+      closest.status?.phase === 'Bound' ||
+      classOf(closest) !== classOf(claim) ||
+      storageClass.provisioner === localPathProvisionerName)
   )
     return explainProvisioner(claim, storageClass, context);
   if (isStorageClassUnset(claim) && findDefaultStorageClass(client)) return binderIsIdle;

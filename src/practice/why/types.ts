@@ -73,8 +73,16 @@ interface Subjects {
   access: { attributes: AuthorizationAttributes; pod?: Pod };
   /** Why does the API server respond to this request with an error? */
   request: { exchange: CommandTrace['requests'][number] };
-  /** Why does this connection fail, or get an HTTP status of 400 or above? `flows` has those around it. `pod` is the client, which may no longer exist. */
-  connection: { flow: NetworkFlow; flows: readonly NetworkFlow[]; pod?: Pod | undefined };
+  /**
+   * Why does this connection fail, or get an HTTP status of 400 or above? `flows` has those around it. `pod` is the
+   * client, which may no longer exist. `service` is set if a proxy has taken the address from its endpoints.
+   */
+  connection: {
+    flow: NetworkFlow;
+    flows: readonly NetworkFlow[];
+    pod?: Pod | undefined;
+    service?: Service | undefined;
+  };
   /** Why does this name not resolve for the client with this IP address? */
   lookup: { name: string; client: string; flows: readonly NetworkFlow[]; pod?: Pod | undefined };
   /** Why does this Service have no working endpoint? */

@@ -28,8 +28,10 @@ function isChanged(location: Location, states: readonly [ClusterState, ClusterSt
       const found = objects.find(
         (each) => each.kind === kind && each.metadata?.name === name && each.metadata.namespace === namespace,
       );
-      const { metadata, status: _, ...content } = found ?? {};
-      return kind === 'Pod' || bystanders.test(name) ? undefined : [content, metadata?.labels, metadata?.annotations];
+      const { metadata, status, ...content } = found ?? {};
+      return kind === 'Pod' || bystanders.test(name)
+        ? undefined
+        : [content, status?.phase, metadata?.labels, metadata?.annotations];
     }
     const { path } = location;
     const host = hosts.find(({ name }) => name === location.host);

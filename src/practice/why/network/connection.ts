@@ -13,6 +13,7 @@ import { findFailedFlow, findHttpExchange } from './flows.ts';
 import {
   createNetworkView,
   findHostAt,
+  findOnly,
   findPodAt,
   findServiceAt,
   formatList,
@@ -135,7 +136,7 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
         to: { ip, pod: server },
         port,
         protocol: flow.protocol,
-        servicePort: flow.server && flow.asked.port,
+        servicePort: flow.server ? flow.asked.port : findOnly(service?.spec.ports ?? [])?.port,
       },
       context,
     );
@@ -188,7 +189,7 @@ export function explainConnection(question: ConnectionQuestion, context: WhyCont
   const rule = findProxyRule(view, undefined, destination, now);
   if (!rule && addressed && !flow.server) return explainServicePort(addressed, flow);
   const service = rule && context.client.list('services').find(({ metadata }) => metadata.uid === rule.uid);
-  if (!rule || !service) return explainDelivery(question, undefined, context);
+  if (!rule || !service) return explainDelivery(question, question.service, context);
   const clientNode = (question.pod ?? findPodAt(flow.client, context))?.spec.nodeName;
   const entry = isNode(target) ? target : clientNode ? findHostOfNode(state.hosts, clientNode) : source;
   const stale =

@@ -164,10 +164,16 @@ function explainWrongName(
   const { name, pod, domain } = lookup;
   const [label = ''] = name.split('.');
   const namesakes = services.filter(({ metadata }) => metadata.name === label);
+  // A workload with the name shows that the name is right, and that its Service is missing.
+  const isWorkload = context.client.find('deployments.apps', label, namespace) !== undefined;
   const meant =
     namesakes.find(({ metadata }) => metadata.namespace === namespace) ??
-    findOnly(namesakes) ??
-    findOnly(services.filter(({ metadata }) => metadata.namespace === namespace && isSimilar(metadata.name, label)));
+    (isWorkload
+      ? undefined
+      : (findOnly(namesakes) ??
+        findOnly(
+          services.filter(({ metadata }) => metadata.namespace === namespace && isSimilar(metadata.name, label)),
+        )));
   const where = locateName(lookup, context);
   const params = { name, label, namespace, pod: pod.metadata.name };
   const list = (text: Step['text'], evidence: string): Step[] => [step(text, 'kubectl get services -A', evidence)];
@@ -190,15 +196,13 @@ function explainWrongName(
     home: meant.metadata.namespace ?? '',
     full: formatFullName(meant, domain),
   };
-  const [key, field] =
-    found.home !== namespace
-      ? ['otherNamespace', 'metadata.namespace']
-      : found.service !== label
-        ? ['similarName', 'metadata.name']
-        : ['wrongForm'];
+  const key = found.home !== namespace ? 'otherNamespace' : found.service !== label ? 'similarName' : 'wrongForm';
   return {
     steps: list(sentence('dns.serviceIn', found), found.service),
-    cause: { text: sentence(`dns.${key}`, found), where: [where, ...(field ? [locate(meant, field)] : [])] },
+    cause: {
+      text: sentence(`dns.${key}`, found),
+      where: [where, ...(key !== 'wrongForm' ? [{ kind: 'Service', name: label, namespace }] : [])],
+    },
   };
 }
 

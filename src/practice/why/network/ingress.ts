@@ -42,10 +42,7 @@ export function explainBackend(reference: BackendReference, { client }: WhyConte
       ],
       cause: {
         text: sentence(meant ? 'routes.similarService' : 'routes.noService', found),
-        where: [
-          locate(owner, `${field}.name`),
-          meant ? locate(meant, 'metadata') : { kind: 'Service', name, namespace },
-        ],
+        where: [locate(owner, `${field}.name`), { kind: 'Service', name, namespace }],
       },
     };
   }

@@ -68,12 +68,18 @@ function explainNoMatch(
   };
 }
 
-/** The Service for which the proxy connected to a Pod directly. */
-function followUpstream(owner: KubeObject, service: string, { upstream }: ProxiedRequest): Answer {
-  const params = { kind: owner.kind, owner: owner.metadata.name, name: service };
+/** A proxy connects to the Pods of a Service directly. */
+function followUpstream(
+  owner: KubeObject,
+  { name, namespace = owner.metadata.namespace }: { name: string; namespace?: string | undefined },
+  { upstream }: ProxiedRequest,
+  { client }: WhyContext,
+): Answer {
+  const params = { kind: owner.kind, owner: owner.metadata.name, name };
   return {
-    steps: [step(sentence('routes.forwards', params), kubectlCommand('describe', owner), service)],
-    next: upstream,
+    steps: [step(sentence('routes.forwards', params), kubectlCommand('describe', owner), name)],
+    next:
+      upstream?.about === 'connection' ? { ...upstream, service: client.find('services', name, namespace) } : upstream,
   };
 }
 
@@ -96,7 +102,7 @@ function explainIngressRequest(proxied: ProxiedRequest, context: WhyContext): An
   const backend = handled
     .flatMap(listIngressBackends)
     .find(({ namespace, name, port }) => `${namespace}-${name}-${port}` === upstream);
-  if (backend) return explainBackend(backend, context) ?? followUpstream(backend.owner, backend.name, proxied);
+  if (backend) return explainBackend(backend, context) ?? followUpstream(backend.owner, backend, proxied, context);
   const ignored = all.find((ingress) => !handled.includes(ingress) && route([ingress]));
   if (ignored) return explainIngressClass(ignored, context) ?? { steps: [] };
   const host = getRequestHost(proxied.request);
@@ -122,10 +128,10 @@ function explainGatewayRequest(proxy: Pod, proxied: ProxiedRequest, context: Why
     ({ object: { metadata } }) => metadata.name === name && metadata.namespace === namespace,
   );
   if (route) {
-    const service = route.object.spec.rules[Number(rule)]?.backendRefs?.[0]?.name;
+    const service = route.object.spec.rules[Number(rule)]?.backendRefs?.[0];
     return (
       explainRouteBackends(route, context, Number(rule)) ??
-      (service ? followUpstream(route.object, service, proxied) : { steps: [] })
+      (service ? followUpstream(route.object, service, proxied, context) : { steps: [] })
     );
   }
   const host = getRequestHost(proxied.request);

@@ -199,6 +199,7 @@ function explainPortName(service: Service, index: number, pod: Pod, context: Why
   const params = { name: service.metadata.name, pod: pod.metadata.name, target: targetPort, protocol, names };
   return {
     steps: [
+      step(sentence('network.namedTarget', params), kubectlCommand('describe', service), `${targetPort}/${protocol}`),
       step(
         sentence('network.portNames', params),
         kubectlCommand('get', pod, "-o jsonpath='{.spec.containers[*].ports}'"),
@@ -243,8 +244,7 @@ export function explainService({ service }: Question<'service'>, context: WhyCon
   const unresolved = (service.spec.ports ?? []).findIndex(
     (port) => !pods.some((pod) => resolveEndpointPorts(pod, service).some((each) => each.name === (port.name ?? ''))),
   );
-  if (unresolved >= 0)
-    return withSteps([describeNoEndpoints(service)], explainPortName(service, unresolved, ready, context));
+  if (unresolved >= 0) return explainPortName(service, unresolved, ready, context);
   if (!addresses.includes(ready.status?.podIP)) {
     const text = sentence('network.readyNotListed', { name, pod: ready.metadata.name });
     return {
