@@ -151,8 +151,8 @@ steps:
     title: 'Your turn: fix an application'
     text: >-
       The Service `posters` in the namespace `cinema` should serve the default page of nginx on port 80, but it does not.
-      Find and fix the two faults. If you are stuck, run `cka-lab why`, or `cka-lab why -- COMMAND` for a command that
-      fails. It traces a symptom to its cause, and shows the command for each piece of evidence. The exam has no such tool.
+      Find and fix the two faults. If you are stuck, run `cka-lab why`, which traces a symptom to its cause. The exam
+      has no such tool.
     given: [tutorial/posters.yaml]
     prepare: [kubectl apply -f tutorial/posters.yaml]
     challenge: true
