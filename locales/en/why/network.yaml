@@ -43,3 +43,4 @@ readyNotListed: Pod {pod} is ready and matches the selector, but no EndpointSlic
 strayPod: The selector {selector} of Service {name} also matches Pod {pod}, which does not listen on the target port.
 missingWorkload: a new workload with these labels
 namedTarget: Service {name} has no endpoint for its target port {target}.
+ownSlice: an EndpointSlice with the label kubernetes.io/service-name={name}

@@ -22,3 +22,4 @@ wrongCredentials: The Pod's imagePullSecrets have no credentials that the regist
 rootUser: runAsNonRoot is true, but runAsUser is 0, which is root.
 rootImage: runAsNonRoot is true, but the image {image} has no numeric non-root user, and runAsUser is not set.
 noProfile: 'The security context names a profile that is not installed on {node}: {message}'
+secretType: The Pod's imagePullSecrets have no registry credentials for {image}. Such a Secret needs the type kubernetes.io/dockerconfigjson.

@@ -43,3 +43,4 @@ readyNotListed: Pod {pod}은(는) 준비되었고 셀렉터와 일치하지만 S
 strayPod: Service {name}의 셀렉터 {selector}이(가) 대상 포트에서 수신하지 않는 Pod {pod}와(과)도 일치합니다.
 missingWorkload: 이 레이블을 가진 새 워크로드
 namedTarget: Service {name}에 대상 포트 {target}의 엔드포인트가 없습니다.
+ownSlice: kubernetes.io/service-name={name} 레이블이 있는 엔드포인트슬라이스

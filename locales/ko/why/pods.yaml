@@ -21,3 +21,4 @@ wrongCredentials: 파드의 imagePullSecrets에 {image} 이미지의 레지스�
 rootUser: runAsNonRoot가 true인데 runAsUser가 0(root)입니다.
 rootImage: runAsNonRoot가 true인데 {image} 이미지에 숫자로 된 비루트 사용자가 없고 runAsUser도 설정되지 않았습니다.
 noProfile: '보안 컨텍스트가 {node} 노드에 설치되지 않은 프로파일을 지정합니다: {message}'
+secretType: 파드의 imagePullSecrets에 {image} 이미지용 레지스트리 자격 증명이 없습니다. 이 시크릿은 kubernetes.io/dockerconfigjson 타입이어야 합니다.

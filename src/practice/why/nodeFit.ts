@@ -122,6 +122,9 @@ const explainResources: RejectionExplainer = ({ info }, { pod, spec }, context) 
   const physical = parseResourceAmounts(info.node.status?.capacity)[resource] ?? 0;
   const isSettingDecisive = resource === 'pods' || (requested <= physical - used && capacity < physical * 0.75);
   const config = host && setting && isSettingDecisive ? [{ host: host.name, path, field: setting }] : [];
+  // The largest init container counts if it requests more than all other containers.
+  const list =
+    (requestsOf({ ...spec, initContainers: [] })[resource] ?? 0) < requested ? 'initContainers' : 'containers';
   if (resource === 'pods') {
     const text = sentence('scheduling.full', params);
     return blame(
@@ -134,7 +137,7 @@ const explainResources: RejectionExplainer = ({ info }, { pod, spec }, context) 
     describeStep(sentence('scheduling.free', params), info.node, 'Allocated resources'),
     sentence(config.length > 0 ? 'scheduling.reserved' : 'scheduling.request', params),
     ...config,
-    locatePodField(pod, `containers[*].resources.requests.${resource}`, context),
+    locatePodField(pod, `${list}[*].resources.requests.${resource}`, context),
   );
 };
 

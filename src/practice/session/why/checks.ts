@@ -112,9 +112,11 @@ function* askAboutCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context:
   }
 }
 
-/** The task defines a check's request, so the mistake is never in its name, port or identity. */
+/** The task defines a check's request, so the mistake is never in its client, name, port or identity. */
 const isInRequest = (location: Location): boolean =>
-  'text' in location && /^(network\.client|access\.caller)/.test(location.text.key);
+  'text' in location
+    ? /^(network\.client|access\.caller)/.test(location.text.key)
+    : 'name' in location && location.name.startsWith(checkClientName);
 
 /** Returns the chain to the cause of a failed check, without the steps that only work in the check's own copy. */
 export function explainCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: WhyContext): Chain | undefined {

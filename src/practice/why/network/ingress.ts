@@ -111,6 +111,7 @@ export function explainIngressClass(ingress: Ingress, { cluster, client }: WhyCo
   const annotated = ingress.metadata.annotations?.['kubernetes.io/ingress.class'];
   const requested = annotated ?? ingress.spec.ingressClassName;
   const params = { name: metadata.name, requested: requested ?? '<none>', served: formatList(served) };
+  const foreign = classes.find((each) => each.metadata.name === requested);
   const where = locate(ingress, annotated ? 'metadata.annotations' : 'spec.ingressClassName');
   return {
     steps: [
@@ -119,7 +120,11 @@ export function explainIngressClass(ingress: Ingress, { cluster, client }: WhyCo
     ],
     cause: {
       text: sentence(requested ? 'routes.wrongClass' : 'routes.noClass', params),
-      where: [where, ...(served.length === 0 && requested ? [{ kind: 'IngressClass', name: requested }] : [])],
+      where: [
+        where,
+        ...(served.length === 0 && requested && !foreign ? [{ kind: 'IngressClass', name: requested }] : []),
+        ...(foreign ? [locate(foreign, 'spec.controller')] : []),
+      ],
     },
   };
 }

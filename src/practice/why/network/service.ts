@@ -1,4 +1,5 @@
 // Explains a Service without a working endpoint: its selector, its Pods, and its target ports.
+import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
 import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
@@ -51,6 +52,10 @@ export function explainClosedPort(pod: Pod, port: number, service: Service | und
   const listening = listListeningPorts(pod, context);
   if (!listening || listening.includes(port)) return { steps: [] };
   if (!isReady(pod) && listening.length === 0) return { steps: [], next: { about: 'pod', pod } };
+  // The controller of a Gateway generates this Pod and its Service, and opens only the ports of valid listeners.
+  const gateway = pod.metadata.labels?.[gatewayLabel];
+  const object = gateway && context.client.find('gateways.gateway.networking.k8s.io', gateway, pod.metadata.namespace);
+  if (object) return { steps: [], next: { about: 'route', object } };
   const { cluster } = context;
   const host = findHostOfNode(cluster.state.hosts, pod.spec.nodeName ?? '');
   const ip = pod.status?.podIP ?? '';
@@ -226,7 +231,10 @@ export function explainService({ service }: Question<'service'>, context: WhyCon
       ? { steps: [], state: 'healthy' }
       : {
           steps: none,
-          cause: { text: sentence('network.noSelector', { name }), where: [locate(service, 'spec.selector')] },
+          cause: {
+            text: sentence('network.noSelector', { name }),
+            where: [locate(service, 'spec.selector'), { text: sentence('network.ownSlice', { name }) }],
+          },
         };
   const pods = podsOfService(service, context.client.list('pods', { namespace })).filter(
     (pod) => !isPodTerminal(pod) && !pod.metadata.deletionTimestamp,

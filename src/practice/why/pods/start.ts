@@ -66,7 +66,14 @@ function explainImage(sync: PodSyncContext, container: Container, at: ContainerL
   const secrets = (sync.spec.imagePullSecrets ?? []).map(({ name = '' }) => ({ kind: 'Secret', name, namespace }));
   const missing = secrets.find(({ name }) => !context.client.find('secrets', name, namespace));
   if (missing) return explainMissingObject({ ...missing, resource: 'secrets' }, field, context);
-  return blame(secrets.length > 0 ? 'wrongCredentials' : 'noCredentials', ...secrets, field);
+  const account = {
+    kind: 'ServiceAccount',
+    name: sync.spec.serviceAccountName ?? '',
+    namespace,
+    field: 'imagePullSecrets',
+  };
+  if (secrets.length === 0) return blame('noCredentials', field, account);
+  return blame(registryCredentialsFor(sync).length > 0 ? 'wrongCredentials' : 'secretType', ...secrets, field);
 }
 
 function findConfigError(verify: () => unknown): string | undefined {
