@@ -45,7 +45,7 @@ function isChanged(location: Location, states: readonly [ClusterState, ClusterSt
   return !deepEqual(before, after);
 }
 
-export interface WhyProof {
+interface WhyProof {
   isNamed: boolean;
   chain: string;
   problems: string[];

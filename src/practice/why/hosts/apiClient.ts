@@ -13,7 +13,7 @@ import { kubectlCommand, sentence, step } from '../steps.ts';
 import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
 import { explainBlockedPort } from './firewall.ts';
 
-export interface FailingClient {
+interface FailingClient {
   program: string;
   host: HostState;
   access: ApiAccess | undefined;

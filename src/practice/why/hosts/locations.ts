@@ -14,7 +14,7 @@ import { findTopOwner } from '../objects.ts';
 import { locate } from '../steps.ts';
 import type { Location, WhyContext } from '../types.ts';
 
-export type HostLocation = Extract<Location, { host: string }>;
+type HostLocation = Extract<Location, { host: string }>;
 
 /** Locates a field of a Pod in what defines the Pod. */
 export function locateInPod(pod: KubeObject, field: string, context: WhyContext): Location {

@@ -56,7 +56,7 @@ export function explainCniConfig(host: HostState, context: WhyContext): Answer |
 }
 
 /** Returns undefined unless an image that exists cannot be pulled. */
-export function explainRegistryConnection(host: HostState, image: string, context: WhyContext): Answer | undefined {
+function explainRegistryConnection(host: HostState, image: string, context: WhyContext): Answer | undefined {
   const pulled = resolveImageFromHost(host, image, createKubeletContext(host, context));
   if (!('error' in pulled) || !('digest' in lookUpImage(image))) return undefined;
   const params = { host: host.name, server: /lookup \S+ on ([\d.]+)/.exec(pulled.error)?.[1] ?? '' };

@@ -8,7 +8,7 @@ import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Cause, Step, WhyContext } from '../types.ts';
 import { createNetworkView, describePeer, findOnly, formatList } from './peers.ts';
 
-export interface DeniedConnection {
+interface DeniedConnection {
   from: ConnectionPeer;
   to: ConnectionPeer;
   port: number;

@@ -213,7 +213,7 @@ function renderChain({ chain }: AttemptReview['faults'][number], { theme, width,
       .map((line, i) => `    ${i === 0 ? theme.quiet(`${prompt}$`) : ' '} ${theme.code(printable(line))}`);
   return [
     translations.format('review.fault.shortest'),
-    ...(symptom ? command('', symptom) : []),
+    ...(symptom && symptom !== steps[0]?.command ? command('', symptom) : []),
     ...steps.flatMap((step, i) => [
       ...note(`${i + 1}.`, formatSentence(step.text, translations)),
       ...command(step.host, step.command),
