@@ -131,7 +131,9 @@ function createUser(tarball, env) {
 function pack(folder, env) {
   type('npm pack', { cwd: folder, env, shows: /\.tgz/ });
   type('git status --porcelain', { cwd: folder, env, shows: /^$/ });
-  return join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? 'package.json');
+  const name = readdirSync(folder).find((each) => each.endsWith('.tgz'));
+  if (name === undefined) throw new Error('npm pack created no tarball');
+  return join(folder, name);
 }
 
 /** Runs the install commands as the README prints them. */
