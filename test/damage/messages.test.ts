@@ -1,4 +1,5 @@
 // The exact messages with which components and kubeadm reject a file.
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { auditPolicy, encryptionConfig, staticPod } from './samples.ts';
 import { User } from './user.ts';

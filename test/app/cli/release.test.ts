@@ -1,4 +1,5 @@
 // Tests how the built programs choose the Kubernetes version of the sandbox.
+// @module-tag long
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

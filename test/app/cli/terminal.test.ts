@@ -111,7 +111,7 @@ describe.each(shells)('$shell', ({ shell, file, prompt, setup }) => {
     });
   });
 
-  it.runIf(isAvailable)('completes kubectl, k, helm and cka-lab in `cka-lab shell`', async () => {
+  it.runIf(isAvailable)('completes kubectl, k, helm and cka-lab in `cka-lab shell`', { tags: 'long' }, async () => {
     const home = createHome({ ...files, [file]: `${prompt}\n` });
     await expectCompletions(openTerminal(home, [node, programs['cka-lab'], 'shell'], { SHELL: shell }), '(cka-lab) >', {
       'kubectl desc': 'ribe',

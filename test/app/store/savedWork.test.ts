@@ -1,4 +1,5 @@
 // Work that was saved stays saved: editor writes, two windows, a moved lab home, and a disk that cannot be written.
+// @module-tag long
 import fs, { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';

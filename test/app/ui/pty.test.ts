@@ -338,7 +338,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in the background', () =>
   });
 });
 
-describe.skipIf(!pty || process.platform === 'win32')('during a long action', () => {
+describe.skipIf(!pty || process.platform === 'win32')('during a long action', { tags: 'long' }, () => {
   const endless = 'seq 1 300000 > /tmp/list; while true; do sort /tmp/list | sha256sum; done';
   const [f7, f10] = ['\x1b[18~', '\x1b[21~'];
 

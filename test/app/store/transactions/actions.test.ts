@@ -171,7 +171,7 @@ describe.each(actions)('%s', (name, arrange, act) => {
   });
 
   for (const [condition, staysFull, tier] of [
-    ['stays full', true, name === 'passing a step' ? quickTier : ciTier],
+    ['stays full', true, ciTier],
     ['is full for one operation', false, fullTier(name)],
   ] as const)
     it(`is atomic if the disk ${condition}`, tier, async ({ annotate }) => {

@@ -1,4 +1,5 @@
 // Tests generated tasks as a user meets them: the choice of a new task, saving, review, and the generated exam.
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog, readPages, readSkills } from '#app/content/labs.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
