@@ -44,6 +44,7 @@ function changeOtherSide(host: HostState, path: string, healthy: string, broken:
   const [right, wrong] = findChangedWord(healthy, broken) ?? [];
   if (!right || !wrong) return [];
   if (!right.startsWith('/')) return editSettings(host, (text) => replaceWord(text, right, wrong), path);
+  if (exists(host, wrong)) return [];
   // The program is not a file of the host, so it can only be linked.
   const command = exists(host, right) ? 'cp -a' : 'ln -s';
   return [`ssh ${host.name} 'sudo mkdir -p $(dirname ${wrong}); sudo ${command} ${right} ${wrong}'`];
@@ -68,7 +69,7 @@ function proposeForFile(before: HostState, host: HostState, path: string): [Cand
     [kind, lines.length > 0 ? [write(host, path, deleteLines(broken, lines))] : []],
     ['other-side', changeOtherSide(host, path, healthy, broken)],
     ['remove-probes', without(probeFields)],
-    ['remove-resources', without(['resources'])],
+    ['remove-resources', lines.some((line) => /^ *(cpu|memory):/.test(line)) ? without(['resources']) : []],
   ];
 }
 

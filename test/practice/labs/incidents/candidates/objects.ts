@@ -17,6 +17,8 @@ import {
 const derivedKinds =
   /^(Pod|Event|ReplicaSet|ControllerRevision|Job|Lease|Endpoints|EndpointSlice|CertificateSigningRequest|Node|IPAddress)$/;
 
+const restrictingKinds = /^(NetworkPolicy|PodDisruptionBudget|ResourceQuota|LimitRange)$/;
+
 const bookkeeping = 'status managedFields resourceVersion uid generation creationTimestamp annotations'.split(' ');
 
 function readObjects({ etcd }: ClusterState): Map<string, Json> {
@@ -138,7 +140,9 @@ function proposeForChange(healthy: Json, broken: Json, all: readonly Json[]): Ca
   return [
     ...candidates,
     ...edit('remove-probes', omitFields(broken, probeFields)),
-    ...edit('remove-resources', omitFields(broken, ['resources'])),
+    ...(paths.some((path) => path.includes('resources'))
+      ? edit('remove-resources', omitFields(broken, ['resources']))
+      : []),
   ];
 }
 
@@ -151,8 +155,9 @@ export function proposeObjectRepairs(healthyState: ClusterState, brokenState: Cl
     const isBystander = !healthy.has(`namespace ${object.metadata.namespace ?? 'default'}`);
     if (deepEqual(original, object) || isBystander || object.kind === 'Namespace') return [];
     const script = [`kubectl delete ${reference} --timeout=30s`, ...restartAffected(object, all)].join('\n');
-    // A workload that does not exist is the symptom of most faults.
-    const deletion: CandidateRepair[] = isWorkload(object) ? [] : [{ kind: 'delete-object', script }];
+    // The absence of any other object has the same symptom as its damage.
+    const canDelete = original ? restrictingKinds.test(object.kind) : !isWorkload(object) && object.kind !== 'Service';
+    const deletion: CandidateRepair[] = canDelete ? [{ kind: 'delete-object', script }] : [];
     return [...deletion, ...(original ? proposeForChange(original, object, all) : [])];
   });
 }

@@ -1,6 +1,7 @@
 // Proves the repairs that are proposed for a fault: each one that removes the symptom needs a verdict, and its score
 // must agree with that verdict.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { Json } from '#lib/json.ts';
 import type { CandidateKind, CandidateVerdict, Fault } from '#practice/labs/incidents/types.ts';
 import type { PlaceholderValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
@@ -34,10 +35,18 @@ export interface FaultSetup {
   broken: ClusterState;
 }
 
-export const proposeRepairs = ({ healthy, broken }: FaultSetup): CandidateRepair[] => [
-  ...proposeObjectRepairs(healthy, broken),
-  ...proposeFileRepairs(healthy, broken),
-];
+const listStored = ({ etcd }: ClusterState, resource: string): Json[] =>
+  Object.entries(etcd.keys).flatMap(([key, { value }]) => (key.startsWith(`/registry/${resource}/`) ? [value] : []));
+
+/** Omits the removal of probes if none fails, and a rollback if no Deployment has an earlier revision. */
+export function proposeRepairs({ healthy, broken }: FaultSetup): CandidateRepair[] {
+  const hasFailingProbe = listStored(broken, 'events').some(({ reason, count }) => reason === 'Unhealthy' && count > 3);
+  const owners = listStored(broken, 'replicasets').map(({ metadata }) => metadata.ownerReferences?.[0]?.uid);
+  const hasHistory = new Set(owners).size < owners.length;
+  return [...proposeObjectRepairs(healthy, broken), ...proposeFileRepairs(healthy, broken)].filter(
+    ({ kind }) => (kind !== 'remove-probes' || hasFailingProbe) && (kind !== 'roll-back' || hasHistory),
+  );
+}
 
 /** Returns undefined if the symptom remains. Most candidates are ruled out by the ticket's commands, without grading. */
 export function gradeCandidate(
