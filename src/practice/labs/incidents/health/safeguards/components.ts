@@ -1,5 +1,6 @@
 // Compares the settings of each component that protect the cluster with those of the healthy cluster.
 import { getOwn, type Json } from '#lib/json.ts';
+import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type HostState, isAlive, listHostPrograms, parseArgvFlags, readFile } from '#linux/host/index.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
@@ -31,8 +32,10 @@ function parseOrUndefined<Value>(parse: () => Value): Value | undefined {
   }
 }
 
-const yamlOf = ({ fileOf }: ComponentSettings, flag: string): Json =>
-  parseOrUndefined(() => parseYaml(fileOf(flag) ?? ''));
+/** Several rules read the configuration of each kubelet, which is usually the same on all nodes. */
+const parseConfiguration = memoizeByText((text: string): Json => parseOrUndefined(() => parseYaml(text)));
+
+const yamlOf = ({ fileOf }: ComponentSettings, flag: string): Json => parseConfiguration(fileOf(flag) ?? '');
 
 function findPlainUrl(settings: ComponentSettings, ...flags: string[]): string | false {
   const flag = flags.find((name) => listOf(settings, name).some((url) => url.startsWith('http://')));
