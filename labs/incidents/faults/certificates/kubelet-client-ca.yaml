@@ -18,6 +18,9 @@ repair: |
   ssh __NODE__ sudo sed -i s,pki/ca.pem,pki/ca.crt, /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+candidates:
+  delete-line:
+    wrong: The kubelet can no longer authenticate the API server, so logs and exec fail.
 explanation: >-
   The kubelet needs `clientCAFile` to authenticate the API server, and exits without it. The file in
   `/etc/kubernetes/pki` is named `ca.crt`.

@@ -15,5 +15,8 @@ evidence:
 repair: |
   ssh controlplane "sudo sed -i 's,=NodeRestrictions,=NodeRestriction,' /etc/kubernetes/manifests/kube-apiserver.yaml"
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
+candidates:
+  delete-line:
+    wrong: Without NodeRestriction, a kubelet can modify other nodes and their Pods.
 explanation: >-
   kube-apiserver validates the plugin names at startup and exits. The plugin is named `NodeRestriction`.

@@ -15,6 +15,9 @@ evidence:
 repair: |
   ssh controlplane "sudo sed -i 's,--authorization-modes=,--authorization-mode=,' /etc/kubernetes/manifests/kube-apiserver.yaml"
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
+candidates:
+  delete-line:
+    wrong: The default mode is AlwaysAllow.
 explanation: >-
   The container exits at once, so it appears only in `crictl ps -a`. Its log names the flag, which should be
   `--authorization-mode`.

@@ -15,6 +15,9 @@ evidence:
 repair: |
   ssh controlplane "sudo sed -i 's,^   - --secure-port,    - --secure-port,' /etc/kubernetes/manifests/kube-apiserver.yaml"
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
+candidates:
+  delete-line:
+    right: The default port is 6443.
 explanation: >-
   There is no container to inspect, because the kubelet cannot parse the manifest. Its journal reports the line, which
   is indented by one space too few.

@@ -17,6 +17,9 @@ evidence:
 repair: |
   ssh controlplane "sudo sed -i 's/,-replicaset//' /etc/kubernetes/manifests/kube-controller-manager.yaml"
   sleep 30
+candidates:
+  delete-line:
+    wrong: The default list lacks the controllers for bootstrap tokens, so new nodes cannot join.
 explanation: >-
   A new Deployment gets a ReplicaSet, but the ReplicaSet creates no Pods and has no Events. A name with a minus sign
   in `--controllers` disables that controller.

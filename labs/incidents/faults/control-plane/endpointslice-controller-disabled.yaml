@@ -18,6 +18,9 @@ evidence:
 repair: |
   ssh controlplane "sudo sed -i 's/,-endpointslice//' /etc/kubernetes/manifests/kube-controller-manager.yaml"
   sleep 30
+candidates:
+  delete-line:
+    wrong: The default list lacks the controllers for bootstrap tokens, so new nodes cannot join.
 explanation: >-
   A new Service gets no EndpointSlice although its selector matches ready Pods, so kube-proxy has nothing to forward
   to. A name with a minus sign in `--controllers` disables that controller.

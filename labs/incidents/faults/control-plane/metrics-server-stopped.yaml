@@ -11,5 +11,8 @@ evidence:
   pattern: ' 0/0 '
 repair: |
   kubectl scale deployment metrics-server -n kube-system --replicas=1
+candidates:
+  delete-field:
+    right: The default is one replica, as before.
 explanation: >-
   The APIService for `metrics.k8s.io` has no endpoints, because the Deployment behind its Service has no Pods.

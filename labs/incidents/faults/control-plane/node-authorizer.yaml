@@ -16,6 +16,9 @@ repair: |
   ssh controlplane "sudo sed -i 's,mode=RBAC,mode=Node\,RBAC,' /etc/kubernetes/manifests/kube-apiserver.yaml"
   sleep 30
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
+candidates:
+  delete-line:
+    wrong: The default mode is AlwaysAllow.
 explanation: >-
   Every node is NotReady, and the kubelets log that their requests are forbidden. They get their permissions only from
   the Node authorizer.

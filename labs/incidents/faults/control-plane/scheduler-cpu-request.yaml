@@ -36,6 +36,9 @@ repair: |
 wrong:
   - |
     ssh controlplane "sudo sed -i 's,cpu: 100\$,cpu: 10,' /etc/kubernetes/manifests/kube-scheduler.yaml"
+candidates:
+  delete-line:
+    wrong: Without a request, the scheduler gets almost no CPU on a busy node.
 explanation: >-
   New Pods are Pending without Events, so no scheduler has seen them. The kubelet rejects the static Pod, because
   `cpu: 100` requests 100 cores instead of 100 millicores (`100m`).

@@ -12,5 +12,8 @@ evidence:
   pattern: ' 0/0 '
 repair: |
   kubectl scale deployment coredns -n kube-system --replicas=2
+candidates:
+  delete-field:
+    right: One replica serves DNS, and nothing tells the user that there were two.
 explanation: >-
   Connections to IP addresses work, but no name resolves, because the `kube-dns` Service has no endpoints.

@@ -14,5 +14,8 @@ evidence:
 repair: |
   kubectl get configmap coredns -n kube-system -o yaml | sed 's/loadbalancer/loadbalance/' | kubectl replace -f -
   kubectl rollout restart deployment coredns -n kube-system
+candidates:
+  delete-line:
+    right: The plugin only shuffles the records of a response.
 explanation: >-
   CoreDNS exits at startup and logs the line that it cannot parse. The plugin is named `loadbalance`.

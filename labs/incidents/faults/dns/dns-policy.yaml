@@ -20,6 +20,9 @@ evidence:
 repair: |
   kubectl patch deployment __FRONT__ -n __NS__ \
     -p '{"spec": {"template": {"spec": {"dnsPolicy": "ClusterFirst"}}}}'
+candidates:
+  delete-field:
+    right: The default policy is ClusterFirst.
 explanation: >-
   Despite its name, `Default` is not the default policy. It copies the resolver settings of the node, which cannot
   resolve cluster names.

@@ -18,6 +18,9 @@ repair: |
   ssh __NODE__ "sudo sed -i 's/^rotateCertificates:.*/rotateCertificates: true/' /var/lib/kubelet/config.yaml"
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+candidates:
+  delete-line:
+    wrong: Rotation is off by default, so the node fails when its certificate expires.
 explanation: >-
   The kubelet exits because `rotateCertificates` is not a boolean, and systemd restarts it every ten seconds. The
   journal names the file and the field.

@@ -18,6 +18,9 @@ repair: |
   ssh __NODE__ "sudo sed -i 's/--network-plugin=cni//' /etc/default/kubelet"
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+candidates:
+  delete-line:
+    right: The line has no other argument.
 explanation: >-
   The kubelet exits on an unknown flag. `systemctl cat kubelet` lists the environment files from which it gets its
   arguments.

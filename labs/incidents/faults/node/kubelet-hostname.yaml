@@ -18,6 +18,9 @@ repair: |
   ssh __NODE__ sudo sed -i s/--hostname-override=worker-b// /etc/default/kubelet
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+candidates:
+  delete-line:
+    right: The line has no other argument.
 explanation: >-
   The kubelet tries to register as `worker-b`, but its certificate identifies it as `__NODE__`, and a kubelet may change
   only its own Node. The flag is in `/etc/default/kubelet`.

@@ -22,6 +22,9 @@ wrong:
   - |
     kubectl patch networkpolicy __STORE__ -n __NS__ --type=json \
       -p '[{"op": "replace", "path": "/spec/ingress/0", "value": {}}]'
+candidates:
+  delete-field:
+    wrong: Every Pod of the namespace can then reach the database.
 explanation: >-
   The init container of `__BACK__` cannot connect to the database, because the policy admits `app=__BACK__-api`.
   Correct the selector instead of opening the database to every Pod.

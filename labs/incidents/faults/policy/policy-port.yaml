@@ -16,6 +16,11 @@ evidence:
 repair: |
   kubectl patch networkpolicy __TIER__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/ingress/0/ports/0/port", "value": 8080}]'
+candidates:
+  delete-field:
+    wrong: The rule then allows every port.
+  delete-item:
+    wrong: The rule then allows every port.
 explanation: >-
   A NetworkPolicy applies after the Service address has been translated, so it must allow the port of the container,
   8080.

@@ -31,6 +31,9 @@ evidence:
 repair: |
   kubectl delete validatingwebhookconfiguration image-policy
   kubectl rollout restart deployment __TIER__ -n __NS__
+candidates:
+  delete-object:
+    right: A webhook without a backend enforces nothing.
 explanation: >-
   The namespace `policy-system` no longer exists, but its webhook configuration is cluster-scoped and was left behind.
   With `failurePolicy: Fail`, the API server rejects every request that it cannot send to the webhook.

@@ -17,6 +17,9 @@ evidence:
 repair: |
   kubectl patch rolebinding __JOB__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/subjects/0/namespace", "value": "__NS__"}]'
+candidates:
+  delete-field:
+    right: In a RoleBinding, the namespace of a ServiceAccount defaults to that of the binding.
 explanation: >-
   The Role is correct, but it is bound to `default/__JOB__`. A ServiceAccount is identified by its namespace and its
   name.

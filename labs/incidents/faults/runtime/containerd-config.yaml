@@ -18,5 +18,8 @@ repair: |
   ssh __NODE__ sudo sed -i s/True/true/ /etc/containerd/config.toml
   ssh __NODE__ sudo systemctl restart containerd
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+candidates:
+  delete-line:
+    wrong: containerd then uses cgroupfs, which makes a host with systemd unstable under load.
 explanation: >-
   containerd exits at startup, so the kubelet has no runtime. Booleans in TOML are lowercase.

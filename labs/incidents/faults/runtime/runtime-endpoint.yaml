@@ -18,5 +18,8 @@ repair: |
   ssh __NODE__ sudo sed -i s,crio/crio.sock,containerd/containerd.sock, /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+candidates:
+  delete-line:
+    right: The default endpoint is the socket of containerd.
 explanation: >-
   `containerRuntimeEndpoint` names the socket of CRI-O, but this node runs containerd.

@@ -33,6 +33,9 @@ evidence:
 repair: |
   ssh __NODE__ sudo sed -i s/pause:v__K8S_PAUSE__/pause:__K8S_PAUSE__/ /etc/containerd/config.toml
   ssh __NODE__ sudo systemctl restart containerd
+candidates:
+  delete-line:
+    right: containerd has a default sandbox image.
 explanation: >-
   New Pods on `__NODE__` stay in `ContainerCreating`, and their Events name an image that is not in the Pod spec.
   containerd starts every Pod with that image. The other nodes show the correct tag.

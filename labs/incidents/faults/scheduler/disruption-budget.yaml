@@ -16,6 +16,9 @@ repair: |
   kubectl scale deployment __FRONT__ -n __NS__ --replicas=3
 wrong:
   - kubectl delete pdb __FRONT__ -n __NS__
+candidates:
+  delete-field:
+    wrong: A budget without a number protects no Pod.
 explanation: >-
   The budget requires two available Pods, and the Deployment has exactly two, so every eviction is refused. A third
   replica allows a drain without weakening the guarantee.

@@ -15,6 +15,9 @@ repair: |
   kubectl delete pdb web-tier -n __NS__
 also:
   - kubectl delete pdb __FRONT__ -n __NS__
+candidates:
+  delete-object:
+    right: The other budget still protects the Pods.
 explanation: >-
   The Eviction API refuses a Pod that has more than one budget, even if each of them would allow the eviction. Keep
   the budget that belongs to the application, `__FRONT__`.

@@ -13,6 +13,9 @@ evidence:
   pattern: Insufficient cpu
 repair: |
   kubectl set resources deployment __TIER__ -n __NS__ -c __TIER__ --requests=cpu=20m
+candidates:
+  delete-field:
+    wrong: Without a request, no CPU is reserved for the container.
 explanation: >-
   The container requests 20 CPUs instead of 20 millicores (`20m`). The scheduler compares requests, not actual usage,
   with what each node has left.

@@ -18,6 +18,9 @@ evidence:
 repair: |
   kubectl patch deployment __TIER__ -n __NS__ \
     -p '{"spec": {"template": {"spec": {"schedulerName": "default-scheduler"}}}}'
+candidates:
+  delete-field:
+    right: The default is the scheduler that runs.
 explanation: >-
   The Pods are Pending without any Events, which means that no scheduler has considered them. The default scheduler
   ignores Pods that name another one.

@@ -15,6 +15,9 @@ evidence:
   pattern: 'External Traffic Policy: +Local'
 repair: |
   kubectl patch service __FRONT__ -n __NS__ -p '{"spec": {"externalTrafficPolicy": "Cluster"}}'
+candidates:
+  delete-field:
+    right: The default policy is Cluster.
 explanation: >-
   With `externalTrafficPolicy: Local`, a node forwards only to its own Pods. Clients connect to `controlplane`, which
   runs none, so their traffic is dropped.

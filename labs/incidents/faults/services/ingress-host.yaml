@@ -16,5 +16,8 @@ evidence:
 repair: |
   kubectl patch ingress __FRONT__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/rules/0/host", "value": "__NS__.example.com"}]'
+candidates:
+  delete-field:
+    wrong: The rule then matches every host name.
 explanation: >-
   No rule matches the `Host` header of the request, so the default backend of the controller responds with 404.

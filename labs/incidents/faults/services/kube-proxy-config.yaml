@@ -22,6 +22,9 @@ also:
   - |
     kubectl get configmap kube-proxy -n kube-system -o yaml | sed 's/mode: iptable$/mode: nftables/' | kubectl replace -f -
     kubectl rollout restart daemonset kube-proxy -n kube-system
+candidates:
+  delete-line:
+    right: The default mode is iptables.
 explanation: >-
   kube-proxy exits because its mode is misspelled. The rules that it wrote earlier stay in the kernel, so existing
   Services work until their endpoints change, but new ones do not.

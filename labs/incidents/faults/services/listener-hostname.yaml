@@ -16,5 +16,8 @@ evidence:
 repair: |
   kubectl patch gateway public -n edge --type=json \
     -p '[{"op": "replace", "path": "/spec/listeners/0/hostname", "value": "*.example.com"}]'
+candidates:
+  delete-field:
+    wrong: The listener then accepts every host name.
 explanation: >-
   A route attaches to a listener only if their host names intersect. The status of the HTTPRoute gives the reason.

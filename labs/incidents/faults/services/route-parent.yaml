@@ -16,6 +16,9 @@ evidence:
 repair: |
   kubectl patch httproute __NS__ -n edge --type=json \
     -p '[{"op": "replace", "path": "/spec/parentRefs/0/sectionName", "value": "http"}]'
+candidates:
+  delete-field:
+    right: Without a section name, the route attaches to the only listener.
 explanation: >-
   The `sectionName` of a parent reference must be the name of a listener of the Gateway. The route is not accepted, so
   the Gateway responds with 404.

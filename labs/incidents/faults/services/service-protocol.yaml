@@ -16,5 +16,8 @@ evidence:
 repair: |
   kubectl patch service __BACK__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/ports/0/protocol", "value": "TCP"}]'
+candidates:
+  delete-field:
+    right: The default protocol is TCP.
 explanation: >-
   kube-proxy forwards only the protocol that the Service declares, so TCP connections to `__BACK__` never reach a Pod.

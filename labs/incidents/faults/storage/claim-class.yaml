@@ -40,6 +40,9 @@ repair: |
     resources:
       requests: {storage: 2Gi}
   EOF
+candidates:
+  delete-field:
+    wrong: The default class provisions an empty volume.
 explanation: >-
   A PVC binds only to a PersistentVolume of the same class, and the one with the data has the class `manual`. The
   default class would provision an empty volume instead.

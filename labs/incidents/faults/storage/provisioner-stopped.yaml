@@ -42,6 +42,9 @@ evidence:
   pattern: ' 0/0 '
 repair: |
   kubectl scale deployment local-path-provisioner -n local-path-storage --replicas=1
+candidates:
+  delete-field:
+    right: The default is one replica, as before.
 explanation: >-
   The Events of a new PVC report that it is waiting for the external provisioner `rancher.io/local-path`. Existing
   volumes keep working without it.

@@ -15,6 +15,9 @@ evidence:
 repair: |
   kubectl get configmap __TIER__-config -n __NS__ -o yaml | sed 's/acess_log/access_log/' | kubectl replace -f -
   kubectl rollout restart deployment __TIER__ -n __NS__
+candidates:
+  delete-line:
+    right: The only effect is that health checks are logged.
 explanation: >-
   nginx logs the directive and the line that it cannot parse. The file comes from the ConfigMap `__TIER__-config`, and
   is read only at startup.

@@ -14,5 +14,8 @@ evidence:
   pattern: ' True '
 repair: |
   kubectl patch cronjob __JOB__ -n __NS__ -p '{"spec": {"suspend": false}}'
+candidates:
+  delete-field:
+    right: A CronJob is not suspended by default.
 explanation: >-
   A suspended CronJob creates no Jobs and reports no error.

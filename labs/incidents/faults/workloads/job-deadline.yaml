@@ -22,6 +22,9 @@ evidence:
 repair: |
   kubectl patch cronjob __JOB__ -n __NS__ \
     -p '{"spec": {"jobTemplate": {"spec": {"activeDeadlineSeconds": 300}}}}'
+candidates:
+  delete-addition:
+    wrong: The Job loses its deadline and its preparation step.
 explanation: >-
   The Jobs fail with the reason `DeadlineExceeded`. `activeDeadlineSeconds` limits a whole Job to 10 seconds, but its
   init container alone takes 20.

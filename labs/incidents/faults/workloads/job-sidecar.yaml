@@ -26,6 +26,9 @@ repair: |
       {"op": "move", "from": "/spec/jobTemplate/spec/template/spec/containers/1",
        "path": "/spec/jobTemplate/spec/template/spec/initContainers/0"}]'
   kubectl delete jobs -n __NS__ -l app=__JOB__
+candidates:
+  delete-addition:
+    wrong: The Job loses its log agent, which can run as a sidecar.
 explanation: >-
   A Job completes only when all of its containers have exited, and `log-agent` never does. As a sidecar, which is an
   init container with `restartPolicy: Always`, it is stopped when the main container exits.

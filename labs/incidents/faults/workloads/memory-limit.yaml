@@ -16,6 +16,9 @@ evidence:
   pattern: OOMKilled|OOM-killed
 repair: |
   kubectl set resources deployment __TIER__ -n __NS__ -c __TIER__ --requests=memory=32Mi --limits=memory=64Mi
+candidates:
+  delete-field:
+    wrong: A container without a limit can use all memory of its node.
 explanation: >-
   The kernel kills the container as soon as it exceeds 2Mi, so the logs show no error. Raise the limit instead of
   removing it.

@@ -25,6 +25,9 @@ repair: |
       {"op": "add", "path": "/spec/template/spec/volumes/-", "value": {"name": "conf", "emptyDir": {}}},
       {"op": "add", "path": "/spec/template/spec/containers/0/volumeMounts/-", "value": {"name": "tmp", "mountPath": "/tmp"}},
       {"op": "add", "path": "/spec/template/spec/containers/0/volumeMounts/-", "value": {"name": "conf", "mountPath": "/etc/nginx/conf.d"}}]'
+candidates:
+  delete-addition:
+    wrong: A read-only root file system is a safeguard, and two volumes make it work.
 explanation: >-
   nginx writes temporary files to `/tmp`, and its entrypoint renders the configuration to `/etc/nginx/conf.d`. An
   `emptyDir` volume at each path keeps the rest of the file system read-only.

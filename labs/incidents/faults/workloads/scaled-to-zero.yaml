@@ -13,6 +13,9 @@ evidence:
   pattern: ' 0/0 '
 repair: |
   kubectl scale deployment __BACK__ -n __NS__ --replicas=1
+candidates:
+  delete-field:
+    right: The default is one replica, as before.
 explanation: >-
   No Pod is failing, because there is none. Check the desired count of each workload, not only the state of the Pods
   that exist.

@@ -8,6 +8,13 @@ import { brokenState, createIncidentWith, drawValuesOf, healthyState } from './p
 
 const sample = ['kubelet-server-ca', 'readiness-port', 'listener-hostname'];
 
+it('notices a ticket that the cluster contradicts', ciTier, () => {
+  const [fault] = readIncidentCatalog().faults.filter(({ id }) => id === 'listener-hostname');
+  const state = brokenState(createIncidentWith('listener-hostname'));
+  const observed = { as: 'http-status', subject: 503 } as const;
+  expect(fault && findContradiction(state, observed, drawValuesOf(fault))).toBe('status 404\n');
+});
+
 for (const fault of readIncidentCatalog().faults)
   it(fault.id, sample.includes(fault.id) ? ciTier : fullTier(fault.id), () => {
     const lab = createIncidentWith(fault.id);

@@ -50,7 +50,7 @@ const checks: Record<ObservationName, [script: string, pattern: string]> = {
   'logs-fail-on-node': [readLogsOn('__SUBJECT__'), '^fails'],
   'metrics-unavailable': ['kubectl top nodes', '^[Ee]rror'],
   'eviction-refused': [
-    'for node in node01 node02; do kubectl drain $node --ignore-daemonsets --force --delete-emptydir-data --pod-selector app=__FRONT__ --timeout=8s; done',
+    'for node in node01 node02; do kubectl drain $node --ignore-daemonsets --force --delete-emptydir-data --pod-selector app=__FRONT__ --dry-run=server --timeout=8s; done',
     'error when evicting pods/"__FRONT__',
   ],
 };

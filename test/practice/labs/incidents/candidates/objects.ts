@@ -98,17 +98,23 @@ function changeOtherSide(object: Json, { path, right, wrong }: FieldChange, all:
   const named = all.find(({ kind, metadata }) => metadata.name === from && /Class$|^ConfigMap$|^Secret$/.test(kind));
   if (named)
     return [withInput('kubectl create -f -', JSON.stringify({ ...named, metadata: { ...named.metadata, name: to } }))];
+  if (path.at(-2) === 'secretKeyRef' && key === 'key')
+    return neighbors
+      .filter(({ kind, data }) => kind === 'Secret' && from in data)
+      .map((secret) => replace({ ...secret, data: { ...secret.data, [to]: secret.data[from] } }));
   // A count or a switch has no other side.
-  if (/^(\d|true|false)$/.test(from)) return [];
-  return neighbors
+  if (/^(\d|true|false)$/.test(from) || (typeof right === 'number' && typeof wrong !== 'number')) return [];
+  // A port or a path can be part of a configuration file, whereas a name is the whole value of a field.
+  const substitute = (text: string): string =>
+    /^[\d/]/.test(from) ? replaceWord(text, from, to) : text.replaceAll(`:"${from}"`, `:${JSON.stringify(to)}`);
+  const changed = neighbors
     .filter((each) => each !== object || isWorkload(each))
-    .flatMap((each) => {
-      const { apiVersion, kind, metadata, ...content } = each;
+    .flatMap(({ apiVersion, kind, metadata, ...content }) => {
       const text = JSON.stringify(content);
-      const changed = replaceWord(text, from, typeof right === 'number' ? to : JSON.stringify(to).slice(1, -1));
-      if (changed === text || (typeof right === 'number' && typeof wrong !== 'number')) return [];
-      return [replace({ apiVersion, kind, metadata, ...JSON.parse(changed) }), ...restartAffected(each, all)];
+      return substitute(text) === text ? [] : [{ apiVersion, kind, metadata, ...JSON.parse(substitute(text)) }];
     });
+  const related = changed.filter(({ metadata }) => metadata.name.startsWith(object.metadata.name));
+  return (related.length > 0 ? related : changed).flatMap((each) => [replace(each), ...restartAffected(each, all)]);
 }
 
 function proposeForChange(healthy: Json, broken: Json, all: readonly Json[]): CandidateRepair[] {

@@ -146,6 +146,11 @@ const rulesByComponent: Readonly<Record<string, SettingRules>> = {
   },
   'kube-scheduler': controllerRules,
   kubelet: kubeletRules,
+  containerd: {
+    'uses the systemd cgroup driver, like the kubelet and the host': ({ flags, read }) =>
+      !/^\s*SystemdCgroup\s*=\s*true/im.test(read(flags.get('config') ?? '/etc/containerd/config.toml') ?? '') &&
+      'SystemdCgroup is not enabled',
+  },
   etcd: {
     'accepts only TLS connections': (settings) => findPlainUrl(settings, 'listen-client-urls', 'listen-peer-urls'),
     // etcd also requires client certificates whenever it has a trusted CA.

@@ -47,7 +47,7 @@ function countProtectedPods({ client }: LabCluster, namespace: string, { replica
   const counts = client.list('poddisruptionbudgets.policy', { namespace }).map(({ spec }) => {
     if (!spec?.selector || !fromLabelSelector(spec.selector).matches(template.metadata?.labels)) return 0;
     return spec.maxUnavailable === undefined
-      ? scaledValue(spec.minAvailable, replicas, true)
+      ? scaledValue(spec.minAvailable ?? 0, replicas, true)
       : replicas - scaledValue(spec.maxUnavailable, replicas, true);
   });
   return Math.max(0, ...counts);
