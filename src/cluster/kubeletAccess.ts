@@ -9,7 +9,8 @@ export function createKubeletCaller(server: ApiServer, hosts: readonly HostState
   const running = findRunningInstance('kube-apiserver', hosts);
   if (!running) return undefined;
   const flags = getProgramCommandLine<'kube-apiserver'>(running);
-  const certificatePath = flags.text('kubelet-client-certificate');
+  // client-go sends no certificate unless it also has the key.
+  const certificatePath = flags.text('kubelet-client-key') && flags.text('kubelet-client-certificate');
   return {
     address: running.host.facts.address,
     authority: flags.file('kubelet-certificate-authority'),

@@ -95,6 +95,15 @@ describe('a control plane manifest', () => {
   });
 
   it.each([
+    ['kubelet-client-key', 'kubectl -n kube-system logs etcd-controlplane', 'provide credentials'],
+    ['proxy-client-key-file', 'kubectl top nodes', 'Metrics API not available'],
+  ])('without --%s sends no client certificate', async (flag, command, error) => {
+    const { run } = await openRootSession('solo');
+    await run(`sed -i /${flag}/d ${manifestOf('kube-apiserver')}; sleep 90`);
+    expect(await run(command)).toContain(error);
+  });
+
+  it.each([
     ['/var/log/audit', 'a.log\n'],
     ['/var/log/other', ''],
   ])('writes the audit log to the host only through a mount, here at %s', async (path, files) => {

@@ -65,6 +65,8 @@ export function isProxyClientRejected(context: ComponentContext): boolean {
   const certificate = commandLineOf(context).file('proxy-client-cert-file');
   const data = context.client.find('configmaps', name, namespace)?.data;
   if (certificate === undefined || data?.[proxyCa] === undefined) return false;
+  // Without its key, the certificate is not sent.
+  if (!commandLineOf(context).text('proxy-client-key-file')) return true;
   const names = parseList(data[allowedNames]);
   const isAccepted = (): boolean =>
     findSignatureError(certificate, data[proxyCa] ?? '') === undefined &&
