@@ -4,6 +4,7 @@ import {
   domainWeights,
   type ExamDomain,
   type ExamRecord,
+  isPlausibleTime,
   type Lab,
   type LabAttempt,
   type LabRecord,
@@ -165,11 +166,10 @@ export function buildProgressView(model: StudyModel): ProgressView {
     total: { ...computeTotals(labs, model), ...sumEffort(labs, model) },
     domains: computeDomainProgress(labs, model),
     streak: computeStreak(listPracticeDays(model), model.today),
-    bests: Object.entries(progress.labs).map(([lab, { best, fastest }]) => ({
-      lab,
-      best,
-      ...(fastest === undefined ? {} : { fastest }),
-    })),
+    bests: Object.entries(progress.labs).map(([lab, { best, fastest, outline = model.findOutline(lab) }]) => {
+      const isKnown = fastest !== undefined && (!outline || isPlausibleTime(fastest, outline.minutes));
+      return { lab, best, ...(isKnown && { fastest }) };
+    }),
     attempts: [...progress.attempts].reverse(),
     exams: [...progress.exams].reverse(),
     drills: model.sources.drills().map(({ id, par }) => ({

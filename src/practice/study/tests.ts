@@ -17,12 +17,12 @@ interface TestSearch {
   accepts?(task: TaskOutline): boolean;
 }
 
-/** The number of seeds that a search tries for each family, and for each layer of faults. */
-const searchLength = { family: 300, layer: 60 };
+/** The number of seeds that a search tries for a test, and for any new incident. */
+const searchLength = { test: 400, incident: 24 };
 
 /** The first incident with new faults among a fixed series, so that the choice stays the same until it is done. */
 export function findUnseenIncident(model: StudyModel, { seed, ...options }: IncidentOptions): TaskOutline | undefined {
-  for (let i = 0; i < searchLength.layer; i++) {
+  for (let i = 0; i < searchLength.incident; i++) {
     const incident = model.findOutline(formatIncidentId({ ...options, seed: seed + i * 100_000 }));
     if (incident && model.isUnseen(incident)) return incident;
   }
@@ -34,17 +34,17 @@ function* listCandidates(model: StudyModel, { skill, family, seed, accepts }: Te
   const families = generatedTasksOf(model.sources).families.filter(
     ({ id, skills }) => id === family || skills.some((own) => own === skill),
   );
-  const faults = model.skills.get(skill ?? '')?.domain === 'troubleshooting' ? model.sources.incidents().faults : [];
-  const layers = [
-    ...new Set(faults.filter(({ skills }) => skills.some((own) => own === skill)).map(({ layer }) => layer)),
-  ];
+  const hasIncidents =
+    model.skills.get(skill ?? '')?.domain === 'troubleshooting' &&
+    model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
   // The seeds follow the week, so that today's list stays the same and a shape returns with other names.
   const first = seed ?? fnv32(`test/${Math.floor(model.today / 7)}`) % 1_000_000;
-  for (let i = 0; i < searchLength.family; i++) {
+  for (let i = 0; i < searchLength.test; i++) {
     const next = (first + i) % (maxIncidentSeed + 1);
     const ids = [
       ...families.map(({ id }) => formatGeneratedId({ family: id, level: 2, seed: next })),
-      ...(i < searchLength.layer ? layers : []).map((layer) => formatIncidentId({ level: 1, layer, seed: next })),
+      // An ID with a layer would be found sooner, but would tell the user where to look.
+      ...(hasIncidents ? [formatIncidentId({ level: 1, seed: next })] : []),
     ];
     for (const task of ids.map((id) => model.findOutline(id)))
       if (task && (skill === undefined || task.skills?.includes(skill)) && (accepts?.(task) ?? true)) yield task;
