@@ -83,3 +83,4 @@ untrustedApiServer: The kubelet on {host} does not accept the API server's clien
 noClientCertificate: The API server has no client certificate for kubelets, so the kubelet on {host} rejects its requests.
 kubeletApi: Logs and exec go through the kubelet of node {node}, and the API server's requests to it fail.
 badSetting: "systemd refuses the {unit} unit: {error}"
+noConfigFlag: The kubelet on {host} runs without --config, so it has no staticPodPath and starts no static Pods.

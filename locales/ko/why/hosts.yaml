@@ -83,3 +83,4 @@ untrustedApiServer: "{host}의 kubelet이 자신의 클라이언트 CA로 API �
 noClientCertificate: API 서버에 kubelet용 클라이언트 인증서가 없어 {host}의 kubelet이 요청을 거부합니다.
 kubeletApi: 로그와 exec는 노드 {node}의 kubelet을 거치는데, API 서버가 kubelet에 보내는 요청이 실패합니다.
 badSetting: "systemd가 {unit} 유닛을 거부합니다: {error}"
+noConfigFlag: '{host}의 kubelet이 --config 없이 실행되어 staticPodPath가 없고 스태틱 파드를 시작하지 않습니다.'

@@ -4,11 +4,12 @@ import { type HostState, listDirectory, readFile } from '#linux/host/index.ts';
 import { loadManifest } from '#node/kubelet/manifest.ts';
 import { getNodeAnyWay } from '#node/kubelet/node.ts';
 import { manifestDirectory, type StaticPod } from '#node/kubelet/staticPods.ts';
+import { kubeletFlagsOf } from '#node/kubelet/settings.ts';
 import { sentence, step } from '../steps.ts';
-import type { Answer, WhyContext } from '../types.ts';
+import type { Answer, Cause, WhyContext } from '../types.ts';
 import { standardManifestDirectory } from './apiClient.ts';
 import { createKubeletContext, showJournal } from './containers.ts';
-import { locateKubeletSetting } from './locations.ts';
+import { locateInUnit, locateKubeletSetting } from './locations.ts';
 import { explainRestart } from './units.ts';
 
 /** Lists the files in the kubelet's static Pod directory that it cannot load. */
@@ -54,6 +55,8 @@ export function explainMissingPod(host: HostState, name: string): Answer {
     };
   if (directory !== standardManifestDirectory && readFile(host, standard) !== undefined) {
     const where = locateKubeletSetting(host, 'pod-manifest-path', 'staticPodPath');
+    if (directory === undefined && !kubeletFlagsOf(host).has('config'))
+      return { steps: [none], cause: explainNoConfig(host) };
     const text = readFile(host, where.path) ?? '';
     if (text !== host.kubeletConfig && new RegExp(`${standardManifestDirectory}/?$`, 'm').test(text))
       return { steps: [none], cause: explainRestart(host, 'kubelet', where.path) };
@@ -125,4 +128,12 @@ export function explainRejection(host: HostState, { path, pod }: StaticPod, cont
       where: [{ host: host.name, path, field: `resources.requests.${resource}` }],
     },
   };
+}
+
+/** The running kubelet has read no configuration file. Its unit may have been repaired since. */
+function explainNoConfig(host: HostState): Cause {
+  const where = locateInUnit(host, 'kubelet', '--config');
+  return where.path.startsWith('/')
+    ? explainRestart(host, 'kubelet', where.path)
+    : { text: sentence('hosts.noConfigFlag', { host: host.name }), where: [where] };
 }
