@@ -28,7 +28,7 @@ export const harmlessMutants: readonly HarmlessMutants[] = [
   unset(manifests, 'annotations component'),
   { files: manifests, mutants: /^(component|name): (etcx|kube-[\w-]+x)$|^(without )?kubeadm\.kubernetes\.io\// },
   // These fields are optional, and a component starts within the default thresholds of its probes.
-  unset(manifests, 'imagePullPolicy protocol resources requests cpu priority status readOnly'),
+  unset(manifests, 'imagePullPolicy protocol resources requests cpu memory priority status readOnly'),
   unset(manifests, 'securityContext seccompProfile type'),
   unset(manifests, 'livenessProbe readinessProbe startupProbe'),
   unset(manifests, 'failureThreshold initialDelaySeconds periodSeconds timeoutSeconds'),
