@@ -352,8 +352,8 @@ dispute:
   withdraw: 'Withdraw this result and save a bug report in your home directory?'
   save: 'Save a bug report in your home directory?'
   restore: 'You have withdrawn this result. Restore it?'
-  withdrawn: 'Result withdrawn. Saved {path}'
-  saved: 'Saved {path}'
+  withdrawn: 'Withdrawn. Saved ~/{name}'
+  saved: 'Saved ~/{name}'
   restored: 'The result is restored.'
 
 lab:

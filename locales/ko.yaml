@@ -302,8 +302,8 @@ dispute:
   withdraw: '이 결과를 철회하고 홈 디렉터리에 버그 보고서를 저장할까요?'
   save: '홈 디렉터리에 버그 보고서를 저장할까요?'
   restore: '철회한 결과입니다. 복원할까요?'
-  withdrawn: '결과를 철회했습니다. 저장 위치: {path}'
-  saved: '저장 위치: {path}'
+  withdrawn: '철회했습니다. 저장: ~/{name}'
+  saved: '저장: ~/{name}'
   restored: '결과를 복원했습니다.'
 
 lab:

@@ -110,7 +110,7 @@ export interface AppDeps {
   now(): number;
   /** Saves a report as a new file on the user's computer and resolves to its path. */
   saveReport(report: ExamReport): Promise<string>;
-  /** Saves the bug report of a dispute as a new file in the user's home directory, and returns its path. */
+  /** Saves the bug report of a dispute as a new file in the user's home directory, and returns its name. */
   saveDispute(report: DisputeReport): string;
   /** The explanatory messages, in the user's language. */
   readonly translations: Translations;

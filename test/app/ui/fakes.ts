@@ -296,7 +296,7 @@ export function fakeMachine(): AppDeps & {
     tutorial,
     now,
     translations: loadTranslations('en'),
-    saveDispute: () => '/home/me/dispute.md',
+    saveDispute: () => 'dispute.md',
     saveReport: async () => '/home/me/report.md',
   };
 }

@@ -1,5 +1,6 @@
 // cka-lab without a subcommand: opens the interactive app. Ink is imported lazily so that other commands do not load
 // it.
+import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
 import { BackgroundRunner } from '../../background/runner.ts';
 import { type LabLease, resetCluster } from '../../cluster/index.ts';
@@ -126,7 +127,7 @@ export function createAppEnvironment(language?: string): AppDeps {
         reportMarkdown(report, this.translations),
       );
     },
-    saveDispute: (report) => saveDisputeReport(report, userHomeDirectory()),
+    saveDispute: (report) => basename(saveDisputeReport(report, userHomeDirectory())),
     get translations() {
       return getTranslations();
     },

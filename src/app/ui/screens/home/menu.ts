@@ -31,7 +31,7 @@ function listContinueItems(app: App, { next }: StudyPlan): HomeMenuItem[] {
   }
   const open = session.current();
   if (open && !open.solved) {
-    const about = app.translate('home.lab', { title: open.lab.title });
+    const about = app.translate(open.mode === 'test' ? 'test.title' : 'home.lab', { title: open.lab.title });
     return [{ name: 'continue', letter: 'c', about, run: () => app.busy('', () => app.work('lab', open.lab.id)) }];
   }
   if (!next) return [];

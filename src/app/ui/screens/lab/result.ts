@@ -22,18 +22,18 @@ export function describeSubmission(app: App, { passed }: LabScore, { lab }: Open
   return keys.map((key) => app.translate(key)).join(' ');
 }
 
-function toggleDispute(app: App, name: string): void {
+function toggleDispute(app: App, attemptName: string): void {
   const { disputes } = app.session.reviews;
-  const attempt = disputes.find(name);
+  const attempt = disputes.find(attemptName);
   const { isWithdrawn, points } = attempt;
   const restore = (): void => {
     disputes.setWithdrawn(attempt, false);
     app.showMessage(app.translate('dispute.restored'));
   };
   const withdraw = (): void => {
-    const path = app.deps.saveDispute(disputes.buildReport(attempt));
+    const name = app.deps.saveDispute(disputes.buildReport(attempt));
     if (points !== undefined) disputes.setWithdrawn(attempt, true);
-    app.showMessage(app.translate(points === undefined ? 'dispute.saved' : 'dispute.withdrawn', { path }));
+    app.showMessage(app.translate(points === undefined ? 'dispute.saved' : 'dispute.withdrawn', { name }));
   };
   const question = isWithdrawn ? 'dispute.restore' : points === undefined ? 'dispute.save' : 'dispute.withdraw';
   app.confirm(app.translate(question), () => app.busy('', isWithdrawn ? restore : withdraw));
