@@ -7,6 +7,8 @@ symptom: outage
 observed: {as: no-ready-pods, subject: __BACK__}
 needs: [network-policy]
 changes: [deployment]
+mayAllow:
+  - {from: {namespace: __NS__, pods: app=__FRONT__}, to: {namespace: __NS__, pods: app=__BACK__-api}, ports: [8080]}
 inject:
   - |
     kubectl patch networkpolicy __STORE__ -n __NS__ --type=json \

@@ -82,7 +82,7 @@ export const faultSchema = objectSchema(
       items: { type: 'string', pattern: '^[a-z0-9.]+/[^/]+$', description: 'RESOURCE/NAME' },
       description: "Objects that the fault adds to the application's namespace and that a repair must not disable",
     },
-    mayAllow: flowList('Connections that a repair may allow although a NetworkPolicy in keep denies them'),
+    mayAllow: flowList('Connections that a repair may allow although a healthy or kept NetworkPolicy denies them'),
     mayChange: {
       type: 'array',
       minItems: 1,

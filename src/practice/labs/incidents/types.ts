@@ -71,7 +71,7 @@ export interface Fault {
   repair: string;
   /** Objects in the application's namespace that the fault adds and a repair must not disable, as `RESOURCE/NAME`. */
   keep: readonly string[];
-  /** Connections that a repair may allow although a NetworkPolicy in `keep` denies them. */
+  /** Connections that a repair may allow although a healthy or kept NetworkPolicy denies them. */
   mayAllow: readonly TrafficFlow[];
   /** Fields of the application to which a repair may give a value that is neither the healthy nor the broken one. */
   mayChange: readonly FieldRule[];

@@ -70,7 +70,7 @@ function prepareHealthyCluster({ incident: { manifest }, ...lab }: Incident): Pr
 export const healthyState = (lab: Incident): ClusterState => copyClusterState(prepareHealthyCluster(lab).state);
 
 /** The snapshot of each incident whose faults have been injected. */
-export const snapshots = new WeakMap<Incident, PreparedLabCluster['before']>();
+const snapshots = new WeakMap<Incident, PreparedLabCluster['before']>();
 
 export function brokenState(lab: Incident): ClusterState {
   const state = healthyState(lab);

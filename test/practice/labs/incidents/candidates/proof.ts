@@ -27,7 +27,7 @@ const verdictsByKind: Partial<Record<CandidateKind, CandidateVerdict>> = {
 /** Outlasts the longest back-off of a container. */
 const settleMs = 330_000;
 
-export interface FaultSetup {
+interface FaultSetup {
   fault: Fault;
   lab: Incident;
   values: PlaceholderValues;
@@ -39,7 +39,7 @@ const listStored = ({ etcd }: ClusterState, resource: string): Json[] =>
   Object.entries(etcd.keys).flatMap(([key, { value }]) => (key.startsWith(`/registry/${resource}/`) ? [value] : []));
 
 /** Omits the removal of probes if none fails, and a rollback if no Deployment has an earlier revision. */
-export function proposeRepairs({ healthy, broken }: FaultSetup): CandidateRepair[] {
+function proposeRepairs({ healthy, broken }: FaultSetup): CandidateRepair[] {
   const hasFailingProbe = listStored(broken, 'events').some(({ reason, count }) => reason === 'Unhealthy' && count > 3);
   const owners = listStored(broken, 'replicasets').map(({ metadata }) => metadata.ownerReferences?.[0]?.uid);
   const hasHistory = new Set(owners).size < owners.length;
@@ -49,7 +49,7 @@ export function proposeRepairs({ healthy, broken }: FaultSetup): CandidateRepair
 }
 
 /** Returns undefined if the symptom remains. Most candidates are ruled out by the ticket's commands, without grading. */
-export function gradeCandidate(
+function gradeCandidate(
   { fault, lab, values, broken }: FaultSetup,
   { script }: CandidateRepair,
 ): ReturnType<typeof grade> | undefined {

@@ -4,7 +4,7 @@ import { isObject, type Json, toSortedJson } from '#lib/json.ts';
 import type { ApplicationObject } from './objects.ts';
 
 /** Values by names such as `dnsPolicy` or `command of container web`. */
-export type ObjectFields = Map<string, string>;
+type ObjectFields = Map<string, string>;
 
 type FieldEntry = [name: string, value: string];
 
