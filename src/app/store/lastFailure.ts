@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { SavedShell } from '#practice/session/terminal/index.ts';
 import { ignoreErrors } from './attempts/journal.ts';
 
-export type FailedCommand =
+type FailedCommand =
   /** kubectl or helm in the user's own shell. */
   | { argv: readonly string[]; cwd: string; kubeconfig: string | undefined; input: string | undefined }
   /** A line on a simulated host. `shown` is what the user has typed, if that differs. */

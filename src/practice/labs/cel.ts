@@ -140,7 +140,7 @@ const isFlatMap = (value: object): boolean =>
   Object.getPrototypeOf(value) === Object.prototype && Object.values(value).every((of) => typeof of !== 'object');
 
 /** Formats a value briefly. Returns undefined for nested objects. */
-export function formatCelValue(value: unknown): string | undefined {
+function formatCelValue(value: unknown): string | undefined {
   if (value === undefined || value === null) return 'not set';
   if (value === '') return 'empty';
   if (typeof value !== 'object') return String(value);

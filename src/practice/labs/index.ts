@@ -34,7 +34,7 @@ export type {
   PlannedFault,
 } from './incidents/types.ts';
 export { failedLabs } from './failed.ts';
-export { type MistakeCategory, classifyMistakes } from './mistakes.ts';
+export { classifyMistakes } from './mistakes.ts';
 export {
   type DocsLink,
   type ExamDomain,

@@ -43,7 +43,6 @@ export {
   type IncidentCatalog,
   type IncidentOptions,
   type Lab,
-  type LabRecord,
   type UserProgress,
   type LabScore,
 } from '../../labs/index.ts';
