@@ -4,6 +4,8 @@ import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
+import { CanceledError } from '#lib/sim/index.ts';
+import { describeCrash } from '#linux/shell/crash.ts';
 import { listRequiredAccess } from '../../labs/checks/authz.ts';
 import { type CheckClientSpec, CheckClients, checkClientName } from '../../labs/checks/client.ts';
 import { type ConvergeSpec, runTestSteps } from '../../labs/checks/converge.ts';
@@ -131,7 +133,9 @@ export function explainCheck(spec: CheckSpec, result: CheckResult, lab: Lab, con
       };
     }
   } catch (error) {
-    if (!(error instanceof ApiError || error instanceof ConnectionRefusedError)) throw error;
+    if (error instanceof CanceledError) throw error;
+    // The cause is optional, so a defect in an explainer must not cost the user the verdict. Tests still fail on it.
+    if (!(error instanceof ApiError || error instanceof ConnectionRefusedError)) describeCrash('why', error);
   }
   return undefined;
 }
