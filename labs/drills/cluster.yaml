@@ -110,6 +110,8 @@ drills:
       - [kubectl delete secret -n kube-system bootstrap-token-__TOKEN__]
     wrong:
       - ['ssh controlplane "sudo kubeadm token list -o json | jq -r .token | xargs sudo kubeadm token delete"']
+    exemptions:
+      - {proof: findings, scripts: ['1'], reason: The token is only part of the name of its Secret.}
   - id: dr-certs-renew
     skills: [certificates]
     title: kubeadm certs renew

@@ -29,6 +29,8 @@ drills:
       - kubectl config set-context --current --namespace=__SPACE__
     wrong:
       - ['kubectl config set-context other --namespace=__SPACE__']
+    exemptions:
+      - {proof: findings, scripts: ['1'], reason: The same line is written to another context.}
   - id: dr-context-list
     title: config get-contexts
     par_seconds: 29

@@ -157,3 +157,5 @@ drills:
       - kubectl patch svc __APP__ -p '{"spec":{"sessionAffinity":"ClientIP"}}'
     wrong:
       - ['kubectl patch svc __APP__ -p ''{"spec":{"internalTrafficPolicy":"Local"}}''']
+    exemptions:
+      - {proof: findings, scripts: ['1'], reason: The name of the field is the answer.}

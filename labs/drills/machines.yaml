@@ -59,6 +59,8 @@ drills:
     wrong:
       - ['kubectl replace --force -f <(kubectl get pod __POD__ -o yaml)']
       - ['ssh node02 sudo systemctl restart kubelet']
+    exemptions:
+      - {proof: findings, scripts: ['2'], reason: The container is unchanged and the finding says so.}
   - id: dr-crictl-image
     title: crictl rmi
     par_seconds: 15
@@ -77,6 +79,8 @@ drills:
       - ssh node01 sudo crictl rmi __IMAGE__
     wrong:
       - ['ssh node02 sudo crictl rmi __IMAGE__']
+    exemptions:
+      - {proof: findings, scripts: ['1'], reason: The proof does not compare the images of hosts.}
   - id: dr-crictl-ended
     title: crictl ps --state
     par_seconds: 24
@@ -169,6 +173,8 @@ drills:
     wrong:
       - ['ssh node01 sudo systemctl restart __UNIT__']
       - ['ssh node02 sudo systemctl enable __UNIT__']
+    exemptions:
+      - {proof: findings, scripts: ['2'], reason: The difference is a symbolic link of systemd.}
   - id: dr-ps-flag
     skills: [apiserver, static-pods]
     title: ps aux

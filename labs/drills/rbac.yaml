@@ -137,6 +137,8 @@ drills:
       - ['kubectl create token __ACCOUNT__ --duration=__HOURS__h > /opt/drill/__ACCOUNT__.jwt']
       - ['kubectl create token default -n __SPACE__ --duration=__HOURS__h > /opt/drill/__ACCOUNT__.jwt']
       - ['kubectl create token __ACCOUNT__ -n __SPACE__ --duration=10h > /opt/drill/__ACCOUNT__.jwt']
+    exemptions:
+      - {proof: findings, scripts: ['2', '3'], reason: The values are encoded in the token.}
   - id: dr-clusterrole
     title: create clusterrole
     par_seconds: 21

@@ -118,7 +118,7 @@ drills:
         resource: nodes
         name: __NODE__
         conditions:
-          - {that: '!isCordoned(object)', expect: a schedulable node, found: '"__NODE__ is cordoned"'}
+          - {that: '!isCordoned(object)', expect: a schedulable node, found: '"__NODE__ is cordoned (spec.unschedulable is true)"'}
     solution:
       - kubectl uncordon __NODE__
     wrong:

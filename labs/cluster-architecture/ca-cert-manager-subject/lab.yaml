@@ -99,6 +99,8 @@ checks:
       - that: secret == null || !secret.metadata.?managedFields.orValue([]).exists(f, f.manager.startsWith("kubectl") && "f:type" in f.fieldsV1)
         expect: a Secret that cert-manager created
         found: '"the Secret was created with kubectl"'
+exemptions:
+  - {proof: findings, scripts: [own-secret.sh], reason: Only the creator of the Secret differs.}
 explanation: |
   `kubectl explain certificate.spec.subject` reads the schema in the CRD, so it always matches the installed version of
   the operator. It shows that `organizationalUnits` is a list of strings. Add `--recursive` for an overview of all fields.

@@ -166,6 +166,8 @@ checks:
         expect: range 12
         main: true
         found: object.?spec.?range.orValue("no range")
+exemptions:
+  - {proof: findings, scripts: [status-dropped.sh], reason: Several schemas preserve the status and the check tests their effect.}
 explanation: |
   The API server validates custom resources against the CRD's structural schema. It rejects invalid values and silently
   prunes fields that the schema does not define. A `required` list goes next to the `properties` that it refers to:

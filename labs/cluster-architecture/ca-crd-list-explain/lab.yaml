@@ -71,6 +71,8 @@ checks:
       - that: '!value.join(" ").matches("Lit(re|er)s (for one|per) square") && !value.join(" ").contains("Where the water is taken from")'
         expect: the documentation of this field only
         found: '"field.txt also documents other fields"'
+exemptions:
+  - {proof: findings, scripts: [names-only.sh], reason: Only the format of the file differs.}
 explanation: |
   A CRD is named `PLURAL.GROUP`. The API server publishes its schema in the same way as for built-in kinds, so
   `kubectl explain` works for custom resources too. If several groups define the same kind, `kubectl explain plot` picks

@@ -113,7 +113,7 @@ checks:
           listed.status != 0 || ['vineyard/cellar-door={"code":"NDQxNw=="}', 'vineyard/supplier-api={"token":"b2FrLWJhcnJlbC05Mg=="}',
           'default/guest-wifi={"password":"Z3JhcGV2aW5l"}'].all(secret, secret in listed.stdout.split(","))
         expect: the original data in cellar-door, supplier-api and guest-wifi
-        found: listed.stdout.split(",").filter(s, s.startsWith("vineyard/") || s.startsWith("default/guest-wifi="))
+        found: listed.stdout.findAll("(vineyard/[a-z-]+|default/guest-wifi)=[{][^}]*[}]")
 explanation: |
   kube-apiserver encrypts with the first provider in the list, and tries all of them to decrypt. If `identity` is first,
   nothing is encrypted. If it is missing, the Secrets that are still unencrypted become unreadable.

@@ -100,6 +100,8 @@ checks:
         expect: an entry for the root filesystem in /etc/fstab
         main: true
         found: '"the entry is missing"'
+exemptions:
+  - {proof: findings, scripts: [module-forgotten.sh], reason: The difference appears only after a reboot.}
 explanation: |
   `sysctl -w`, `modprobe` and `swapoff` change only the running kernel. At boot, systemd loads the modules listed in
   `/etc/modules-load.d/*.conf` and `/etc/modules`, applies the parameters in `/etc/sysctl.d/*.conf`, and enables the

@@ -102,6 +102,8 @@ checks:
         expect: no other endpoint
         found: 'endpoints(objects).filter(e, e.pod != "beacon-__NODE__").map(e, e.pod == "" ? e.address : "Pod " + e.pod)'
         why: A regular Pod with the same labels also receives requests that are meant for the static Pod.
+exemptions:
+  - {proof: findings, scripts: [kubelet-stopped.sh], reason: The endpoint fails only later when the node stops reporting.}
 explanation: |
   The kubelet watches one directory on its node and runs every Pod manifest in it, whether or not the API server is
   reachable. `staticPodPath` in the kubelet configuration sets the directory. `/etc/kubernetes/manifests` is only the

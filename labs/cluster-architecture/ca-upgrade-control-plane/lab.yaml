@@ -126,7 +126,7 @@ checks:
     weight: 10
     resource: nodes
     where: object.spec.?unschedulable.orValue(false)
-    expect: no cordoned nodes
+    expect: no cordoned (unschedulable) nodes
   - id: workers
     kind: history
     title: The worker nodes were not upgraded

@@ -117,7 +117,7 @@ checks:
     weight: 15
     resource: nodes
     where: object.spec.?unschedulable.orValue(false)
-    expect: no cordoned nodes
+    expect: no cordoned (unschedulable) nodes
 explanation: |
   On a worker node, `kubeadm upgrade node` downloads the kubelet configuration from the ConfigMap `kubelet-config`.
   `kubeadm upgrade apply` is only for the first control plane node. The kubelet binary comes from a package, and both

@@ -104,6 +104,8 @@ checks:
       - that: value.filter(l, !l.matches("^[A-Z-]+$")).sort() == pods.filter(p, hasCondition(p, "Ready")).map(p, p.status.podIP).sort()
         expect: the IP addresses of the ready endpoints, one per line
         found: value
+exemptions:
+  - {proof: findings, scripts: [headless.sh], reason: The check sends a request and shows its error.}
 explanation: |
   A Service selects Pods by label. The EndpointSlice controller lists every selected Pod and sets `conditions.ready` to
   show whether it may receive traffic. Here, one Pod has a readiness gate that is never satisfied, so it is running but

@@ -95,6 +95,8 @@ checks:
         expect: a single listener, HTTP on port 80 for __HOST__
         main: true
         found: object.spec.listeners.map(l, l.protocol + " on port " + string(l.port) + " for " + l.?hostname.orValue("any hostname"))
+exemptions:
+  - {proof: findings, scripts: [exact.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |
   Gateway API splits the configuration by role: the infrastructure provider owns the GatewayClass, the cluster operator
   owns the Gateway, and the application developer owns the HTTPRoute. A route attaches when its `parentRefs` name a

@@ -145,6 +145,8 @@ checks:
     fields: [spec]
     objects:
       - {resource: services, namespace: __NS__, name: tides}
+exemptions:
+  - {proof: findings, scripts: [both-listeners.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |
   An Ingress has a host in each rule, but an HTTPRoute has one list of hostnames for all of its rules. Two hosts with
   different paths therefore need two routes. `Prefix` becomes `PathPrefix`, `Exact` stays `Exact`, and a named Service

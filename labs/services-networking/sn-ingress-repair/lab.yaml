@@ -70,6 +70,8 @@ checks:
     fields: [metadata.uid, spec]
     objects:
       - {resource: deployments.apps, namespace: bar, name: coffee}
+exemptions:
+  - {proof: findings, scripts: [unknown-controller.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |
   The Ingress `tea` used the IngressClass `__CLASS__`, which does not exist in this cluster. No controller handled it,
   so requests for its host went to the controller's default backend, which returns 404. An Ingress with no address and

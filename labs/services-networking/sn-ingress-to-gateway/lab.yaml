@@ -112,6 +112,8 @@ checks:
     resource: secrets
     namespace: post
     name: __SECRET__
+exemptions:
+  - {proof: findings, scripts: [exact.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |
   Gateway API splits an Ingress into two objects. Hostnames, ports and certificates belong to the Gateway, and paths and
   backends belong to the HTTPRoute. The Secret must be in the namespace of the Gateway, unless a ReferenceGrant allows

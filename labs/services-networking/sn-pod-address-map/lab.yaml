@@ -76,6 +76,8 @@ checks:
       - that: value == ["__APP__-__SILENT__"]
         expect: the name of the Pod that does not accept connections on port __PORT__
         found: value
+exemptions:
+  - {proof: findings, scripts: [without-gate.sh], reason: The missing lines are the answer.}
 explanation: |
   Each Pod gets an IP address from the Pod CIDR of its node, unless it has `hostNetwork: true`. `__APP__-gate` does, so
   it uses the IP address of the node. Pods can reach each other directly by IP address regardless of Services and

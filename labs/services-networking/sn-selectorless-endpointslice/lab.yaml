@@ -99,6 +99,8 @@ checks:
         to: {host: __NAME__, port: __PORT__}
       - from: {namespace: default}
         to: {host: __NAME__.__NS__, port: __PORT__}
+exemptions:
+  - {proof: findings, scripts: [one-endpoint.sh], reason: The addresses are the same and only their grouping differs.}
 explanation: |
   The control plane does not create EndpointSlices for a Service without a selector, so you create them yourself. An
   EndpointSlice is linked to its Service by the label `kubernetes.io/service-name`, not by its name. Ports are matched

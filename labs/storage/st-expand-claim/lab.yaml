@@ -111,6 +111,8 @@ checks:
         expect: 1 available replica of vintner that uses PVC __CLAIM__
         main: true
         found: 'vintner == null ? "no Deployment named vintner" : string(replicas(vintner).available) + " available, using the PVCs [" + volumes(vintner).filter(v, has(v.persistentVolumeClaim)).map(v, v.persistentVolumeClaim.claimName).join(", ") + "]"'
+exemptions:
+  - {proof: findings, scripts: [expansion-disabled-again.sh], reason: The check expands a new PVC and shows the error of the API server.}
 explanation: |
   A PVC can only be expanded while its StorageClass has `allowVolumeExpansion: true`, and a volume can never shrink. You
   can change this field at any time, and it also applies to existing PVCs. In contrast, `provisioner`, `parameters` and

@@ -141,6 +141,8 @@ checks:
       - that: object.status.phase == "Bound" && !has(object.metadata.deletionTimestamp)
         expect: PVC data-abacus-0 still Bound after the StatefulSet is deleted
         found: 'has(object.metadata.deletionTimestamp) ? "Terminating" : object.status.phase'
+exemptions:
+  - {proof: findings, scripts: [by-hand.sh], reason: The check scales the StatefulSet and shows the PVCs that remain.}
 explanation: |
   `volumeClaimTemplates` is immutable, so you must delete and recreate the StatefulSet. With `--cascade=orphan`, its
   Pods keep running in the meantime. Each PVC is named after the template, the StatefulSet and the ordinal, so

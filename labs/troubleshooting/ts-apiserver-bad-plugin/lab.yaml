@@ -74,6 +74,8 @@ checks:
       - that: 'size(value) == 1 && value[0].contains("\"command failed\" err=\"enable-admission-plugins plugin \\\"__WRONG__\\\" is unknown\"")'
         expect: only the log line that reports why kube-apiserver exited
         found: 'size(value) == 1 ? value[0] : string(size(value)) + " lines"'
+exemptions:
+  - {proof: findings, scripts: [flag-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   The kubelet restarts a crashing container with an increasing delay. `crictl ps -a` lists the latest container, and
   its ATTEMPT column counts the restarts. The container runtime stores the logs on the node, so `crictl logs` works

@@ -65,6 +65,8 @@ checks:
     weight: 30
     lookups:
       - {from: {namespace: default, labels: {role: client}}, name: __HOST__, addresses: '["172.30.8.20"]'}
+exemptions:
+  - {proof: findings, scripts: [no-fallthrough.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   CoreDNS exits if its Corefile names an unknown plugin, and logs the line number (`Unknown directive`). Running Pods
   keep their previous configuration when a reload fails, so such an error can go unnoticed until the Pods are

@@ -71,6 +71,8 @@ checks:
         expect: both lines that the container wrote to stderr
         main: true
         found: string(size(["no echo, measuring again", "battery below 20 %"].filter(l, value.exists(v, v.endsWith(l))))) + " of the 2 lines"
+exemptions:
+  - {proof: findings, scripts: [one-stream.sh], reason: The missing lines are the answer.}
 explanation: |
   Each Pod has a sandbox with its own ID (`crictl pods`), and each container in the sandbox has another ID
   (`crictl ps`). The Pod's status shows the container ID as `containerd://ID`. `crictl inspect` shows a container's

@@ -68,6 +68,8 @@ checks:
         expect: all matching lines of the container, oldest first
         main: true
         found: 'size(value.filter(l, l.contains("__CHECKER__ __CODE__"))) == 26 ? "the lines are modified or in a different order" : "matching lines: " + string(size(value.filter(l, l.contains("__CHECKER__ __CODE__"))))'
+exemptions:
+  - {proof: findings, scripts: [tail.sh], reason: The missing lines are the answer.}
 explanation: |
   Without `-c`, `kubectl logs` shows the Pod's first container and prints a notice to stderr. `--all-containers`
   combines the logs of all containers.

@@ -85,6 +85,8 @@ checks:
         expect: anonymous authentication disabled
         main: true
         found: '"anonymous authentication is enabled"'
+exemptions:
+  - {proof: findings, scripts: [anonymous-flag.sh, section-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   The kubelet loads `authentication.x509.clientCAFile` at startup and exits if the file does not exist. systemd
   restarts it every 10 seconds, so `systemctl status` may briefly show `active`. The journal names the missing file.

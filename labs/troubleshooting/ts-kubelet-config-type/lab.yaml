@@ -88,6 +88,8 @@ checks:
       - that: 'host.processes.?kubelet.?flags.orValue({}).all(f, f in ["bootstrap-kubeconfig", "kubeconfig", "config", "max-pods", "pods-per-core"])'
         expect: no unrelated kubelet flags
         found: 'host.processes.?kubelet.?flags.orValue({}).map(f, "--" + f)'
+exemptions:
+  - {proof: findings, scripts: [other-setting.sh], reason: The finding names the changed section rather than its line.}
 explanation: |
   `maxPods` is an integer, but `"__PODS__"` is a string, so the kubelet exits with
   `cannot unmarshal string into Go struct field KubeletConfiguration.maxPods of type int32`. An unknown field such as

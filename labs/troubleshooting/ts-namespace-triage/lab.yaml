@@ -113,6 +113,8 @@ checks:
     namespace: __NS__
     name: signals
     fields: [spec]
+exemptions:
+  - {proof: findings, scripts: [encoded-twice.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   Containers of both `maps` and `signals` exit with code 137, which means SIGKILL. Only `__KILLED__` has the reason
   `OOMKilled`. The container of `signals` is killed because it fails its liveness probe and ignores SIGTERM.

@@ -64,7 +64,7 @@ checks:
       - that: '["node01", "node02"].all(name, objects.exists(n, n.metadata.name == name && !isCordoned(n)))'
         expect: node01 and node02 are not cordoned
         main: true
-        found: '["node01", "node02"].filter(name, !objects.exists(n, n.metadata.name == name)).map(name, name + " does not exist") + objects.filter(n, isCordoned(n)).map(n, n.metadata.name + " is cordoned")'
+        found: '["node01", "node02"].filter(name, !objects.exists(n, n.metadata.name == name)).map(name, name + " does not exist") + objects.filter(n, isCordoned(n)).map(n, n.metadata.name + " is cordoned and unschedulable")'
       - that: objects.filter(n, n.metadata.name in ["node01", "node02"]).all(n, !taints(n).exists(t, !t.key.startsWith("node.kubernetes.io/")))
         expect: no custom taints on the worker nodes
         main: true

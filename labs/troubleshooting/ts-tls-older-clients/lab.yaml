@@ -76,6 +76,8 @@ checks:
     name: tollgate
     allowRecreate: true
     fields: [spec.template.spec.containers, spec.template.spec.volumes]
+exemptions:
+  - {proof: findings, scripts: [override-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   The Deployment mounts two ConfigMaps. `tollgate-main` allows every TLS version in the `http` block, but the `server`
   block in `tollgate-site` overrides that with `TLSv1.3`. Add `TLSv1.2` there. Deleting the line is not enough, because

@@ -113,6 +113,8 @@ checks:
         expect: the number of distinct objects with Warning events
         main: true
         found: value
+exemptions:
+  - {proof: findings, scripts: [last-seen.sh, unsorted.sh], reason: Only the order differs and it is the answer.}
 explanation: |
   By default, `kubectl get events` lists events by name, which starts with the name of the involved object. Sorting by
   `lastTimestamp` does not give the creation order either, because it is updated whenever an event repeats. Use

@@ -111,6 +111,8 @@ checks:
       - that: begin.all(b, objects.exists(o, o.metadata.name == b.metadata.name && o.value == b.value && o.?globalDefault.orValue(false) == b.?globalDefault.orValue(false) && o.?preemptionPolicy.orValue("") == b.?preemptionPolicy.orValue("") && o.?description.orValue("") == b.?description.orValue("")))
         expect: the original PriorityClasses and values
         found: 'objects.map(o, o.metadata.name + "=" + string(o.value) + (o.?globalDefault.orValue(false) ? " (global default)" : ""))'
+exemptions:
+  - {proof: findings, scripts: [class-deleted.sh], reason: The finding lists the remaining classes.}
 explanation: |
   When a Pod does not fit on any node, the scheduler looks for a node where it would fit after removing Pods with a lower priority. It
   preempts as few Pods as possible, lowest priority first, and records a `Preempted` event for each. Here it preempts a `hold` Pod,

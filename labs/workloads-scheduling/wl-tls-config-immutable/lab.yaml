@@ -129,6 +129,8 @@ checks:
     weight: 10
     objects:
       - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true, fields: [spec.template.spec.containers, spec.template.spec.volumes]}
+exemptions:
+  - {proof: findings, scripts: [restarted-too-early.sh], reason: Only the age of the Pods differs.}
 explanation: |
   `immutable: true` protects a ConfigMap or Secret from changes and reduces the load on the API server, because kubelets stop watching
   the object. It cannot be unset. To change the data, delete and recreate the object, which `kubectl replace --force` does in one step.

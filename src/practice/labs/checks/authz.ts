@@ -4,7 +4,7 @@ import type { Client } from '#kubernetes/client/index.ts';
 import { unpackBaseline } from './baseline.ts';
 import { keptField } from './client.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
-import { comparePermissions, needsRbacState } from './permissions/compare.ts';
+import { comparePermissions, findAccessSource, needsRbacState } from './permissions/compare.ts';
 import {
   parseResourceName,
   permissionFields,
@@ -14,6 +14,7 @@ import {
 } from './permissions/spec.ts';
 import { readRbacState } from './permissions/state.ts';
 import { impliedGroupsOf } from './permissions/subjects.ts';
+import type { SetMember } from './sets/solver.ts';
 
 export interface AuthzSpec extends CheckSpec, PermissionSpec {
   kept?: boolean;
@@ -36,11 +37,7 @@ const expandAccessRequests = (accesses: readonly ResourceAccess[] = []): AccessR
     resources.flatMap((resource) => verbs.map((verb) => ({ verb, resource, namespace, name }))),
   );
 
-function reviewAccess(
-  client: Client,
-  spec: AuthzSpec,
-  { verb, resource, namespace, name }: AccessRequest,
-): { allowed?: boolean; reason?: string } {
+function isAllowed(client: Client, spec: AuthzSpec, { verb, resource, namespace, name }: AccessRequest): boolean {
   const { subresource, ...type } = parseResourceName(resource);
   const resourceAttributes = {
     verb,
@@ -55,7 +52,7 @@ function reviewAccess(
     metadata: {},
     spec: { user: spec.user, groups: groupsOf(spec), resourceAttributes },
   };
-  return client.create('subjectaccessreviews.authorization.k8s.io', review).status ?? {};
+  return client.create('subjectaccessreviews.authorization.k8s.io', review).status?.allowed === true;
 }
 
 /** The requests that must be allowed, as an authorizer sees them. */
@@ -67,6 +64,13 @@ export const listRequiredAccess = (spec: AuthzSpec) =>
     isResource: true,
     path: '',
   }));
+
+const toSetMember = ({ verb, resource, namespace, name }: AccessRequest): SetMember => {
+  const { subresource = '', ...type } = parseResourceName(resource);
+  return new Map(
+    Object.entries({ verb, ...type, subresource, namespace: namespace ?? null, name: name ?? null, url: null }),
+  );
+};
 
 const formatAccessRequest = ({ verb, resource, namespace, name }: AccessRequest): string =>
   `${verb} ${resource}${name ? ` "${name}"` : ''} ${namespace ? `in namespace ${namespace}` : 'cluster-wide'}`;
@@ -88,18 +92,27 @@ export const authz: CheckKind<AuthzSpec> = {
   anywhere: () => true,
   run(spec, { world, before }) {
     const { client } = world;
-    const refused: Finding[] = expandAccessRequests(spec.allow).flatMap((request) =>
-      reviewAccess(client, spec, request).allowed
-        ? []
-        : [{ expected: `${subjectText(spec)} can ${formatAccessRequest(request)}`, found: 'the request is forbidden' }],
-    );
-    const granted = expandAccessRequests(spec.deny).flatMap((request): Finding[] => {
-      const { allowed, reason } = reviewAccess(client, spec, request);
-      const expected = `${subjectText(spec)} cannot ${formatAccessRequest(request)}`;
-      return allowed
-        ? [{ expected, found: 'the request is allowed', ...(reason && { source: reason }), slip: 'allowed' }]
-        : [];
-    });
+    const sourceOf = (request: AccessRequest): Pick<Finding, 'source'> =>
+      findAccessSource(spec, readRbacState(world, spec), toSetMember(request));
+    const refused = expandAccessRequests(spec.allow)
+      .filter((request) => !isAllowed(client, spec, request))
+      .map(
+        (request, i): Finding => ({
+          expected: `${subjectText(spec)} can ${formatAccessRequest(request)}`,
+          found: 'the request is forbidden',
+          ...(i === 0 && sourceOf(request)),
+        }),
+      );
+    const granted = expandAccessRequests(spec.deny)
+      .filter((request) => isAllowed(client, spec, request))
+      .map(
+        (request, i): Finding => ({
+          expected: `${subjectText(spec)} cannot ${formatAccessRequest(request)}`,
+          found: 'the request is allowed',
+          ...(i === 0 && sourceOf(request)),
+          slip: 'allowed',
+        }),
+      );
     // The listed requests are more specific than the example that a comparison would add.
     return refused.length + granted.length > 0
       ? [...refused, ...granted]

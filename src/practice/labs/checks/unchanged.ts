@@ -68,8 +68,11 @@ function evaluateCondition(
   object: KubeObject,
 ): Finding[] {
   if (isCelTrue(that, { old: toCel(old), object: toCel(object) })) return [];
-  const changes = listDifferences(comparableFields(old), comparableFields(object));
   const words = listCelWords(that);
+  const changes = [
+    ...listDifferences(comparableFields(old), comparableFields(object)),
+    ...(words.has('status') ? listDifferences(old.status, object.status, 'status') : []),
+  ];
   const relevanceOf = ({ path }: FieldDifference): number =>
     (path.match(/[A-Za-z]\w*/g) ?? []).filter((word) => words.has(word)).length;
   const highest = Math.max(...changes.map(relevanceOf));

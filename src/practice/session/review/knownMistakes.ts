@@ -5,8 +5,14 @@ import type { RecordedAttempt } from './grading.ts';
 
 type GradedCheck = { id: string; findings: readonly Pick<Finding, 'expected' | 'found'>[] };
 
-/** About a second. What remains is graded by the next check, because the grades are cached. */
-const maxWork = 1_500_000;
+/** What remains is graded by the next check, because the grades are cached. */
+const maxWork = 1_000_000;
+
+/** From the cheapest to the slowest. Traffic is compared only if the state does not decide. */
+const stages = ['state', 'time', 'traffic'] as const;
+
+const stageOf = (check: Lab['checks'][number]): (typeof stages)[number] =>
+  isQuickCheck(check) ? 'state' : ['probe', 'dns'].includes(check.kind) ? 'traffic' : 'time';
 
 /** The parts of a finding that differ between two runs of the same commands. */
 const incidentalText =
@@ -38,19 +44,23 @@ export function findLikelyMistake(attempt: RecordedAttempt, results: readonly Gr
   const { lab } = attempt;
   if (lab.domain === 'troubleshooting' || !attempt.hasChanges) return undefined;
   const budget = new WorkBudget(maxWork);
-  const stages = [lab.checks.filter(isQuickCheck), lab.checks.filter((check) => !isQuickCheck(check))]
-    .map((checks) => checks.map(({ id }) => id))
-    .filter((ids) => ids.length > 0);
-  let isUndecided = false;
-  const matches = (script: string): boolean =>
-    stages.every((checkIds) => {
-      const target = { index: 0, script, checkIds };
+  // The untouched lab competes, because a mistake that has its findings cannot be told from work that is not done yet.
+  let candidates: { description?: string; script: string }[] = [...describeScripts(lab.wrong), { script: '' }];
+  let hasFailures = false;
+  for (const stage of stages) {
+    const checkIds = lab.checks.filter((check) => stageOf(check) === stage).map(({ id }) => id);
+    if (checkIds.length === 0 || (stage === 'traffic' && hasFailures && candidates.length === 1)) continue;
+    const own = summarizeFailures(results.filter(({ id }) => checkIds.includes(id)));
+    hasFailures ||= own !== '';
+    const matching: typeof candidates = [];
+    for (const candidate of candidates) {
+      if (candidate.description === undefined && matching.length === 0) return undefined;
+      const target = { index: 0, script: candidate.script, checkIds };
       const grade = budget.isSpent ? attempt.gradeOf(target) : attempt.computeGrade(target);
-      isUndecided ||= grade === undefined;
-      const own = results.filter(({ id }) => checkIds.includes(id));
-      return grade !== undefined && summarizeFailures(grade.checks) === summarizeFailures(own);
-    });
-  const [match, ...others] = describeScripts(lab.wrong).filter(({ script }) => matches(script));
-  // A mistake that has the findings of the untouched lab cannot be told from work that has not been done.
-  return match && others.length === 0 && !matches('') && !isUndecided ? match.description : undefined;
+      if (!grade) return undefined;
+      if (summarizeFailures(grade.checks) === own) matching.push(candidate);
+    }
+    candidates = matching;
+  }
+  return candidates.length === 1 ? candidates[0]?.description : undefined;
 }

@@ -93,6 +93,11 @@ function findAllowingRule({ rules, namespace }: ScopedRules, request: SetMember)
   return rule && `the rule ${formatFieldValue(rule, maxRuleLength)}`;
 }
 
+function describeGrant({ name, namespace, role }: RbacState['bindings'][number], verb: string): string {
+  const binding = namespace === undefined ? `ClusterRoleBinding ${name}` : `RoleBinding ${namespace}/${name}`;
+  return `${binding} ${verb} ${role.replace(/^[^/]*\//, role.startsWith('/') ? 'ClusterRole ' : 'Role ')}`;
+}
+
 /** Names the binding and the rule that allow a request to one of these subjects. */
 function findGrantSource(
   { roles, bindings }: RbacState,
@@ -100,18 +105,26 @@ function findGrantSource(
   request: SetMember,
   verb = 'grants',
 ): Pick<Finding, 'source'> {
-  for (const { name, namespace, role, subjects } of bindings) {
+  for (const binding of bindings) {
+    const { name, namespace, role, subjects } = binding;
     if (name === undefined) continue;
     const rule =
       subjects.some((subject) => identity.has(subject)) &&
       findAllowingRule({ namespace, rules: roles[role] ?? [] }, request);
-    if (!rule) continue;
-    const binding = namespace === undefined ? `ClusterRoleBinding ${name}` : `RoleBinding ${namespace}/${name}`;
-    return {
-      source: `${binding} ${verb} ${role.replace(/^[^/]*\//, role.startsWith('/') ? 'ClusterRole ' : 'Role ')} with ${rule}`,
-    };
+    if (rule) return { source: `${describeGrant(binding, verb)} with ${rule}` };
   }
   return {};
+}
+
+/** Names the rule that allows a request of the check's subject or, if none does, the bindings that name the subject. */
+export function findAccessSource(spec: PermissionSpec, state: RbacState, request: SetMember): Pick<Finding, 'source'> {
+  const identity = withImpliedGroups([`User:${spec.user}`, ...subjectsOf(spec)]);
+  const own = state.bindings
+    .filter(({ isDefault, subjects }) => !isDefault && subjects.some((subject) => identity.has(subject)))
+    .map((binding) => describeGrant(binding, 'to'));
+  const source =
+    own.length > 0 ? `the subject has ${own.join(', ')}` : 'no RoleBinding or ClusterRoleBinding names the subject';
+  return { source, ...findGrantSource(state, identity, request) };
 }
 
 interface Comparison {

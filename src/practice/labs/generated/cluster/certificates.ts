@@ -104,7 +104,7 @@ function listNameChecks(dnsName: string): TaskCheck[] {
         { that: `"${dnsName}" in ${sans('host.files')}`, expect: `the name ${dnsName}`, found: sans('host.files') },
         {
           that: `${sans('old')}.filter(name, !(name in ${sans('host.files')})) == []`,
-          expect: 'no previous name missing',
+          expect: 'no previous name missing from apiserver.crt',
         },
       ],
     },

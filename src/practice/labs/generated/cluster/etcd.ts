@@ -100,7 +100,7 @@ function listSnapshotChecks(path: string, namespace: string): TaskCheck[] {
         },
         expectThat(
           'restored.status != 0 || int(revision.stdout) >= int(marker.metadata.resourceVersion)',
-          'the current cluster state',
+          `the current cluster state in ${path}`,
           'an outdated snapshot',
         ),
       ],

@@ -241,6 +241,9 @@ function buildHostTask(spec: HostSpec): TaskContent {
     steps.map((step) => create[step](spec)),
     {
       profile: 'bare',
+      exemptions: [
+        { proof: 'findings', scripts: ['kernel-modules.sh'], reason: 'The difference appears only after a reboot.' },
+      ],
       host,
       context: [
         `The host ${code(host)} will join a cluster later. ${hasDocker ? 'Docker Engine' : 'containerd'} is installed, and the Kubernetes package repository is configured.`,

@@ -147,7 +147,7 @@ function joinWorker(spec: JoinSpec): Subtask {
         within: 30,
         hold: 0,
         conditions: [
-          expectValue('host.units.containerd.active', 'active', 'an active container runtime'),
+          expectValue('host.units.containerd.active', 'active', 'an active containerd.service'),
           expectValue('host.parameters["net.ipv4.ip_forward"]', '1', 'net.ipv4.ip_forward = 1'),
         ],
       },

@@ -142,7 +142,7 @@ function listFlagChecks({ component, flag, effect, accepts }: FlagSetting, manif
         {
           that: `[${process}.flags[?"${flag}"].orValue("")].all(v, ${accepts})`,
           expect: `${component} configured to ${plainText(effect)}`,
-          found: `"${component}" in host.processes ? ${process}.flags[?"${flag}"].orValue("the default") : "it is not running"`,
+          found: `"${component}" in host.processes ? ${process}.flags[?"${flag}"].orValue("no --${flag} flag") : "it is not running"`,
         },
       ],
     },
@@ -231,7 +231,7 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
           {
             that: `[${flag === 'enable-admission-plugins' ? `${values}.join(",")` : `([""] + ${values}).reverse()[0]`}].all(v, ${accepts})`,
             expect: 'the new setting after an upgrade',
-            found: `(${values} + ["the default"])[0]`,
+            found: `(${values} + ["no --${flag} flag, because kubeadm-config lacks it"])[0]`,
           },
         ],
       },
@@ -274,7 +274,7 @@ function listKubeletChecks(node: string, settings: readonly KubeletSetting[]): T
           isReady,
           {
             that: `${actual} == ${expected}`,
-            expect: `a node status that reflects ${value}`,
+            expect: `a kubelet that reports ${value} in the node status`,
             found: `string(${actual}) + "${String(value).replace(/^\d+/, '')}"`,
           },
         ],

@@ -287,6 +287,13 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   };
   return composeTask([subtask], {
     profile: 'solo',
+    exemptions: [
+      {
+        proof: 'findings',
+        scripts: ['definition-no-required.sh'],
+        reason: 'Several schemas are correct, so the check shows an object that is accepted.',
+      },
+    ],
     lead:
       `Create a CustomResourceDefinition (CRD) for the ${isNamespaced ? 'namespaced' : 'cluster-scoped'} kind ` +
       `${code(custom.kind)}, with the plural name ${code(custom.plural)} and the API version ` +

@@ -34,7 +34,13 @@ function listUninstallChecks({ releases, keepsHistory }: UninstallSpec): TaskChe
           'the release or one of its resources still exists',
         ),
         ...(keepsHistory
-          ? [expectThat('size(objects) > 0', 'the history of the release', 'the history was deleted')]
+          ? [
+              expectThat(
+                'size(objects) > 0',
+                'the history of the release',
+                'the Secrets that store the history were deleted',
+              ),
+            ]
           : []),
       ],
     },

@@ -61,7 +61,7 @@ function createPodChecks(spec: AccountSpec): TaskCheck[] {
   const { app, subject, token, audience, hours } = spec;
   const mounts = 'volumeMounts(p.spec.containers[0])';
   const paths = `${mounts}.map(m, m.mountPath).join(", ")`;
-  const found = `size(${mounts}) == 0 ? "no mounts" : "mounts at " + ${paths}`;
+  const found = `(size(${mounts}) == 0 ? "no mounts" : "mounts at " + ${paths}) + ", with automountServiceAccountToken " + (has(p.spec.automountServiceAccountToken) ? string(p.spec.automountServiceAccountToken) : "not set") + " in the Pod"`;
   const isMounted = `${mounts}.exists(m, m.mountPath == "${defaultMount}")`;
   const hasToken = (that: string): string =>
     `mounts(p).exists(m, m.container == p.spec.containers[0].name && m.volume.?projected.?sources.orValue([]).exists(s, ${that}))`;

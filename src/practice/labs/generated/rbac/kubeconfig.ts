@@ -177,7 +177,10 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
       [
         credential === 'secret'
           ? [prints('unlimited'), 'a token with an unlimited lifetime']
-          : [prints(days * 24), `a lifetime of ${days} days`],
+          : [
+              prints(days * 24),
+              `a lifetime of ${days} days for the ${credential === 'certificate' ? 'client certificate' : 'token'}`,
+            ],
       ],
       'output.matches("^[0-9]+$") ? (int(output) % 24 == 0 ? string(int(output) / 24) + " days" : output + " hours") : output',
     ),

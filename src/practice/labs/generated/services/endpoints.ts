@@ -265,7 +265,14 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
       title: 'Each host is an endpoint of the Service',
       why: 'A slice belongs to the Service in its label, and kube-proxy uses only the first address of each endpoint.',
       ...waiting,
-      conditions: [expectValue(ready, addresses, `the ready endpoints ${addresses.join(', ')}`), ...sliceConditions],
+      conditions: [
+        expectValue(
+          ready,
+          addresses,
+          `the ready endpoints ${addresses.join(', ')}, in an EndpointSlice with the label kubernetes.io/service-name`,
+        ),
+        ...sliceConditions,
+      ],
     },
     {
       id: 'ports',

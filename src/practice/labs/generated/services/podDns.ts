@@ -202,6 +202,13 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
     const hostNetwork = features.includes('host-network');
     return composeTask([task], {
       profile: 'solo',
+      exemptions: [
+        {
+          proof: 'findings',
+          scripts: ['host-network.sh'],
+          reason: 'Several DNS settings are correct, so the check shows the error of a lookup.',
+        },
+      ],
       namespace,
       docs: [
         dnsDocs(hostNetwork ? "Pod's DNS Policy" : "Pod's DNS Config"),

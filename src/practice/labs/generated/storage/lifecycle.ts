@@ -277,7 +277,7 @@ function createExpansionChecks({
   const setting = {
     that: 'storageClass != null && !storageClass.?allowVolumeExpansion.orValue(false)',
     expect: 'a class that no longer allows expansion',
-    found: 'storageClass == null ? "the class was deleted" : "it allows expansion"',
+    found: 'storageClass == null ? "the class was deleted" : "allowVolumeExpansion is true"',
   };
   return presentItems<TaskCheck>([
     request,
