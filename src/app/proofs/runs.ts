@@ -1,6 +1,7 @@
 // Keeps the clusters that a lab's proofs produced, with the verdicts of their checks, so that a later proof neither
 // runs a script nor grades a check again.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { Finding } from '#practice/labs/index.ts';
 import {
   givenFilesOf,
   type Lab,
@@ -14,8 +15,8 @@ type LabChecks = Lab['checks'];
 
 /** One cluster to be graded. Do not change it after the first grading. */
 export class ProofRun {
-  /** Whether each graded check has findings, by ID. */
-  private readonly failures = new Map<string, boolean>();
+  /** The findings of each graded check, by ID. */
+  private readonly findings = new Map<string, readonly Finding[]>();
 
   constructor(
     private readonly lab: Lab,
@@ -26,20 +27,24 @@ export class ProofRun {
   grade(checks: LabChecks = this.lab.checks): LabScore & { failedChecks: LabChecks } {
     const files = givenFilesOf(this.lab);
     const score = scoreLab({ ...this.lab, checks }, this.cluster, this.before, (path) => files[path]);
-    for (const { id, findings } of score.results) this.failures.set(id, findings.length > 0);
+    for (const { id, findings } of score.results) this.findings.set(id, findings);
     return { ...score, failedChecks: checks.filter(({ id }) => this.hasFailed(id)) };
   }
 
   /** Returns the checks that fail, and grades only those without a verdict. */
   listFailures(checks: LabChecks = this.lab.checks): LabChecks {
-    const ungraded = checks.filter(({ id }) => !this.failures.has(id));
+    const ungraded = checks.filter(({ id }) => !this.findings.has(id));
     if (ungraded.length > 0) this.grade(ungraded);
     return checks.filter(({ id }) => this.hasFailed(id));
   }
 
+  listFindings(checks: LabChecks = this.lab.checks): Finding[] {
+    return this.listFailures(checks).flatMap(({ id }) => this.findings.get(id) ?? []);
+  }
+
   /** False for a check that has not been graded. */
   hasFailed(checkId: string): boolean {
-    return this.failures.get(checkId) ?? false;
+    return (this.findings.get(checkId) ?? []).length > 0;
   }
 }
 

@@ -270,7 +270,7 @@ it('a check that never fails is a warning, and does not change the exit status',
   const idle = `  - {id: idle, kind: absent, title: T, why: W., weight: 5, resource: secrets, namespace: orchard, expect: none}`;
   writeFileSync(file, readFileSync(file, 'utf8').replace('weight: 60', 'weight: 55').replace('checks:', `$&\n${idle}`));
   const tested = type('cka-lab lab test storage/st-idle');
-  expect(tested).toContain('\nPASS  after two hours, with test Pods, values 1: 100 points\n');
+  expect(tested).toContain('\nPASS  after two hours, with test Pods, with test objects, values 1: 100 points\n');
   expect(
     tested
       .split('\n')

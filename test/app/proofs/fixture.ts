@@ -10,11 +10,20 @@ export interface SmallLab {
   /** They share the points equally. */
   checks: object[];
   solution: string;
+  /** Follows the first sentence of the task. */
+  constraint?: string;
   wrong?: string;
   exemptions?: object[];
 }
 
-export function createLab({ prepare = [], checks, solution, wrong = 'true', exemptions }: SmallLab): Lab {
+export function createLab({
+  prepare = [],
+  checks,
+  solution,
+  constraint = '',
+  wrong = 'true',
+  exemptions,
+}: SmallLab): Lab {
   const document = {
     id: 'st-mill',
     title: 'T',
@@ -23,7 +32,7 @@ export function createLab({ prepare = [], checks, solution, wrong = 'true', exem
     difficulty: 1,
     minutes: 1,
     kubernetes: 'current',
-    task: 'Work in `mill`.',
+    task: `Work in \`mill\`. ${constraint}`.trim(),
     hints: ['H'],
     explanation: 'E',
     prepare: ['kubectl create namespace mill', ...prepare],

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { configMapExists, prove } from './fixture.ts';
 
-const passes = ['PASS after two hours, with test Pods'];
+const passes = ['PASS after two hours, with test Pods, with test objects'];
 
 const noPods = {
   checks: [configMapExists('done'), { kind: 'absent', resource: 'pods', namespace: 'mill', expect: 'no Pods' }],
@@ -35,6 +35,15 @@ it('reports an answer that expires', () => {
 it('reports a check that counts test Pods', () => {
   expect(prove('stability', noPods)).toEqual([
     'WARN with test Pods: the score drops to 50: T: Expected: no Pods. Found: Pod tmp, Pod tmp-web',
+    expect.stringMatching(/^WARN with test objects: .* Found: Pod tmp-app-/),
+  ]);
+});
+
+it('reports a check that counts debug containers', () => {
+  const conditions = [{ that: 'size(object.spec.?ephemeralContainers.orValue([])) == 0', expect: 'none' }];
+  const checks = [{ kind: 'object', resource: 'pods', namespace: 'mill', name: 'web', conditions }];
+  expect(prove('stability', { ...hasEvents, checks })).toEqual([
+    'WARN with test objects: the score drops to 0: T: Expected: none. Found: 1',
   ]);
 });
 
@@ -43,7 +52,7 @@ it('leaves out the Pods that admission refuses', () => {
   expect(prove('stability', { ...noPods, prepare })).toEqual(passes);
 });
 
-it('skips only the half that has an exemption', () => {
+it('skips only the part that has an exemption', () => {
   const exemptions = [{ proof: 'test-pods', reason: 'R' }];
   expect(prove('stability', { ...noPods, exemptions })).toEqual(['PASS after two hours']);
   expect(prove('stability', { ...hasEvents, exemptions })).toEqual([expect.stringMatching(/^WARN after two hours: /)]);

@@ -35,7 +35,13 @@ it('the example passes verification', { tags: 'long' }, () => {
       `ok also/patch.sh, values ${n} 100`,
       `ok wrong/recreated.sh, values ${n} 90`,
       `ok wrong/pod-address.sh, values ${n} 70`,
-      ...(n === 1 ? ['ok after two hours, with test Pods, values 1 100', 'ok coverage, values 1 undefined'] : []),
+      ...(n === 1
+        ? [
+            'ok findings, values 1 undefined',
+            'ok after two hours, with test Pods, with test objects, values 1 100',
+            'ok coverage, values 1 undefined',
+          ]
+        : []),
     ]),
   );
 });

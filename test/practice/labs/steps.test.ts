@@ -61,11 +61,12 @@ describe('a lab with steps', () => {
       'PASS step 1, untouched 0',
       'PASS step 1, solution 100',
       'PASS step 1, wrong/empty 0',
-      'PASS step 1, after two hours, with test Pods 100',
+      'PASS step 1, findings ',
+      'PASS step 1, after two hours, with test Pods, with test objects 100',
       'PASS step 1, coverage ',
       'PASS step 2, untouched 0',
       'PASS step 2, solution 100',
-      'PASS step 2, after two hours, with test Pods 100',
+      'PASS step 2, after two hours, with test Pods, with test objects 100',
       'PASS step 2, coverage ',
     ]);
   });
