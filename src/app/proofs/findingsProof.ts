@@ -133,6 +133,8 @@ function namesDifference(findings: readonly Finding[], differences: readonly Sta
 function findVagueFindings({ lab, start }: ProofRuns, solved: ProofRun, run: ProofRun): readonly Finding[] {
   const differences = listStateDifferences(start.state, solved.cluster.state, run.cluster.state);
   if (namesDifference(run.listFindings(quickChecksOf(lab.checks)), differences)) return [];
+  // A script check explains itself with its output.
+  if (run.listFailures().some(({ kind }) => kind === 'script')) return [];
   return namesDifference(run.listFindings(), differences) ? [] : run.listFindings();
 }
 

@@ -84,7 +84,9 @@ export function proveStability(runs: ProofRuns, options: ProofOptions): LabProof
   const solved = ensureScriptRun(runs, solutionOf(lab), options);
   const prove = (applied: typeof changes): LabProofResult => {
     const run = runs.fork(solved.cluster.state);
-    for (const { apply } of applied) apply(run.cluster, lab);
+    // The test objects come before the wait, because a debug container renews the Events of its Pod.
+    const ordered = applied.toSorted((a, b) => Number(b.proof === 'test-objects') - Number(a.proof === 'test-objects'));
+    for (const { apply } of ordered) apply(run.cluster, lab);
     const score = run.grade();
     return {
       name: applied.map(({ name }) => name).join(', '),

@@ -1,4 +1,5 @@
 // The goal `definition`: write a CustomResourceDefinition.
+import type { ProofExemption } from '../../exemptions.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
 import type { CheckTarget } from '../../checks/target.ts';
 import { expectNone, expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
@@ -248,6 +249,14 @@ function listDefinitionChecks(spec: DefinitionSpec): TaskCheck[] {
   return checks;
 }
 
+const exemptions: ProofExemption[] = [
+  {
+    proof: 'findings',
+    scripts: ['definition-no-required.sh'],
+    reason: 'Several schemas are correct, so the check shows an object that is accepted.',
+  },
+];
+
 function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   const { custom, group, version, isNamespaced } = spec;
   const described = spec.features.map((feature) => describeFeatures(spec)[feature]);
@@ -287,13 +296,7 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   };
   return composeTask([subtask], {
     profile: 'solo',
-    exemptions: [
-      {
-        proof: 'findings',
-        scripts: ['definition-no-required.sh'],
-        reason: 'Several schemas are correct, so the check shows an object that is accepted.',
-      },
-    ],
+    exemptions,
     lead:
       `Create a CustomResourceDefinition (CRD) for the ${isNamespaced ? 'namespaced' : 'cluster-scoped'} kind ` +
       `${code(custom.kind)}, with the plural name ${code(custom.plural)} and the API version ` +

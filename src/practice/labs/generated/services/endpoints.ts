@@ -231,6 +231,9 @@ const sliceConditions = [
   ),
 ];
 
+const describeEndpoints = (addresses: readonly string[]): string =>
+  `the ready endpoints ${addresses.join(', ')}, in an EndpointSlice with the label kubernetes.io/service-name`;
+
 function listSliceChecks({ name, namespace, addresses, hasService, podPort }: ExternalSpec): TaskCheck[] {
   const service = serviceTarget(name, namespace);
   const slices = {
@@ -265,14 +268,7 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
       title: 'Each host is an endpoint of the Service',
       why: 'A slice belongs to the Service in its label, and kube-proxy uses only the first address of each endpoint.',
       ...waiting,
-      conditions: [
-        expectValue(
-          ready,
-          addresses,
-          `the ready endpoints ${addresses.join(', ')}, in an EndpointSlice with the label kubernetes.io/service-name`,
-        ),
-        ...sliceConditions,
-      ],
+      conditions: [expectValue(ready, addresses, describeEndpoints(addresses)), ...sliceConditions],
     },
     {
       id: 'ports',

@@ -1,4 +1,5 @@
 // The goal that changes how the Pods of a Deployment resolve names.
+import type { ProofExemption } from '../../exemptions.ts';
 import { expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
@@ -174,6 +175,14 @@ const listObjects = ({ app, namespace, server, features }: PodDnsSpec): Manifest
   }),
 ];
 
+const exemptions: ProofExemption[] = [
+  {
+    proof: 'findings',
+    scripts: ['host-network.sh'],
+    reason: 'Several DNS settings are correct, so the check shows the error of a lookup.',
+  },
+];
+
 export const podDnsGoal = defineGoal<PodDnsSpec>({
   id: 'pod-dns',
   draw: (draw, level) => ({
@@ -202,13 +211,7 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
     const hostNetwork = features.includes('host-network');
     return composeTask([task], {
       profile: 'solo',
-      exemptions: [
-        {
-          proof: 'findings',
-          scripts: ['host-network.sh'],
-          reason: 'Several DNS settings are correct, so the check shows the error of a lookup.',
-        },
-      ],
+      exemptions,
       namespace,
       docs: [
         dnsDocs(hostNetwork ? "Pod's DNS Policy" : "Pod's DNS Config"),
