@@ -118,7 +118,11 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     const asItems = (scripts: string[]): string => collapseWhitespace(scripts.join(' ').replace(/(^| )# /g, ' • '));
     expect(solution).toBe(`${lab.solution.trimEnd()}\n\n${renderPlainMarkdown(lab.explanation)}`);
     expect(collapseWhitespace(mistakes ?? '')).toBe(
-      asItems(Object.values(lab.wrong).map((text) => text.split('\n')[0] ?? '')),
+      asItems(
+        Object.values(lab.wrong)
+          .slice(0, 3)
+          .map((text) => text.split('\n')[0] ?? ''),
+      ),
     );
     expect(others?.match(/^• /gm)).toHaveLength(Object.keys(lab.also).length);
     expect(related).toBe(`  cka-lab docs rbac  ${pageTitle('rbac')}\n`);

@@ -97,9 +97,8 @@ describe.skipIf(process.platform === 'win32')('real programs', () => {
     writeFileSync(join(terminal.folder, 'private'), 'real\n');
     terminal.install('vi', `${recordCall}; ln -s "$OUT/private" link`);
     expect(await terminal.type('ln -s .. up; vi ../../../../tmp/a /../b -- -c; ls')).toBe('up\n');
-    expect(callsIn(terminal)).toBe(
-      'DIR/tmp/cka-lab-files-X/root/tmp/a DIR/tmp/cka-lab-files-X/root/b DIR/tmp/cka-lab-files-X/root/home/candidate/-c\n',
-    );
+    // The editor runs in the mirror's /home/candidate, so two levels up is the mirror's root.
+    expect(callsIn(terminal)).toBe('../../tmp/a ../../b ./-c\n');
   });
 
   it.skipIf(!hasVim)('gives vim the settings of the host, but none of its scripts', async () => {

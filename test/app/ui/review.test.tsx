@@ -157,7 +157,12 @@ it('prints the review without control characters', () => {
   const text = formatReview(review, { theme: plainTheme, width: 100 });
   expect(text.replace(/`.* review 7/, '`cka-lab review 7')).toMatchSnapshot();
   expect(reviewJson(review)).not.toMatch(/[\x1b\x9b]/);
-  expect(JSON.parse(reviewJson(review))).toEqual({ ...review, exam: null, retryOf: null });
+  expect(JSON.parse(reviewJson(review))).toEqual({
+    ...review,
+    faults: review.faults.map((fault) => ({ ...fault, chain: null })),
+    exam: null,
+    retryOf: null,
+  });
 });
 
 it('translates the slips, the notices and the faults', () => {

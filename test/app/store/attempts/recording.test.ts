@@ -24,7 +24,9 @@ it('reviews an attempt in progress and after it, and retries it as practice', as
   const { session } = user;
   await user.type('# not a command', 'k get cm prices', 'k get cm prices -n shop', 'k create cm offers');
   user.wait(3 * 3600);
-  await user.type(solve, 'cd /tmp; name=prices', 'k delete cm $name -n shop');
+  await user.type(solve);
+  user.wait(300);
+  await user.type('cd /tmp; name=prices', 'k delete cm $name -n shop');
   const commands = [
     'k get cm prices: 1, 0',
     'k get cm prices -n shop: 0, 0',
@@ -48,7 +50,8 @@ it('reviews an attempt in progress and after it, and retries it as practice', as
     ['never reached', null],
     ['broken', 6],
   ]);
-  expect([minutesOf(time.longestPause?.duration ?? 0), time.longestPause?.before]).toEqual([180, 4]);
+  // The three hours were time away, and not a pause in the work.
+  expect([minutesOf(time.longestPause?.duration ?? 0), time.longestPause?.before]).toEqual([5, 5]);
   expect(solution).toContain('kubectl create configmap offers');
   expect([...session.reviews.review(1)]).toEqual([]);
 

@@ -49,7 +49,10 @@ describe('copies', () => {
   it('report a shared command that fails with the texts of each check', () => {
     const failing = (expect: string): object =>
       hasMode('old', [{ run: 'kubectl get pod lost', expect, found: 'none' }]);
-    expect(gradeTogether(world, failing('one'), failing('two')).findings).toEqual([['one | none'], ['two | none']]);
+    expect(gradeTogether(world, failing('one'), failing('two')).findings).toEqual([
+      ['one | none (Error from server (NotFound): pods "lost" not found)'],
+      ['two | none (Error from server (NotFound): pods "lost" not found)'],
+    ]);
   });
 
   it('are shared by checks that reboot the same host, each with its own deadline', () => {
