@@ -1,4 +1,5 @@
 // Oversized manifests and runaway templates are rejected with a message that names the limit.
+// @module-tag long
 import { afterAll, describe, expect, it } from 'vitest';
 import { runHelmOffline } from './helm/offline.ts';
 import { HelmTestSession } from './helm/clusterSession.ts';

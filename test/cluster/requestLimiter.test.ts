@@ -1,4 +1,5 @@
 // Tests that large changes are spread over simulated time, and that pausing the simulation does not change its result.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { ApiClient, type Transport } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';

@@ -1,4 +1,5 @@
 // Tests that packing and unpacking preserves state, whether or not values were accessed in between.
+// @module-tag long
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Cluster, type ClusterState } from '#cluster/index.ts';

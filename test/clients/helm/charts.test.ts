@@ -1,4 +1,5 @@
 // Compares chart commands with the recorded output of helm v4.2.3. Each command line runs in a separate directory.
+// @module-tag long
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

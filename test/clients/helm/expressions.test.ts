@@ -1,4 +1,5 @@
 // Compares template expressions with the output and errors of helm v4.2 (expressions.json).
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { loadChartFiles } from '#clients/helm/chart/chart.ts';
 import { defaultCapabilitiesOf } from '#clients/helm/engine/capabilities.ts';

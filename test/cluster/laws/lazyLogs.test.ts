@@ -1,5 +1,6 @@
 // A property test: logs that are read once at the end, from a cluster that is saved and loaded after every change, equal
 // logs that are read every simulated second. A script that has exited has logged its last line.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { runScript } from '#practice/session/scripts/userScript.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';

@@ -1,4 +1,5 @@
 // Tests that every public chart renders with its default values and that its images can be pulled.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { buildChartFiles } from '#kubernetes/addons/charts/chart.ts';
 import { registries, repositories } from '#kubernetes/addons/charts/repositories.ts';

@@ -1,5 +1,6 @@
 // Tests autoscaling: immediate scale-up, scale-down after five minutes, the reasons reported without metrics, and
 // `behavior` limits.
+// @module-tag long
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';

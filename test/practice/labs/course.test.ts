@@ -1,4 +1,5 @@
 // Tests the tutorials as a course: guidance fades, every skill is taught, and drills need nothing that was not taught.
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { extractCommands } from '#practice/labs/drills/commands.ts';
 import { commandsOf, type Tutorial } from '#practice/labs/index.ts';

@@ -1,4 +1,5 @@
 // Tests how today's list changes during a day, and what counts as practice.
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { positionAt, saveTutorialPosition, type StudyGoal } from '#practice/labs/index.ts';
 import { isPending, type PlanItem } from '#practice/study/index.ts';

@@ -1,4 +1,5 @@
 // Tests which results the estimate rests on, and what the verdict `ready` needs.
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { domainWeights, type LabAttempt } from '#practice/labs/index.ts';
 import { fixedCatalog } from './catalog.ts';

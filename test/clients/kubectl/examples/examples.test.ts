@@ -1,4 +1,5 @@
 // Runs every --help example on a cluster that has the objects it refers to. `npm test` covers one command in four.
+// @module-tag long
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // Tests the upgrade from v1.36 to v1.37, and what differs in the tools on a v1.37 host.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { releaseOf } from '#releases/index.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';

@@ -1,4 +1,5 @@
 // Verifies that every application is healthy, and proves every fault on its own. `npm test` runs a sample.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { Cluster } from '#cluster/index.ts';
