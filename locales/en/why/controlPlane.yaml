@@ -89,3 +89,11 @@ noHostNetwork: The static Pod {pod} does not use the host network, so it does no
 probeFails: "The {field} of {name} fails: {problem}"
 wrongProbe: The {field} sends a request that {name} does not serve.
 anonymousProbes: The kubelet's probes have no credentials, and kube-apiserver rejects anonymous requests because of its {flag} setting.
+noMirror: "Pod {name} does not exist. Its name is that of a static Pod on node {node}."
+manifestAt: "There is a manifest for {name} at {path}."
+watchesWithoutDirectory: "The kubelet has no static Pod path."
+wrongDirectoryWithoutDirectory: "The kubelet has no static Pod path, so it does not read the manifest {path}."
+probePortWithoutPorts: "The {field} uses port {port}, but {name} does not listen on any port."
+contextEntry: The current context {context} names the {field} {name}.
+undefinedEntry: Context {context} names the {field} {name}, but {path} defines only {defined}.
+undefinedEntryWithoutDefined: Context {context} names the {field} {name}, but {path} defines no {field}.

@@ -26,3 +26,4 @@ ingressHost: An Ingress does not create a DNS record for {name}. On {host}, add 
 noResponse: Pod {pod} cannot resolve names, because its DNS server {server} does not respond.
 serviceMissing: Service kube-dns, through which Pods reach CoreDNS, does not exist.
 loop: The forward plugin in the Corefile sends queries back to CoreDNS itself, so the loop plugin stops it.
+servicesWithoutNames: "Namespace {namespace} has no Services."

@@ -21,3 +21,4 @@ hostPortInUse: Container {container} uses the network of its node, where its por
 notInVolume: Container {container} needs {path}, which is not in the volume {volume} that is mounted at {mountPath}.
 mountedElsewhere: 'Container {container} needs {path}, which is not in its image. Its volumes are mounted elsewhere: {paths}.'
 noFile: Container {container} needs {path}, which is not in its image, and it mounts no volume.
+milliBytes: "The memory limit of container {container} is {limit}, and the suffix m means thousandths of a byte, so the container is killed. Use Mi for mebibytes or M for megabytes."

@@ -44,3 +44,10 @@ strayPod: The selector {selector} of Service {name} also matches Pod {pod}, whic
 missingWorkload: a new workload with these labels
 namedTarget: Service {name} has no endpoint for its target port {target}.
 ownSlice: an EndpointSlice with the label kubernetes.io/service-name={name}
+nodePortsWithoutPorts: "No Service has a node port."
+servicePortsWithoutPorts: "Service {name} has no ports."
+noSuchPortWithoutPorts: "The client connects to port {port}, but Service {name} has no ports."
+podLabelsWithoutLabels: "Pod {pod} has no labels."
+selectorDiffersWithoutLabels: "Service {name} selects {selector}, but Pod {pod} has no labels."
+portNamesWithoutNames: "Pod {pod} has no named ports."
+portNameWithoutNames: "Service {name} forwards to the {protocol} port named {target}, but Pod {pod} has no named ports."

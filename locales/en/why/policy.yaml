@@ -14,3 +14,4 @@ selector: NetworkPolicy {name} allows a {kind} with {selector}, which the labels
 dns: The egress of {own} is restricted by {names}, and no rule allows DNS queries on port 53.
 noRuleIngress: The ingress of {own} is restricted by {names}, and no rule allows {other} on port {port}/{protocol}.
 noRuleEgress: The egress of {own} is restricted by {names}, and no rule allows {other} on port {port}/{protocol}.
+labelsWithoutLabels: "{kind} {other} has no labels."

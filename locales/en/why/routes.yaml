@@ -35,3 +35,16 @@ forwards: "{kind} {owner} matches the request and sends it to a Pod of Service {
 proxyReturns: The request for {url} reaches the proxy in Pod {pod}, which returns HTTP {status}.
 needsController: An Ingress has no effect without a running ingress controller.
 controller: a new ingress controller, such as ingress-nginx
+noPortWithoutPorts: "{kind} {owner} refers to port {port}, but Service {name} has no ports."
+ignoredWithoutRequested: "The ingress controller ignores Ingress {name}, which has no class."
+classesWithoutServed: "The controller has no IngressClass."
+wrongClassWithoutServed: "Ingress {name} requests the class {requested}, but the controller has no IngressClass."
+noClassWithoutServed: "Ingress {name} has no class, and the controller has no IngressClass."
+gatewayClassesWithoutClasses: "The cluster has no GatewayClass."
+noGatewayClassWithoutClasses: "Gateway {name} requests the class {requested}, but the cluster has no GatewayClass."
+parentWithoutParent: "{kind} {name} has no parentRefs."
+gatewaysWithoutParent: "A route needs a Gateway as its parent."
+gatewaysWithoutGateways: "The cluster has no Gateway."
+noGatewayWithoutParent: "{kind} {name} has no parentRefs, so it is not attached to a Gateway."
+noGatewayWithoutGateways: "{kind} {name} refers to Gateway {parent}, but the cluster has no Gateway."
+grantsWithoutNames: "Namespace {namespace} has no ReferenceGrant."

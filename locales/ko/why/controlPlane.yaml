@@ -89,3 +89,11 @@ noHostNetwork: 스태틱 Pod {pod}이(가) 호스트 네트워크를 사용하�
 probeFails: "{name}의 {field}이(가) 실패합니다: {problem}"
 wrongProbe: "{field}이(가) {name}이(가) 처리하지 않는 요청을 보냅니다."
 anonymousProbes: kubelet의 프로브에는 자격 증명이 없으며, kube-apiserver는 {flag} 설정 때문에 익명 요청을 거부합니다.
+noMirror: "Pod {name}이(가) 없습니다. 이 이름은 노드 {node}의 스태틱 Pod 이름 형식입니다."
+manifestAt: "{path}에 {name}의 매니페스트가 있습니다."
+watchesWithoutDirectory: "kubelet에 스태틱 Pod 경로가 설정되어 있지 않습니다."
+wrongDirectoryWithoutDirectory: "kubelet에 스태틱 Pod 경로가 없어 매니페스트 {path}을(를) 읽지 않습니다."
+probePortWithoutPorts: "{field}은(는) 포트 {port}을(를) 사용하지만 {name}은(는) 어떤 포트에서도 수신하지 않습니다."
+contextEntry: 현재 컨텍스트 {context}의 {field} 값은 {name}입니다.
+undefinedEntry: 컨텍스트 {context}의 {field} 값은 {name}이지만 {path}에는 {defined}만 정의되어 있습니다.
+undefinedEntryWithoutDefined: 컨텍스트 {context}의 {field} 값은 {name}이지만 {path}에는 정의된 {field} 항목이 없습니다.

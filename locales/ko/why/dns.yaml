@@ -26,3 +26,4 @@ ingressHost: Ingress는 {name}의 DNS 레코드를 만들지 않습니다. {host
 noResponse: DNS 서버 {server}이(가) 응답하지 않아 Pod {pod}이(가) 이름을 해석하지 못합니다.
 serviceMissing: Pod가 CoreDNS에 접근할 때 사용하는 Service kube-dns가 없습니다.
 loop: Corefile의 forward 플러그인이 쿼리를 CoreDNS 자신에게 보내므로 loop 플러그인이 CoreDNS를 종료합니다.
+servicesWithoutNames: "네임스페이스 {namespace}에는 Service가 없습니다."

@@ -20,3 +20,4 @@ hostPortInUse: '{container} 컨테이너는 노드의 네트워크를 사용하�
 notInVolume: '{container} 컨테이너에 필요한 {path} 파일이 {mountPath}에 마운트된 {volume} 볼륨에 없습니다.'
 mountedElsewhere: '{container} 컨테이너에 필요한 {path} 파일이 이미지에 없습니다. 볼륨은 다른 곳에 마운트되어 있습니다: {paths}.'
 noFile: '{container} 컨테이너에 필요한 {path} 파일이 이미지에 없고, 마운트된 볼륨도 없습니다.'
+milliBytes: "{container} 컨테이너의 메모리 제한은 {limit}인데 접미사 m은 1000분의 1바이트를 뜻하므로 컨테이너가 강제 종료됩니다. 메비바이트는 Mi, 메가바이트는 M을 사용하세요."

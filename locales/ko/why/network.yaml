@@ -44,3 +44,10 @@ strayPod: Service {name}의 셀렉터 {selector}이(가) 대상 포트에서 수
 missingWorkload: 이 레이블을 가진 새 워크로드
 namedTarget: Service {name}에 대상 포트 {target}의 엔드포인트가 없습니다.
 ownSlice: kubernetes.io/service-name={name} 레이블이 있는 엔드포인트슬라이스
+nodePortsWithoutPorts: "노드 포트가 있는 Service가 없습니다."
+servicePortsWithoutPorts: "Service {name}에는 포트가 없습니다."
+noSuchPortWithoutPorts: "클라이언트는 포트 {port}에 연결하지만 Service {name}에는 포트가 없습니다."
+podLabelsWithoutLabels: "Pod {pod}에는 레이블이 없습니다."
+selectorDiffersWithoutLabels: "Service {name}은(는) {selector}을(를) 선택하지만 Pod {pod}에는 레이블이 없습니다."
+portNamesWithoutNames: "Pod {pod}에는 이름이 있는 포트가 없습니다."
+portNameWithoutNames: "Service {name}은(는) 이름이 {target}인 {protocol} 포트로 전달하지만 Pod {pod}에는 이름이 있는 포트가 없습니다."

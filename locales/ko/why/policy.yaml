@@ -10,3 +10,4 @@ selector: NetworkPolicy {name}은(는) {selector} 조건의 {kind}을(를) 허�
 dns: "{own}의 이그레스가 {names}(으)로 제한되어 있고, 포트 53의 DNS 쿼리를 허용하는 규칙이 없습니다."
 noRuleIngress: "{own}의 인그레스가 {names}(으)로 제한되어 있고, 포트 {port}/{protocol}에서 {other}을(를) 허용하는 규칙이 없습니다."
 noRuleEgress: "{own}의 이그레스가 {names}(으)로 제한되어 있고, {other}의 포트 {port}/{protocol}을(를) 허용하는 규칙이 없습니다."
+labelsWithoutLabels: "{kind} {other}에는 레이블이 없습니다."

@@ -35,3 +35,16 @@ forwards: "{kind} {owner}이(가) 요청과 일치하며 Service {name}의 Pod�
 proxyReturns: "{url} 요청이 Pod {pod}의 프록시에 도달하고, 프록시가 HTTP {status}을(를) 반환합니다."
 needsController: 실행 중인 인그레스 컨트롤러가 없으면 Ingress는 동작하지 않습니다.
 controller: ingress-nginx 같은 새 인그레스 컨트롤러
+noPortWithoutPorts: "{kind} {owner}은(는) 포트 {port}을(를) 참조하지만 Service {name}에는 포트가 없습니다."
+ignoredWithoutRequested: "인그레스 컨트롤러는 클래스가 없는 Ingress {name}을(를) 무시합니다."
+classesWithoutServed: "컨트롤러에 IngressClass가 없습니다."
+wrongClassWithoutServed: "Ingress {name}은(는) 클래스 {requested}을(를) 요청하지만 컨트롤러에 IngressClass가 없습니다."
+noClassWithoutServed: "Ingress {name}에 클래스가 없고 컨트롤러에도 IngressClass가 없습니다."
+gatewayClassesWithoutClasses: "클러스터에 GatewayClass가 없습니다."
+noGatewayClassWithoutClasses: "Gateway {name}은(는) 클래스 {requested}을(를) 요청하지만 클러스터에 GatewayClass가 없습니다."
+parentWithoutParent: "{kind} {name}에는 parentRefs가 없습니다."
+gatewaysWithoutParent: "라우트에는 부모 Gateway가 필요합니다."
+gatewaysWithoutGateways: "클러스터에 Gateway가 없습니다."
+noGatewayWithoutParent: "{kind} {name}에는 parentRefs가 없어 Gateway에 연결되지 않습니다."
+noGatewayWithoutGateways: "{kind} {name}은(는) Gateway {parent}을(를) 참조하지만 클러스터에 Gateway가 없습니다."
+grantsWithoutNames: "네임스페이스 {namespace}에는 ReferenceGrant가 없습니다."

@@ -4,12 +4,17 @@ import type { Translations } from '../i18n/index.ts';
 import { namespaceFlag, resourceArgument } from './steps.ts';
 import type { Location, Sentence } from './types.ts';
 
+/** If a parameter such as `ports` is `<none>`, the message `KEYWithoutPorts` replaces `KEY` where it exists. */
 export function formatSentence({ key, params }: Sentence, words: Translations): string {
   const values = Object.entries(params).map(([name, value]) => [
     name,
     typeof value === 'object' ? formatSentence(value, words) : value,
   ]);
-  return words.format(`why.${key}`, Object.fromEntries(values));
+  const variant = Object.keys(params)
+    .filter((name) => params[name] === '<none>')
+    .map((name) => `why.${key}Without${name.charAt(0).toUpperCase()}${name.slice(1)}`)
+    .find((name) => words.has(name));
+  return words.format(variant ?? `why.${key}`, Object.fromEntries(values));
 }
 
 function formatSubject(location: Location, words: Translations): string {

@@ -6,6 +6,7 @@ import { formatForbiddenMessage } from '#kubernetes/apiserver/authorization/inde
 import { parseRequestInfo, queryValue } from '#kubernetes/apiserver/route.ts';
 import { findDeniedRequest } from './access.ts';
 import { explainRefusal } from './admission.ts';
+import { explainMissingMirrorPod } from './hosts/missingMirror.ts';
 import { explainMissingObject, nameOf, quoteMessage, withSteps } from './objects.ts';
 import { isPodHealthy } from './pods/index.ts';
 import { kubectlCommand, locate, namespaceFlag, sentence, step } from './steps.ts';
@@ -118,7 +119,7 @@ function explainNotFound({ request, response }: Exchange, context: WhyContext): 
   };
   return client.find(missing.resource, name, missing.namespace)
     ? { steps: [] }
-    : explainMissingObject(missing, theCommand, context);
+    : (explainMissingMirrorPod(missing, context) ?? explainMissingObject(missing, theCommand, context));
 }
 
 /** Explains a failed `kubectl exec`, `logs`, `attach` or `port-forward`. */

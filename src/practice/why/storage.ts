@@ -94,6 +94,16 @@ function explainUnbound(claim: PersistentVolumeClaim, context: WhyContext): Answ
     return explainProvisioner(claim, storageClass, context);
   if (isStorageClassUnset(claim) && findDefaultStorageClass(client)) return binderIsIdle;
   if (closest) return explainVolume(claim, closest, context);
+  return explainNoVolume(claim, storageClass, context);
+}
+
+/** No volume comes close, and no provisioner would create one. */
+function explainNoVolume(
+  claim: PersistentVolumeClaim,
+  storageClass: StorageClass | undefined,
+  context: WhyContext,
+): Answer {
+  const { client } = context;
   const field = locate(claim, 'spec.storageClassName');
   if (classOf(claim) && !storageClass) {
     const answer = explainMissingObject(

@@ -98,5 +98,10 @@ export const hostMistakes: Readonly<Record<string, readonly [setup: string, comm
     `${onHost('controlplane', 'sed -i s/:6443/:6444/ /etc/kubernetes/scheduler.conf\ncrictl stop $(crictl ps -q --name kube-scheduler)')}`,
   ],
   'a kubeconfig with a wrong port': ['sed -i s/:6443/:644/ ~/.kube/config', 'kubectl get pods'],
+  'a context with an undefined user': [
+    'ssh controlplane kubectl config set-context --current --user=admin',
+    'ssh controlplane kubectl get nodes',
+  ],
+  'a context with an undefined cluster': ['kubectl config set-context --current --cluster=prod', 'kubectl get nodes'],
   'a node without a kubeconfig': ['true', 'ssh node01 kubectl get pods'],
 };

@@ -23,6 +23,8 @@ const consumer = pod('', 'volumes: [{name: data, persistentVolumeClaim: {claimNa
 const deployment = 'kubectl create deployment web --image=nginx:1.29\n';
 const role = 'kubectl create serviceaccount ci\nkubectl create role reader --verb=get,list --resource=pods\n';
 const binding = 'kubectl create rolebinding ci --role=reader --serviceaccount=default:ci\n';
+const staticPod = (directory: string): string =>
+  `kubectl run web --image=nginx:1.29 --dry-run=client -o yaml | ssh node01 'sudo mkdir -p ${directory}; sudo tee ${directory}/site.yaml'`;
 const asCi = '--as=system:serviceaccount:default:ci';
 
 /** Each mistake has its script and the arguments of `why`. */
@@ -72,6 +74,16 @@ const mistakes: Readonly<Record<string, readonly [setup: string, args: string]>>
   ],
   'a database without a password': ['kubectl run db --image=mysql:8.4', ''],
   'a low memory limit': [pod('resources: {limits: {memory: 2Mi}}'), ''],
+  'a memory limit in thousandths of a byte': [pod('resources: {limits: {memory: 128m}}'), ''],
+  'a static Pod in the wrong directory': [staticPod('/etc/kubernetes/manifest'), '-- kubectl get pod web-node01'],
+  'a static Pod in a home directory': [staticPod('/root'), 'pod/web-node01'],
+  'an init container that waits for a Service': [
+    pod(
+      '',
+      'initContainers: [{name: wait, image: "busybox:1.28", command: [sh, -c, "until nslookup db; do sleep 2; done"]}]',
+    ),
+    'pod/web',
+  ],
   'two servers on one port': [pod('}, {name: second, image: "nginx:1.29"'), ''],
   'a readiness path': [pod('readinessProbe: {httpGet: {path: /healthz, port: 80}}'), ''],
   'a liveness port': [pod('livenessProbe: {tcpSocket: {port: 8080}}'), ''],
@@ -153,6 +165,7 @@ describe('without a cause', () => {
       `kubectl create configmap a\n${pod('command: [sh, -c, "echo invalid license; exit 1"], envFrom: [{configMapRef: {name: a}}]')}sleep 60`,
       '',
     ],
+    'a static Pod without a manifest': ['true', '-- kubectl get pod web-node01'],
     'a command that succeeds': ['true', '-- kubectl get nodes'],
     'a command that never ends': ['true', '-- kubectl get pods --watch'],
     'a loop that never ends': ['true', '-- while true; do :; done'],
@@ -184,6 +197,15 @@ it('finds the cause before the Pod has failed', () => {
   const cluster = newSandbox();
   runSetup(cluster, pod('', '', 'nginx:nope'));
   expect(askWhy(cluster, 'pod/web')).toMatchSnapshot();
+});
+
+it('does not list the object that it has just explained', () => {
+  const cluster = newSandbox();
+  const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+  runSetup(cluster, `ssh controlplane sudo sed -i s/etcd-servers/etcd-server/ ${manifest}\nsleep 30`);
+  const answer = askWhy(cluster, '', { command: commandOnHost('base', 'kubectl get nodes'), isLatest: true });
+  expect(answer).not.toContain('Other unhealthy objects');
+  expect(answer).toMatchSnapshot();
 });
 
 it('is not misled by the part of a recorded command that succeeded', () => {

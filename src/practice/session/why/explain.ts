@@ -4,6 +4,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
+import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { followChain } from '../../why/index.ts';
 import { findSimilarName, subjectOf } from '../../why/objects.ts';
 import { namespaceFlag, sentence } from '../../why/steps.ts';
@@ -88,6 +89,12 @@ function askAboutObject(state: ClusterState, { type, name, namespace }: ObjectNa
     const meant =
       all.find(({ metadata }) => metadata.name === name) ?? local.find(({ metadata }) => metadata.name === similar);
     const subject = `${type}/${name}${namespaceFlag(definition.namespaced ? namespace : undefined)}`;
+    const missing = { kind: definition.kind, resource: formatGroupResource(definition), name, namespace };
+    const mirror = explainMissingMirrorPod(missing, context);
+    const chain = mirror?.next && followChain(mirror.next, context);
+    const cause = mirror?.cause ?? chain?.cause;
+    if (mirror && (cause || !meant))
+      return { steps: [...mirror.steps, ...(chain?.steps ?? [])], cause, state: 'failing', subject };
     return meant
       ? sentence('output.didYouMean', { subject, meant: subjectOf(meant) })
       : sentence('output.notFound', { subject });

@@ -1,6 +1,7 @@
 // `cka-lab why`: chooses what to explain, and how much of the chain to show.
 import type { ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
+import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Sentence } from '../../why/types.ts';
@@ -53,6 +54,12 @@ function isStillRelevant({ state, cause, steps }: Explanation, isLatest: boolean
   return cause !== undefined || steps.length > 1 || state === 'starting' || symptoms.state === 'healthy';
 }
 
+/** Whether `chain` has the cause of `other`, or all of its links if it has no cause. */
+const covers = (chain: Explanation, other: Explanation): boolean =>
+  other.cause
+    ? deepEqual(other.cause, chain.cause)
+    : other.steps.length > 0 && other.steps.every(({ text }) => chain.steps.some((each) => deepEqual(each.text, text)));
+
 function explainWithoutTarget(
   state: ClusterState,
   failure: RecordedFailure | undefined,
@@ -60,7 +67,8 @@ function explainWithoutTarget(
   const symptoms = explainSymptoms(state);
   const failed = failure && explainCommand(state, failure.command);
   if (!failed || !isStillRelevant(failed, failure.isLatest, symptoms)) return { ...symptoms, origin: 'symptom' };
-  const others = symptoms.state === 'failing' && symptoms.subject ? [symptoms.subject, ...(symptoms.others ?? [])] : [];
+  const first = symptoms.subject && !covers(failed, symptoms) ? [symptoms.subject] : [];
+  const others = symptoms.state === 'failing' ? [...first, ...(symptoms.others ?? [])] : [];
   return { ...failed, others, origin: 'failure' };
 }
 

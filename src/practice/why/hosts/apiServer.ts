@@ -3,8 +3,10 @@ import { findApiConnectionError } from '#cluster/apiServerConnectivity.ts';
 import { allMachines, workHostOf } from '#cluster/state.ts';
 import { credentialFromKubeconfig, loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
 import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
-import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
+import { decodeKubeconfig, loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
+import type { Json } from '#lib/json.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
+import { formatList } from '../network/peers.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
 import { explainApiClient, sudoFor } from './apiClient.ts';
@@ -36,6 +38,30 @@ function findKubeconfig(
   return { host, path: given.replace(/^(~|\$HOME)\/|^(\.\/)?(?!\/)/, `${home}/`) };
 }
 
+/** Explains a current context that names a cluster or a user that the kubeconfig does not define. */
+function explainUndefinedEntry(config: Json, { host, path }: { host: string; path: string }): Answer | undefined {
+  const current: string = config['current-context'] ?? '';
+  const context = config.contexts?.find(({ name }: Json) => name === current)?.context;
+  for (const field of ['cluster', 'user']) {
+    const name: string | undefined = context?.[field];
+    const defined: string[] = (config[`${field}s`] ?? []).map((entry: Json) => entry.name);
+    if (!name || defined.includes(name)) continue;
+    const params = { context: current, field, name, path, defined: formatList(defined) };
+    const show = `${sudoFor(path)}grep -v -e -data: ${path}`;
+    return {
+      steps: [step(sentence('controlPlane.contextEntry', params), show, name, host)],
+      cause: {
+        text: sentence('controlPlane.undefinedEntry', params),
+        where: [
+          { host, path, field: `contexts[].context.${field}` },
+          { host, path, field: `${field}s` },
+        ],
+      },
+    };
+  }
+  return undefined;
+}
+
 function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
   const { kubeconfig: own } = trace;
   const { host, path: onHost } = findKubeconfig(trace, context);
@@ -58,6 +84,9 @@ function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
           cause: { text: sentence('controlPlane.noKubeconfig', params), where: [source] },
         }
       : { steps: [] };
+  const { value: config } = tryLoad(() => decodeKubeconfig(path, read));
+  const undefinedEntry = config && explainUndefinedEntry(config, source);
+  if (undefinedEntry) return undefinedEntry;
   const { error: invalid } = tryLoad(() => loadKubeconfig(path, read));
   if (invalid)
     return {

@@ -35,7 +35,10 @@ export const listDnsQueries = (flows: readonly NetworkFlow[], client: string): R
     );
 
 /** A resolver tries a name with each search domain, so the name is what all of its queries start with. */
-function findFailedName(queries: readonly RecordedQuery[]): string | undefined {
+function findFailedName(all: readonly RecordedQuery[]): string | undefined {
+  // The nslookup of an old BusyBox ends with a reverse lookup of the DNS server, even if the name has not resolved.
+  const forward = all.filter(({ name }) => !name.endsWith('.arpa'));
+  const queries = forward.length > 0 ? forward : all;
   const labels = queries.at(-1)?.name.split('.') ?? [];
   const related = queries.filter(({ name }) => name.split('.')[0] === labels[0]);
   if (related.length === 0 || related.some(({ messages }) => messages.some(({ answers }) => answers.length > 0)))

@@ -94,7 +94,7 @@ export function explainExit(sync: PodSyncContext, container: Container, context:
   });
   const limit = container.resources?.limits?.memory;
   if (limit !== undefined && (reason === 'OOMKilled' || message.includes('OOM-killed')))
-    return blame('memory', 'resources.limits.memory', { limit });
+    return blame(String(limit).endsWith('m') ? 'milliBytes' : 'memory', 'resources.limits.memory', { limit });
   if (reason === 'StartError') {
     const detail = quoteMessage(message.replace(/^.*(?:container init|container process): /, ''));
     if (message.includes('error mounting')) return blame('mountPath', 'volumeMounts');

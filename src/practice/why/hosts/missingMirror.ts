@@ -1,0 +1,56 @@
+// Explains a missing Pod whose name ends in a node's name, as that of a static Pod does.
+import { type HostState, nodeNameOf, readFile } from '#linux/host/index.ts';
+import { loadManifest } from '#node/kubelet/manifest.ts';
+import { manifestDirectory, staticPodsOf } from '#node/kubelet/staticPods.ts';
+import { type MissingObject, withSteps } from '../objects.ts';
+import { namespaceFlag, quoteArgument, sentence, step } from '../steps.ts';
+import type { Answer, WhyContext } from '../types.ts';
+import { standardManifestDirectory } from './apiClient.ts';
+import { locateKubeletSetting } from './locations.ts';
+import { listInvalidManifests } from './manifest.ts';
+
+/** `name` is the Pod's name in its manifest. There is a cause only if such a manifest is found. */
+function explainManifests(host: HostState, name: string): Answer {
+  const podName = `${name}-${nodeNameOf(host)}`;
+  const isLoaded = staticPodsOf(host).some(({ pod }) => pod.metadata.name === podName);
+  const paths = Object.keys(host.files).filter(
+    (path) => readFile(host, path)?.includes(name) && loadManifest(host, path)?.pod?.metadata.name === podName,
+  );
+  const invalid = listInvalidManifests(host).find(
+    (each) => each.name === name || readFile(host, each.path)?.match(/\bname: *["']?([\w.-]+)/)?.[1] === name,
+  );
+  if (isLoaded || paths.includes(`${standardManifestDirectory}/${name}.yaml`))
+    return { steps: [], next: { about: 'staticPod', host: host.name, name } };
+  if (invalid) return { steps: [], next: { about: 'staticPod', host: host.name, name: invalid.name } };
+  const directory = manifestDirectory(host);
+  const setting = locateKubeletSetting(host, 'pod-manifest-path', 'staticPodPath');
+  const params = { name, directory: directory ?? '<none>' };
+  const showSetting = `sudo grep -e ${setting.field} ${setting.path}`;
+  const steps = [step(sentence('controlPlane.watches', params), showSetting, directory ?? /^/, host.name)];
+  if (directory) {
+    const list = `sudo ls -l ${quoteArgument(directory)}`;
+    steps.push(step(sentence('controlPlane.noManifest', params), list, /total|No such file/, host.name));
+  }
+  const [path] = paths;
+  if (path === undefined) return { steps };
+  const found = sentence('controlPlane.manifestAt', { name, path });
+  return {
+    steps: [...steps, step(found, `sudo cat ${quoteArgument(path)}`, name, host.name)],
+    cause: {
+      text: sentence('controlPlane.wrongDirectory', { ...params, path }),
+      where: [{ host: host.name, path }, setting],
+    },
+  };
+}
+
+/** Returns undefined for any other object, and for a Pod that exists in another namespace. */
+export function explainMissingMirrorPod(missing: MissingObject, { cluster, client }: WhyContext): Answer | undefined {
+  const { kind, name, namespace } = missing;
+  if (kind !== 'Pod' || client.list('pods').some(({ metadata }) => metadata.name === name)) return undefined;
+  const host = cluster.state.hosts.find((each) => name.endsWith(`-${nodeNameOf(each)}`));
+  if (!host) return undefined;
+  const node = nodeNameOf(host);
+  const text = sentence('controlPlane.noMirror', { name, node });
+  const absent = step(text, `kubectl get pods${namespaceFlag(namespace)}`, /NAME|No resources found/);
+  return withSteps([absent], explainManifests(host, name.slice(0, -node.length - 1)));
+}
