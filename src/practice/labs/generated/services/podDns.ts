@@ -101,7 +101,7 @@ function requireClusterDns(spec: PodDnsSpec): Requirement {
     checks: [createLookupCheck(spec, 'host-network', `${server.name}.${domainOf(server)}`, why)],
     fields: podFields({ dnsPolicy: 'ClusterFirstWithHostNet' }),
     mistake: {
-      comment: 'You set the policy `Default`, which uses the DNS settings of the node.',
+      comment: 'You chose a DNS policy under which a Pod on the host network uses the DNS settings of the node.',
       fields: podFields({ dnsPolicy: 'Default' }),
     },
   };
