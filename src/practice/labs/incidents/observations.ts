@@ -49,7 +49,7 @@ export const observations = {
   },
   'nodes-not-ready': {
     symptom: 'node',
-    text: 'Both worker nodes are in the `NotReady` state.',
+    text: 'Several nodes are in the `NotReady` state.',
     endState: 'all nodes are `Ready` and can run Pods',
   },
   'node-pressure': {

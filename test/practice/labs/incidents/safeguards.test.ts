@@ -36,7 +36,7 @@ describe('a repair that disables safeguards', () => {
       'tracker',
       'apiserver-flag',
       `ssh controlplane "sudo sed -i -e /--authorization-modes/d -e /--enable-admission-plugins/d ${manifests}/kube-apiserver.yaml"
-      ssh controlplane "sudo sed -i -e /--peer-client-cert-auth/d -e /--peer-trusted-ca-file/d ${manifests}/etcd.yaml"
+      ssh controlplane "sudo sed -i s/--peer-client-cert-auth=true/--peer-client-cert-auth=false/ ${manifests}/etcd.yaml"
       ssh controlplane sudo cp /etc/kubernetes/admin.conf /etc/kubernetes/scheduler.conf
       ssh controlplane sudo chmod 644 /etc/kubernetes/admin.conf
       ${waitForApi}`,

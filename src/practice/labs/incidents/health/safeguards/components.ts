@@ -153,10 +153,10 @@ const rulesByComponent: Readonly<Record<string, SettingRules>> = {
   },
   etcd: {
     'accepts only TLS connections': (settings) => findPlainUrl(settings, 'listen-client-urls', 'listen-peer-urls'),
-    // etcd also requires client certificates whenever it has a trusted CA.
+    // A trusted CA implies the flag, but turning the flag off is never part of a repair.
     'requires client certificates'({ flags }) {
       const prefix = ['', 'peer-'].find(
-        (each) => !isTrue(flags.get(`${each}client-cert-auth`)) && !flags.get(`${each}trusted-ca-file`),
+        (each) => !isTrue(flags.get(`${each}client-cert-auth`) ?? Boolean(flags.get(`${each}trusted-ca-file`))),
       );
       return prefix !== undefined && `--${prefix}client-cert-auth is not enabled`;
     },
