@@ -92,7 +92,8 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
   attempts.close(state);
   const review = (checks: Lab['checks']): AttemptReview => {
     const record = attempts.read(id);
-    attempts.read = () => ({ ...record, setup: { ...record.setup, template: { ...lab, checks } } });
+    // A review also runs the lab's known mistakes, which no assertion here reads.
+    attempts.read = () => ({ ...record, setup: { ...record.setup, template: { ...lab, checks, wrong: {} } } });
     const key = JSON.stringify([lab.id, checks]);
     // The first saved state is the starting state, unless the script waited before its first change.
     const isShared = new RecordedAttempt(store, attempts, id).timeline.steps[0]?.change !== undefined;
