@@ -79,6 +79,8 @@ checks:
     weight: 10
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
+exemptions:
+  - {proof: findings, scripts: [drop-in-emptied.sh, no-reload.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   Containers keep running while the kubelet is down, so a broken unit can go unnoticed until a reboot. After that, nothing
   starts the static Pods, and there is no API server to query. Use `systemctl`, `journalctl` and `crictl` on the node.

@@ -109,6 +109,8 @@ checks:
     fields: [metadata.deletionTimestamp]
     objects:
       - {namespace: fair, fields: [], except: [pods/__USER__, serviceaccounts/default]}
+exemptions:
+  - {proof: findings, scripts: [namespace-finalizer.sh], reason: The finding names the leftover object but the proof counts a terminating object as deleted.}
 explanation: |
   A deleted object remains until its list of finalizers is empty. Each finalizer belongs to a controller, which removes it
   after its cleanup. Find out what that controller is waiting for before you remove a finalizer yourself.
