@@ -167,7 +167,7 @@ describe('status and the short forms', () => {
       mode: 'lab',
       lab: {
         ...{ id, title, domain, competency, difficulty, minutes, directory },
-        ...{ solved: false, time: expect.any(Number), hintsShown: 0, realCluster: false },
+        ...{ mode: 'practice', solved: false, time: expect.any(Number), hintsShown: 0, realCluster: false },
       },
       exam: null,
     });

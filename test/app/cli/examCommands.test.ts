@@ -161,7 +161,7 @@ dr-uncordon, target 9 s
 Mark the node \`node02\` as schedulable again.
 candidate@base:~$ k uncordon controlplane
 node/controlplane already uncordoned
-✗ Not yet. Node node02: Expected: a schedulable node. Found: node02 is cordoned.
+✗ Not yet. Node node02: Expected: a schedulable node. Found: node02 is cordoned (spec.unschedulable is true).
 candidate@base:~$ ?
 ✗ Skipped. Type the solution once to continue:
   k uncordon node02

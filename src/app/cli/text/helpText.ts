@@ -98,8 +98,8 @@ const formatCommandTerm = (command: Command): string =>
 
 /** The commands that `cka-lab --help` describes. It only names the others. */
 const mainCommands = new Set([
-  ...['labs', 'start', 'incident', 'task', 'check', 'why', 'hint', 'solution', 'review', 'reset', 'stop'],
-  ...['test', 'submit', 'drill', 'exam', 'progress', 'plan', 'docs', 'sandbox', 'tutorial', 'shell', 'kubectl', 'ssh'],
+  ...['labs', 'start', 'incident', 'check', 'why', 'hint', 'solution', 'reset', 'stop'],
+  ...['test', 'submit', 'drill', 'exam', 'progress', 'plan', 'docs', 'sandbox', 'tutorial', 'shell', 'ssh'],
 ]);
 
 const isMainCommand = (command: Command): boolean => mainCommands.has(command.name());
