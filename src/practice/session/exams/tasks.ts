@@ -248,11 +248,10 @@ export class ExamTasks {
 /** A task that was prepared in advance but never opened cannot contain any work. */
 export const wasOpened = ({ before, ahead }: RunningTask): boolean => before !== undefined && !ahead;
 
-/** Whether the task's record shows that the user has changed its cluster or a file that is graded. */
+/** Whether the task's record shows a change to its cluster or a graded file. It runs before the commit, so it only reads. */
 function hasChanges(store: SessionStore, { attempt }: ClusterState): boolean {
   if (!attempt || !store.attempts) return false;
   try {
-    store.attempts.recordFiles(attempt.id, attempt.place);
     return new RecordedAttempt(store, store.attempts, attempt.id).hasChanges;
   } catch (error) {
     if (error instanceof SessionError) return false;
