@@ -22,7 +22,8 @@ app:
   quitUnsaved: Quit and discard the unsaved changes in the editor?
   canceled: Canceled.
   copied: Copied to the clipboard, if your terminal supports it.
-  selectionCopied: Copied. If pasting fails, select with Shift, or turn off the mouse (Ctrl-G m).
+  selectionCopied: Copied. If pasting fails, turn off the mouse (Ctrl-G m) and select again.
+  waitingForLock: 'Waiting for process {pid} on {host}, which is using the lab''s data...'
   mouseOn: 'The mouse is on: click, scroll, and drag to copy.'
   mouseOff: The mouse is off. Your terminal now handles selecting and pasting.
 
@@ -77,6 +78,7 @@ home:
   incidentLevel: 'Level {level} incident'
   notEnoughTime: 'Not enough time: the remaining labs need {count} minutes a day.'
   nextMockExam: 'Your next mock exam is on {date}.'
+  mockExamToday: Your next mock exam is today.
   kinds:
     tutorial: Tutorial
     drill: Drills
@@ -84,12 +86,14 @@ home:
     incident: Incident
     exam: Exam
     page: Page
-    newTask: New task
+    test: Test
     summary: Summary
   states:
     in-progress: in progress
     copied: with the solution
     unsolved: not solved
+    lost-test: '{points} of 100'
+    withdrawn: withdrawn
     abandoned: not counted
   when:
     today: today
@@ -100,24 +104,29 @@ home:
     new-lab: '{domain} is {weight}% of the exam. You have not tried this lab yet.'
     untested-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is untested.'
     weak-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is at {strength}%.'
-    failed-lab: You tried this lab {when} but did not solve it without help.
+    missing-domain: Your score estimate needs a test in {domain}.
+    failed-lab: You tried this task {when} but did not solve it on your own.
+    copied-lab: You solved this lab with the solution {when}. Now try it on your own.
+    practiced-skill: You practiced "{skill}" {when}. Full points in a test prove the skill.
     due-lab: You solved this lab {when}, and it is due for review.
-    failed-skill: You missed a task on "{skill}" {when}. A new task shows whether you have learned the skill.
-    due-skill: The skill "{skill}" was last tested {when}, and is due for a new task.
+    failed-skill: You lost points on "{skill}" {when}, and have practiced it since.
+    due-skill: The skill "{skill}" was proven {when}, and is due again.
     lost-points: You lost {lost} of {weight} points on this task in your last exam.
     easier-lab: You did not solve your last two tasks on "{skill}". This lab is easier.
     smaller-page: You did not solve your last two tasks on "{skill}". This page is a smaller step.
     smaller-drill: You did not solve your last two tasks on "{skill}". This drill is a smaller step.
-    early-review: You have tried every lab, and none is due. This one is due next.
+    early-review: No lab on your topics so far is new or due. This one is due next.
     new-drills: Short, timed tasks build the speed that the exam requires.
     due-drills: These drills are due for review.
     incident: As in the exam, you have to find the cause without knowing the topic.
     mock-exam: Take it in one sitting. Exam results count most toward your readiness.
-    placement: A few short tasks from different domains show where to start.
+    placement: One short task in each domain gives you a first estimate of your score.
     unfinished-drills: Skipped drills do not count. You have solved {solved} of the {needed} that complete this item.
     abandoned: You ended this exam at its start, so it does not count toward your readiness.
     done: Done.
-    unsolved: Not solved. It returns tomorrow.
+    unsolved: Not solved.
+    lost-test: You scored {points} of 100.
+    withdrawn: You have withdrawn this result.
     copied: Solved with the solution. It returns tomorrow.
     in-progress: In progress. Press Enter to continue.
   domains:
@@ -133,13 +142,12 @@ summary:
   titleSoFar: 'cka-lab: your day so far'
   done: Done today
   skills: Skills that moved
-  largest: 'the largest {count} of {total}'
+  some: '{count} of {total}'
   tomorrow: Tomorrow
   readiness: Readiness
-  noWeakest: 'Weakest skill: not known until you have done a lab that is new to you.'
   empty:
     done: Nothing yet.
-    skills: None today. Skills are tested in labs, incidents, and exams.
+    skills: None today. A tutorial, a solved lab or a test moves a skill.
     tomorrow: Nothing is planned.
 
 # The settings, and the questions of the first start.
@@ -170,20 +178,27 @@ settings:
 progress:
   title: 'cka-lab: progress'
   bySkill: Readiness by domain and skill
-  needsTasks: 'To get a score estimate, try {needed} tasks that are new to you ({count} so far).'
-  needsDomains: Your score is estimated once you have tried exam-level tasks, and a task in every domain.
-  expected: 'Expected score: {low} to {high} of 100. The pass mark is {pass}.'
+  needs:
+    all: Take one test in each domain, or the placement test, to get a score estimate.
+    domains: 'To get a score estimate, take a test in: {domains}.'
+    level: Your earlier tasks were easier than the exam. Take tests to get a score estimate.
+  expected: 'Expected score: {expected} of 100 (range {low} to {high}). The pass mark is {pass}.'
   verdicts:
     ready: You are likely to pass.
     borderline: The result could go either way.
     unconfirmed: A timed exam has not confirmed this yet.
     not-ready: You are not ready yet.
   weakest: 'Weakest skill: {skill} ({strength}%).'
-  weakestSoFar: 'Weakest skill: {skill} ({strength}%). Untested skills: {untested}.'
-  range: '{low} to {high} of {weight}'
-  noData: no estimate
+  speed: Speed costs you about {points} points, more than any skill. Drills build speed.
+  points: '{expected} of {weight}'
   untested: untested
-  skillLegend: '%: your expected score in a new task on the skill, cautious at first.'
+  states:
+    not-started: not started
+    learned: learned
+    practiced: practiced
+    proven: proven
+    due: due again
+  skillLegend: '%: your expected score in a test of the skill, cautious at first.'
   legend: 'expected score by day   ┄ pass mark ({pass})'
   mockExams: 'Mock exams: {dates}'
   examDate: 'Exam: {date}'
@@ -194,27 +209,33 @@ progress:
   lostStreak: 'Streak: none (longest: {longest})'
   noStreak: 'Streak: none yet'
   unseen:
-    one: You average {average} of 100 in {count} unseen task, after help is deducted. Recent results and exams count most.
-    other: You average {average} of 100 in {count} unseen tasks, after help is deducted. Recent results and exams count most.
+    one: You average {average} of 100 in {count} test or unseen task. Recent results and exams count most.
+    other: You average {average} of 100 in {count} tests and unseen tasks. Recent results and exams count most.
   pace: You take {percent}% of the target time. At this pace, {reached}% of the exam fits in its 120 minutes.
   paceEnough: You take {percent}% of the target time. At this pace, all of the exam fits in its 120 minutes.
   uncalibrated: This estimate is not calibrated against real exam results.
   gaps:
     title: 'To be rated as likely to pass, you need:'
-    unseen-tasks: '{needed} results in tasks that you had not seen before. You have {count}.'
-    exam-level-tasks: '{needed} unseen tasks at exam level. You have {count}.'
-    domains: 'An unseen task in each of these domains: {domains}.'
+    exam-level-tasks: '{needed} tests or unseen tasks at exam level. You have {count}.'
+    domains: 'A test in each of these domains: {domains}.'
     score: A range that starts at {needed} or more. Yours starts at {low}.
-    exam-minutes: '{needed} minutes of timed exams with mostly unseen tasks in the last {days} days. You have {minutes}.'
-    exam-score: A score of {needed} in your latest timed exam, also in its unseen tasks and after help is deducted. You have {score}.
+    withdrawn: A range that starts at {needed} or more with your withdrawn results counted. That one starts at {low}.
+    exam-minutes: '{needed} minutes of timed exams, with mostly unseen tasks from several domains, in the last {days} days. You have {minutes}.'
+    exam-score: A score of {needed} in your latest timed exam, also in its unseen tasks. You have {score}.
   skill:
     title: 'cka-lab: practice "{title}"'
-    tested: Your readiness in this skill is {strength}%. Tutorials and drills teach it, and a task that you have not seen tests it.
-    untested: This skill is untested. Tutorials and drills teach it, and a task that you have not seen tests it.
+    tested: Your expected score in a test of it is {strength}%.
+    states:
+      not-started: You have not finished a tutorial or solved a task on this skill yet.
+      learned: You have learned this skill. Solve a lab without the solution to practice it.
+      practiced: You have practiced this skill. Full points in a test prove it.
+      proven: You have proven this skill.
+      due: You proved this skill at least two weeks ago, so it is due for another test.
+    next: next step
     drills:
       one: '{count} short, timed task'
       other: '{count} short, timed tasks'
-    newTask: A task that you have not seen
+    test: A task at exam level, without help
 
 # An exam's results, in the app and in `cka-lab report`.
 report:
@@ -224,7 +245,8 @@ report:
   time: time {time} of {duration}
   change: '{change} compared with your previous exam'
   started: started {at}, seed {seed}
-  allSeen: You had seen every task before, so this exam barely affects your readiness.
+  allSeen: You had seen every task before, so this exam does not affect your readiness.
+  estimate: 'Your expected exam score is now {expected} (range {low} to {high}). More tests narrow the range.'
   someSeen: You had seen {seen} of the {total} tasks before. On the rest, you scored {score} of 100 points.
   pointsOf: '{earned} of {weight}'
   task:
@@ -234,12 +256,10 @@ report:
     neverOpened: never opened
     hosts: on {hosts}
     seen: seen before
-    pages:
-      one: with help from {count} built-in page
-      other: with help from {count} built-in pages
+    withdrawn: withdrawn from the estimate
   marks:
     seen: (seen)
-    helped: (help)
+    withdrawn: (withdrawn)
   statuses:
     passed: passed
     failed: failed
@@ -315,6 +335,27 @@ steps:
     invalid: invalid
 
 # Questions and messages about labs.
+test:
+  title: 'Test: {title}'
+  rules: 'This is a test, with no checks or hints. Press F2 to submit it once.'
+  submit: 'Submit the test? It is graded only once.'
+  end: 'End the test "{title}"? It is graded as it is.'
+  endForExam: 'Have the test "{title}" graded as it is, and start a {minutes}-minute exam?'
+  noHelp: 'A test has no help. Press F2 to submit it, and then continue as practice.'
+  noHelpCommand: 'A test is in progress. Run `cka-lab submit` to have it graded, and then continue as practice.'
+  none: 'No test is in progress. Run `cka-lab check` to check your work.'
+  counts: 'This test counts toward your readiness.'
+  notNew: 'You had recently seen a task like this one, so your readiness does not change.'
+  continues: 'The task continues as practice, with checks and hints.'
+
+dispute:
+  withdraw: 'Withdraw this result and save a bug report in your home directory?'
+  save: 'Save a bug report in your home directory?'
+  restore: 'You have withdrawn this result. Restore it?'
+  withdrawn: 'Withdrawn. Saved ~/{name}'
+  saved: 'Saved ~/{name}'
+  restored: 'The result is restored.'
+
 lab:
   nothingOpen: 'No lab or exam is in progress.'
   hint: 'Hint {number}'
@@ -327,42 +368,21 @@ lab:
     running: '{time} of {minutes}:00'
     solved: '{time} of {minutes}:00, solved'
     over: '{time} of {minutes}:00, over target'
-  submit: 'The cluster has changed, so this check is your submission. Check?'
-  paySolution:
-    one: 'Show the solution? It costs {count} point.'
-    other: 'Show the solution? It costs {count} points.'
-  costs:
-    free: 'F2 is free now, but submits after a change.'
-    submission: 'F2 submits your work. Later fixes earn 10%.'
-    resubmission: 'Submitted. Fixes earn 10% of their points.'
-    hint:
-      one: 'Hint: -{count} point.'
-      other: 'Hint: -{count} points.'
-    solution: 'Solution: -{count}.'
-    spent: 'You have viewed the solution, so this attempt counts as 0 points.'
-    repeat: 'This is a repeat, so checks and help barely affect your readiness.'
+    paused: '{time} of {minutes}:00, paused'
   outcome:
-    free: 'This check was free. After a change, your first check is your submission.'
     retry: 'This retry does not count toward your progress.'
     solution: 'Solved with the solution.'
-    hints:
-      one: 'Solved with {count} hint.'
-      other: 'Solved with {count} hints.'
-    unaided: 'Solved without help, {pace}.'
-    resubmission: 'Solved after a failed check, {pace}.'
-    under: '{time} under the target time'
-    over: '{time} over the target time'
-    returns: 'It returns tomorrow.'
-    fixes: 'The exam has no check, so fixes after the first check earn only 10% of their points.'
-    counts: 'It counts as {count} of 100 toward your readiness.'
-    submitted: 'Your submission counts as {count} of 100 toward your readiness.'
-    repeat: 'As a repeat, it barely affects your readiness.'
+    returns: 'Solved with the solution. It returns tomorrow.'
+    under: 'Solved {time} under the target time.'
+    over: 'Solved {time} over the target time.'
   commands:
     usage: 'Usage: cka-lab COMMAND'
     check: 'check your work'
+    submit: 'grade the test'
     hint: 'show the next hint'
     task: 'show the whole task'
     next: 'start the recommended lab'
+    why: 'explain a failure: why [KIND/NAME [-n NAMESPACE] | -- COMMAND]'
     more: 'Press Ctrl-G for more actions. Other commands run outside the app.'
     unknown: '"{name}" is not available in the app'
     noArguments: '{name} takes no arguments in the app'
@@ -385,8 +405,9 @@ check:
   notScored: 'not scored'
   expected: 'Expected:'
   found: 'Found:'
-  why: 'Why:'
+  why: 'Why it matters:'
   output: 'Output:'
+  likelyMistake: 'Likely mistake:'
   more: 'and {count} more'
   deferred: 'This condition is met. It is scored once another check passes.'
   deferredTitle: '{title} (scored once another check passes)'
@@ -409,7 +430,7 @@ check:
 alternatives:
   mistakes: Common mistakes
   solutions: Other solutions
-  sameChecks: (Fails the same checks as your attempt.)
+  sameChecks: (This matches your attempt.)
 
 review:
   examTitle: '{exam}, task {task}: {title}'
@@ -484,6 +505,7 @@ review:
     repair: 'repaired at {time} (command {command})'
     later: '{duration} later'
     noRepair: 'no repair confirmed'
+    shortest: 'The shortest way to find it:'
   item:
     slip: '{kind} in command {command}. {message}'
     failed: 'Command {number}, exit status {status}: {line}'
@@ -555,8 +577,6 @@ docs:
   title: 'Documentation'
   search: 'Search:'
   noMatch: 'No page matches "{query}".'
-  examWarning: 'The real exam does not have these pages. Each page that you open counts as a hint for the current task in your readiness, and is marked in the report. Your exam score does not change.'
-  countsAsHelp: 'The real exam does not have these pages. Each one counts as a hint.'
   groups:
     task: 'For this task'
     kubectl: 'kubectl'
@@ -603,6 +623,9 @@ actions:
   describe:
     label: Describe
     help: 'Run `kubectl describe` on the selection'
+  why:
+    label: Why
+    help: Explain the last command that failed, or what is unhealthy
   components:
     label: Components
     help: Watch the cluster components respond to your commands
@@ -721,6 +744,9 @@ actions:
     sandbox:
       label: Sandbox
   labs:
+    test:
+      label: Test
+      help: Take a test on a new task of this skill or family
     level:
       label: Level
       help: Change the level of generated tasks
@@ -738,10 +764,19 @@ actions:
     stop:
       label: Stop lab
       help: Stop the current lab
+  dispute:
+    label: Dispute
+    help: Withdraw a result that you think is wrong and save a bug report, or restore the result
   lab:
+    submit:
+      label: Submit
+      help: Have the test graded. The task then continues as practice
+    noHelp:
+      label: Hint and solution
+      help: Available after you submit the test
     check:
       label: Check
-      help: Check your work. The first check after a change is your submission
+      help: Check your work
     hint:
       label: Hint
       help: Show the next hint
@@ -997,7 +1032,7 @@ actions:
 
 # The help page.
 help:
-  costs: 'The row above the footer shows what a check, a hint and the solution cost, in points of 100 toward your readiness. The exam has no check, so your first check after a change counts as your submission. Help still counts after a reset.'
+  modes: 'In practice, checks, hints and the solution are free. A test has none of them, is graded once, and counts toward your readiness. Quitting the app pauses it.'
   title: Keyboard shortcuts
   shortcut: Shortcut
   action: Action

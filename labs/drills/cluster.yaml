@@ -110,6 +110,8 @@ drills:
       - [kubectl delete secret -n kube-system bootstrap-token-__TOKEN__]
     wrong:
       - ['ssh controlplane "sudo kubeadm token list -o json | jq -r .token | xargs sudo kubeadm token delete"']
+    exemptions:
+      - {proof: findings, scripts: ['1'], reason: The token is only part of the name of its Secret.}
   - id: dr-certs-renew
     skills: [certificates]
     title: kubeadm certs renew
@@ -199,7 +201,7 @@ drills:
     goal: On `controlplane`, find the version to which kubeadm can upgrade the cluster, and write it to `/tmp/__FILE__.txt`.
     tip: '`kubeadm upgrade plan` does not upgrade anything. Near the end, it prints the `kubeadm upgrade apply` command.'
     prepare:
-      - ssh controlplane apt-get install -y --allow-change-held-packages kubeadm=__K8S_LATEST__-1.1
+      - ssh controlplane 'apt-get install -y --allow-change-held-packages kubeadm=__K8S_LATEST__-1.1 && apt-mark hold kubeadm'
     checks:
       - kind: host
         host: controlplane

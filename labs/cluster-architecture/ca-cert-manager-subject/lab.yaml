@@ -64,19 +64,23 @@ checks:
     namespace: __SPACE__
     name: __NAME__
     conditions:
-      - that: object.?spec.?secretName.orValue("") == "__NAME__-tls"
+      - that: object.spec.secretName == "__NAME__-tls"
         expect: the Secret name __NAME__-tls
+        main: true
         found: object.?spec.?secretName.orValue("no Secret name")
       - that: object.spec.issuerRef.name == "internal" && object.spec.issuerRef.?kind.orValue("Issuer") == "Issuer"
         expect: a reference to the Issuer internal
+        main: true
         found: object.spec.issuerRef.?kind.orValue("Issuer") + " " + object.spec.issuerRef.name
       - that: '"__NAME__.example.com" in object.spec.?dnsNames.orValue([])'
         expect: the DNS name __NAME__.example.com
+        main: true
         found: object.spec.?dnsNames.orValue(["no DNS name"])
       - that: >-
           object.spec.?subject.?organizationalUnits.orValue([]) + object.spec.?literalSubject.orValue("").split(",")
           .map(part, part.trim()).filter(part, part.startsWith("OU=")).map(part, part.substring(3)) == ["__UNIT__"]
         expect: the organizational unit __UNIT__
+        main: true
         found: object.spec.?subject.?organizationalUnits.orValue(["no organizational unit"])
   - id: issued
     kind: object
@@ -89,12 +93,14 @@ checks:
     with:
       secret: {resource: secrets, namespace: __SPACE__, name: __NAME__-tls}
     conditions:
-      - that: object.?status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: the condition Ready=True
-        found: object.?status.?conditions.orValue([]).map(c, c.type + "=" + c.status)
+        found: conditions(object).map(c, c.type + "=" + c.status)
       - that: secret == null || !secret.metadata.?managedFields.orValue([]).exists(f, f.manager.startsWith("kubectl") && "f:type" in f.fieldsV1)
         expect: a Secret that cert-manager created
         found: '"the Secret was created with kubectl"'
+exemptions:
+  - {proof: findings, scripts: [own-secret.sh], reason: Only the creator of the Secret differs.}
 explanation: |
   `kubectl explain certificate.spec.subject` reads the schema in the CRD, so it always matches the installed version of
   the operator. It shows that `organizationalUnits` is a list of strings. Add `--recursive` for an overview of all fields.

@@ -72,8 +72,10 @@ checks:
     conditions:
       - that: object.spec.members == __MEMBERS__
         expect: 'number of members: __MEMBERS__'
+        main: true
       - that: object.spec.seal == "__SEAL__"
         expect: automatic unsealing by __METHOD__
+        main: true
   - id: ready
     kind: converge
     title: The operator reports the store as Ready
@@ -84,7 +86,7 @@ checks:
     name: payroll
     within: 90
     conditions:
-      - that: object.?status.?phase.orValue("") == "Ready"
+      - that: object.status.phase == "Ready"
         expect: the phase Ready
         found: object.?status.?phase.orValue("the operator has not reported a status")
 explanation: |

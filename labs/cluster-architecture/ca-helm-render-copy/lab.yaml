@@ -53,7 +53,7 @@ checks:
         found: '!("name: annex-postcard" in value) ? "another release name" : (value.filter(l, l.startsWith("namespace: ")) + ["no namespace"])[0]'
       - that: '"replicas: 1" in value && value.exists(l, l.contains("__GREETING__"))'
         expect: the values of lobby, with 1 replica
-        found: '"replicas: 1" in value ? "other values" : "another replica count"'
+        found: '"replicas: 1" in value ? "another greeting than that of lobby" : value.filter(l, l.startsWith("replicas:")).join(", ")'
   - id: applied
     kind: converge
     title: The copy is running with the values of lobby
@@ -65,14 +65,15 @@ checks:
     with:
       service: {resource: services, namespace: __TARGET__, name: annex-postcard}
     conditions:
-      - that: object.spec.replicas == 1 && object.status.?availableReplicas.orValue(0) == 1
+      - that: object.spec.replicas == 1 && replicas(object).available == 1
         expect: 1 available replica
       - that: object.metadata.labels["helm.sh/chart"] == "postcard-__VERSION__"
         expect: the chart version of lobby
       - that: >-
-          object.spec.template.spec.containers.exists(c, c.env.exists(e, e.value == "__GREETING__") && c.resources.?requests.?cpu.orValue("") == "40m") &&
-          service != null && service.spec.ports[0].port == 8080
+          object.spec.template.spec.containers.exists(c, c.env.exists(e, e.value == "__GREETING__") && request(c,
+          "cpu") == quantity("40m")) && service != null && service.spec.ports[0].port == 8080
         expect: a Deployment and a Service with the current values of lobby
+        main: true
         found: 'service == null ? "no Service annex-postcard" : "some values differ"'
   - id: no-release
     kind: absent

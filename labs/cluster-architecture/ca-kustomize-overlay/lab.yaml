@@ -62,15 +62,18 @@ checks:
     conditions:
       - that: object.spec.replicas == __REPLICAS__
         expect: __REPLICAS__ replicas
+        main: true
       - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:__TAG__"]
         expect: the image nginx:__TAG__
-      - that: quantity(object.spec.template.spec.containers[0].?resources.?limits.?memory.orValue("0")).compareTo(quantity("__LIMIT__")) == 0
+        main: true
+      - that: limit(object.spec.template.spec.containers[0], "memory").compareTo(quantity("__LIMIT__")) == 0
         expect: a memory limit of __LIMIT__
-        found: object.spec.template.spec.containers[0].?resources.?limits.?memory.orValue("none")
-      - that: object.spec.template.spec.containers[0].?resources.?requests.?memory.orValue("") == "16Mi"
+        main: true
+        found: describeResources(object.spec.template.spec.containers[0])
+      - that: request(object.spec.template.spec.containers[0], "memory") == quantity("16Mi")
         expect: the base's memory request of 16Mi
-        found: object.spec.template.spec.containers[0].?resources.?requests.?memory.orValue("no memory request")
-      - that: object.metadata.?labels.?tier.orValue("") == "prod" && object.spec.template.metadata.labels.?tier.orValue("") == "prod"
+        found: describeResources(object.spec.template.spec.containers[0])
+      - that: object.metadata.labels.tier == "prod" && object.spec.template.metadata.labels.tier == "prod"
         expect: the label tier=prod on the Deployment and its Pods
         found: 'object.metadata.?labels.?tier.orValue("") == "prod" ? "the Pod template does not have the label" : "the Deployment does not have the label"'
   - id: others
@@ -85,13 +88,14 @@ checks:
       configs: {resource: configmaps, namespace: __SPACE__, selector: tier=prod}
       deployment: {resource: deployments.apps, namespace: __SPACE__, name: __PREFIX__press}
     conditions:
-      - that: object.metadata.?labels.?tier.orValue("") == "prod"
+      - that: object.metadata.labels.tier == "prod"
         expect: the label tier=prod on the Service
         found: '"the Service does not have the label"'
       - that: >-
           deployment != null && configs.exists(c, c.metadata.name.startsWith("__PREFIX__press-settings") && c.data.paper == "A4" &&
           deployment.spec.template.spec.containers[0].envFrom[0].configMapRef.name == c.metadata.name)
         expect: the Deployment using the generated ConfigMap, with the prefix and label
+        main: true
         found: 'deployment == null ? "the Deployment does not exist" : configs.size() == 0 ? "no ConfigMap has the label tier=prod" : "the Deployment does not use a labeled ConfigMap generated from the base"'
   - id: reached
     kind: converge
@@ -105,12 +109,13 @@ checks:
       slices: {resource: endpointslices.discovery.k8s.io, namespace: __SPACE__, selector: kubernetes.io/service-name=__PREFIX__press}
     within: 60
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == __REPLICAS__ && object.status.?updatedReplicas.orValue(0) == __REPLICAS__
+      - that: rolloutComplete(object, __REPLICAS__)
         expect: __REPLICAS__ up-to-date, available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " up-to-date, " + string(object.status.?availableReplicas.orValue(0)) + " available"
-      - that: slices.map(s, size(s.?endpoints.orValue([]).filter(e, e.conditions.ready))).sum() == __REPLICAS__
+        found: describeRollout(object)
+      - that: size(endpoints(slices).filter(e, e.ready)) == __REPLICAS__
         expect: __REPLICAS__ ready endpoints for the Service
-        found: slices.map(s, size(s.?endpoints.orValue([]).filter(e, e.conditions.ready))).sum()
+        main: true
+        found: size(endpoints(slices).filter(e, e.ready))
   - id: overlay
     kind: file
     title: The overlay produces the required resources from the base
@@ -121,28 +126,34 @@ checks:
     conditions:
       - that: (value.?resources.orValue([]) + value.?bases.orValue([])).exists(r, r.matches("(^|/)base/?$"))
         expect: the base listed under resources
+        main: true
         found: value.?resources.orValue([])
       - that: >-
           ["ConfigMap", "Deployment", "Service"].all(kind, built.exists(o, o.kind == kind)) &&
           built.all(o, o.kind == "Namespace" || o.metadata.?namespace.orValue("") == "__SPACE__" && o.metadata.name.startsWith("__PREFIX__"))
         expect: an overlay that puts all resources in namespace __SPACE__, with the prefix __PREFIX__
+        main: true
         found: built.map(o, o.kind + " " + o.metadata.name + " in " + o.metadata.?namespace.orValue("no namespace"))
       - that: built.filter(o, o.kind == "Deployment").map(d, d.spec.?replicas.orValue(1)) == [__REPLICAS__]
         expect: an overlay that sets __REPLICAS__ replicas
+        main: true
       - that: built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c, shortImage(c.image))).flatten() == ["nginx:__TAG__"]
         expect: an overlay that sets the image nginx:__TAG__
+        main: true
       - that: >-
           built.all(o, o.metadata.?labels.?tier.orValue("") == "prod" &&
           (o.kind != "Deployment" || o.spec.template.metadata.labels.?tier.orValue("") == "prod"))
         expect: an overlay that adds the label tier=prod to all resources and to the Pods
+        main: true
         found: '"the label is missing from some of them"'
       - that: >-
           built.filter(o, o.kind == "Deployment").all(d, d.spec.template.spec.containers.all(c,
           quantity(string(c.resources.limits.memory)) == quantity("__LIMIT__") && quantity(string(c.resources.requests.memory)) == quantity("16Mi")))
         expect: an overlay that sets the memory limit to __LIMIT__ and keeps the requests
+        main: true
         found: >-
-          built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c, "limit " +
-          string(c.?resources.?limits.?memory.orValue("not set")) + ", request " + string(c.?resources.?requests.?memory.orValue("not set")))).flatten()
+          built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c,
+          describeResources(c))).flatten()
   - id: base-kept
     kind: unchanged
     title: base/deployment.yaml is unchanged

@@ -46,11 +46,12 @@ checks:
     name: demo
     within: 120
     conditions:
-      - that: object.spec.members == 3 && object.spec.?seal.orValue("") == "__SEAL__"
+      - that: object.spec.members == 3 && object.spec.seal == "__SEAL__"
         expect: 'members: 3 and seal: __SEAL__'
         found: '"members: " + string(object.?spec.?members.orValue("not set")) + " and seal: " + object.?spec.?seal.orValue("not set")'
-      - that: object.?status.?ready.orValue("") == "3/3"
+      - that: object.status.ready == "3/3"
         expect: 3/3 members ready
+        main: true
         found: object.?status.?ready.orValue("the operator has not reported a status")
   - id: owned
     kind: converge
@@ -62,12 +63,12 @@ checks:
     name: demo
     within: 120
     conditions:
-      - that: object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "Vaultlet" && o.name == "demo")
+      - that: ownedBy(object, "Vaultlet", "demo")
         expect: a StatefulSet owned by the Vaultlet demo
         found: '"the StatefulSet has no owner reference to the Vaultlet"'
-      - that: object.status.?readyReplicas.orValue(0) == 3
+      - that: replicas(object).ready == 3
         expect: 3 ready replicas
-        found: object.status.?readyReplicas.orValue(0)
+        found: replicas(object).ready
   - id: rights
     kind: authz
     title: The operator has only the permissions it needs
@@ -103,12 +104,16 @@ checks:
     conditions:
       - that: object.spec.versions[0].schema.openAPIV3Schema.properties.spec.?required.orValue([]) == ["members", "seal"]
         expect: members and seal as required fields
+        main: true
         found: object.spec.versions[0].schema.openAPIV3Schema.properties.spec.?required.orValue([])
       - that: >-
           [object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties].all(p, size(p) == 2 && p.seal.enum == ["shamir", "transit"] &&
           p.members.minimum == 1 && p.members.maximum == 5 && p.members["x-kubernetes-validations"].map(v, v.rule) == ["self % 2 == 1"])
         expect: the original fields and their validation
-        found: '"the schema was modified"'
+        main: true
+        found: >-
+          [object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties].map(p, "the fields " + p.map(k, k).join(" and ") +
+          ", with a minimum of " + string(p.members.minimum) + " and a maximum of " + string(p.members.maximum) + " members")[0]
       - that: size(object.spec.versions) == 1 && object.spec.scope == "Namespaced" && object.spec.versions[0].?subresources.?status.hasValue()
         expect: the original version, scope and status subresource
         found: '"the CRD was modified"'

@@ -35,13 +35,13 @@ hints:
   - Run `kubectl drain controlplane --ignore-daemonsets` and upgrade the kubelet and kubectl packages in the same way. Finish with `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon controlplane`.
 prepare:
   - ssh controlplane 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
-  - ssh controlplane 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1'
+  - ssh controlplane 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1 && apt-mark hold kubeadm kubelet kubectl'
   - ssh controlplane 'kubeadm upgrade apply v__K8S_PREVIOUS_VERSION__ --yes --force && systemctl restart kubelet'
   - ssh node01 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
-  - ssh node01 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1'
+  - ssh node01 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1 && apt-mark hold kubeadm kubelet kubectl'
   - ssh node01 'kubeadm upgrade node && systemctl restart kubelet'
   - ssh node02 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
-  - ssh node02 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1'
+  - ssh node02 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1 && apt-mark hold kubeadm kubelet kubectl'
   - ssh node02 'kubeadm upgrade node && systemctl restart kubelet'
   - kubectl apply -f mill.yaml
   - sleep 60
@@ -58,13 +58,15 @@ checks:
     conditions:
       - that: '["kube-apiserver", "kube-controller-manager", "kube-scheduler"].all(c, objects.exists(o, o.metadata.labels.component == c && o.spec.containers[0].image.endsWith(":v__PATCH__")))'
         expect: kube-apiserver, kube-controller-manager and kube-scheduler at v__PATCH__
+        main: true
         found: objects.filter(o, o.metadata.labels.component != "etcd").map(o, o.spec.containers[0].image.replace("registry.k8s.io/", ""))
       - that: objects.exists(o, o.metadata.labels.component == "etcd" && o.spec.containers[0].image.endsWith(":__K8S_ETCD__"))
         expect: etcd __K8S_ETCD__, the version that kubeadm v__PATCH__ installs
+        main: true
         found: objects.filter(o, o.metadata.labels.component == "etcd").map(o, o.spec.containers[0].image)
-      - that: objects.all(o, o.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))
+      - that: objects.all(o, hasCondition(o, "Ready"))
         expect: all control plane Pods ready
-        found: objects.filter(o, !o.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).map(o, o.metadata.name + " is not ready")
+        found: objects.filter(o, !hasCondition(o, "Ready")).map(o, o.metadata.name + " is not ready")
   - id: cluster
     kind: object
     title: The cluster configuration and add-ons are upgraded
@@ -79,12 +81,15 @@ checks:
     conditions:
       - that: 'object.data.ClusterConfiguration.contains("kubernetesVersion: v__PATCH__\n")'
         expect: kubernetesVersion v__PATCH__ in kubeadm-config
+        main: true
         found: 'object.data.ClusterConfiguration.split("\n").filter(l, l.startsWith("kubernetesVersion"))'
       - that: proxy.spec.template.spec.containers[0].image.endsWith(":v__PATCH__")
         expect: kube-proxy v__PATCH__
+        main: true
         found: proxy.spec.template.spec.containers[0].image
       - that: dns.spec.template.spec.containers[0].image.endsWith(":__K8S_COREDNS__")
         expect: CoreDNS __K8S_COREDNS__, the version that kubeadm v__PATCH__ installs
+        main: true
         found: dns.spec.template.spec.containers[0].image
   - id: kubelet
     kind: converge
@@ -97,7 +102,7 @@ checks:
     conditions:
       - that: object.status.nodeInfo.kubeletVersion == "v__PATCH__"
         expect: kubelet v__PATCH__
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
   - id: packages
@@ -112,6 +117,7 @@ checks:
         found: '["kubeadm", "kubectl", "kubelet"].map(p, p + " " + host.packages[p].version)'
       - that: '["kubeadm", "kubectl", "kubelet"].all(p, host.packages[p].held)'
         expect: kubeadm, kubectl and kubelet on hold
+        main: true
         found: '["kubeadm", "kubectl", "kubelet"].filter(p, !host.packages[p].held).map(p, p + " is not held")'
   - id: open
     kind: absent
@@ -120,7 +126,7 @@ checks:
     weight: 10
     resource: nodes
     where: object.spec.?unschedulable.orValue(false)
-    expect: no cordoned nodes
+    expect: no cordoned (unschedulable) nodes
   - id: workers
     kind: history
     title: The worker nodes were not upgraded
@@ -163,9 +169,9 @@ checks:
     namespace: mill
     name: grinder
     always:
-      - that: object.status.?readyReplicas.orValue(0) >= 2
+      - that: replicas(object).ready >= 2
         expect: at least 2 ready replicas
-        found: object.status.?readyReplicas.orValue(0)
+        found: replicas(object).ready
 explanation: |
   The order matters: upgrade kubeadm, use it to upgrade the control plane, and then upgrade the kubelet. A kubelet can
   be up to three minor versions older than the API server, but never newer. This is why the worker nodes can wait.

@@ -38,7 +38,7 @@ hints:
   - The latest package is newer than the control plane, so install `kubelet=__K8S_VERSION__-*`. Then run `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon __NODE__`.
 prepare:
   - ssh __NODE__ 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
-  - ssh __NODE__ 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1'
+  - ssh __NODE__ 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1 && apt-mark hold kubeadm kubelet kubectl'
   - ssh __NODE__ systemctl restart kubelet
   - >-
     ssh controlplane 'kubectl get configmap kubelet-config -n kube-system -o yaml
@@ -56,7 +56,7 @@ checks:
     conditions:
       - that: object.status.nodeInfo.kubeletVersion == "v__K8S_VERSION__"
         expect: kubelet v__K8S_VERSION__
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
   - id: configuration
@@ -83,6 +83,7 @@ checks:
         found: '["kubeadm", "kubectl", "kubelet"].map(p, p + " " + host.packages[p].version)'
       - that: '["kubeadm", "kubectl", "kubelet"].all(p, host.packages[p].held)'
         expect: kubeadm, kubectl and kubelet on hold
+        main: true
         found: '["kubeadm", "kubectl", "kubelet"].filter(p, !host.packages[p].held).map(p, p + " is not held")'
   - id: emptied
     kind: history
@@ -95,9 +96,9 @@ checks:
     with:
       node: {resource: nodes, name: __NODE__}
     ever:
-      - that: node.status.nodeInfo.kubeletVersion == "v__K8S_PREVIOUS_VERSION__" && !objects.exists(o, o.spec.?nodeName.orValue("") == "__NODE__")
+      - that: node.status.nodeInfo.kubeletVersion == "v__K8S_PREVIOUS_VERSION__" && !objects.exists(o, nodeName(o) == "__NODE__")
         expect: no blade Pods on __NODE__ before the kubelet upgrade
-        found: string(objects.filter(o, o.spec.?nodeName.orValue("") == "__NODE__").size()) + " on the node, which runs " + node.status.nodeInfo.kubeletVersion
+        found: string(objects.filter(o, nodeName(o) == "__NODE__").size()) + " on the node, which runs " + node.status.nodeInfo.kubeletVersion
   - id: workload
     kind: unchanged
     title: The Deployment is unchanged
@@ -116,7 +117,7 @@ checks:
     weight: 15
     resource: nodes
     where: object.spec.?unschedulable.orValue(false)
-    expect: no cordoned nodes
+    expect: no cordoned (unschedulable) nodes
 explanation: |
   On a worker node, `kubeadm upgrade node` downloads the kubelet configuration from the ConfigMap `kubelet-config`.
   `kubeadm upgrade apply` is only for the first control plane node. The kubelet binary comes from a package, and both

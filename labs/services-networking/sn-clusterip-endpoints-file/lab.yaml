@@ -50,8 +50,10 @@ checks:
         expect: type ClusterIP
       - that: object.spec.ports.map(p, p.port) == [__PORT__]
         expect: a single port, __PORT__
+        main: true
       - that: object.spec.ports.map(p, p.targetPort) == [__TARGET__]
         expect: target port __TARGET__
+        main: true
   - id: answers
     kind: probe
     title: The Service responds on its cluster IP
@@ -64,19 +66,31 @@ checks:
     kind: object
     title: The Service selects all Pods labeled app=__APP__
     why: A Pod that the selector misses receives no traffic, even after it becomes ready.
-    weight: 15
+    weight: 10
     resource: endpointslices.discovery.k8s.io
     namespace: gallery
     selector: kubernetes.io/service-name=__APP__
     with:
       pods: {resource: pods, namespace: gallery, selector: app=__APP__}
     conditions:
-      - that: size(objects) == 1 && size(pods) == 4 && objects[0].?endpoints.orValue([]).map(e, e.addresses[0]).sort() == pods.map(p, p.status.podIP).sort()
+      - that: size(objects) == 1 && size(pods) == 4 && endpoints(objects[0]).map(e, e.addresses[0]).sort() == pods.map(p, p.status.podIP).sort()
         expect: 4 endpoints, one for each Pod labeled app=__APP__
-        found: string(objects.map(s, size(s.?endpoints.orValue([]))).sum()) + " endpoints for " + string(size(pods)) + " Pods"
-      - that: pods.filter(p, p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).size() == 3
+        found: string(size(endpoints(objects))) + " endpoints for " + string(size(pods)) + " Pods"
+  - id: readiness-kept
+    kind: object
+    title: The readiness of the Pods is unchanged
+    why: A Pod that is forced to be ready receives traffic that it may be unable to serve.
+    weight: 5
+    kept: true
+    resource: endpointslices.discovery.k8s.io
+    namespace: gallery
+    selector: kubernetes.io/service-name=__APP__
+    with:
+      pods: {resource: pods, namespace: gallery, selector: app=__APP__}
+    conditions:
+      - that: pods.filter(p, hasCondition(p, "Ready")).size() == 3
         expect: 3 ready Pods, as at the start
-        found: pods.filter(p, p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).size()
+        found: pods.filter(p, hasCondition(p, "Ready")).size()
   - id: report
     kind: file
     title: endpoints.txt lists the ready endpoints
@@ -87,9 +101,11 @@ checks:
     with:
       pods: {resource: pods, namespace: gallery, selector: app=__APP__}
     conditions:
-      - that: value.filter(l, !l.matches("^[A-Z-]+$")).sort() == pods.filter(p, p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).map(p, p.status.podIP).sort()
+      - that: value.filter(l, !l.matches("^[A-Z-]+$")).sort() == pods.filter(p, hasCondition(p, "Ready")).map(p, p.status.podIP).sort()
         expect: the IP addresses of the ready endpoints, one per line
         found: value
+exemptions:
+  - {proof: findings, scripts: [headless.sh], reason: The check sends a request and shows its error.}
 explanation: |
   A Service selects Pods by label. The EndpointSlice controller lists every selected Pod and sets `conditions.ready` to
   show whether it may receive traffic. Here, one Pod has a readiness gate that is never satisfied, so it is running but

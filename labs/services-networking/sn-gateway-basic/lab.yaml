@@ -55,15 +55,17 @@ checks:
     with:
       route: {resource: httproutes.gateway.networking.k8s.io, namespace: bistro, name: bistro}
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Programmed" && c.status == "True")
+      - that: hasCondition(object, "Programmed")
         expect: the condition Programmed=True
         found: object.status.conditions.filter(c, c.type == "Programmed").map(c, "Programmed=" + c.status + " (" + c.reason + ")")
       - that: object.status.?listeners.orValue([]).map(l, l.attachedRoutes).sum() == 1
         expect: 1 attached route
+        main: true
         found: object.status.?listeners.orValue([]).map(l, l.attachedRoutes).sum()
-      - that: route != null && route.spec.?parentRefs.orValue([]).exists(p, p.name == "bistro-gw")
+      - that: route != null && parentRefs(route).exists(p, p.name == "bistro-gw")
         expect: HTTPRoute bistro with the parent bistro-gw
-        found: 'route == null ? "no HTTPRoute named bistro in namespace bistro" : "parentRefs [" + route.spec.?parentRefs.orValue([]).map(p, p.name).join(", ") + "]"'
+        main: true
+        found: 'route == null ? "no HTTPRoute named bistro in namespace bistro" : "parentRefs [" + parentRefs(route).map(p, p.name).join(", ") + "]"'
   - id: answers
     kind: probe
     title: Each path is routed to the correct Service
@@ -91,7 +93,10 @@ checks:
         expect: GatewayClass edge
       - that: object.spec.listeners.map(l, [l.protocol, string(l.port), l.?hostname.orValue("every name")]) == [["HTTP", "80", "__HOST__"]]
         expect: a single listener, HTTP on port 80 for __HOST__
+        main: true
         found: object.spec.listeners.map(l, l.protocol + " on port " + string(l.port) + " for " + l.?hostname.orValue("any hostname"))
+exemptions:
+  - {proof: findings, scripts: [exact.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |
   Gateway API splits the configuration by role: the infrastructure provider owns the GatewayClass, the cluster operator
   owns the Gateway, and the application developer owns the HTTPRoute. A route attaches when its `parentRefs` name a

@@ -78,10 +78,10 @@ checks:
         expect: 301 https://museum.lab/__OLD__/7 for http://museum.lab/__OLD__/7
       - that: '!secure.stdout.startsWith("3")'
         expect: no redirect for https://museum.lab/hours
+        main: true
         found: '"status " + secure.stdout'
       - that: >-
-          route != null && route.spec.?rules.orValue([]).exists(r, size(r.?matches.orValue([])) == 0 || r.matches.exists(m,
-          !has(m.method) && size(m.?headers.orValue([])) == 0 && size(m.?queryParams.orValue([])) == 0))
+          route != null && routeRules(route).exists(r, size(r.matches) == 0 || r.matches.exists(m, matchesOnlyPath(m)))
         expect: a redirect for requests with any method, headers and query parameters
         found: '"no rule that matches all of them"'
   - id: route
@@ -93,12 +93,10 @@ checks:
     namespace: museum
     name: catalog
     conditions:
-      - that: object.spec.?parentRefs.orValue([]).exists(p, p.name == "museum-gw")
+      - that: parentRefs(object).exists(p, p.name == "museum-gw")
         expect: the parent museum-gw
-        found: object.spec.?parentRefs.orValue([]).map(p, p.name)
-      - that: >-
-          object.spec.?rules.orValue([]).exists(r, size(r.?matches.orValue([])) == 0 || r.matches.exists(m,
-          !has(m.method) && size(m.?headers.orValue([])) == 0 && size(m.?queryParams.orValue([])) == 0))
+        found: parentRefs(object).map(p, p.name)
+      - that: routeRules(object).exists(r, size(r.matches) == 0 || r.matches.exists(m, matchesOnlyPath(m)))
         expect: a rule for requests with any method, headers and query parameters
         found: '"no rule that matches all of them"'
   - id: rewrite
@@ -129,8 +127,10 @@ checks:
     conditions:
       - that: int(later.stdout.trim()) - int(earlier.stdout.trim()) == 6
         expect: 6 of 6 requests in the log of catalog-next
+        main: true
       - that: '!responses.stdout.contains("catalog-next")'
         expect: no responses from catalog-next
+        main: true
         found: '"clients get responses from catalog-next"'
 explanation: |
   Filters change how a rule handles a request. `RequestRedirect` responds to the client directly, so its rule has no

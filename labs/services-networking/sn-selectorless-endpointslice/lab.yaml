@@ -56,6 +56,7 @@ checks:
         found: object.spec.?ports.orValue([]).map(p, p.port)
       - that: size(object.spec.?selector.orValue({})) == 0
         expect: no selector
+        main: true
         found: object.spec.selector
   - id: endpoints
     kind: object
@@ -69,20 +70,24 @@ checks:
       service: {resource: services, namespace: __NS__, name: __NAME__}
     conditions:
       # kube-proxy only uses the first address of each endpoint.
-      - that: objects.map(s, s.?endpoints.orValue([]).map(e, e.addresses[0])).flatten().distinct().sort() == ["__A__", "__B__"].sort()
+      - that: endpoints(objects).map(e, e.address).distinct().sort() == ["__A__", "__B__"].sort()
         expect: two separate endpoints, __A__ and __B__
-        found: 'objects.map(s, s.?endpoints.orValue([]).map(e, e.addresses.join(" and ") + (size(e.addresses) > 1 ? " in one endpoint" : ""))).flatten()'
-      - that: objects.all(s, s.?endpoints.orValue([]).all(e, e.?conditions.?ready.orValue(true)))
+        main: true
+        found: 'objects.map(s, endpoints(s).map(e, e.addresses.join(" and ") + (size(e.addresses) > 1 ? " in one endpoint" : ""))).flatten()'
+      - that: objects.all(s, endpoints(s).all(e, e.ready))
         expect: all endpoints ready
-        found: objects.map(s, s.?endpoints.orValue([]).filter(e, !e.?conditions.?ready.orValue(true)).map(e, e.addresses[0] + " is not ready")).flatten()
+        found: objects.map(s, endpoints(s).filter(e, !e.ready).map(e, e.addresses[0] + " is not ready")).flatten()
       - that: >-
-          size(objects) > 0 && objects.filter(s, size(s.?endpoints.orValue([])) > 0).all(s, s.?ports.orValue([]).map(p, string(p.port) + "/" + p.?protocol.orValue("TCP")) == ["443/TCP"])
+          size(objects) > 0 && objects.filter(s, size(endpoints(s)) > 0).all(s, s.?ports.orValue([]).map(p,
+          string(p.port) + "/" + p.?protocol.orValue("TCP")) == ["443/TCP"])
         expect: endpoint port 443/TCP
+        main: true
         found: objects.map(s, s.?ports.orValue([]).map(p, string(p.port) + "/" + p.?protocol.orValue("TCP"))).flatten()
       - that: >-
-          service != null && objects.filter(s, size(s.?endpoints.orValue([])) > 0).all(s, s.ports.all(p,
+          service != null && objects.filter(s, size(endpoints(s)) > 0).all(s, s.ports.all(p,
           p.?name.orValue("") == service.spec.ports[0].?name.orValue("")))
         expect: the same port name in the Service and its endpoints
+        main: true
         found: 'service == null ? "no Service named __NAME__" : service.spec.?ports[?0].?name.orValue("an unnamed port") + " in the Service, " + objects.map(s, s.?ports.orValue([]).map(p, p.?name.orValue("") == "" ? "an unnamed port" : p.name)).flatten().join(", ") + " in the endpoints"'
   - id: answers
     kind: probe
@@ -94,6 +99,8 @@ checks:
         to: {host: __NAME__, port: __PORT__}
       - from: {namespace: default}
         to: {host: __NAME__.__NS__, port: __PORT__}
+exemptions:
+  - {proof: findings, scripts: [one-endpoint.sh], reason: The addresses are the same and only their grouping differs.}
 explanation: |
   The control plane does not create EndpointSlices for a Service without a selector, so you create them yourself. An
   EndpointSlice is linked to its Service by the label `kubernetes.io/service-name`, not by its name. Ports are matched

@@ -45,9 +45,9 @@ checks:
     name: coredns
     within: 60
     conditions:
-      - that: object.spec.replicas == 2 && object.status.?availableReplicas.orValue(0) == 2 && object.status.?updatedReplicas.orValue(0) == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 available, up-to-date replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?updatedReplicas.orValue(0)) + " up to date, " + string(object.status.?replicas.orValue(0)) + " in total"
+        found: describeRollout(object)
   - id: names
     kind: dns
     title: Pods resolve Service names and internet names
@@ -65,6 +65,8 @@ checks:
     weight: 30
     lookups:
       - {from: {namespace: default, labels: {role: client}}, name: __HOST__, addresses: '["172.30.8.20"]'}
+exemptions:
+  - {proof: findings, scripts: [no-fallthrough.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   CoreDNS exits if its Corefile names an unknown plugin, and logs the line number (`Unknown directive`). Running Pods
   keep their previous configuration when a reload fails, so such an error can go unnoticed until the Pods are

@@ -47,7 +47,7 @@ checks:
     name: __NODE__
     within: 90
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
   - id: exec
@@ -79,10 +79,14 @@ checks:
     conditions:
       - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") in host.files && host.files[host.files["/var/lib/kubelet/config.yaml"].yaml.authentication.x509.clientCAFile].certificates.exists(c, c.isCA && c.subject.CN == "kubernetes")'
         expect: the kubelet verifies client certificates with the cluster CA
+        main: true
         found: '[host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?authentication.?x509.?clientCAFile.orValue("")].map(f, f == "" ? "no client CA file is configured" : f + (f in host.files ? " does not contain the cluster CA" : " does not exist"))'
       - that: host.processes.?kubelet.?flags[?"anonymous-auth"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?anonymous.?enabled.orValue(false))) == "false"
         expect: anonymous authentication disabled
+        main: true
         found: '"anonymous authentication is enabled"'
+exemptions:
+  - {proof: findings, scripts: [anonymous-flag.sh, section-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   The kubelet loads `authentication.x509.clientCAFile` at startup and exits if the file does not exist. systemd
   restarts it every 10 seconds, so `systemctl status` may briefly show `active`. The journal names the missing file.

@@ -56,7 +56,7 @@ checks:
         expect: kubectl exec runs a command in stocktake
         found: kubectl exec fails
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: '"the node is not Ready"'
   - id: persists
@@ -73,7 +73,7 @@ checks:
         expect: the API server reaches the kubelet after a reboot
         found: the connection fails
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready after a reboot
         found: '"the node is not Ready"'
   - id: lines
@@ -97,11 +97,14 @@ checks:
     conditions:
       - that: host.processes.?kubelet.?flags[?"anonymous-auth"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?anonymous.?enabled.orValue(false))) == "false"
         expect: anonymous authentication is disabled
+        main: true
         found: '"it is enabled"'
       - that: host.processes.?kubelet.?flags[?"authorization-mode"].orValue(host.files["/var/lib/kubelet/config.yaml"].yaml.?authorization.?mode.orValue("Webhook")) == "Webhook"
         expect: the authorization mode Webhook
+        main: true
       - that: 'host.processes.?kubelet.?flags[?"read-only-port"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?readOnlyPort.orValue(0))) == "0"'
         expect: no unauthenticated read-only port
+        main: true
         found: '"the read-only port is enabled"'
   - id: pod
     kind: unchanged

@@ -50,7 +50,7 @@ checks:
     kind: object
     title: The Service refers to the application's port by name
     why: With a named target port, the port number can change in the Pods without a change to the Service.
-    weight: 30
+    weight: 25
     resource: services
     namespace: __NS__
     name: __APP__
@@ -62,13 +62,27 @@ checks:
         found: object.spec.ports.map(p, "port " + string(p.port))
       - that: object.spec.ports[0].targetPort == "__NAME__"
         expect: 'targetPort: __NAME__'
+        main: true
         found: '"targetPort: " + string(object.spec.ports[0].targetPort)'
       - that: deployment != null && deployment.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "__NAME__" && p.containerPort == __WEB__)
         expect: container port __WEB__ named __NAME__
-        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + deployment.spec.template.spec.containers[0].?ports.orValue([]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
+        main: true
+        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(deployment.spec.template.spec.containers[0]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
+  - id: stats-kept
+    kind: object
+    title: The existing container port is unchanged
+    why: Other clients, such as a monitoring system, find this port by its name.
+    weight: 5
+    kept: true
+    resource: services
+    namespace: __NS__
+    name: __APP__
+    with:
+      deployment: {resource: deployments.apps, namespace: __NS__, name: __APP__}
+    conditions:
       - that: deployment != null && deployment.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "stats" && p.containerPort == __STATS__)
         expect: container port __STATS__ still named stats
-        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + deployment.spec.template.spec.containers[0].?ports.orValue([]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
+        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(deployment.spec.template.spec.containers[0]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
   - id: rolled-out
     kind: converge
     title: All Pods have the named port
@@ -82,9 +96,9 @@ checks:
       - that: object.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "__NAME__")
         expect: a container port named __NAME__ in the Pod template
         found: '"no port with that name"'
-      - that: object.status.?updatedReplicas.orValue(0) == 2 && object.status.?availableReplicas.orValue(0) == 2 && object.status.replicas == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 available, up-to-date replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?updatedReplicas.orValue(0)) + " up to date, " + string(object.status.?replicas.orValue(0)) + " in total"
+        found: describeRollout(object)
   - id: listens
     kind: unchanged
     title: The application's ConfigMap is unchanged

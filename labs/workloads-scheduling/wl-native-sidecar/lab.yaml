@@ -47,14 +47,16 @@ checks:
     namespace: __NS__
     name: scribe
     conditions:
-      - that: object.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "__HELPER__" && c.?restartPolicy.orValue("") == "Always")
+      - that: sidecars(object).exists(c, c.name == "__HELPER__")
         expect: __HELPER__ defined as a native sidecar container
-        found: 'object.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "__HELPER__") ? "a regular init container" : object.spec.template.spec.containers.exists(c, c.name == "__HELPER__") ? "a regular container" : "no container named __HELPER__"'
-      - that: object.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "__HELPER__" && shortImage(c.image) == "busybox:1.37")
+        main: true
+        found: 'initContainers(object).exists(c, c.name == "__HELPER__") ? "a regular init container" : object.spec.template.spec.containers.exists(c, c.name == "__HELPER__") ? "a regular container" : "no container named __HELPER__"'
+      - that: initContainers(object).exists(c, c.name == "__HELPER__" && shortImage(c.image) == "busybox:1.37")
         expect: the image busybox:1.37 for the sidecar
-        found: object.spec.template.spec.?initContainers.orValue([]).map(c, c.image)
+        found: initContainers(object).map(c, c.image)
       - that: size(object.spec.template.spec.containers) == 1
         expect: scribe as the only regular container
+        main: true
         found: object.spec.template.spec.containers.map(c, c.name)
   - id: shared
     kind: object
@@ -66,11 +68,12 @@ checks:
     name: scribe
     conditions:
       - that: >-
-          object.spec.template.spec.?volumes.orValue([]).exists(v, (has(v.emptyDir) || has(v.ephemeral)) &&
-          object.spec.template.spec.containers.exists(c, c.name == "scribe" && c.?volumeMounts.orValue([]).exists(m, m.name == v.name && "__FOLDER__/".startsWith(m.mountPath.endsWith("/") ? m.mountPath : m.mountPath + "/"))) &&
-          (object.spec.template.spec.?initContainers.orValue([]) + object.spec.template.spec.containers).exists(c, c.name == "__HELPER__" && c.?volumeMounts.orValue([]).exists(m, m.name == v.name)))
+          volumes(object).exists(v, (has(v.emptyDir) || has(v.ephemeral)) &&
+          object.spec.template.spec.containers.exists(c, c.name == "scribe" && volumeMounts(c).exists(m,
+          m.name == v.name && "__FOLDER__/".startsWith(m.mountPath.endsWith("/") ? m.mountPath : m.mountPath + "/"))) &&
+          allContainers(object).exists(c, c.name == "__HELPER__" && volumeMounts(c).exists(m, m.name == v.name)))
         expect: an emptyDir volume mounted in __HELPER__ and at __FOLDER__ in scribe
-        found: 'object.spec.template.spec.?volumes.orValue([]).exists(v, has(v.emptyDir)) ? "a volume mount is missing or has the wrong path" : "no emptyDir volume"'
+        found: 'volumes(object).exists(v, has(v.emptyDir)) ? "a volume mount is missing or has the wrong path" : "no emptyDir volume"'
   - id: runs
     kind: converge
     title: The sidecar keeps running alongside scribe
@@ -86,9 +89,10 @@ checks:
     conditions:
       - that: size(objects) == 2 && objects.all(p, p.status.phase == "Running" && p.status.containerStatuses.all(c, c.ready))
         expect: 2 ready Pods
-        found: 'objects.map(p, p.status.phase + (p.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True") ? " and ready" : " and not ready"))'
+        found: 'objects.map(p, p.status.phase + (hasCondition(p, "Ready") ? " and ready" : " and not ready"))'
       - that: objects.all(p, p.status.?initContainerStatuses.orValue([]).exists(c, c.name == "__HELPER__" && has(c.state.running) && c.restartCount == 0))
         expect: a running sidecar with 0 restarts in each Pod
+        main: true
         found: 'objects.map(p, p.status.?initContainerStatuses.orValue([]).filter(c, c.name == "__HELPER__")).map(s, size(s) == 0 ? "no sidecar" : (s[0].?state.?running.hasValue() ? "running" : "not running") + " (restarts: " + string(s[0].restartCount) + ")")'
   - id: prints
     kind: host
@@ -104,18 +108,16 @@ checks:
         found: 'log.status != 0 ? "no log, because the container is missing or has not started" : log.stdout == "" ? "an empty log" : "a log that lacks lines of out.log"'
   - id: scribe-kept
     kind: unchanged
-    allowRecreate: true
     title: The scribe container is unchanged
     why: A sidecar adds log streaming without any change to the application itself.
     weight: 15
-    resource: deployments.apps
-    namespace: __NS__
-    name: scribe
-    condition:
-      that: >-
-        object.spec.template.spec.containers.exists(c, c.name == "scribe" && c.image == old.spec.template.spec.containers[0].image &&
-        c.command == old.spec.template.spec.containers[0].command && c.env == old.spec.template.spec.containers[0].env && !has(c.args)) && object.spec.replicas == old.spec.replicas
-      expect: the original replica count, and the original image, command and environment of container scribe
+    objects:
+      - resource: deployments.apps
+        namespace: __NS__
+        name: scribe
+        allowRecreate: true
+        fields: [spec.replicas, spec.template.spec.containers.name=scribe]
+        ignore: [spec.template.spec.containers.*.volumeMounts]
 explanation: |
   An init container with `restartPolicy: Always` is a native sidecar. The kubelet starts the next container as soon as the sidecar has
   started, restarts the sidecar if it exits, and stops it after the main containers. A sidecar does not prevent a Job from completing.

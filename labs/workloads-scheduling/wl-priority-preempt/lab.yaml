@@ -51,8 +51,10 @@ checks:
     conditions:
       - that: object.value == __TOP__ - 1
         expect: a value one less than the highest user-defined value
+        main: true
       - that: '!object.?globalDefault.orValue(false)'
         expect: a PriorityClass that is not the global default
+        main: true
         found: '"globalDefault: true"'
       - that: object.?preemptionPolicy.orValue("PreemptLowerPriority") == "PreemptLowerPriority"
         expect: a preemption policy that allows preempting lower-priority Pods
@@ -68,15 +70,15 @@ checks:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     within: 90
     conditions:
-      - that: object.spec.template.spec.?priorityClassName.orValue("") == "__CLASS__"
+      - that: object.spec.template.spec.priorityClassName == "__CLASS__"
         expect: PriorityClass __CLASS__ in the Pod template
         found: object.spec.template.spec.?priorityClassName.orValue("no PriorityClass")
-      - that: object.status.?availableReplicas.orValue(0) == 1 && object.status.?updatedReplicas.orValue(0) == 1
+      - that: rolloutComplete(object, 1)
         expect: 1 updated and available replica
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
-      - that: size(pods) == 1 && pods[0].spec.priority == __TOP__ - 1
+        found: describeRollout(object)
+      - that: size(ownedPods(object, pods)) == 1 && ownedPods(object, pods)[0].spec.priority == __TOP__ - 1
         expect: one Pod, with a priority one less than the highest user-defined value
-        found: pods.map(p, "priority " + string(p.spec.priority))
+        found: ownedPods(object, pods).map(p, "priority " + string(p.spec.priority))
   - id: others-kept
     kind: unchanged
     title: Deployment hold is unchanged
@@ -109,6 +111,8 @@ checks:
       - that: begin.all(b, objects.exists(o, o.metadata.name == b.metadata.name && o.value == b.value && o.?globalDefault.orValue(false) == b.?globalDefault.orValue(false) && o.?preemptionPolicy.orValue("") == b.?preemptionPolicy.orValue("") && o.?description.orValue("") == b.?description.orValue("")))
         expect: the original PriorityClasses and values
         found: 'objects.map(o, o.metadata.name + "=" + string(o.value) + (o.?globalDefault.orValue(false) ? " (global default)" : ""))'
+exemptions:
+  - {proof: findings, scripts: [class-deleted.sh], reason: The finding lists the remaining classes.}
 explanation: |
   When a Pod does not fit on any node, the scheduler looks for a node where it would fit after removing Pods with a lower priority. It
   preempts as few Pods as possible, lowest priority first, and records a `Preempted` event for each. Here it preempts a `hold` Pod,

@@ -52,12 +52,15 @@ checks:
     conditions:
       - that: object.spec.template.spec.containers[0].?startupProbe.?tcpSocket.hasValue() || size(object.spec.template.spec.containers[0].startupProbe.?exec.?command.orValue([])) > 0 || object.spec.template.spec.containers[0].startupProbe.httpGet.path in ["__ALIVE__", "__READY__"]
         expect: a startup probe on the port or an endpoint from the log
+        main: true
         found: 'object.spec.template.spec.containers[0].?startupProbe.hasValue() ? object.spec.template.spec.containers[0].startupProbe.?httpGet.?path.orValue("a gRPC probe") : "no startup probe"'
       - that: object.spec.template.spec.containers[0].startupProbe.periodSeconds == 5
         expect: a startup probe that runs every 5 seconds
+        main: true
         found: 'object.spec.template.spec.containers[0].?startupProbe.hasValue() ? "every " + string(object.spec.template.spec.containers[0].startupProbe.periodSeconds) + " seconds" : "no startup probe"'
       - that: object.spec.template.spec.containers[0].startupProbe.periodSeconds * object.spec.template.spec.containers[0].startupProbe.failureThreshold + object.spec.template.spec.containers[0].startupProbe.?initialDelaySeconds.orValue(0) == 150
         expect: a total of 150 seconds for startup
+        main: true
         found: 'object.spec.template.spec.containers.map(c, has(c.startupProbe) ? string(c.startupProbe.periodSeconds * c.startupProbe.failureThreshold + c.startupProbe.?initialDelaySeconds.orValue(0)) + " seconds" : "no startup probe")[0]'
   - id: two-questions
     kind: object
@@ -70,12 +73,14 @@ checks:
     conditions:
       - that: size(object.spec.template.spec.containers[0].livenessProbe.?exec.?command.orValue([])) > 0 || object.spec.template.spec.containers[0].livenessProbe.httpGet.path == "__ALIVE__"
         expect: a liveness probe on the endpoint that fails when the application hangs
+        main: true
         found: 'object.spec.template.spec.containers[0].?livenessProbe.hasValue() ? object.spec.template.spec.containers[0].livenessProbe.?httpGet.?path.orValue("a probe without an HTTP path") : "no liveness probe"'
       - that: object.spec.template.spec.containers[0].livenessProbe.periodSeconds == 5 && object.spec.template.spec.containers[0].livenessProbe.failureThreshold == 3
         expect: a liveness probe every 5 seconds with a failure threshold of 3
         found: 'object.spec.template.spec.containers.map(c, has(c.livenessProbe) ? "every " + string(c.livenessProbe.periodSeconds) + " seconds with a threshold of " + string(c.livenessProbe.failureThreshold) : "no liveness probe")[0]'
       - that: size(object.spec.template.spec.containers[0].readinessProbe.?exec.?command.orValue([])) > 0 || object.spec.template.spec.containers[0].readinessProbe.httpGet.path == "__READY__"
         expect: a readiness probe on the endpoint that fails when the application cannot serve traffic
+        main: true
         found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? object.spec.template.spec.containers[0].readinessProbe.?httpGet.?path.orValue("a probe without an HTTP path") : "no readiness probe"'
       - that: object.spec.template.spec.containers[0].readinessProbe.periodSeconds == 5 && object.spec.template.spec.containers[0].readinessProbe.failureThreshold == 1
         expect: a readiness probe every 5 seconds with a failure threshold of 1
@@ -96,9 +101,9 @@ checks:
     within: 80
     hold: 30
     conditions:
-      - that: size(objects) == 1 && objects[0].status.?containerStatuses.orValue([]).all(c, c.ready && c.restartCount == 0)
+      - that: size(objects) == 1 && containerStatuses(objects[0]).all(c, c.ready && c.restartCount == 0)
         expect: 1 ready Pod with 0 restarts
-        found: 'objects.map(p, p.status.?containerStatuses.orValue([]).map(c, (c.ready ? "ready" : "not ready") + " (restarts: " + string(c.restartCount) + ")").join(", "))'
+        found: 'objects.map(p, containerStatuses(p).map(c, (c.ready ? "ready" : "not ready") + " (restarts: " + string(c.restartCount) + ")").join(", "))'
   - id: jam
     kind: converge
     title: The container is restarted when it hangs
@@ -117,9 +122,9 @@ checks:
         found: the application has not finished starting
     within: 40
     conditions:
-      - that: size(objects) == 1 && objects[0].status.?containerStatuses.orValue([]).exists(c, c.restartCount == 1)
+      - that: size(objects) == 1 && containerStatuses(objects[0]).exists(c, c.restartCount == 1)
         expect: 1 Pod with 1 restart after the application hangs
-        found: 'objects.map(p, p.status.?containerStatuses.orValue([]).map(c, "restarts: " + string(c.restartCount)).join(", "))'
+        found: 'objects.map(p, containerStatuses(p).map(c, "restarts: " + string(c.restartCount)).join(", "))'
   - id: pressure
     kind: converge
     title: The Pod gets no traffic while it is not ready
@@ -141,12 +146,12 @@ checks:
     within: 15
     hold: 40
     conditions:
-      - that: size(objects) == 1 && objects[0].?endpoints.orValue([]).all(e, !e.conditions.?ready.orValue(false))
+      - that: size(objects) == 1 && endpoints(objects[0]).all(e, !e.ready)
         expect: no ready endpoints while the application cannot serve traffic
         found: 'size(objects) == 0 ? "no EndpointSlice for Service boiler" : "the Pod is still a ready endpoint"'
-      - that: size(pods) == 1 && pods[0].status.?containerStatuses.orValue([]).all(c, c.restartCount == 0)
+      - that: size(pods) == 1 && containerStatuses(pods[0]).all(c, c.restartCount == 0)
         expect: 1 Pod with 0 restarts while the application cannot serve traffic
-        found: 'pods.map(p, p.status.?containerStatuses.orValue([]).map(c, "restarts: " + string(c.restartCount)).join(", "))'
+        found: 'pods.map(p, containerStatuses(p).map(c, "restarts: " + string(c.restartCount)).join(", "))'
 explanation: |
   A startup probe suspends the other two probes until it succeeds once. This allows a long startup while keeping the liveness probe
   strict afterward. A long `initialDelaySeconds` on the liveness probe is a poor substitute, because the full delay applies even when

@@ -51,14 +51,17 @@ checks:
     conditions:
       - that: size(object.spec.limits.filter(l, l.type == "Container")) == 1
         expect: one item of type Container
+        main: true
         found: object.spec.limits.map(l, l.type)
       - that: >-
           object.spec.limits.exists(l, l.type == "Container" && quantity(l.defaultRequest.cpu) == quantity("__CPU__m") && quantity(l.defaultRequest.memory) == quantity("128Mi"))
         expect: a default request of __CPU__m CPU and 128Mi memory
+        main: true
         found: object.spec.limits.filter(l, l.type == "Container").map(l, l.?defaultRequest.?cpu.orValue("no") + " CPU and " + l.?defaultRequest.?memory.orValue("no") + " memory")
       - that: >-
           object.spec.limits.exists(l, l.type == "Container" && quantity(l.default.cpu) == quantity("300m") && quantity(l.default.memory) == quantity("256Mi"))
         expect: a default limit of 300m CPU and 256Mi memory
+        main: true
         found: object.spec.limits.filter(l, l.type == "Container").map(l, l.?default.?cpu.orValue("no") + " CPU and " + l.?default.?memory.orValue("no") + " memory")
   - id: replicas
     kind: converge
@@ -72,14 +75,14 @@ checks:
     with:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 4 && object.spec.replicas == 4
+      - that: replicas(object).available == 4 && object.spec.replicas == 4
         expect: 4 available replicas
-        found: object.status.?availableReplicas.orValue(0)
+        found: replicas(object).available
       - that: object.spec.template.spec.containers.all(c, size(c.?resources.?requests.orValue({})) == 0 && size(c.?resources.?limits.orValue({})) == 0)
         expect: no requests or limits in the Deployment's Pod template
         found: '"the Pod template sets its own resources"'
       - that: >-
-          pods.all(p, p.spec.containers.all(c, quantity(c.resources.requests.cpu) == quantity("__CPU__m") && quantity(c.resources.requests.memory) == quantity("128Mi") &&
+          ownedPods(object, pods).all(p, p.spec.containers.all(c, quantity(c.resources.requests.cpu) == quantity("__CPU__m") && quantity(c.resources.requests.memory) == quantity("128Mi") &&
           quantity(c.resources.limits.cpu) == quantity("300m") && quantity(c.resources.limits.memory) == quantity("256Mi")))
         expect: Pods that have the required default requests and limits
         found: '"Pods that were created with other values"'

@@ -1,5 +1,8 @@
 // The app's dependencies, which the CLI supplies: the session and a shell for the terminal.
+import type { SavedShell } from '#practice/session/terminal/index.ts';
+import type { WhyFunction } from './text/why.ts';
 import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/labs/index.ts';
+import type { DisputeReport } from '#practice/session/review/index.ts';
 import type {
   LabCommandHandler,
   LabCommandResult,
@@ -78,9 +81,13 @@ export interface AppDeps {
   session: Session;
   /** Does slow work in another process. */
   background: Pick<BackgroundRunner, 'prepare' | 'runReviewJob' | 'stop'>;
+  /** While the app is idle, it leaves the cluster alone, as if it were closed. */
+  setIdle(isIdle: boolean): void;
   /** The Kubernetes version of new clusters and of the built-in labs. */
   kubernetes: string;
   /** Returns an observer for the cluster in use. */
+  /** `shell` is the one in which the user has typed `cka-lab why`. */
+  openWhy(shell?: SavedShell): WhyFunction;
   observeCluster(): AppClusterObserver;
   /** Returns the terminal tabs of the current lab, task or sandbox in their saved state. */
   openTabs(options?: ShellOptions): TabShells;
@@ -103,6 +110,8 @@ export interface AppDeps {
   now(): number;
   /** Saves a report as a new file on the user's computer and resolves to its path. */
   saveReport(report: ExamReport): Promise<string>;
+  /** Saves the bug report of a dispute as a new file in the user's home directory, and returns its name. */
+  saveDispute(report: DisputeReport): string;
   /** The explanatory messages, in the user's language. */
   readonly translations: Translations;
 }

@@ -44,6 +44,8 @@ export interface AppScreen {
   readonly parent?: AppScreen;
   /** Whether the screen shows a clock and must be redrawn every second. */
   readonly ticks?: boolean;
+  /** Whether the cluster must keep running although the user presses no key. */
+  readonly showsCluster?: boolean;
   /** Whether the screen guides the user and controls where the cluster components are stopped. */
   readonly leads?: boolean;
   /** Whether the screen exists only while an exam is in progress. */
@@ -165,7 +167,7 @@ export interface App {
   read(page: PagerPage): void;
   closePage(): void;
   toggleHelp(): void;
-  /** With `isYesDefault`, Enter also confirms. Do not set it if the action discards work or costs points. */
+  /** With `isYesDefault`, Enter also confirms. Do not set it if the action discards work or ends a test. */
   confirm(text: string, yes: () => void, isYesDefault?: boolean): void;
   /** Shows a message in the footer until the next key press. */
   showMessage(message: string): void;

@@ -58,6 +58,7 @@ export {
 } from './logFiles.ts';
 export { linesOfEntry, appendJournalEntry, lastOccurrenceOf, readJournal } from './journal.ts';
 export {
+  kernelBootSteps,
   loadModule,
   normalizeModuleName,
   listSysctlFiles,
@@ -105,6 +106,7 @@ export {
   reservedPids,
 } from './processes.ts';
 export {
+  additionalSchedulerName,
   findRunOfProgram,
   hasUncheckedApiClient,
   invalidateRunIndex,
@@ -178,6 +180,7 @@ export {
   exitStatusName,
   stopUnit,
   type UnitExit,
+  hasBadSetting,
 } from './units.ts';
 export { capabilityMask, capabilityNames, hasCapability } from './capabilities.ts';
 export { uidOf } from './users.ts';
@@ -189,3 +192,4 @@ export {
   kubeletReleaseOf,
   kubeletVersionOf,
 } from './release.ts';
+export { programFilesByPackage } from './disk/packageFiles.ts';

@@ -4,6 +4,7 @@ import { textBefore } from '#lib/strings.ts';
 import { readHostKubeconfig } from './kubeconfig.ts';
 import { parseTime } from '#lib/json.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
+import { findStrictDecodingError } from '#kubernetes/componentconfig/decode.ts';
 import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { decodeKubeconfig, loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { hasValidCertificates, loadCABundle } from '#kubernetes/componentconfig/pem.ts';
@@ -33,7 +34,13 @@ import { logSettingNotices } from './settingNotices.ts';
 import { findFlagValueError } from '#lib/settings/flagValues.ts';
 
 /** Why the kubelet fails to start: its error message, or the path of a missing executable. */
-type StartupError = { message: string } | { noProgram: string };
+type StartupError = { message: string; subject?: StartupSubject | undefined } | { noProgram: string };
+
+/** What a failed check examined. `path` is the file, or the runtime's endpoint. */
+interface StartupSubject {
+  check: 'config' | 'clientCA' | 'kubeconfig' | 'swap' | 'runtime';
+  path: string;
+}
 
 const program = '/usr/bin/kubelet';
 const defaultRuntimeEndpoint = 'unix:///run/containerd/containerd.sock';
@@ -60,7 +67,7 @@ const knownFlags = new Set(
   ),
 );
 
-const failed = (err: string): StartupError => ({ message: err });
+const failed = (message: string, subject?: StartupSubject): StartupError => ({ message, subject });
 
 /** Flags that take a number. */
 const numericFlags = new Set(['healthz-port', 'max-pods', 'pods-per-core', 'port', 'read-only-port', 'v']);
@@ -108,12 +115,17 @@ function validateNodeLabels(text = ''): string | undefined {
 const decodeError = (host: HostState, path: string): string | undefined =>
   tryLoad(() => decodeKubeconfig(path, (file) => readFile(host, file))).error;
 
-/** Whether the kubeconfig has credentials that are present and not expired. */
+/** Whether the kubeconfig has a server, and credentials that are present and not expired. */
 function isUsable(host: HostState, path: string, now: Instant): boolean {
   const access = readHostKubeconfig(host, path);
   const isKnown =
     access?.token !== undefined || (hasValidCertificates(access?.certificate ?? '') && isPem(access?.key));
-  return isKnown && decodeError(host, path) === undefined && expiredIn(host, path, now) === undefined;
+  return (
+    isKnown &&
+    Boolean(access?.server) &&
+    decodeError(host, path) === undefined &&
+    expiredIn(host, path, now) === undefined
+  );
 }
 
 /** The expiry time of a kubeconfig's client certificate if it has expired. Undefined if it is valid or unreadable. */
@@ -145,11 +157,12 @@ function validateRuntimeEndpoint(host: HostState, endpoint: string): StartupErro
     : `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`;
   return failed(
     `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint ${JSON.stringify(endpoint)}: ${error}`,
+    { check: 'runtime', path: endpoint },
   );
 }
 
 /** Returns undefined if the kubelet can start. */
-function findStartupError(host: HostState, argv: readonly string[], now: Instant): StartupError | undefined {
+export function findStartupError(host: HostState, argv: readonly string[], now: Instant): StartupError | undefined {
   if (host.runtime === 'hollow') return undefined;
   const [path = ''] = argv;
   if (path !== program && programNameAt(host, path) !== 'kubelet') return { noProgram: path };
@@ -160,7 +173,7 @@ function findStartupError(host: HostState, argv: readonly string[], now: Instant
   const labelError = validateNodeLabels(flags.get('node-labels'));
   if (labelError) return failed(labelError);
   const read = loadKubeletConfig(host, flags.get('config'));
-  if (!('config' in read)) return read;
+  if (!('config' in read)) return failed(read.message, { check: 'config', path: flags.get('config') ?? '' });
   const gateError =
     findFeatureGateError(release, flags.get('feature-gates')) ??
     findFeatureGateError(release, read.config.featureGates);
@@ -168,7 +181,7 @@ function findStartupError(host: HostState, argv: readonly string[], now: Instant
   const { config } = read;
   const ca = flags.get('client-ca-file') ?? config.authentication?.x509?.clientCAFile;
   const caError = ca && tryLoad(() => loadCABundle('client-ca-bundle', ca, (path) => readFile(host, path))).error;
-  if (caError) return failed(`failed to run Kubelet: ${caError}`);
+  if (caError) return failed(`failed to run Kubelet: ${caError}`, { check: 'clientCA', path: ca });
   const [kubeconfig, bootstrap] = [flags.get('kubeconfig'), flags.get('bootstrap-kubeconfig')];
   if (kubeconfig && !isUsable(host, kubeconfig, now)) {
     const error = bootstrap
@@ -177,10 +190,17 @@ function findStartupError(host: HostState, argv: readonly string[], now: Instant
     if (error)
       return failed(
         `failed to run Kubelet: ${bootstrap ? 'unable to load bootstrap kubeconfig' : 'invalid kubeconfig'}: ${error}`,
+        { check: 'kubeconfig', path: kubeconfig },
       );
   }
   const mistrusted = kubeconfig && validateKubeconfigCa(host, kubeconfig);
-  if (mistrusted) return failed(mistrusted);
+  if (mistrusted) return failed(mistrusted, { check: 'kubeconfig', path: kubeconfig });
+  const mode = flags.get('authorization-mode') ?? (config.authorization?.mode || 'Webhook');
+  if (mode !== 'Webhook' && mode !== 'AlwaysAllow')
+    return failed(`failed to run Kubelet: unknown authorization mode ${mode}`, {
+      check: 'config',
+      path: flags.get('config') ?? '',
+    });
   const resourceError = resourceSettingsError(flags, config);
   if (resourceError) return failed(`failed to run Kubelet: ${resourceError}`);
   const swaps = host.kernel?.swaps ?? [];
@@ -191,6 +211,7 @@ function findStartupError(host: HostState, argv: readonly string[], now: Instant
     ];
     return failed(
       `failed to run Kubelet: running with swap on is not supported, please disable swap! or set --fail-swap-on flag to false. /proc/swaps contained: [${table.join(' ')}]`,
+      { check: 'swap', path: swaps.join(', ') },
     );
   }
   return validateRuntimeEndpoint(
@@ -213,7 +234,8 @@ function portTaken(host: HostState, now: Instant): number | undefined {
  */
 function logUnusableKubeconfig(host: HostState, now: Instant): void {
   const path = kubeletFlagsOf(host).get('kubeconfig') ?? '';
-  const unreadable = readFile(host, path) === undefined ? undefined : decodeError(host, path);
+  const read = (file: string): string | undefined => readFile(host, file);
+  const unreadable = read(path) === undefined ? undefined : tryLoad(() => loadKubeconfig(path, read)).error;
   if (unreadable)
     logKubeletMessage(host, now, 'E', 'bootstrap.go:241', 'Unhandled Error', {
       err: `unable to read existing bootstrap client config from ${path}: ${unreadable}`,
@@ -225,6 +247,13 @@ function logUnusableKubeconfig(host: HostState, now: Instant): void {
   logKubeletMessage(host, now, 'E', 'bootstrap.go:266', 'Unhandled Error', { err, logger: 'UnhandledError' });
 }
 
+/** The kubelet ignores unknown fields, so this line is the only clue to a misspelled one. */
+function logUnknownFields(host: HostState, now: Instant): void {
+  const err = findStrictDecodingError(readKubeletConfigFile(host), 'KubeletConfiguration');
+  if (err)
+    logKubeletMessage(host, now, 'I', 'codec.go:103', 'Using lenient decoding as strict decoding failed', { err });
+}
+
 /**
  * Starts the kubelet and writes its startup log to the journal. On failure, returns the exit code and systemd's
  * messages.
@@ -233,6 +262,7 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
   const argv = host.processes.kubelet ?? [];
   const startupError = findStartupError(host, argv, now);
   if (startupError && 'noProgram' in startupError) return buildSpawnFailure('kubelet', startupError.noProgram);
+  logUnknownFields(host, now);
   // Errors in the flags and the configuration are detected first, before the version is logged.
   const own = host.packages?.kubelet?.version.replace(/-.*$/, '');
   if (own) host.kubeletVersion = `v${own}`;

@@ -19,7 +19,7 @@ export type { TaskFamily, TaskLevel } from './generated/family.ts';
 export { listTaskFamilies } from './generated/families.ts';
 export { formatGeneratedId, type GeneratedOptions, parseGeneratedId } from './generated/id.ts';
 export { generateTask, outlineGeneratedTask, pickGeneratedTask } from './generated/index.ts';
-export { gradeLab, gradeOnRealCluster, canGradeOnRealCluster, type RealClusterWorld } from './grade.ts';
+export { gradeLab, gradeOnRealCluster, canGradeOnRealCluster, isQuickCheck, type RealClusterWorld } from './grade.ts';
 export { generateIncident, incidentMinutes, outlineIncident } from './incidents/generate.ts';
 export { matchesOutput } from './incidents/health/observe.ts';
 export { formatIncidentId, maxIncidentSeed, parseIncidentId } from './incidents/id.ts';
@@ -34,7 +34,7 @@ export type {
   PlannedFault,
 } from './incidents/types.ts';
 export { failedLabs } from './failed.ts';
-export { type MistakeCategory, classifyMistakes } from './mistakes.ts';
+export { classifyMistakes } from './mistakes.ts';
 export {
   type DocsLink,
   type ExamDomain,
@@ -67,7 +67,6 @@ export {
   type StudyGoal,
   normalizeProgress,
   type DrillRun,
-  validateProgress,
   type LabRecord,
   mergeProgress,
   createEmptyProgress,
@@ -80,9 +79,11 @@ export {
   type SavedTerminalState,
   ensureLabRecord,
 } from './progress.ts';
-export { repairDurations } from './durations.ts';
-export type { LabAttempt, TaskHelp } from './attempt.ts';
-export { findRecentHelp, helpDuration, helpOf, isUnaided } from './help.ts';
+export { validateProgress } from './progressSchema.ts';
+export { isPlausibleTime, repairDurations } from './durations.ts';
+export { upgradeLegacyProgress } from './legacy/index.ts';
+export type { LabAttempt, SavedResult } from './attempt.ts';
+export type { SavedOutline } from './outline.ts';
 export { captureBaselines, captureLabSnapshot } from './captureSnapshot.ts';
 export { createLabMatcher } from './search.ts';
 export { labSchema, resolveCheckAliases } from './schema.ts';

@@ -45,7 +45,7 @@ describe('help', () => {
     expect(overview.match(/^\S.*:$/gm)).toEqual([
       'Options:',
       'Labs:',
-      'Drills and exams:',
+      'Tests, drills, and exams:',
       'Progress and learning:',
       'Open the app:',
       'Work with the cluster:',
@@ -167,7 +167,7 @@ describe('status and the short forms', () => {
       mode: 'lab',
       lab: {
         ...{ id, title, domain, competency, difficulty, minutes, directory },
-        ...{ solved: false, time: expect.any(Number), hintsShown: 0, realCluster: false },
+        ...{ mode: 'practice', solved: false, time: expect.any(Number), hintsShown: 0, realCluster: false },
       },
       exam: null,
     });

@@ -161,7 +161,7 @@ dr-uncordon, target 9 s
 Mark the node \`node02\` as schedulable again.
 candidate@base:~$ k uncordon controlplane
 node/controlplane already uncordoned
-✗ Not yet. Node node02: Expected: a schedulable node. Found: node02 is cordoned.
+✗ Not yet. Node node02: Expected: a schedulable node. Found: node02 is cordoned (spec.unschedulable is true).
 candidate@base:~$ ?
 ✗ Skipped. Type the solution once to continue:
   k uncordon node02
@@ -270,7 +270,7 @@ it('a check that never fails is a warning, and does not change the exit status',
   const idle = `  - {id: idle, kind: absent, title: T, why: W., weight: 5, resource: secrets, namespace: orchard, expect: none}`;
   writeFileSync(file, readFileSync(file, 'utf8').replace('weight: 60', 'weight: 55').replace('checks:', `$&\n${idle}`));
   const tested = type('cka-lab lab test storage/st-idle');
-  expect(tested).toContain('\nPASS  after two hours, with test Pods, values 1: 100 points\n');
+  expect(tested).toContain('\nPASS  after two hours, with test Pods, with test objects, values 1: 100 points\n');
   expect(
     tested
       .split('\n')

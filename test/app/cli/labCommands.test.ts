@@ -67,7 +67,6 @@ Cluster Architecture, Installation & Configuration · 4 minutes · namespace shi
 ${renderPlainMarkdown(lab.task)}${['', ...docsLinkLines(lab.docs, inEnglish({ width: 110, theme: plainTheme }))].join('\n')}
 
 Working directory: ~/work/ca-rbac-sa-deployer
-Once you change something, your first check counts as your submission. A hint costs 20 points, and the solution 100.
 Run \`cka-lab shell\` to open a shell in this directory with the simulated kubectl, k, helm, ssh, and scp.
 Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
 `);
@@ -81,33 +80,36 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     const [account, permissions, binding, nothingElse] = lab.checks;
     const forbidden = (resource: string): string =>
       `Expected: ServiceAccount crane-bot can create ${resource}.apps in namespace shipyard Found: the request is forbidden`;
+    const noBinding =
+      'Cause: ClusterRole workload-creator would allow the request, but no binding grants it to ServiceAccount shipyard/crane-bot. Where: a new RoleBinding';
     expect(collapseWhitespace(type('cka-lab check'))).toBe(
       collapseWhitespace(`${lab.title}
       10/10 ✓ passed ${account?.title}
       0/40 ✗ failed ${permissions?.title}
         ${['deployments', 'statefulsets', 'daemonsets'].map(forbidden).join(' ')}
-        Why: ${permissions?.why}
+        ${noBinding}
       0/15 ✗ failed ${binding?.title}
         Expected: RoleBinding crane-bot in namespace shipyard Found: it does not exist
-        Why: ${binding?.why}
+        Why it matters: ${binding?.why}
       0/35 ✗ failed ${nothingElse?.title}
         ${forbidden('deployments')}
-        Why: ${nothingElse?.why}
+        ${noBinding}
       10 of 100 points (time 0:00, target 4:00)
-      Your submission counts as 10 points toward your readiness.
       Related documentation:
         cka-lab docs rbac ${pageTitle('rbac')}
       => 1`),
     );
 
     // Shows a hint and awards full points for the complete solution.
-    expect(type('cka-lab hint')).toBe(`Hint 1 of ${lab.hints.length}\n${renderPlainMarkdown(lab.hints[0] ?? '')}\n`);
+    expect(collapseWhitespace(type('cka-lab hint'))).toBe(
+      collapseWhitespace(`Hint 1 of ${lab.hints.length}
+      ServiceAccount shipyard/crane-bot is not allowed to create deployments in namespace shipyard. See for yourself:
+      kubectl auth can-i create deployments.apps -n shipyard --as=system:serviceaccount:shipyard:crane-bot`),
+    );
     type(
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
     );
-    expect(type('cka-lab check')).toBe(
-      `${solvedScreen(lab)}Solved with 1 hint. It counts as 17 points toward your readiness.\n`,
-    );
+    expect(type('cka-lab check')).toBe(solvedScreen(lab));
 
     // The solution is followed by the explanation, the common mistakes and the other solutions.
     const [solution, mistakes, others, related] = type('cka-lab solution').split(
@@ -116,7 +118,11 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     const asItems = (scripts: string[]): string => collapseWhitespace(scripts.join(' ').replace(/(^| )# /g, ' • '));
     expect(solution).toBe(`${lab.solution.trimEnd()}\n\n${renderPlainMarkdown(lab.explanation)}`);
     expect(collapseWhitespace(mistakes ?? '')).toBe(
-      asItems(Object.values(lab.wrong).map((text) => text.split('\n')[0] ?? '')),
+      asItems(
+        Object.values(lab.wrong)
+          .slice(0, 3)
+          .map((text) => text.split('\n')[0] ?? ''),
+      ),
     );
     expect(others?.match(/^• /gm)).toHaveLength(Object.keys(lab.also).length);
     expect(related).toBe(`  cka-lab docs rbac  ${pageTitle('rbac')}\n`);
@@ -324,4 +330,38 @@ describe.skipIf(process.platform === 'win32')('shell', { tags: 'long' }, () => {
       '2> cka-lab: could not start the shell /no/shell (ENOENT)\n=> 1\n',
     );
   });
+});
+
+it('a test is graded once, by whatever ends it, and its result can be disputed', { tags: 'long' }, () => {
+  const run = (line: string): string => type(`cka-lab ${line}`, { env: { CKA_LAB_HOME: join(home, 'modes') } });
+  const countEvidence = (): number => JSON.parse(run('readiness --json')).unseen.tasks;
+  const id = 'gen-rbac-2-1';
+  expect(run('submit')).toBe(
+    '2> cka-lab: No test is in progress. Run `cka-lab test` to start one. In practice, run `cka-lab check` to check your work.\n=> 1\n',
+  );
+  expect(run('test gen-rbac --seed 1').split('\n').slice(-3)).toEqual([
+    'This is a test, with no checks or hints. Run `cka-lab submit` when you are done.',
+    'If you stop it or open something else, it is graded as it is.',
+    '',
+  ]);
+  expect(JSON.parse(run('status --json'))).toMatchObject({ mode: 'lab', lab: { id, mode: 'test' } });
+  expect(run('check')).toBe(
+    '2> cka-lab: A test is in progress, so `cka-lab check` is not available. Run `cka-lab submit` to have the test graded. The task then continues as practice.\n=> 1\n',
+  );
+  expect(run('stop')).toBe(
+    `The test ${id} ended and was graded as it was: 0 of 100 points.\nStopped ${id}. Switched to the sandbox cluster.\n`,
+  );
+  expect(countEvidence()).toBe(1);
+  expect(
+    run('dispute'),
+  ).toBe(`Withdrew the result of the test ${id} (0 of 100 points). It no longer counts toward your estimate. To restore it, run \`cka-lab dispute 1 --undo\`.
+Wrote ~/cka-lab-dispute-${id}.md
+Read the file before you attach it to a bug report.
+`);
+  expect(countEvidence()).toBe(0);
+  expect(run('dispute --undo')).toBe(`Restored the result of the test ${id} (0 of 100 points).\n`);
+  expect(run('test gen-rbac --seed 1').split('\n').at(-2)).toBe(
+    'You have recently seen this task or one like it, so it opened as practice and not as a test.',
+  );
+  expect([JSON.parse(run('status --json')).lab.mode, countEvidence()]).toEqual(['practice', 1]);
 });

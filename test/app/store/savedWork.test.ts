@@ -1,4 +1,5 @@
 // Work that was saved stays saved: editor writes, two windows, a moved lab home, and a disk that cannot be written.
+// @module-tag long
 import fs, { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
@@ -281,7 +282,7 @@ describe('progress', () => {
     expect(write).toHaveBeenCalledOnce();
     const lines = readFileSync(join(home, 'progress/progress.json'), 'utf8').split('\n');
     expect(lines.map((line) => JSON.parse(line))).toEqual([
-      { 'cka-lab': 5, checksum: expect.any(Number), at: expect.any(Number) },
+      { 'cka-lab': 6, checksum: expect.any(Number), at: expect.any(Number) },
       new ProgressFile(home).read(),
     ]);
   });

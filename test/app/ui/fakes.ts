@@ -102,7 +102,9 @@ function fakeSession(now: () => number): Session {
       return change({
         lab,
         directory: '/work',
+        mode: 'practice',
         timeUsed: 65_000,
+        isPaused: false,
         hintsShown: [],
         hintsLeft: 2,
         solved: false,
@@ -110,8 +112,6 @@ function fakeSession(now: () => number): Session {
       });
     },
     taskShown: () => {},
-    costs: () => ({ check: 'submission', available: 100, hint: 20, solution: 100, isUnseen: true }),
-    outcome: () => undefined,
     terminal: () => undefined,
     check: (): LabScore => ({
       points: 60,
@@ -271,7 +271,9 @@ export function fakeMachine(): AppDeps & {
   return {
     session,
     background: { prepare() {}, runReviewJob: () => Promise.reject(new Error('there is no process')), stop() {} },
+    setIdle: () => {},
     observeCluster: lookOn,
+    openWhy: () => () => ({ steps: [], cause: undefined, state: 'healthy', subject: 'pod/web', base: 'base' }),
     shell,
     clock,
     openTabs: () => {
@@ -294,6 +296,7 @@ export function fakeMachine(): AppDeps & {
     tutorial,
     now,
     translations: loadTranslations('en'),
+    saveDispute: () => 'dispute.md',
     saveReport: async () => '/home/me/report.md',
   };
 }

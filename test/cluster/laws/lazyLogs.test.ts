@@ -1,5 +1,6 @@
 // A property test: logs that are read once at the end, from a cluster that is saved and loaded after every change, equal
 // logs that are read every simulated second. A script that has exited has logged its last line.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { runScript } from '#practice/session/scripts/userScript.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
@@ -72,7 +73,7 @@ const readExitCodes = (cluster: Cluster): string[] =>
 for (let seed = 0; seed < 30; seed++)
   it(
     `logs do not depend on when they are read, seed ${seed}`,
-    seed < 2 ? quickTier : seed < 8 ? ciTier : fullTier(seed),
+    seed < 1 ? quickTier : seed < 8 ? ciTier : fullTier(seed),
     () => {
       const [lazy, eager] = [runSchedule(seed, reloadAfterChanges), runSchedule(seed, readEverySecond)];
       const logs = readLogs(lazy);

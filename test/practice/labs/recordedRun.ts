@@ -78,7 +78,7 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
   let stderr = '';
   for (const line of splitScript(script, (text) => terminal.wantsMore(text))) {
     statesBefore.push(packCluster(state));
-    const program = recordLine({ directory: home, cluster }, terminal, { line }, (show) =>
+    const program = recordLine({ directory: home, cluster, clusterId: lab.id }, terminal, { line }, (show) =>
       terminal.script(line, {
         out: show,
         err: (text) => {
@@ -92,7 +92,8 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
   attempts.close(state);
   const review = (checks: Lab['checks']): AttemptReview => {
     const record = attempts.read(id);
-    attempts.read = () => ({ ...record, setup: { ...record.setup, template: { ...lab, checks } } });
+    // A review also runs the lab's known mistakes, which no assertion here reads.
+    attempts.read = () => ({ ...record, setup: { ...record.setup, template: { ...lab, checks, wrong: {} } } });
     const key = JSON.stringify([lab.id, checks]);
     // The first saved state is the starting state, unless the script waited before its first change.
     const isShared = new RecordedAttempt(store, attempts, id).timeline.steps[0]?.change !== undefined;

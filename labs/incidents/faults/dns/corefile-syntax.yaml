@@ -4,6 +4,7 @@ layer: dns
 skills: [dns-failures, coredns]
 title: The Corefile has an unknown directive
 symptom: outage
+observed: {as: failing-requests}
 inject:
   - kubectl get configmap coredns -n kube-system -o yaml | sed 's/loadbalance/loadbalancer/' | kubectl replace -f -
   - kubectl delete pods -n kube-system -l k8s-app=kube-dns --wait=false
@@ -13,5 +14,8 @@ evidence:
 repair: |
   kubectl get configmap coredns -n kube-system -o yaml | sed 's/loadbalancer/loadbalance/' | kubectl replace -f -
   kubectl rollout restart deployment coredns -n kube-system
+candidates:
+  delete-line:
+    right: The plugin only shuffles the records of a response.
 explanation: >-
   CoreDNS exits at startup and logs the line that it cannot parse. The plugin is named `loadbalance`.

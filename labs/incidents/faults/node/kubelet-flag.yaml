@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet]
 title: The kubelet is started with a flag that was removed
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__
@@ -17,6 +18,9 @@ repair: |
   ssh __NODE__ "sudo sed -i 's/--network-plugin=cni//' /etc/default/kubelet"
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+candidates:
+  delete-line:
+    right: The line has no other argument.
 explanation: >-
   The kubelet exits on an unknown flag. `systemctl cat kubelet` lists the environment files from which it gets its
   arguments.

@@ -4,6 +4,7 @@ layer: policy
 skills: [service-failures, network-policies]
 title: A NetworkPolicy allows the Service port instead of the Pod port
 symptom: outage
+observed: {as: failing-requests}
 needs: [network-policy]
 inject:
   - |
@@ -15,6 +16,11 @@ evidence:
 repair: |
   kubectl patch networkpolicy __TIER__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/ingress/0/ports/0/port", "value": 8080}]'
+candidates:
+  delete-field:
+    wrong: The rule then allows every port.
+  delete-item:
+    wrong: The rule then allows every port.
 explanation: >-
   A NetworkPolicy applies after the Service address has been translated, so it must allow the port of the container,
   8080.

@@ -4,6 +4,7 @@ layer: policy
 skills: [inspect-resources, pod-security]
 title: An admission webhook that fails closed has no backend
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
 inject:
   - |
@@ -30,6 +31,9 @@ evidence:
 repair: |
   kubectl delete validatingwebhookconfiguration image-policy
   kubectl rollout restart deployment __TIER__ -n __NS__
+candidates:
+  delete-object:
+    right: A webhook without a backend enforces nothing.
 explanation: >-
   The namespace `policy-system` no longer exists, but its webhook configuration is cluster-scoped and was left behind.
   With `failurePolicy: Fail`, the API server rejects every request that it cannot send to the webhook.

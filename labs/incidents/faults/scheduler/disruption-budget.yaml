@@ -4,6 +4,7 @@ layer: scheduler
 skills: [inspect-resources, node-maintenance]
 title: A PodDisruptionBudget allows no disruptions
 symptom: drain
+observed: {as: eviction-refused}
 changes: [deployment]
 inject:
   - |-
@@ -15,6 +16,9 @@ repair: |
   kubectl scale deployment __FRONT__ -n __NS__ --replicas=3
 wrong:
   - kubectl delete pdb __FRONT__ -n __NS__
+candidates:
+  delete-field:
+    wrong: A budget without a number protects no Pod.
 explanation: >-
   The budget requires two available Pods, and the Deployment has exactly two, so every eviction is refused. A third
   replica allows a drain without weakening the guarantee.

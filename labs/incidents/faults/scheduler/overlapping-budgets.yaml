@@ -4,6 +4,7 @@ layer: scheduler
 skills: [inspect-resources, node-maintenance]
 title: Two PodDisruptionBudgets select the same Pods
 symptom: drain
+observed: {as: eviction-refused}
 changes: [deployment]
 inject:
   - kubectl create pdb web-tier -n __NS__ --selector=app=__FRONT__ --max-unavailable=1
@@ -14,6 +15,9 @@ repair: |
   kubectl delete pdb web-tier -n __NS__
 also:
   - kubectl delete pdb __FRONT__ -n __NS__
+candidates:
+  delete-object:
+    right: The other budget still protects the Pods.
 explanation: >-
   The Eviction API refuses a Pod that has more than one budget, even if each of them would allow the eviction. Keep
   the budget that belongs to the application, `__FRONT__`.

@@ -4,6 +4,7 @@ layer: scheduler
 skills: [pod-failures, resources]
 title: The resource requests of a Pod fit on no node
 symptom: rollout
+observed: {as: rollout-stuck, subject: __TIER__}
 changes: [deployment]
 inject:
   - kubectl set resources deployment __TIER__ -n __NS__ -c __TIER__ --requests=cpu=20
@@ -12,6 +13,9 @@ evidence:
   pattern: Insufficient cpu
 repair: |
   kubectl set resources deployment __TIER__ -n __NS__ -c __TIER__ --requests=cpu=20m
+candidates:
+  delete-field:
+    wrong: Without a request, no CPU is reserved for the container.
 explanation: >-
   The container requests 20 CPUs instead of 20 millicores (`20m`). The scheduler compares requests, not actual usage,
   with what each node has left.

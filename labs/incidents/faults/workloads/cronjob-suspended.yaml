@@ -4,6 +4,7 @@ layer: workloads
 skills: [inspect-resources, jobs]
 title: The CronJob is suspended
 symptom: job
+observed: {as: job-incomplete}
 changes: [job]
 inject:
   - |-
@@ -13,5 +14,8 @@ evidence:
   pattern: ' True '
 repair: |
   kubectl patch cronjob __JOB__ -n __NS__ -p '{"spec": {"suspend": false}}'
+candidates:
+  delete-field:
+    right: A CronJob is not suspended by default.
 explanation: >-
   A suspended CronJob creates no Jobs and reports no error.

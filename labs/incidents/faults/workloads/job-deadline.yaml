@@ -4,7 +4,12 @@ layer: workloads
 skills: [inspect-resources, jobs]
 title: The deadline of a Job expires before its Pod can finish
 symptom: job
+observed: {as: job-incomplete}
 changes: [job]
+mayChange:
+  - {object: CronJob __JOB__, field: ^activeDeadlineSeconds, to: '\d'}
+mustKeep:
+  - {object: CronJob __JOB__, field: '^activeDeadlineSeconds|^(command of )?container prepare'}
 inject:
   - |
     kubectl patch cronjob __JOB__ -n __NS__ \
@@ -17,6 +22,9 @@ evidence:
 repair: |
   kubectl patch cronjob __JOB__ -n __NS__ \
     -p '{"spec": {"jobTemplate": {"spec": {"activeDeadlineSeconds": 300}}}}'
+candidates:
+  delete-addition:
+    wrong: The Job loses its deadline and its preparation step.
 explanation: >-
   The Jobs fail with the reason `DeadlineExceeded`. `activeDeadlineSeconds` limits a whole Job to 10 seconds, but its
   init container alone takes 20.

@@ -4,7 +4,13 @@ layer: workloads
 skills: [pod-failures, jobs, pods]
 title: A second container keeps a Job from completing
 symptom: job
+observed: {as: job-incomplete}
 changes: [job]
+mayChange:
+  - {object: CronJob __JOB__, field: ^command of container log-agent, to: while|until}
+  - {object: CronJob __JOB__, field: ^command of container __JOB__, to: 'psql.*select version|curl.*http://__STORE__'}
+mustKeep:
+  - {object: CronJob __JOB__, field: '^(command of )?container log-agent'}
 inject:
   - |
     kubectl patch cronjob __JOB__ -n __NS__ --type=json \
@@ -20,6 +26,9 @@ repair: |
       {"op": "move", "from": "/spec/jobTemplate/spec/template/spec/containers/1",
        "path": "/spec/jobTemplate/spec/template/spec/initContainers/0"}]'
   kubectl delete jobs -n __NS__ -l app=__JOB__
+candidates:
+  delete-addition:
+    wrong: The Job loses its log agent, which can run as a sidecar.
 explanation: >-
   A Job completes only when all of its containers have exited, and `log-agent` never does. As a sidecar, which is an
   init container with `restartPolicy: Always`, it is stopped when the main container exits.

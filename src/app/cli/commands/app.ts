@@ -1,5 +1,6 @@
 // cka-lab without a subcommand: opens the interactive app. Ink is imported lazily so that other commands do not load
 // it.
+import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
 import { BackgroundRunner } from '../../background/runner.ts';
 import { type LabLease, resetCluster } from '../../cluster/index.ts';
@@ -8,10 +9,10 @@ import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { deferWarningsUntilExit } from '../../system/report.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { runInBackground } from '../../cluster/background.ts';
-import { keepAliveInterval } from '../../cluster/clock.ts';
 import { Dashboard } from '../../cluster/dashboard.ts';
 import { closeOrphanedCluster, openDrillLab } from '../../session/diskSessionStore.ts';
 import { TutorialWatcher } from '../../cluster/tutorialWatcher.ts';
+import { userHomeDirectory } from '../../system/home.ts';
 import { saveAsNewFile } from '../../system/newFile.ts';
 import { ClusterPoller } from '../../cluster/clusterPoller.ts';
 import { readPreferences, savePreferences } from '../../store/preferences.ts';
@@ -21,6 +22,9 @@ import { newTerminal, Session } from '#practice/session/labs/index.ts';
 import type { AppDeps } from '../../ui/appDeps.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
+import { explainForUser } from '#practice/session/why/index.ts';
+import { createWhyCaller } from '../../shell/whyCaller.ts';
+import { saveDisputeReport } from '../text/disputeText.ts';
 import type { AddCommand } from './types.ts';
 import { getChosenRelease } from '../../content/release.ts';
 import { removeTree } from '../../system/remove.ts';
@@ -60,6 +64,18 @@ const createLazyDrillShellOpener: typeof createDrillShellOpener = (lease) => {
   };
 };
 
+/** The drill cluster is created on first use, and removed on exit. */
+function createDrillLeaseOpener(): () => LabLease {
+  let drills: LabLease | undefined;
+  return () => {
+    if (drills) return drills;
+    const opened = openDrillLab();
+    process.once('exit', () => removeTree(opened.directory));
+    drills = opened;
+    return opened;
+  };
+}
+
 /**
  * Builds the app's interface to the user's computer. The session and the terminals share leases, so each cluster is
  * loaded only once.
@@ -67,24 +83,20 @@ const createLazyDrillShellOpener: typeof createDrillShellOpener = (lease) => {
 export function createAppEnvironment(language?: string): AppDeps {
   const release = getChosenRelease();
   const lease = openUserLab(reconcilesPerWrite);
-  let drills: LabLease | undefined;
   // Translations load on first use, but an explicit language loads now so that an unknown one fails immediately.
   let translations: Translations | undefined = language === undefined ? undefined : loadTranslations(language);
-  const drillLease = (): LabLease => {
-    if (drills) return drills;
-    const opened = openDrillLab();
-    process.once('exit', () => removeTree(opened.directory));
-    drills = opened;
-    return opened;
-  };
+  const drillLease = createDrillLeaseOpener();
   closeOrphanedCluster(undefined, () => lease);
-  const store = createDiskSessionStore(undefined, lease, drillLease);
+  const getTranslations = (): Translations => {
+    translations ??= loadTranslations(availableLanguages().find((code) => code === readPreferences().language));
+    return translations;
+  };
+  const store = { ...createDiskSessionStore(undefined, lease, drillLease), translations: getTranslations };
   const session = new Session(store);
-  setInterval(() => lease.visit(), keepAliveInterval).unref();
-  runInBackground(lease);
   return {
     session,
     background: new BackgroundRunner(store),
+    setIdle: runInBackground(lease),
     kubernetes: release.name,
     observeCluster: () => new ClusterPoller(lease),
     openDashboard: (changed) => new Dashboard(lease, changed),
@@ -97,6 +109,7 @@ export function createAppEnvironment(language?: string): AppDeps {
       });
     },
     openTabs: createTabsOpener(lease, session),
+    openWhy: (shell) => (target, all) => explainForUser(store, target, createWhyCaller(lease, shell), all),
     readPreferences,
     savePreferences,
     listLanguages: () => new Map(availableLanguages().map((code) => [code, loadTranslations(code).format('language')])),
@@ -114,9 +127,9 @@ export function createAppEnvironment(language?: string): AppDeps {
         reportMarkdown(report, this.translations),
       );
     },
+    saveDispute: (report) => basename(saveDisputeReport(report, userHomeDirectory())),
     get translations() {
-      translations ??= loadTranslations(availableLanguages().find((code) => code === readPreferences().language));
-      return translations;
+      return getTranslations();
     },
   };
 }

@@ -7,6 +7,7 @@ import { cluster } from './cluster.ts';
 import { completion } from './completion.ts';
 import { dashboard } from './dashboard.ts';
 import { demo } from './demo.ts';
+import { dispute } from './dispute.ts';
 import { docs } from './docs.ts';
 import { drill, drills } from './drill.ts';
 import { exam } from './exam.ts';
@@ -38,7 +39,9 @@ import { start } from './start.ts';
 import { status } from './status.ts';
 import { stop } from './stop.ts';
 import { task } from './task.ts';
+import { submit, test } from './test.ts';
 import { tutorial } from './tutorial.ts';
+import { why } from './why.ts';
 import type { AddCommand } from './types.ts';
 
 export const commands: readonly AddCommand[] = [
@@ -51,12 +54,16 @@ export const commands: readonly AddCommand[] = [
   task,
   check,
   skip,
+  why,
   hint,
   solution,
   review,
   reset,
   stop,
-  helpSection('Drills and exams'),
+  helpSection('Tests, drills, and exams'),
+  test,
+  submit,
+  dispute,
   drills,
   drill,
   exam,

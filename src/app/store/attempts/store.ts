@@ -16,10 +16,11 @@ import type {
   StateKey,
 } from '#practice/session/review/record.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
-import { replaceFile, writeDurably, writeFileAtomically } from '../atomicWrite.ts';
+import { replaceFile, writeWholeFile, writeFileAtomically } from '../atomicWrite.ts';
 import { ensureDirectory, isDiskFull, toDiskError, withDiskErrors } from '../../system/disk.ts';
-import { currentOrigin, isSameSimulator, type SaveOrigin } from '../format.ts';
-import { packCluster, unpackCluster } from '../pack.ts';
+import { currentOrigin, isSupportedFormat, type SaveOrigin } from '../format.ts';
+import { packCluster } from '../pack.ts';
+import { decodeSavedCluster } from '../savedCluster.ts';
 import {
   appendEvent,
   attemptDirectory,
@@ -45,15 +46,21 @@ const maxTotalSize = 200 * 1024 * 1024;
 
 interface SavedHeader {
   format: number;
-  /** The program that packed the states. */
+  /** The program that created the record. A later one may have added states to it. */
   by: SaveOrigin;
   header: AttemptHeader;
 }
+
+/** A grade is valid only for the build that computed it, because an update may change the grader or the simulator. */
+type SavedGrade = StateGrade & Pick<SaveOrigin, 'build'>;
 
 const damagedError = (id: number, part: string): SessionError =>
   new SessionError(
     `The record of attempt ${id} is damaged (cannot read its ${part}). Run \`cka-lab review delete ${id}\` to delete it.`,
   );
+
+/** Every line of a record has a checksum, so a power failure can damage only that record. */
+const unflushed = { isDurable: false };
 
 const encodeValue = (value: unknown): Buffer => Buffer.from(encodeLine(value));
 
@@ -110,10 +117,10 @@ export class DiskAttemptStore implements AttemptStore {
       transaction.replaceDirectory(this.pathOf(id), (staged) => {
         chmodSync(staged, 0o700);
         mkdirSync(fileVersionsDirectory(staged));
-        writeDurably(join(staged, 'header'), [encodeValue(saved)]);
-        writeDurably(join(staged, 'setup'), [encodeValue(setup)]);
+        writeWholeFile(join(staged, 'header'), [encodeValue(saved)], unflushed);
+        writeWholeFile(join(staged, 'setup'), [encodeValue(setup)], unflushed);
         const events = captureFiles(staged, transaction.locate(this.workDirectoryOf(place)));
-        writeDurably(journalPath(staged), events.map(encodeValue));
+        writeWholeFile(journalPath(staged), events.map(encodeValue), unflushed);
       });
       for (const old of this.listExpired(ids, about)) transaction.remove(this.pathOf(old));
     });
@@ -208,11 +215,18 @@ export class DiskAttemptStore implements AttemptStore {
     const { events, hasGaps } = decodeJournal(journal?.toString() ?? '');
     if (!journal || events.length === 0) throw damagedError(id, 'journal');
     const isTruncated = journal.length >= maxJournalSize;
-    return { header, setup, events, hasGaps, isTruncated, isRestorable: isSameSimulator(by) };
+    return { header, setup, events, hasGaps, isTruncated, isRestorable: isSupportedFormat(by.format) };
+  }
+
+  readEvents(id: number): readonly AttemptEvent[] | undefined {
+    const journal = ignoreErrors(() => readFileSync(journalPath(this.pathOf(id))));
+    return journal && journal.length < maxJournalSize ? decodeJournal(journal.toString()).events : undefined;
   }
 
   readState(id: number, key: StateKey): ClusterState | undefined {
-    return ignoreErrors(() => unpackCluster(readStateLines(this.pathOf(id), key)));
+    return ignoreErrors(() =>
+      decodeSavedCluster({ lines: readStateLines(this.pathOf(id), key), by: this.readSavedHeader(id).by }),
+    );
   }
 
   readFile(id: number, name: string, version: FileVersion): string | undefined {
@@ -221,11 +235,21 @@ export class DiskAttemptStore implements AttemptStore {
   }
 
   readGrades(id: number): Record<string, StateGrade> {
-    return this.readValue(this.pathOf(id, 'grades')) ?? {};
+    const saved = this.readValue<Record<string, SavedGrade>>(this.pathOf(id, 'grades')) ?? {};
+    const canRecompute = ignoreErrors(() => isSupportedFormat(this.readSavedHeader(id).by.format));
+    return Object.fromEntries(
+      Object.entries(saved).flatMap(([key, { build, ...grade }]) =>
+        canRecompute && build !== currentOrigin.build ? [] : [[key, grade]],
+      ),
+    );
   }
 
   saveGrades(id: number, grades: Readonly<Record<string, StateGrade>>): void {
-    ignoreErrors(() => writeFileAtomically(this.pathOf(id, 'grades'), encodeValue(grades)));
+    const { build } = currentOrigin;
+    const saved = Object.entries(grades).map(([key, grade]): [string, SavedGrade] => [key, { ...grade, build }]);
+    ignoreErrors(() =>
+      writeFileAtomically(this.pathOf(id, 'grades'), encodeValue(Object.fromEntries(saved)), unflushed),
+    );
   }
 
   remove(id: number): void {

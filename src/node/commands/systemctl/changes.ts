@@ -1,6 +1,7 @@
 // The systemctl subcommands that change state: which units run, and which start at boot.
 import { getOwn } from '#lib/json.ts';
 import {
+  hasBadSetting,
   readUnitDefinition,
   unitFileNameOf,
   fragmentPathOf,
@@ -18,6 +19,7 @@ import {
   wantedBy,
 } from '#linux/host/index.ts';
 import { signalName } from '#linux/shell/index.ts';
+import { bootUnitStateOf, switchBootUnit } from './bootUnits.ts';
 import { isRoot, type SystemctlContext, authRequiredMessage, printDiagnostic, type SystemctlVerb } from './context.ts';
 import { swapUnits, switchSwap } from './otherUnits.ts';
 
@@ -37,6 +39,11 @@ function warnOfChange({ host, call }: SystemctlContext, unit: string): void {
 const startErrors: Readonly<Record<UnitStartError, { text(verb: string, unit: string): string; status: number }>> = {
   masked: { text: (verb, unit) => `Failed to ${verb} ${unit}: Unit ${unit} is masked.`, status: 1 },
   'not-found': { text: (verb, unit) => `Failed to ${verb} ${unit}: Unit ${unit} not found.`, status: 5 },
+  'bad-setting': {
+    text: (verb, unit) =>
+      `Failed to ${verb} ${unit}: Unit ${unit} has a bad unit file setting.\nSee system logs and 'systemctl status ${unit}' for details.`,
+    status: 1,
+  },
   'too-often': {
     text: (_, unit) =>
       `Job for ${unit} failed because the control process exited with error code.\n${formatDetailsHint(unit)}`,
@@ -65,7 +72,7 @@ function checkExecutable({ host, machine }: SystemctlContext, unit: string): voi
 }
 
 function startOne(context: SystemctlContext, unit: string, verb: string): number {
-  if (switchSwap(context, unit, true)) return 0;
+  if (switchSwap(context, unit, true) || switchBootUnit(context, unit, true)) return 0;
   warnOfChange(context, unit);
   const fault = startUnit(context.host, unit, context.machine.now());
   if (!fault) {
@@ -77,7 +84,7 @@ function startOne(context: SystemctlContext, unit: string, verb: string): number
 }
 
 function stopOne(context: SystemctlContext, unit: string): number {
-  if (switchSwap(context, unit, false)) return 0;
+  if (switchSwap(context, unit, false) || switchBootUnit(context, unit, false)) return 0;
   if (!isLoaded(context, unit)) {
     printDiagnostic(context, `Failed to stop ${unitFileNameOf(unit)}: Unit ${unitFileNameOf(unit)} not loaded.`);
     return 5;
@@ -88,8 +95,10 @@ function stopOne(context: SystemctlContext, unit: string): number {
 }
 
 function restartOne(context: SystemctlContext, unit: string): number {
+  switchBootUnit(context, unit, false);
   const state = unitFileState(context.host, unit);
-  if (state !== undefined && state !== 'masked') stopUnit(context.host, unit, context.machine.now());
+  if (state !== undefined && state !== 'masked' && !hasBadSetting(context.host, unit))
+    stopUnit(context.host, unit, context.machine.now());
   return startOne(context, unit, context.verb);
 }
 
@@ -166,7 +175,10 @@ function disableOne(context: SystemctlContext, unit: string): boolean {
 }
 
 function maskOne(context: SystemctlContext, unit: string): boolean {
-  const isGenerated = unit === 'swap.target' || swapUnits(context).some(({ name }) => name === unit);
+  const isGenerated =
+    unit === 'swap.target' ||
+    bootUnitStateOf(context.host, unit) !== undefined ||
+    swapUnits(context).some(({ name }) => name === unit);
   if (fragmentPathOf(context.host, unit) === undefined && !isGenerated)
     printDiagnostic(context, `Unit ${unitFileNameOf(unit)} does not exist, proceeding anyway.`);
   const known = context.host.files[adminUnitFilePath(unit)];

@@ -2,7 +2,6 @@
 // cluster.
 import { PreparationError, runSetupStep } from '../prepare.ts';
 import type { LabCluster } from '../labCluster.ts';
-import { keptField } from './client.ts';
 import { conditionNotMet, createConditionObserver, expressionsOf } from './condition.ts';
 import type {
   CheckContext,
@@ -30,7 +29,6 @@ export interface ConvergeSpec extends ObjectCheckSpec {
   /** The conditions must become true within `within` seconds and stay true for `hold` seconds. */
   within?: number;
   hold?: number;
-  kept?: boolean;
 }
 
 const defaults = { within: 60, hold: 10 };
@@ -73,9 +71,11 @@ export const firstField: JsonSchema = {
   },
 };
 
-/** The last line of an error, without klog lines such as kubectl's discovery retries. */
-const lastErrorLine = (stderr: string): string | undefined =>
-  stderr.split('\n').findLast((line) => line.trim() !== '' && !/^[EWI]\d{4} /.test(line));
+/** klog lines such as kubectl's discovery retries, and the closing line of kubeadm. */
+const errorNoise = /^([EWI]\d{4} |To see the stack trace)/;
+
+export const lastErrorLine = (stderr: string): string | undefined =>
+  stderr.split('\n').findLast((line) => line.trim() !== '' && !errorNoise.test(line));
 
 /**
  * Runs the commands of `first`. A failure is reported without the command, which belongs to the grader and not to the
@@ -92,7 +92,9 @@ export function runTestSteps(
       runSetupStep(step.run, copy, files);
     } catch (error) {
       if (!(error instanceof PreparationError)) throw error;
-      return { expected: step.expect, found: step.found ?? lastErrorLine(error.reason) ?? conditionNotMet };
+      const message = lastErrorLine(error.reason.replace(/^command terminated with exit code \d+$/m, ''));
+      const found = step.found && message ? `${step.found} (${message})` : (step.found ?? message);
+      return { expected: step.expect, found: found ?? lastErrorLine(error.reason) ?? conditionNotMet };
     }
   }
   return undefined;
@@ -111,7 +113,6 @@ export const converge: CheckKind<ConvergeSpec> = {
   protects: ({ kept }) => kept === true,
   fields: {
     ...objectFields,
-    kept: keptField,
     first: firstField,
     within: {
       type: 'integer',

@@ -1,12 +1,15 @@
 // The `file` check: parses a file that the user wrote and evaluates its meaning rather than its exact text.
 import { builtInResources } from '#kubernetes/apis/resources.ts';
+import { errorMessage } from '#lib/errors.ts';
 import { editDistance } from '#lib/formats/editDistance.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { toCel } from '../cel.ts';
 import { type HostState, listDirectory, readFile as readOn } from '#linux/host/index.ts';
 import { findLabHost, listLabHosts, resolveLabHostname, type LabCluster } from '../labCluster.ts';
+import { keptField } from './client.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
+import { shortenText } from './differences.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { buildUserKustomization } from './kustomization.ts';
 import { type CheckTarget, resolveWithVariables, withField } from './target.ts';
@@ -18,6 +21,7 @@ export interface FileSpec extends CheckSpec {
   nameKind?: string;
   with?: Record<string, CheckTarget>;
   conditions: CheckCondition[];
+  kept?: boolean;
 }
 
 export const normalizeLines = (text: string): string[] =>
@@ -33,6 +37,18 @@ function parseYamlIfValid(text: string): Json {
     return undefined;
   }
 }
+
+function describeYamlError(text: string): string {
+  try {
+    parseYaml(text);
+    return 'the file has no YAML document';
+  } catch (error) {
+    return `the file cannot be parsed: ${errorMessage(error).split('\n')[0]}`;
+  }
+}
+
+const describeWords = (words: readonly string[]): string =>
+  `${words.length} words: ${shortenText(words.join(' '), 80)}`;
 
 const isHeader = (line: string): boolean => /^[A-Z][A-Z-]*$/.test(line);
 
@@ -124,6 +140,7 @@ export function reportUnwrittenFile(text: string | undefined, path: string, worl
 export const file: CheckKind<FileSpec> = {
   kind: 'file',
   description: 'An answer file; conditions see its content as `value`',
+  protects: ({ kept }) => kept === true,
   fields: {
     path: {
       type: 'string',
@@ -142,6 +159,7 @@ export const file: CheckKind<FileSpec> = {
     },
     with: withField,
     conditions: conditionsField,
+    kept: keptField,
   },
   required: ['path', 'as', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),
@@ -163,8 +181,8 @@ export const file: CheckKind<FileSpec> = {
     if (value === undefined)
       return [
         as === 'word'
-          ? { expected: `a single value in ${expected}`, found: `${text.trim().split(/\s+/).length} words` }
-          : { expected: `valid YAML in ${expected}`, found: 'the file cannot be parsed' },
+          ? { expected: `a single value in ${expected}`, found: describeWords(text.trim().split(/\s+/)) }
+          : { expected: `valid YAML in ${expected}`, found: describeYamlError(text) },
       ];
     const build = as === 'kustomization' ? buildUserKustomization(path, { world, readFile }) : { objects: [] };
     if ('error' in build) return [{ expected: `a kustomization that builds in ${expected}`, found: build.error }];

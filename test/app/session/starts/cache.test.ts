@@ -1,4 +1,5 @@
 // Tests when a session uses a prepared starting state, and that the cache can be lost or damaged at any time.
+// @module-tag long
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -152,8 +153,10 @@ it('preparing again replaces a state that is about to expire, while opening stil
   home.store.findLab = () => played;
   const request = home.session.starts.ofLab(played.id);
   prepareStart(home.store, request);
-  prepareStart(home.store, request);
-  passTime(50_000);
+  const renewAfter = prepareStart(home.store, request);
+  passTime(renewAfter - 5000);
+  expect(prepareStart(home.store, request)).toBeLessThanOrEqual(5000);
+  passTime(10_000);
   home.session.start(played.id);
   expect(home.setups).toBe(1);
   prepareStart(home.store, request);

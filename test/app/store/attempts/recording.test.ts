@@ -3,6 +3,7 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, utime
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { decodeLine, encodeLine, maxJournalSize } from '#app/store/attempts/journal.ts';
+import { currentSaveFormat } from '#app/store/format.ts';
 import { kubectl } from '#app/run/kubectl.ts';
 import { AttemptFixture } from './fixture.ts';
 
@@ -23,7 +24,9 @@ it('reviews an attempt in progress and after it, and retries it as practice', as
   const { session } = user;
   await user.type('# not a command', 'k get cm prices', 'k get cm prices -n shop', 'k create cm offers');
   user.wait(3 * 3600);
-  await user.type(solve, 'cd /tmp; name=prices', 'k delete cm $name -n shop');
+  await user.type(solve);
+  user.wait(300);
+  await user.type('cd /tmp; name=prices', 'k delete cm $name -n shop');
   const commands = [
     'k get cm prices: 1, 0',
     'k get cm prices -n shop: 0, 0',
@@ -47,7 +50,8 @@ it('reviews an attempt in progress and after it, and retries it as practice', as
     ['never reached', null],
     ['broken', 6],
   ]);
-  expect([minutesOf(time.longestPause?.duration ?? 0), time.longestPause?.before]).toEqual([180, 4]);
+  // The three hours were time away, and not a pause in the work.
+  expect([minutesOf(time.longestPause?.duration ?? 0), time.longestPause?.before]).toEqual([5, 5]);
   expect(solution).toContain('kubectl create configmap offers');
   expect([...session.reviews.review(1)]).toEqual([]);
 
@@ -229,7 +233,7 @@ it('reports damaged, foreign and full records, and never fails a command', async
     expect(user.review('1')).toMatchObject({ points: null, notices: [expect.stringMatching(/^Some states/)] }),
   );
   withHeader({ format: 2 }, () => expect(() => user.review('1')).toThrow('recorded by a newer version of cka-lab'));
-  const otherRelease = { by: { format: 3, version: '0.0.1' } };
+  const otherRelease = { by: { format: currentSaveFormat + 1, version: '9.0.0' } };
   withHeader(otherRelease, () => {
     expect(user.summarize('1')).toEqual([`${solve}: 0, null`]);
     expect(user.review('1').notices).toEqual([expect.stringMatching(/^Another version/)]);

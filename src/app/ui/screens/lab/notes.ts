@@ -4,6 +4,7 @@ import { renderMarkdown } from '../../text/markdown.ts';
 import { formatHintTitle } from '../../text/task.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { wrapSpans } from '../../text/wrap.ts';
+import { listReasons, renderLikelyMistake } from '../pager/checks.ts';
 import { type NotePart, optionalRank, type TaskNote } from '../work/fit.ts';
 
 /** In a small pane, the titles of all failed checks take precedence over their findings. */
@@ -21,7 +22,7 @@ function renderResult(result: CheckResult, { width, theme, translations }: TextS
     wrapSpans([{ text: `${translations.format(key)} `, style: theme.quiet }, { text: printable(text) }], width - 2).map(
       (line) => `  ${line}`,
     );
-  const { findings, output, why } = result;
+  const { findings, output, cause } = result;
   const [finding] = findings;
   const findingLines = [
     ...(finding ? [...wrap('check.expected', finding.expected), ...wrap('check.found', finding.found)] : []),
@@ -30,12 +31,13 @@ function renderResult(result: CheckResult, { width, theme, translations }: TextS
   return [
     { lines: heading, rank: ranks.failed },
     { lines: findingLines, rank: ranks.finding },
-    { lines: why ? wrap('check.why', why) : [], rank: ranks.why },
+    { lines: listReasons(result).flatMap((reason) => wrap(...reason)), rank: cause ? ranks.finding : ranks.why },
   ];
 }
 
 /** Failed checks come first. */
-export function scoreNote({ points, passed, results }: LabScore, summary: string, style: TextStyle): TaskNote {
+export function scoreNote(score: LabScore, summary: string, style: TextStyle): TaskNote {
+  const { points, passed, results } = score;
   const { width, theme, translations } = style;
   const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
   const ordered = [...results.filter(isFailed), ...results.filter((result) => !isFailed(result))];
@@ -44,6 +46,7 @@ export function scoreNote({ points, passed, results }: LabScore, summary: string
     title: passed ? theme.strong(theme.success(title)) : theme.warning(title),
     parts: [
       ...(summary ? [{ lines: wrapSpans([{ text: summary, style: theme.strong }], width), rank: ranks.summary }] : []),
+      { lines: renderLikelyMistake(score, style), rank: ranks.finding },
       ...ordered.flatMap((result) => renderResult(result, style)),
     ],
   };
@@ -53,7 +56,7 @@ export function scoreNote({ points, passed, results }: LabScore, summary: string
 export const hintNotes = (hints: readonly string[], total: number, style: TextStyle): TaskNote[] =>
   hints
     .map((hint, index) => ({
-      title: style.theme.strong(formatHintTitle(index + 1, total, style.translations)),
+      title: style.theme.strong(formatHintTitle(index + 1, total && Math.max(total, hints.length), style.translations)),
       parts: [{ lines: renderMarkdown(hint, style.width, style.theme), rank: ranks.summary }],
     }))
     .reverse();

@@ -1,7 +1,8 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
-import { type CheckResult, checkStatusOf, printable } from '#practice/session/labs/index.ts';
+import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/labs/index.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
+import { wrapSpans } from '../../text/wrap.ts';
 
 /** Maximum number of findings to list; the rest are only counted. */
 const maxFindings = 3;
@@ -11,14 +12,24 @@ const detailIndent = 10;
 const labelWidth = 10;
 
 function renderDetail(text: string, { width, translations }: TextStyle, key?: string): string[] {
-  const label = key === undefined ? '' : fitToWidth(translations.format(key), labelWidth);
+  const name = key === undefined ? '' : `${translations.format(key)} `;
+  const label = name && fitToWidth(name, Math.max(labelWidth, widthOf(name)));
   const mark = ' '.repeat(detailIndent) + label;
   return hangIndent(mark, wrapText(printable(text), width - widthOf(mark)));
 }
 
+/** The key of the label and the text of each line. The fixed text may describe another mistake, so a cause replaces it. */
+export function listReasons({ cause, why }: CheckResult): [key: string, text: string][] {
+  if (!cause) return why ? [['check.why', why]] : [];
+  return [
+    ['why.output.cause', cause.text],
+    ['why.output.where', cause.where],
+  ];
+}
+
 function renderDetails(result: CheckResult, style: TextStyle): string[] {
   const { translations } = style;
-  const { findings, why } = result;
+  const { findings } = result;
   const status = checkStatusOf(result);
   if (status === 'passed') return [];
   if (status === 'not scored') return renderDetail(translations.format('check.deferred'), style);
@@ -31,7 +42,7 @@ function renderDetails(result: CheckResult, style: TextStyle): string[] {
         ...renderDetail(found, style, 'check.found'),
       ]),
     ...(count > 0 ? renderDetail(translations.format('check.more', { count }), style) : []),
-    ...(why ? renderDetail(why, style, 'check.why') : []),
+    ...listReasons(result).flatMap(([key, text]) => renderDetail(text, style, key)),
   ];
 }
 
@@ -46,11 +57,23 @@ export function renderCheckResult(result: CheckResult, style: TextStyle): string
   }[checkStatusOf(result)];
   return [
     ...hangIndent(
-      `${`${points}/${weight}`.padStart(7)} ${mark} `,
+      `${`${result.notScored ? '-' : points}/${weight}`.padStart(7)} ${mark} `,
       wrapText(title, width - titleIndent).map(theme.strong),
     ),
     ...renderDetails(result, style),
     ...(result.output ? renderDetail(result.output, style, 'check.output') : []),
     '',
+  ];
+}
+
+/** The known mistake that matches, and the pointer to `why`. Returns no lines if there is neither. */
+export function renderLikelyMistake(
+  { likelyMistake, suggestsWhy }: LabScore,
+  { width, theme, translations }: TextStyle,
+): string[] {
+  const label = { text: `${translations.format('check.likelyMistake')} `, style: theme.warning };
+  return [
+    ...(likelyMistake === undefined ? [] : wrapSpans([label, { text: printable(likelyMistake) }], width)),
+    ...(suggestsWhy ? wrapText(translations.format('why.output.suggestion'), width) : []),
   ];
 }

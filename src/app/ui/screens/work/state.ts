@@ -22,6 +22,8 @@ export interface Assignment extends Pick<ShellOptions, 'follow'>, Pick<TerminalO
   readonly text: string;
   /** Selects the pages at which the documentation opens. */
   readonly lab?: Pick<Lab, 'pages' | 'competency' | 'skills'>;
+  /** A test has no help: `why` is not offered, and the user must find the right page. */
+  readonly isTest?: boolean;
   /** True if there is no task to solve. */
   readonly isFree?: boolean;
   /** The first line of the task in a full-screen editor, where the header is not visible. Defaults to the title. */
@@ -36,11 +38,11 @@ export interface Assignment extends Pick<ShellOptions, 'follow'>, Pick<TerminalO
   compactLines?(style: TextStyle, height: number): readonly string[];
   /** Shows the components below the text in the side-by-side layout, if the text fits and the pane is wide enough. */
   readonly showsComponents?: boolean;
-  /** A sentence above the footer, such as what the keys cost. */
+  /** A sentence above the footer, such as the next item of the day. */
   readonly status?: string;
   /** Text for the right end of the header. */
   readonly clock?: string;
-  /** The work screen adds its own actions, which use the letters `a`, `i`, `o`, `t`, `w` and the digits. */
+  /** The work screen adds its own actions, which use the letters `a`, `i`, `o`, `t`, `w`, `y` and the digits. */
   actions(): readonly Action[];
   /** Returns the subcommands of `cka-lab` at the prompt. Without it, the program does not exist. */
   commands?(): LabCommands;

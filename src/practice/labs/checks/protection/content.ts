@@ -1,4 +1,4 @@
-// Separates what a user wrote in an object from what the cluster maintains, and reduces it to a few hashes.
+// Separates what a user wrote in an object from what the cluster maintains.
 import { deepCopy, isObject, type Json, withoutNulls } from '#lib/json.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -9,11 +9,12 @@ import type { ProtectedSelection } from './spec.ts';
 const systemAnnotation =
   /^((kubectl|deployment|pv|volume|volume\.beta|volumes|node\.alpha|batch|endpoints)\.kubernetes\.io|(cni\.)?projectcalico\.org|flannel\.alpha\.coreos\.com)\/|^deprecated\.daemonset\./;
 
-/** Visits the fields at a path, in which `*` matches every key or index, and a key may contain dots. */
+/** Visits the fields at a path, in which `*` matches every key or index, `name=web` an item, and a key may contain dots. */
 function visitPath(value: Json, path: string, visit: (parent: Json, key: string) => void): void {
   if (typeof value !== 'object' || value === null) return;
   for (const key of Object.keys(value)) {
-    const step = path === '*' || path.startsWith('*.') ? '*' : key;
+    const literal = Array.isArray(value) && path.startsWith('name=') ? `name=${value[Number(key)]?.name}` : key;
+    const step = path === '*' || path.startsWith('*.') ? '*' : literal;
     if (path === step) visit(value, key);
     else if (path.startsWith(`${step}.`)) visitPath(value[key], path.slice(step.length + 1), visit);
   }
@@ -56,12 +57,12 @@ function userContentOf(object: KubeObject, ignored: readonly string[]): Json {
 
 export const hashValue = (value: Json): string => fnv32(toCanonicalJson(value)).toString(36);
 
-/** Returns a hash for each protected field or, by default, for each field of the first two levels. */
-export function hashFields(
+/** Returns the values of each protected path or, by default, each field of the first two levels. */
+export function readProtectedFields(
   object: KubeObject,
   { fields, ignore = [] }: ProtectedSelection,
   pending: readonly string[],
-): Record<string, string> {
+): Record<string, Json> {
   const content = userContentOf(object, [...ignore, ...pending]);
   const valuesAt = (path: string): Json[] => {
     const values: Json[] = [];
@@ -73,7 +74,5 @@ export function hashFields(
     Object.entries<Json>(content).flatMap(([key, value]): [string, Json][] =>
       isObject(value) ? Object.entries(value).map(([inner, field]) => [`${key}.${inner}`, field]) : [[key, value]],
     );
-  return Object.fromEntries(
-    entries.flatMap(([path, value]) => (value === undefined ? [] : [[path, hashValue(value)]])),
-  );
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }

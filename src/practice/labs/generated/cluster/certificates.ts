@@ -72,8 +72,16 @@ function renewCertificate({ certificate: { name, file, role } }: CertificatesSpe
     ],
     run: onHost(host, `sudo kubeadm certs renew ${name}`),
     wrong: [
-      taskScript('all', 'Renews all certificates.', onHost(host, 'sudo kubeadm certs renew all')),
-      taskScript('other', 'Renews another certificate.', onHost(host, 'sudo kubeadm certs renew etcd-peer')),
+      taskScript(
+        'all',
+        'You renewed all certificates instead of only the one that the task names.',
+        onHost(host, 'sudo kubeadm certs renew all'),
+      ),
+      taskScript(
+        'other',
+        'You renewed a different certificate than the one that the task names.',
+        onHost(host, 'sudo kubeadm certs renew etcd-peer'),
+      ),
     ],
     hint: '`kubeadm certs renew --help` describes each certificate.',
     explanation: `${code(`kubeadm certs renew ${name}`)} signs a new certificate with the existing CA, and keeps its subject and names.`,
@@ -96,7 +104,7 @@ function listNameChecks(dnsName: string): TaskCheck[] {
         { that: `"${dnsName}" in ${sans('host.files')}`, expect: `the name ${dnsName}`, found: sans('host.files') },
         {
           that: `${sans('old')}.filter(name, !(name in ${sans('host.files')})) == []`,
-          expect: 'no previous name missing',
+          expect: 'no previous name missing from apiserver.crt',
         },
       ],
     },
@@ -137,18 +145,20 @@ function addName({ dnsName }: CertificatesSpec): Subtask {
     wrong: [
       taskScript(
         'renew',
-        'Renews the certificate, which keeps its names.',
+        'You only renewed the certificate, which keeps its old names instead of adding the new one.',
         onHost(host, 'sudo kubeadm certs renew apiserver'),
       ),
       taskScript(
         'dropped',
-        'Drops the extra names of the old certificate.',
+        'You dropped the extra names of the old certificate.',
         onHost(host, remove, issue(dnsName), restart),
       ),
     ],
     hint: '`kubeadm init phase certs apiserver` creates the certificate if its files do not exist, and has a flag for extra names.',
     explanation:
-      '`kubeadm certs renew` copies the names from the old certificate, so a new name needs `kubeadm init phase certs apiserver`. `--apiserver-cert-extra-sans` must repeat the earlier extra names, here `localhost` and `127.0.0.1`.',
+      '`kubeadm certs renew` copies the names from the old certificate, ' +
+      'so a new name needs `kubeadm init phase certs apiserver`. ' +
+      '`--apiserver-cert-extra-sans` must repeat the earlier extra names, here `localhost` and `127.0.0.1`.',
   };
 }
 
@@ -190,12 +200,12 @@ function reportCertificate({ certificate: { file, role, issuer }, change, report
     wrong: [
       taskScript(
         'field',
-        `Writes the ${isExpiry ? 'start date' : 'subject'} instead.`,
+        `You wrote the ${isExpiry ? 'start date' : 'subject'} instead.`,
         save(file, isExpiry ? 'startdate' : 'subject'),
       ),
       taskScript(
         'file',
-        'Reads another certificate.',
+        'You read a different certificate than the one that the task names.',
         isExpiry ? save('ca.crt', 'enddate') : save(issuer === 'kubernetes' ? 'etcd/ca.crt' : 'ca.crt', 'issuer'),
       ),
     ],
@@ -206,7 +216,10 @@ function reportCertificate({ certificate: { file, role, issuer }, change, report
 
 function buildCertificatesTask(spec: CertificatesSpec): TaskContent {
   const { certificate, change, report } = spec;
-  const shorten = `printf "apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v__K8S_VERSION__\\ncertificateValidityPeriod: 480h0m0s\\n" > /tmp/short.yaml && kubeadm certs renew ${certificate.name} --config /tmp/short.yaml && rm /tmp/short.yaml`;
+  const shorten =
+    `printf "apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: ` +
+    `v__K8S_VERSION__\\ncertificateValidityPeriod: 480h0m0s\\n" > /tmp/short.yaml && ` +
+    `kubeadm certs renew ${certificate.name} --config /tmp/short.yaml && rm /tmp/short.yaml`;
   const context = {
     renew: 'One of the control plane certificates on `controlplane` expires soon.',
     name: `Clients will connect to the API server through the DNS name ${code(spec.dnsName)}.`,

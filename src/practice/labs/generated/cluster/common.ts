@@ -30,9 +30,9 @@ export const isReady: CheckCondition = expectThat(
 );
 
 export const isSchedulable: CheckCondition = expectThat(
-  '!object.spec.?unschedulable.orValue(false)',
+  '!isCordoned(object)',
   'a node that is not cordoned',
-  'the node is cordoned',
+  'the node is cordoned (spec.unschedulable is true)',
 );
 
 /** Reads the lines of a file in a `host` check. A missing file has none. */

@@ -60,7 +60,7 @@ function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
     wrong: [
       taskScript(
         'worker',
-        'Joins the host as a worker node, which adds no redundancy.',
+        'You joined the host as a worker node, which adds no redundancy.',
         removeMember,
         formatJoin(node),
       ),
@@ -69,7 +69,9 @@ function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
     explanation: paragraph(
       action === 'replace' &&
         'kubeadm refuses to join while etcd has an unhealthy member, so `etcdctl member remove` comes first.',
-      'A control plane node needs the CA keys of the cluster. `upload-certs` stores them in an encrypted Secret, and `kubeadm join --control-plane --certificate-key` downloads them and adds the etcd member.',
+      'A control plane node needs the CA keys of the cluster. ' +
+        '`upload-certs` stores them in an encrypted Secret, ' +
+        'and `kubeadm join --control-plane --certificate-key` downloads them and adds the etcd member.',
     ),
   };
 }
@@ -118,8 +120,8 @@ function removeControlPlaneNode(spec: ControlPlaneSpec): Subtask {
     ],
     run: script(drain, reset, remove),
     wrong: [
-      taskScript('no-reset', 'Deletes only the Node object, which leaves the etcd member.', drain, remove),
-      taskScript('no-delete', 'Resets the host, but leaves the Node object.', drain, reset),
+      taskScript('no-reset', 'You deleted only the Node object, which leaves the etcd member.', drain, remove),
+      taskScript('no-delete', 'You reset the host, but left the Node object.', drain, reset),
     ],
     hint: '`kubeadm reset` on a control plane node also removes its etcd member.',
     explanation:
@@ -132,7 +134,10 @@ function buildControlPlaneTask(spec: ControlPlaneSpec): TaskContent {
   const isRemoval = action === 'remove';
   const context = {
     add: `The cluster has two control plane nodes with stacked etcd. The host ${code(node)} has a container runtime and the Kubernetes packages installed.`,
-    replace: `The cluster has three control plane nodes with stacked etcd. ${code(node)} lost its disk, and has been reinstalled with a container runtime and the Kubernetes packages. Its old Node object and etcd member are still registered.`,
+    replace:
+      `The cluster has three control plane nodes with stacked etcd. ` +
+      `${code(node)} lost its disk, and has been reinstalled with a container runtime and the Kubernetes packages. ` +
+      `Its old Node object and etcd member are still registered.`,
     remove: `The cluster has three control plane nodes with stacked etcd. The hardware of ${code(node)} is being retired.`,
   }[action];
   const reset =

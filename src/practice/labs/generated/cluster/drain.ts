@@ -62,8 +62,8 @@ const hasOriginalBudget = expectThat(
 );
 
 function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (TaskCheck | false)[] {
-  const remaining = `pods.filter(p, p.spec.?nodeName.orValue("") == "${node}" && !p.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")).map(p, p.metadata.name)`;
-  const ready = 'object.status.?readyReplicas.orValue(0)';
+  const remaining = `pods.filter(p, nodeName(p) == "${node}" && !ownedBy(p, "DaemonSet")).map(p, p.metadata.name)`;
+  const ready = 'replicas(object).ready';
   const deployment = deploymentTarget(app, namespace);
   const hasBudget = own.includes('budget');
   return [
@@ -78,7 +78,7 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       with: { pods: { resource: 'pods' } },
       within: 45,
       conditions: [
-        expectThat('object.spec.?unschedulable.orValue(false)', 'an unschedulable node', 'the node is schedulable'),
+        expectThat('isCordoned(object)', 'an unschedulable node', 'the node is schedulable'),
         { that: `${remaining} == []`, expect: 'only DaemonSet Pods on the node' },
       ],
     },
@@ -142,16 +142,26 @@ function drainNode(spec: DrainSpec): Subtask {
       wait,
     ),
     wrong: [
-      taskScript('cordon', 'Only cordons the node.', uncordon, `kubectl cordon ${node}`),
+      taskScript(
+        'cordon',
+        'You only cordoned the node, which does not evict its Pods.',
+        uncordon,
+        `kubectl cordon ${node}`,
+      ),
       taskScript(
         'scaled-down',
-        'Empties the node by scaling the Deployment to 0.',
+        'You emptied the node by scaling the Deployment to 0 instead of draining it.',
         `kubectl scale deployment ${app} -n ${namespace} --replicas=0`,
         `${drain} --disable-eviction`,
       ),
-      has('cordoned') && !has('budget') && taskScript('no-room', 'Leaves the other worker node cordoned.', drain),
+      has('cordoned') && !has('budget') && taskScript('no-room', 'You left the other worker node cordoned.', drain),
       has('budget') &&
-        taskScript('bypass', 'Bypasses the PodDisruptionBudget.', uncordon, `${drain} --disable-eviction`),
+        taskScript(
+          'bypass',
+          'You bypassed the PodDisruptionBudget instead of letting the eviction respect it.',
+          uncordon,
+          `${drain} --disable-eviction`,
+        ),
     ],
     hint: has('budget')
       ? '`kubectl get pdb` shows how many disruptions are allowed. You may scale the Deployment.'

@@ -51,7 +51,7 @@ export const tokenCheck: TaskCheck = {
 
 export const tokenViolation = taskScript(
   'endless-token',
-  'Creates a token that never expires.',
+  'You created a token that never expires.',
   onHost('controlplane', 'sudo kubeadm token create --ttl 0'),
 );
 
@@ -67,11 +67,14 @@ export const createNodeCheck = (node: string, isControlPlane: boolean): TaskChec
   conditions: [
     isReady,
     isSchedulable,
-    expectThat(
-      `("node-role.kubernetes.io/control-plane" in object.metadata.labels) == ${isControlPlane}`,
-      `a ${isControlPlane ? 'control plane' : 'worker'} node`,
-      'a node with the other role',
-    ),
+    {
+      ...expectThat(
+        `("node-role.kubernetes.io/control-plane" in object.metadata.labels) == ${isControlPlane}`,
+        `a ${isControlPlane ? 'control plane' : 'worker'} node`,
+        `a node ${isControlPlane ? 'without' : 'with'} the label node-role.kubernetes.io/control-plane`,
+      ),
+      why: 'Only `kubeadm join --control-plane` sets up an API server and an etcd member on the node.',
+    },
   ],
 });
 
@@ -88,7 +91,7 @@ function markNode({ node, mark, team }: JoinSpec): Subtask {
   const text = isLabel ? `team=${team}` : `team=${team}:NoSchedule`;
   const actual = isLabel
     ? 'object.metadata.labels.filter(k, k == "team").map(k, k + "=" + object.metadata.labels[k])'
-    : 'object.spec.?taints.orValue([]).filter(t, t.key == "team").map(t, t.key + "=" + t.?value.orValue("") + ":" + t.effect)';
+    : 'taints(object).filter(t, t.key == "team").map(t, t.key + "=" + t.value + ":" + t.effect)';
   return {
     id: 'mark',
     steps: [`Add the ${mark} ${code(text)} to the node.`],
@@ -108,7 +111,7 @@ function markNode({ node, mark, team }: JoinSpec): Subtask {
     wrong: [
       taskScript(
         'annotation',
-        `Adds an annotation instead of a ${mark}.`,
+        `You added an annotation instead of a ${mark}.`,
         `kubectl annotate node ${node} team=${team}`,
       ),
     ],
@@ -144,7 +147,7 @@ function joinWorker(spec: JoinSpec): Subtask {
         within: 30,
         hold: 0,
         conditions: [
-          expectValue('host.units.containerd.active', 'active', 'an active container runtime'),
+          expectValue('host.units.containerd.active', 'active', 'an active containerd.service'),
           expectValue('host.parameters["net.ipv4.ip_forward"]', '1', 'net.ipv4.ip_forward = 1'),
         ],
       },
@@ -153,14 +156,14 @@ function joinWorker(spec: JoinSpec): Subtask {
     wrong: [
       taskScript(
         'expired',
-        'Uses the saved join command, whose token has expired.',
+        'You used the saved join command, whose token has expired.',
         repairs,
         `ssh ${node} "sudo timeout 20 $(ssh controlplane sudo cat /root/join.sh)"`,
       ),
       mustPersist &&
         taskScript(
           'temporary',
-          'Fixes the host only until the next reboot.',
+          'You fixed the host only until the next reboot.',
           onHost(node, ...temporary),
           formatJoin(node),
         ),

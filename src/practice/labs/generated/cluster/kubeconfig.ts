@@ -1,6 +1,6 @@
 // The goal `kubeconfig`: read and change a kubeconfig file that is not the default one.
 import type { CheckCondition } from '../../checks/condition.ts';
-import { expectThat, expectValue } from '../checks.ts';
+import { expectValue } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
@@ -8,7 +8,7 @@ import { toYaml } from '../manifests.ts';
 import { namespaceNames, neutralNames, userNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, presentItems } from '../text.ts';
+import { code } from '../text.ts';
 
 const actions = ['server', 'contexts', 'namespace', 'user', 'switch'] as const;
 
@@ -60,8 +60,12 @@ function listQuestions({ contexts, clusters, users }: KubeconfigSpec): Record<'s
       answer: serverOf(2),
       run: view(` --minify --context ${contexts[1]}`, '{.clusters[0].cluster.server}'),
       wrong: [
-        taskScript('current', 'Reads the current context.', view(' --minify', '{.clusters[0].cluster.server}')),
-        taskScript('name', 'Writes the name of the cluster.', `echo ${clusters[2]}`),
+        taskScript(
+          'current',
+          'You read the current context instead of the one that the task names.',
+          view(' --minify', '{.clusters[0].cluster.server}'),
+        ),
+        taskScript('name', 'You wrote the name of the cluster instead of the requested value.', `echo ${clusters[2]}`),
       ],
       hint: '`kubectl config view --minify --context NAME` shows only what one context uses.',
       explanation: `The context ${code(contexts[1] ?? '')} refers to the cluster ${code(clusters[2] ?? '')}, whose entry has the URL.`,
@@ -75,8 +79,16 @@ function listQuestions({ contexts, clusters, users }: KubeconfigSpec): Record<'s
       answer: { names: contexts.filter((_, i) => i % 2 === 0) },
       run: view('', `{range .contexts[?(@.context.user=="${users[0]}")]}{.name}{"\\n"}{end}`),
       wrong: [
-        taskScript('all', 'Lists all contexts.', `${config} get-contexts -o name`),
-        taskScript('own', 'Reads the default kubeconfig.', 'kubectl config get-contexts -o name'),
+        taskScript(
+          'all',
+          'You listed all contexts instead of only the requested ones.',
+          `${config} get-contexts -o name`,
+        ),
+        taskScript(
+          'own',
+          'You read the default kubeconfig instead of the file that the task names.',
+          'kubectl config get-contexts -o name',
+        ),
       ],
       hint: '`kubectl config get-contexts` shows the user of each context in the column `AUTHINFO`.',
       explanation: '`kubectl config get-contexts` lists each context with its cluster, user and namespace.',
@@ -116,14 +128,45 @@ function addUser({ clusters, newUser }: KubeconfigSpec): Subtask {
     wrong: [
       taskScript(
         'path',
-        'Uses the name of the file as the token.',
+        'You used the name of the file as the token instead of its content.',
         `${config} set-credentials ${newUser} --token token.txt`,
         context,
       ),
-      taskScript('no-context', 'Adds only the user.', credentials),
+      taskScript('no-context', 'You added the user, but not its context.', credentials),
     ],
     hint: 'Use `kubectl config set-credentials` for the user, and `set-context` for the context.',
     explanation: '`set-credentials` adds a user, which has no effect until a context refers to it.',
+  };
+}
+
+function switchContext({ contexts }: KubeconfigSpec): Subtask {
+  const [, , other = ''] = contexts;
+  return {
+    id: 'switch',
+    steps: [`Make ${code(other)} the current context.`],
+    checks: [
+      {
+        ...fileCheck,
+        id: 'current',
+        title: 'The current context is changed',
+        conditions: [expectValue('value["current-context"]', other, `the current context ${other}`)],
+      },
+    ],
+    run: `${config} use-context ${other}`,
+    wrong: [
+      taskScript(
+        'set-context',
+        'You used `set-context`, which only edits a context.',
+        `${config} set-context ${other}`,
+      ),
+      taskScript(
+        'other',
+        'You selected a different context than the one that the task requires.',
+        `${config} use-context ${contexts[1]}`,
+      ),
+    ],
+    hint: '`kubectl config use-context` changes the current context.',
+    explanation: '`use-context` writes `current-context` to the file.',
   };
 }
 
@@ -152,12 +195,12 @@ function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switc
       wrong: [
         taskScript(
           'current',
-          'Changes the current context instead.',
+          'You changed the current context instead of the one that the task names.',
           `${config} set-context ${current} --namespace ${namespace}`,
         ),
         taskScript(
           'own',
-          'Changes the default kubeconfig.',
+          'You changed the default kubeconfig instead of the file that the task names.',
           `kubectl config set-context ${other} --namespace ${namespace}`,
         ),
       ],
@@ -165,25 +208,7 @@ function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switc
       explanation: '`set-context --namespace` sets the namespace for commands that have no `-n`.',
     },
     user: addUser(spec),
-    switch: {
-      id: 'switch',
-      steps: [`Make ${code(other)} the current context.`],
-      checks: [
-        {
-          ...fileCheck,
-          id: 'current',
-          title: 'The current context is changed',
-          conditions: [expectValue('value["current-context"]', other, `the current context ${other}`)],
-        },
-      ],
-      run: `${config} use-context ${other}`,
-      wrong: [
-        taskScript('set-context', 'Uses `set-context`, which only edits a context.', `${config} set-context ${other}`),
-        taskScript('other', 'Selects another context.', `${config} use-context ${contexts[1]}`),
-      ],
-      hint: '`kubectl config use-context` changes the current context.',
-      explanation: '`use-context` writes `current-context` to the file.',
-    },
+    switch: switchContext(spec),
   };
 }
 
@@ -191,31 +216,43 @@ function expectNoOtherChange(spec: KubeconfigSpec): CheckCondition {
   const initial = createKubeconfig(spec);
   const has = (action: KubeconfigSpec['actions'][number]): boolean => spec.actions.includes(action);
   const entries = [
-    'value.clusters.map(c, c.name + " " + c.cluster.server)',
-    `value.users.filter(u, u.name != "${spec.newUser}").map(u, u.name + " " + u.user.?token.orValue(""))`,
-    `value.contexts.filter(c, c.name != "${spec.newUser}").map(c, c.name + " " + c.context.cluster + " " + c.context.user + (${has('namespace') ? `c.name == "${spec.contexts[2]}" ? "" : ` : ''}c.context.?namespace.orValue("")))`,
-    ...(has('switch') ? [] : ['[value["current-context"]]']),
+    'value.clusters.map(c, "cluster " + c.name + " " + c.cluster.server)',
+    `value.users.filter(u, u.name != "${spec.newUser}").map(u, "user " + u.name + " " + u.user.?token.orValue(""))`,
+    `value.contexts.filter(c, c.name != "${spec.newUser}").map(c, "context " + c.name + " " + c.context.cluster + ` +
+      `" " + c.context.user + (${has('namespace') ? `c.name == "${spec.contexts[2]}" ? "" : ` : ''}has(c.context.namespace) ` +
+      `? " with namespace " + c.context.namespace : ""))`,
+    ...(has('switch') ? [] : ['["current-context: " + value["current-context"]]']),
     // These lists of further fields are empty if the file is correct.
     'value.clusters.map(c, c.cluster.filter(key, key != "server")).flatten()',
     'value.users.map(u, u.user.filter(key, key != "token")).flatten()',
     'value.contexts.map(c, c.context.filter(key, !(key in ["cluster", "user", "namespace"]))).flatten()',
-    `value.contexts.filter(c, c.name == "${spec.newUser}" && c.context.?namespace.orValue("default") != "default").map(c, c.name)`,
+    `value.contexts.filter(c, c.name == "${spec.newUser}" && c.context.?namespace.orValue("default") != "default").map(c, "a namespace in context " + c.name)`,
   ];
   const expected = [
-    ...initial.clusters.map(({ name, cluster }) => `${name} ${cluster.server}`),
-    ...initial.users.map(({ name, user }) => `${name} ${user.token}`),
-    ...initial.contexts.map(({ name, context }) => `${name} ${context.cluster} ${context.user}`),
-    ...(has('switch') ? [] : [initial['current-context']]),
+    ...initial.clusters.map(({ name, cluster }) => `cluster ${name} ${cluster.server}`),
+    ...initial.users.map(({ name, user }) => `user ${name} ${user.token}`),
+    ...initial.contexts.map(({ name, context }) => `context ${name} ${context.cluster} ${context.user}`),
+    ...(has('switch') ? [] : [`current-context: ${initial['current-context']}`]),
   ];
-  return expectThat(
-    `(${entries.join(' + ')}).sort() == ${JSON.stringify(expected)}.sort()`,
-    `no other change to ${file}`,
-    'an entry or the current context was changed',
-  );
+  const [now, before] = [`(${entries.join(' + ')})`, JSON.stringify(expected)];
+  return {
+    that: `${now}.sort() == ${before}.sort()`,
+    expect: `no other change to ${file}`,
+    found: `${before}.filter(e, !(e in ${now})).map(e, "removed: " + e) + ${now}.filter(e, !(e in ${before})).map(e, "added: " + e)`,
+  };
 }
 
-function listFileChecks(isChanged: boolean): TaskContent['checks'] {
+function listFileChecks(spec: KubeconfigSpec, isChanged: boolean): TaskContent['checks'] {
   return [
+    isChanged && {
+      ...fileCheck,
+      id: 'rest',
+      title: `The rest of ${file} is unchanged`,
+      why: 'The other team relies on the existing entries.',
+      weight: 5,
+      kept: true,
+      conditions: [expectNoOtherChange(spec)],
+    },
     !isChanged && {
       id: 'rest',
       kind: 'unchanged',
@@ -242,17 +279,9 @@ function buildKubeconfigTask(spec: KubeconfigSpec): TaskContent {
     [file]: toYaml(createKubeconfig(spec)),
     ...(spec.actions.includes('user') && { 'token.txt': `sample-token-${spec.newUser}\n` }),
   };
-  const changed = spec.actions.findLast((action) => action !== 'server' && action !== 'contexts');
-  const isChanged = changed !== undefined;
-  // A `file` check cannot be protective, so the last change is graded together with the rest of the file.
-  const protect = (subtask: Subtask): Subtask => ({
-    ...subtask,
-    checks: presentItems(subtask.checks).map((check) =>
-      check.kind === 'file' ? { ...check, conditions: [...check.conditions, expectNoOtherChange(spec)] } : check,
-    ),
-  });
+  const isChanged = spec.actions.some((action) => action !== 'server' && action !== 'contexts');
   return composeTask(
-    spec.actions.map((action) => (action === changed ? protect(subtasks[action]) : subtasks[action])),
+    spec.actions.map((action) => subtasks[action]),
     {
       profile: 'solo',
       context: [
@@ -275,8 +304,14 @@ function buildKubeconfigTask(spec: KubeconfigSpec): TaskContent {
       files,
       given: Object.keys(files),
       prepare: ['settle'],
-      checks: listFileChecks(isChanged),
-      violations: [taskScript('deleted', 'Also deletes a context.', `${config} delete-context ${spec.contexts[3]}`)],
+      checks: listFileChecks(spec, isChanged),
+      violations: [
+        taskScript(
+          'deleted',
+          'You also deleted a context, which must stay in the file.',
+          `${config} delete-context ${spec.contexts[3]}`,
+        ),
+      ],
     },
   );
 }

@@ -124,9 +124,51 @@ const reconfigureLink = kubernetesDocs(
   'kubeadm reconfigure',
 );
 
-function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subtask {
-  const manifest = `/etc/kubernetes/manifests/${component}.yaml`;
+function listFlagChecks({ component, flag, effect, accepts }: FlagSetting, manifest: string): TaskCheck[] {
   const process = `host.processes["${component}"]`;
+  const before = `old["${manifest}"].yaml.spec.containers[0].command.filter(a, a.startsWith("--"))`;
+  const after = `host.files["${manifest}"].yaml.spec.containers.map(c, commandLine(c)).flatten().filter(a, a.startsWith("--"))`;
+  const differences = `(${before}.filter(a, !(a in ${after})) + ${after}.filter(a, !(a in ${before}))).map(a, a.split("=")[0]).filter(name, name != "--${flag}").distinct()`;
+  return [
+    {
+      id: 'flag',
+      kind: 'host',
+      title: `${component} runs with the new setting`,
+      why: 'A component reads its flags when it starts, and the kubelet restarts it when its manifest changes.',
+      weight: 55,
+      host: 'controlplane',
+      within: 90,
+      conditions: [
+        {
+          that: `[${process}.flags[?"${flag}"].orValue("")].all(v, ${accepts})`,
+          expect: `${component} configured to ${plainText(effect)}`,
+          found: `"${component}" in host.processes ? ${process}.flags[?"${flag}"].orValue("no --${flag} flag") : "it is not running"`,
+        },
+      ],
+    },
+    {
+      id: 'other-flags',
+      kind: 'host',
+      title: `The other flags of ${component} are unchanged`,
+      why: 'The other flags configure how the component authenticates and what it connects to.',
+      weight: 5,
+      kept: true,
+      host: 'controlplane',
+      remember: [manifest],
+      conditions: [
+        {
+          that: `host.files[?"${manifest}"].?yaml.orValue(null) == null || ${differences} == []`,
+          expect: 'all other flags unchanged',
+          found: `${differences}.map(name, name + " differs")`,
+        },
+      ],
+    },
+  ];
+}
+
+function setFlag(setting: FlagSetting): Subtask {
+  const { component, flag, value, effect } = setting;
+  const manifest = `/etc/kubernetes/manifests/${component}.yaml`;
   const isPresent = flag === 'enable-admission-plugins';
   const edit = (own: string, option = '-i'): string =>
     script(
@@ -136,49 +178,25 @@ function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subt
       ),
       'sleep 45',
     );
-  const before = `old["${manifest}"].yaml.spec.containers[0].command.filter(a, a.startsWith("--"))`;
-  const after = `${process}.flags.map(name, "--" + name + "=" + ${process}.flags[name])`;
-  const differences = `(${before}.filter(a, !(a in ${after})) + ${after}.filter(a, !(a in ${before}))).map(a, a.split("=")[0]).filter(name, name != "--${flag}").distinct()`;
   return {
     id: 'flag',
     steps: [`Configure ${code(component)} to ${effect}.`, 'Ensure that the component is running with the new setting.'],
-    checks: [
-      {
-        id: 'flag',
-        kind: 'host',
-        title: `${component} runs with the new setting and its previous ones`,
-        why: 'A component reads its flags when it starts, and the kubelet restarts it when its manifest changes.',
-        weight: 60,
-        host: 'controlplane',
-        within: 90,
-        remember: [manifest],
-        conditions: [
-          {
-            that: `[${process}.flags[?"${flag}"].orValue("")].all(v, ${accepts})`,
-            expect: `${component} configured to ${plainText(effect)}`,
-            found: `"${component}" in host.processes ? ${process}.flags[?"${flag}"].orValue("the default") : "it is not running"`,
-          },
-          {
-            that: `!("${component}" in host.processes) || ${differences} == []`,
-            expect: 'all other flags unchanged',
-            found: `${differences}.map(name, name + " differs")`,
-          },
-        ],
-      },
-    ],
+    checks: listFlagChecks(setting, manifest),
     run: edit(value),
     wrong: [
       isPresent
         ? taskScript(
             'replaced',
-            'Replaces the plugin that was already enabled.',
+            'You replaced the plugin that was already enabled.',
             edit(value.replace('NodeRestriction,', '')),
           )
-        : taskScript('invalid', 'Writes a value that the component cannot parse.', edit(`${value}x`)),
-      taskScript('unsaved', 'Prints the changed manifest without saving it.', edit(value, '-e')),
+        : taskScript('invalid', 'You wrote a value that the component cannot parse.', edit(`${value}x`)),
+      taskScript('unsaved', 'You printed the changed manifest without saving it.', edit(value, '-e')),
     ],
     hint: `Find the flag in the reference of ${code(component)}, and set it in ${code(manifest)}.`,
-    explanation: `The flag is ${code(`--${flag}=${value}`)}. The kubelet recreates the static Pod when ${code(manifest)} changes. Keep backup copies outside that directory, because the kubelet reads them too.`,
+    explanation:
+      `The flag is ${code(`--${flag}=${value}`)}. The kubelet recreates the static Pod when ${code(manifest)} ` +
+      `changes. Keep backup copies outside that directory, because the kubelet reads them too.`,
   };
 }
 
@@ -186,7 +204,8 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
   const section = component === 'kube-apiserver' ? 'apiServer' : 'controllerManager';
   const values = `object.spec.containers[0].command.filter(a, a.startsWith("--${flag}=")).map(a, a.substring(${flag.length + 3}))`;
   const store = (own: string): string =>
-    `kubectl get configmap kubeadm-config -n kube-system -o yaml |\n  sed -E 's/^    ${own}:( \\{\\})?$/    ${own}:\\n      extraArgs:\\n      - name: ${flag}\\n        value: "${value}"/' | kubectl replace -f -`;
+    `kubectl get configmap kubeadm-config -n kube-system -o yaml |\n  sed -E 's/^    ${own}:( \\{\\})?$/    ` +
+    `${own}:\\n      extraArgs:\\n      - name: ${flag}\\n        value: "${value}"/' | kubectl replace -f -`;
   return {
     id: 'persist',
     steps: ['Ensure that the setting persists after the next `kubeadm upgrade`.'],
@@ -212,13 +231,19 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
           {
             that: `[${flag === 'enable-admission-plugins' ? `${values}.join(",")` : `([""] + ${values}).reverse()[0]`}].all(v, ${accepts})`,
             expect: 'the new setting after an upgrade',
-            found: `(${values} + ["the default"])[0]`,
+            found: `(${values} + ["no --${flag} flag, because kubeadm-config lacks it"])[0]`,
           },
         ],
       },
     ],
     run: store(section),
-    wrong: [taskScript('manifest-only', 'Changes only the manifest.', 'kubectl get pods -n kube-system')],
+    wrong: [
+      taskScript(
+        'manifest-only',
+        'You changed only the static Pod manifest, so the next `kubeadm upgrade` discards the setting.',
+        'kubectl get pods -n kube-system',
+      ),
+    ],
     hint: 'kubeadm stores its `ClusterConfiguration` in the ConfigMap `kubeadm-config`. Each component has `extraArgs` there.',
     explanation: `\`kubeadm upgrade\` overwrites the manifests, so the flag must also be under ${code(`${section}.extraArgs`)} in the ConfigMap \`kubeadm-config\`.`,
   };
@@ -249,7 +274,7 @@ function listKubeletChecks(node: string, settings: readonly KubeletSetting[]): T
           isReady,
           {
             that: `${actual} == ${expected}`,
-            expect: `a node status that reflects ${value}`,
+            expect: `a kubelet that reports ${value} in the node status`,
             found: `string(${actual}) + "${String(value).replace(/^\d+/, '')}"`,
           },
         ],
@@ -285,10 +310,14 @@ function buildKubeletTask(node: string, settings: readonly KubeletSetting[]): Ta
     checks: listKubeletChecks(node, settings),
     run: script(append, restart),
     wrong: [
-      taskScript('no-restart', 'Does not restart the kubelet.', append),
+      taskScript(
+        'no-restart',
+        'You did not restart the kubelet, which reads its configuration only at startup.',
+        append,
+      ),
       taskScript(
         'wrong-file',
-        "Edits the kubelet's kubeconfig instead of its configuration.",
+        "You edited the kubelet's kubeconfig instead of its configuration.",
         append.replaceAll(path, '/etc/kubernetes/kubelet.conf'),
       ),
     ],

@@ -29,23 +29,25 @@ const container = 'object.spec.containers[0]';
 const originalContainer = 'original.spec.containers[0]';
 
 /** The image has its own condition, which accepts every spelling. */
-const changedFields = `(${container}.map(key, key) + ${originalContainer}.map(key, key)).distinct().filter(key, key != "image" && ${container}[?key].orValue("") != ${originalContainer}[?key].orValue("")).map(key, key + " differs")`;
+const changedFields =
+  `(${container}.map(key, key) + ${originalContainer}.map(key, key)).distinct().filter(key, key != "image" && ` +
+  `${container}[?key].orValue("") != ${originalContainer}[?key].orValue("")).map(key, key + " differs")`;
 
 const details: Record<StaticPodSpec['detail'], { text: string; fields: Partial<Container>; that: string }> = {
   port: {
     text: 'the container port `80`',
     fields: { ports: [{ containerPort: 80 }] },
-    that: `${container}.?ports.orValue([]).exists(p, p.containerPort == 80)`,
+    that: `containerPorts(${container}).exists(p, p.containerPort == 80)`,
   },
   request: {
     text: 'a CPU request of `50m`',
     fields: { resources: { requests: { cpu: '50m' } } },
-    that: `quantity(${container}.?resources.?requests.?cpu.orValue("0")) == quantity("50m")`,
+    that: `request(${container}, "cpu") == quantity("50m")`,
   },
   variable: {
     text: 'the environment variable `MODE=edge`',
     fields: { env: [{ name: 'MODE', value: 'edge' }] },
-    that: `${container}.?env.orValue([]).filter(e, e.name == "MODE").map(e, e.?value.orValue("")).distinct() == ["edge"]`,
+    that: `env(${container}).filter(e, e.name == "MODE").map(e, e.value).distinct() == ["edge"]`,
   },
 };
 
@@ -93,7 +95,7 @@ function listStaticPodChecks({ action, name, node, otherNode, image, detail }: S
       }),
       conditions: [
         expectValue(
-          '(object.spec.containers + object.spec.?initContainers.orValue([])).map(c, shortImage(c.image))',
+          'allContainers(object).map(c, shortImage(c.image))',
           [image],
           `one container with the image ${image}`,
         ),
@@ -122,14 +124,18 @@ function createStaticPod(spec: StaticPodSpec): Subtask {
     wrong: [
       taskScript(
         'regular',
-        'Creates a regular Pod through the API server.',
+        'You created a regular Pod through the API server instead of a static Pod.',
         applyCommand({ ...staticManifest(spec), metadata: { name: `${name}-${node}` } }),
       ),
       directory === defaultDirectory
-        ? taskScript('image', 'Uses another image.', write(directory, { ...spec, image: 'nginx:1.27' }))
+        ? taskScript(
+            'image',
+            'The Pod does not use the image that the task names.',
+            write(directory, { ...spec, image: 'nginx:1.27' }),
+          )
         : taskScript(
             'default-directory',
-            'Uses the default directory, which this kubelet does not read.',
+            'You used the default directory, which this kubelet does not read.',
             write(defaultDirectory),
           ),
     ],
@@ -160,7 +166,7 @@ function removeStaticPod(spec: StaticPodSpec): Subtask {
         within: 30,
         conditions: [
           {
-            that: `objects.filter(p, p.spec.?nodeName.orValue("") == "${host}" && p.metadata.?annotations[?"kubernetes.io/config.mirror"].hasValue()).map(p, p.metadata.name) == []`,
+            that: `objects.filter(p, nodeName(p) == "${host}" && p.metadata.?annotations[?"kubernetes.io/config.mirror"].hasValue()).map(p, p.metadata.name) == []`,
             expect: `no static Pod on ${host}`,
           },
         ],
@@ -168,10 +174,14 @@ function removeStaticPod(spec: StaticPodSpec): Subtask {
     ],
     run: onHost(host, `sudo grep -rl "name: ${name}" ${directory}`, `sudo rm ${path}`),
     wrong: [
-      taskScript('mirror', 'Deletes only the mirror Pod.', `kubectl delete pod ${name}-${host} --wait=false`),
+      taskScript(
+        'mirror',
+        'You deleted only the mirror Pod, which the kubelet recreates from the manifest.',
+        `kubectl delete pod ${name}-${host} --wait=false`,
+      ),
       taskScript(
         'renamed',
-        'Renames the manifest within the directory, where the kubelet still reads it.',
+        'You renamed the manifest within the directory, where the kubelet still reads it.',
         onHost(host, `sudo mv ${path} ${path}.bak`),
       ),
     ],

@@ -141,7 +141,7 @@ function listUpgradeChecks(spec: UpgradeSpec): TaskContent['checks'] {
       with: { node: { resource: 'nodes', name: node } },
       ever: [
         expectThat(
-          `node.status.nodeInfo.kubeletVersion == "v${initialVersion(spec)}" && node.spec.?unschedulable.orValue(false) && !objects.exists(o, o.spec.?nodeName.orValue("") == "${node}")`,
+          `node.status.nodeInfo.kubeletVersion == "v${initialVersion(spec)}" && isCordoned(node) && !objects.exists(o, nodeName(o) == "${node}")`,
           'a drained node with the old kubelet',
           'the node was not drained in time',
         ),
@@ -163,7 +163,9 @@ function listUpgradeSetup(spec: UpgradeSpec): string[] {
   const { node, isMinor } = spec;
   if (isControlPlane(spec)) return [];
   const install = (version: string): string =>
-    `apt-get update && apt-get install -y --allow-change-held-packages --allow-downgrades ${kubernetesPackages.map((name) => `${name}=${version}-1.1`).join(' ')}`;
+    `apt-get update && apt-get install -y --allow-change-held-packages --allow-downgrades ` +
+    `${kubernetesPackages.map((name) => `${name}=${version}-1.1`).join(' ')} && ` +
+    `apt-mark hold ${kubernetesPackages.join(' ')}`;
   return [
     isMinor
       ? onHost(
@@ -199,11 +201,14 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
     checks: listUpgradeChecks(spec),
     run: formatUpgrade(spec),
     wrong: [
-      omit('kubeadm', 'Upgrades the packages, but does not run `kubeadm upgrade`.'),
-      omit('hold', 'Does not hold the packages again.'),
-      mustDrain && omit('drain', 'Does not drain the node.'),
-      mustDrain && omit('uncordon', 'Leaves the node cordoned.'),
-      keeps && omit('flag', `Omits ${code(keepFlags[keeps])}.`),
+      omit('kubeadm', 'You upgraded the packages, but did not run `kubeadm upgrade`.'),
+      omit(
+        'hold',
+        'You did not hold the packages again with `apt-mark hold`, so the next system upgrade changes them.',
+      ),
+      mustDrain && omit('drain', 'You upgraded the kubelet without draining the node first.'),
+      mustDrain && omit('uncordon', 'You did not uncordon the node, so no new Pods are scheduled on it.'),
+      keeps && omit('flag', `You omitted ${code(keepFlags[keeps])}.`),
     ],
     hint: paragraph(
       `Upgrade the \`kubeadm\` package first, and then run ${isMain ? '`kubeadm upgrade apply`' : '`kubeadm upgrade node`'}.`,

@@ -1,4 +1,5 @@
 // The goal `definition`: write a CustomResourceDefinition.
+import type { ProofExemption } from '../../exemptions.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
 import type { CheckTarget } from '../../checks/target.ts';
 import { expectNone, expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
@@ -105,7 +106,9 @@ function createSchemaCheck({ custom, group, version, features: own, maximum }: D
     ...[0, maximum + 1].map((value): [string, string] => [withAmount(value), has('range') ? '' : `${valid}/${value}`]),
   ];
   const create = (fields: string): string =>
-    `echo '{apiVersion: ${group}/${version}, kind: ${kind}, metadata: {name: schema-sample}, spec: {${fields}}}' | sed '1i ---' | ${adminKubectl} create --dry-run=server -f - -o jsonpath='{.spec.${choice.field}}/{.spec.${amount.field}}'`;
+    `echo '{apiVersion: ${group}/${version}, kind: ${kind}, metadata: {name: schema-sample}, ` +
+    `spec: {${fields}}}' | sed '1i ---' | ${adminKubectl} create --dry-run=server -f - -o ` +
+    `jsonpath='{.spec.${choice.field}}/{.spec.${amount.field}}'`;
   return {
     id: 'schema',
     kind: 'host',
@@ -246,6 +249,14 @@ function listDefinitionChecks(spec: DefinitionSpec): TaskCheck[] {
   return checks;
 }
 
+const exemptions: ProofExemption[] = [
+  {
+    proof: 'findings',
+    scripts: ['definition-no-required.sh'],
+    reason: 'Several schemas are correct, so the check shows an object that is accepted.',
+  },
+];
+
 function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   const { custom, group, version, isNamespaced } = spec;
   const described = spec.features.map((feature) => describeFeatures(spec)[feature]);
@@ -258,21 +269,21 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
     checks: listDefinitionChecks(spec),
     run: applyDefinition(spec),
     wrong: [
-      taskScript('scope', 'Uses the wrong scope.', applyDefinition({ ...spec, isNamespaced: !isNamespaced })),
+      taskScript('scope', 'The CRD has the wrong `scope`.', applyDefinition({ ...spec, isNamespaced: !isNamespaced })),
       taskScript(
         'number',
-        'Uses the type `number`, which also accepts fractions.',
+        'You used the type `number`, which also accepts fractions.',
         applyDefinition(spec, { type: 'number' }),
       ),
       taskScript(
         'extra-rule',
-        'Adds a validation rule that the task does not ask for.',
+        'You added a validation rule that the task does not ask for.',
         applyDefinition(spec, { 'x-kubernetes-validations': [{ rule: 'self != 4' }] }),
       ),
       ...spec.features.map((feature, i) =>
         taskScript(
           `no-${feature}`,
-          `Omits ${described[i]?.field}.`,
+          `You omitted ${described[i]?.field}.`,
           applyDefinition({ ...spec, features: spec.features.filter((own) => own !== feature) }),
         ),
       ),
@@ -285,7 +296,11 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   };
   return composeTask([subtask], {
     profile: 'solo',
-    lead: `Create a CustomResourceDefinition (CRD) for the ${isNamespaced ? 'namespaced' : 'cluster-scoped'} kind ${code(custom.kind)}, with the plural name ${code(custom.plural)} and the API version ${code(`${group}/${version}`)}:`,
+    exemptions,
+    lead:
+      `Create a CustomResourceDefinition (CRD) for the ${isNamespaced ? 'namespaced' : 'cluster-scoped'} kind ` +
+      `${code(custom.kind)}, with the plural name ${code(custom.plural)} and the API version ` +
+      `${code(`${group}/${version}`)}:`,
     constraints: ['Do not use CEL validation rules, and do not add other restrictions or defaults.'],
     docs: [
       kubernetesDocs(

@@ -158,15 +158,27 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
       ),
     ],
     wrong: [
-      taskScript('latest', 'Installs the latest chart version.', command('install', flags, { version: '' })),
+      taskScript(
+        'latest',
+        'You omitted `--version`, so Helm installed the latest chart version.',
+        command('install', flags, { version: '' }),
+      ),
       taskScript(
         'extra-value',
-        'Also changes a value that the task does not mention.',
+        'You also changed a value that the task does not mention.',
         command('install', flags, { values: [...spec.flagValues, extra] }),
       ),
       fileValues.length > 0
-        ? taskScript('no-file', 'Ignores the values file.', command('install', flags, {}, false))
-        : taskScript('defaults', 'Keeps the default values.', command('install', flags, { values: [] })),
+        ? taskScript(
+            'no-file',
+            'You did not pass the values file with `--values`.',
+            command('install', flags, {}, false),
+          )
+        : taskScript(
+            'defaults',
+            "You kept the chart's default values instead of setting the required ones.",
+            command('install', flags, { values: [] }),
+          ),
     ],
     hint: `\`helm install RELEASE REPOSITORY/CHART\` takes \`--version\`, \`-n\`${hasNamespace ? '' : ', `--create-namespace`'} and \`--set KEY=VALUE\`.`,
     explanation,
@@ -194,7 +206,8 @@ export const installGoal = defineGoal<InstallSpec>({
 
 /** Matches the lines of the manifests that no value affects, or that have a condition of their own. */
 const fixedLine =
-  '^(#|---$|[{][}]$|(metadata|labels|spec|selector|matchLabels|template|containers|ports|env|resources|limits):( [{][}])?$|(apiVersion|kind|namespace|containerPort|targetPort|helm.sh/chart|app.kubernetes.io/(instance|version|managed-by|component)): )';
+  '^(#|---$|[{][}]$|(metadata|labels|spec|selector|matchLabels|template|containers|ports|env|resources|limits):( [{][}])?$|' +
+  '(apiVersion|kind|namespace|containerPort|targetPort|helm.sh/chart|app.kubernetes.io/(instance|version|managed-by|component)): )';
 
 /** The other lines that the chart renders with its defaults, without quotes. */
 function listDefaultLines({ name, chart, version }: HelmRelease): string[] {
@@ -262,6 +275,38 @@ const createNotInstalledCheck = (release: HelmRelease): TaskCheck => ({
   expect: 'no Deployment from the chart',
 });
 
+function listTemplateMistakes(spec: InstallSpec, hasCrds: boolean): TaskContent['wrong'] {
+  const { command } = describeInstall(spec);
+  return [
+    taskScript(
+      'latest',
+      'You omitted `--version`, so Helm rendered the latest chart version.',
+      command('template', '', { version: '' }),
+    ),
+    taskScript(
+      'namespace',
+      'You rendered the chart for the `default` namespace.',
+      command('template', '', { namespace: 'default' }),
+    ),
+    taskScript(
+      'extra-value',
+      'You also changed the image tag, which the task does not mention.',
+      command('template', `--set-string ${hasCrds ? 'bridge.' : ''}image.tag=1.25`),
+    ),
+    hasCrds
+      ? taskScript(
+          'skip-crds',
+          'You passed `--skip-crds`, which does not affect CRDs that are templates.',
+          command('template', '--skip-crds', { values: [] }),
+        )
+      : taskScript(
+          'defaults',
+          'You rendered the chart with its default values instead of the required ones.',
+          command('template', '', { values: [] }),
+        ),
+  ];
+}
+
 function buildTemplateTask(spec: InstallSpec): TaskContent {
   const { release } = spec;
   const { version, values, command, explanation, shared, constraints } = describeInstall(spec);
@@ -276,26 +321,7 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     answer: listRenderConditions(release),
     run: command('template', ''),
     also: [taskScript('direct', 'Passes the repository with `--repo`.', directCommand('template', release))],
-    wrong: [
-      taskScript('latest', 'Renders the latest chart version.', command('template', '', { version: '' })),
-      taskScript(
-        'namespace',
-        'Renders the chart for the `default` namespace.',
-        command('template', '', { namespace: 'default' }),
-      ),
-      taskScript(
-        'extra-value',
-        'Also changes the image tag, which the task does not mention.',
-        command('template', `--set-string ${hasCrds ? 'bridge.' : ''}image.tag=1.25`),
-      ),
-      hasCrds
-        ? taskScript(
-            'skip-crds',
-            'Passes `--skip-crds`, which does not affect CRDs that are templates.',
-            command('template', '--skip-crds', { values: [] }),
-          )
-        : taskScript('defaults', 'Omits the `--set` flags.', command('template', '', { values: [] })),
-    ],
+    wrong: listTemplateMistakes(spec, hasCrds),
     hint: '`helm template` takes the same arguments as `helm install`, and prints the manifests.',
     explanation: paragraph(
       '`helm template` renders a chart without changing the cluster.',
@@ -310,7 +336,11 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     prepare: ['settle'],
     checks: [...shared.checks, createNotInstalledCheck(release)],
     violations: [
-      taskScript('installed', 'Also installs the chart.', directCommand('install', release, '--create-namespace')),
+      taskScript(
+        'installed',
+        'You also installed the chart, although the task asks only for the rendered manifests.',
+        directCommand('install', release, '--create-namespace'),
+      ),
     ],
   });
 }

@@ -89,7 +89,7 @@ function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpec): Rec
     label: {
       step: `Add the label ${code(`team=${team}`)} to the Deployment, its Pods and the Service, but not to any selector.`,
       fields: { labels: [{ pairs: { team }, includeTemplates: true }] },
-      actual: `${readAll('d, d.spec.template, s', 'labels', 'team')} + ("team" in s.spec.selector || "team" in d.spec.selector.?matchLabels.orValue({}) || d.spec.selector.?matchExpressions.orValue([]).exists(e, e.key == "team") ? ["also in a selector"] : [])`,
+      actual: `${readAll('d, d.spec.template, s', 'labels', 'team')} + ("team" in s.spec.selector || requirements(d.spec.selector).exists(e, e.key == "team") ? ["also in a selector"] : [])`,
       expected: [team, team, team],
       expect: `the label team=${team} on the Deployment, its Pods and the Service, but in no selector`,
       note: '`labels` with `includeTemplates: true` also labels the Pods. `commonLabels` would change the selectors too.',
@@ -177,9 +177,8 @@ const createAppliedCheck = (namespace: string, name: string, features: readonly 
     expectThat('s != null', `the Service ${name}`, 'it does not exist'),
     ...features.map((feature) => compare(overLive, feature)),
     {
-      that: '[object.status.?replicas.orValue(0), object.status.?availableReplicas.orValue(0), object.status.?updatedReplicas.orValue(0)].all(n, n > 0 && n == object.spec.replicas)',
+      that: 'rolloutComplete(object)',
       expect: 'all replicas up to date and available',
-      found: 'string(object.status.?availableReplicas.orValue(0)) + " available"',
     },
   ],
 });
@@ -223,8 +222,47 @@ function listOverlayChecks(spec: OverlaySpec): TaskCheck[] {
   ];
 }
 
+function listOverlayMistakes(
+  { app, features, team }: OverlaySpec,
+  write: (own: readonly Feature[], extra?: object) => string,
+  apply: string,
+): Subtask['wrong'] {
+  return [
+    taskScript('not-applied', 'You wrote the overlay but did not apply it.', write(features)),
+    taskScript(
+      'incomplete',
+      'The overlay lacks the last of the required changes.',
+      write(features.slice(0, -1)),
+      apply,
+    ),
+    taskScript(
+      'reverted',
+      'You changed the cluster, but did not keep the changes in the overlay.',
+      write(features),
+      apply,
+      write([]),
+    ),
+    features.includes('label') &&
+      taskScript(
+        'selectors',
+        'You also added the label to the selectors.',
+        write(features, { labels: [{ pairs: { team }, includeSelectors: true }] }),
+        apply,
+      ),
+    features.includes('config') &&
+      taskScript(
+        'replace',
+        'You replaced the ConfigMap, which drops its other key.',
+        write(features, {
+          configMapGenerator: [{ name: `${app}-settings`, behavior: 'replace', literals: ['LOG_LEVEL=debug'] }],
+        }),
+        apply,
+      ),
+  ];
+}
+
 function writeOverlay(spec: OverlaySpec): Subtask {
-  const { exists, app, namespace, features, team } = spec;
+  const { exists, namespace, features } = spec;
   const directory = overlayPath(spec);
   const path = `${directory}/kustomization.yaml`;
   const described = features.map((feature) => describeFeatures(spec)[feature]);
@@ -249,33 +287,7 @@ function writeOverlay(spec: OverlaySpec): Subtask {
           apply,
         ),
     ],
-    wrong: [
-      taskScript('not-applied', 'Writes the overlay but does not apply it.', write(features)),
-      taskScript('incomplete', 'Omits the last change.', write(features.slice(0, -1)), apply),
-      taskScript(
-        'reverted',
-        'Changes the cluster, but does not keep the changes in the overlay.',
-        write(features),
-        apply,
-        write([]),
-      ),
-      features.includes('label') &&
-        taskScript(
-          'selectors',
-          'Also adds the label to the selectors.',
-          write(features, { labels: [{ pairs: { team }, includeSelectors: true }] }),
-          apply,
-        ),
-      features.includes('config') &&
-        taskScript(
-          'replace',
-          'Replaces the ConfigMap, which drops its other key.',
-          write(features, {
-            configMapGenerator: [{ name: `${app}-settings`, behavior: 'replace', literals: ['LOG_LEVEL=debug'] }],
-          }),
-          apply,
-        ),
-    ],
+    wrong: listOverlayMistakes(spec, write, apply),
     hint: paragraph(...described.map(({ note }) => note)),
     explanation: paragraph(
       'An overlay lists the base under `resources`, and changes the result without modifying the files of the base.',
@@ -327,7 +339,13 @@ function buildOverlayTask(spec: OverlaySpec): TaskContent {
         paths: Object.keys(base),
       },
     ],
-    violations: [taskScript('base', 'Also edits the base.', "sed -i 's/nginx:1.27/nginx:1.28/' base/deployment.yaml")],
+    violations: [
+      taskScript(
+        'base',
+        'You also edited the base, which changes every overlay.',
+        "sed -i 's/nginx:1.27/nginx:1.28/' base/deployment.yaml",
+      ),
+    ],
   });
 }
 

@@ -38,7 +38,7 @@ const createContinuityCheck = ({ namespace }: HelmRelease): TaskCheck => ({
 const reinstall = (target: HelmRelease) =>
   taskScript(
     'reinstall',
-    'Uninstalls the release and installs it again.',
+    'You uninstalled the release and installed it again, which discards its history.',
     `helm uninstall ${target.name} -n ${target.namespace}`,
     directCommand('install', target),
   );
@@ -50,7 +50,20 @@ interface UpgradeSpec {
   removed: ChartValue[];
 }
 
-function upgradeRelease({ initial, version, added, removed }: UpgradeSpec): Subtask {
+function listUpgradeSteps({ version, added, removed }: UpgradeSpec, target: HelmRelease): Subtask['steps'] {
+  return [
+    version !== 'keep' &&
+      `Upgrade the release to ${version === 'latest' ? 'the latest version of the chart' : `chart version ${code(target.version)}`}.`,
+    added.length > 0 && `Using Helm, configure ${joinWithAnd(added.map(({ effect }) => effect))}.`,
+    ...removed.map(
+      ({ key }) => `Remove the custom value ${code(key)} from the release, so that the chart's default applies.`,
+    ),
+    `Keep the release's ${added.length > 0 ? 'other ' : ''}custom values${version === 'keep' ? '' : ', and ensure that its Pods are available'}.`,
+  ];
+}
+
+function upgradeRelease(spec: UpgradeSpec): Subtask {
+  const { initial, version, added, removed } = spec;
   const kept = initial.values.filter((value) => !removed.includes(value));
   const target = {
     ...initial,
@@ -64,15 +77,7 @@ function upgradeRelease({ initial, version, added, removed }: UpgradeSpec): Subt
 
   return {
     id: 'upgrade',
-    steps: [
-      version !== 'keep' &&
-        `Upgrade the release to ${version === 'latest' ? 'the latest version of the chart' : `chart version ${code(target.version)}`}.`,
-      added.length > 0 && `Using Helm, configure ${joinWithAnd(added.map(({ effect }) => effect))}.`,
-      ...removed.map(
-        ({ key }) => `Remove the custom value ${code(key)} from the release, so that the chart's default applies.`,
-      ),
-      `Keep the release's ${added.length > 0 ? 'other ' : ''}custom values${version === 'keep' ? '' : ', and ensure that its Pods are available'}.`,
-    ],
+    steps: listUpgradeSteps(spec, target),
     checks: [
       { ...createVersionCheck(target), ...(version === 'keep' && { kept: true, weight: 20 }) },
       { ...createValuesCheck(target, removed), ...(added.length + removed.length === 0 && { kept: true }) },
@@ -84,10 +89,19 @@ function upgradeRelease({ initial, version, added, removed }: UpgradeSpec): Subt
     ),
     also: [taskScript('all-values', 'Passes all values again.', directCommand('upgrade', target))],
     wrong: [
-      taskScript('lost-values', 'Discards the existing custom values.', upgrade({ values: added }, '--reset-values')),
+      taskScript(
+        'lost-values',
+        'You upgraded without `--reuse-values`, which discards the existing custom values.',
+        upgrade({ values: added }, '--reset-values'),
+      ),
       version !== 'latest' &&
-        taskScript('latest', 'Omits `--version`, which selects the latest chart version.', upgrade({ version: '' })),
-      removed.length > 0 && taskScript('reused', 'Reuses all values, including the one that must be removed.', reuse()),
+        taskScript(
+          'latest',
+          'You omitted `--version`, which selects the latest chart version.',
+          upgrade({ version: '' }),
+        ),
+      removed.length > 0 &&
+        taskScript('reused', 'You reused all values, including the one that must be removed.', reuse()),
       reinstall(target),
     ],
     hint:
@@ -179,7 +193,7 @@ const createRollbackCheck = ({ name, namespace, chart, version }: HelmRelease): 
   ],
 });
 
-function buildRollbackTask(spec: RollbackSpec): TaskContent {
+function rollBackRelease(spec: RollbackSpec): Subtask {
   const { release, pool, clue, revision } = spec;
   const { name, namespace } = release;
   const revisions = listRevisions(spec);
@@ -190,8 +204,8 @@ function buildRollbackTask(spec: RollbackSpec): TaskContent {
     version: `the most recent revision that used chart version ${code(release.version)}`,
     value: `the most recent revision that had a custom value for ${code(pool[0]?.key ?? '')}`,
   }[clue];
-  const values = createValuesCheck(target);
-  const subtask = {
+  const values = createValuesCheck(target, [], ', as in the required revision');
+  return {
     id: 'rollback',
     steps: [
       `Using Helm, roll back the release to ${wanted}.`,
@@ -207,20 +221,36 @@ function buildRollbackTask(spec: RollbackSpec): TaskContent {
       clue === 'previous' && taskScript('default', 'Omits the revision, which selects the previous one.', rollback('')),
     ],
     wrong: [
-      taskScript('first', 'Rolls back to the first revision.', rollback(1)),
+      taskScript(
+        'first',
+        'You rolled back to the first revision instead of the one that the task describes.',
+        rollback(1),
+      ),
       clue === 'previous'
         ? taskScript(
             'undo',
-            'Rolls back the Deployment with kubectl, so the release keeps the bad value.',
+            'You rolled back the Deployment with kubectl, so the release keeps the bad value.',
             `kubectl rollout undo deployment ${name}-${release.chart} -n ${namespace}`,
           )
-        : taskScript('previous', 'Rolls back by only one revision.', rollback('')),
+        : taskScript(
+            'previous',
+            'You rolled back by only one revision, which is not the one that the task describes.',
+            rollback(''),
+          ),
       reinstall(target),
     ],
     hint: '`helm rollback RELEASE REVISION` restores a revision.',
-    explanation: `${clue === 'value' ? '`helm get values --revision N`' : '`helm history`'} shows that revision ${revision} is the one to restore. A rollback creates a new revision with the chart and the values of the old one.`,
+    explanation:
+      `${clue === 'value' ? '`helm get values --revision N`' : '`helm history`'} shows that revision ${revision} is ` +
+      `the one to restore. A rollback creates a new revision with the chart and the values of the old one.`,
   };
-  return composeTask([subtask], {
+}
+
+function buildRollbackTask(spec: RollbackSpec): TaskContent {
+  const { release, clue } = spec;
+  const { name, namespace } = release;
+  const revisions = listRevisions(spec);
+  return composeTask([rollBackRelease(spec)], {
     profile: 'solo',
     namespace,
     context: [

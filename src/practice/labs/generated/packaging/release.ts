@@ -134,6 +134,7 @@ export function createVersionCheck({ name, namespace, chart, version }: HelmRele
 export function createValuesCheck(
   { name, namespace, chart, version, values }: HelmRelease,
   removed: readonly ChartValue[] = [],
+  origin = '',
 ): TaskCheck {
   const required = JSON.stringify(values.map(formatValue));
   const actual = normalizeMemoryLimit('values.stdout.split("\\n")', `${memoryKey}=`, values);
@@ -155,7 +156,8 @@ export function createValuesCheck(
     conditions: [
       ...values.map((value) => ({
         that: `"${formatValue(value)}" in ${actual}`,
-        expect: `a value that sets ${plainText(value.effect)}`,
+        expect: `a value that sets ${plainText(value.effect)}${origin}`,
+        main: true,
         found: `values.stdout == "" ? "the release does not exist" : (${actual}.filter(l, l.startsWith("${value.key}=")) + ["it is not set"])[0]`,
       })),
       ...removed.map(({ key }) => ({
@@ -174,7 +176,6 @@ export function createValuesCheck(
 
 export function createReleaseRolloutCheck({ name, namespace, chart, version, values }: HelmRelease): TaskCheck {
   const replicas = values.find(({ key }) => key === 'replicaCount')?.value ?? 1;
-  const counts = ['replicas', 'updatedReplicas', 'availableReplicas'].map((field) => `d.status.?${field}.orValue(0)`);
   return {
     id: 'available',
     kind: 'converge',
@@ -187,9 +188,10 @@ export function createReleaseRolloutCheck({ name, namespace, chart, version, val
     within: 60,
     conditions: [
       {
-        that: `objects.exists(d, d.metadata.labels["helm.sh/chart"] == "${chart}-${version}" && [${counts.join(', ')}].all(n, n == ${replicas}))`,
+        that: `objects.exists(d, d.metadata.labels["helm.sh/chart"] == "${chart}-${version}" && rolloutComplete(d, ${replicas}))`,
         expect: 'the chart version and the number of replicas of the required revision, all available',
-        found: `size(objects) == 0 ? "no Deployment" : objects.map(d, d.metadata.labels["helm.sh/chart"] + " with " + string(${counts[2]}) + " available")[0]`,
+        found:
+          'size(objects) == 0 ? "no Deployment" : objects.map(d, d.metadata.labels["helm.sh/chart"] + " with " + describeRollout(d))[0]',
       },
     ],
   };

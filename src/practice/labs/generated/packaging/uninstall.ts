@@ -3,7 +3,7 @@ import { expectThat, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
-import { composeTask } from '../subtasks.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
 import { chartVersions, drawRelease, helmLink, type HelmRelease, prepareRelease } from './release.ts';
 
@@ -34,7 +34,13 @@ function listUninstallChecks({ releases, keepsHistory }: UninstallSpec): TaskChe
           'the release or one of its resources still exists',
         ),
         ...(keepsHistory
-          ? [expectThat('size(objects) > 0', 'the history of the release', 'the history was deleted')]
+          ? [
+              expectThat(
+                'size(objects) > 0',
+                'the history of the release',
+                'the Secrets that store the history were deleted',
+              ),
+            ]
           : []),
       ],
     },
@@ -52,13 +58,13 @@ function listUninstallChecks({ releases, keepsHistory }: UninstallSpec): TaskChe
   ];
 }
 
-function buildUninstallTask(spec: UninstallSpec): TaskContent {
+function uninstallRelease(spec: UninstallSpec): Subtask {
   const { releases, clue, keepsHistory } = spec;
   const [target, namesake] = releases;
   const uninstall = ({ name, namespace }: HelmRelease, keep = keepsHistory): string =>
     `helm uninstall ${name} -n ${namespace}${keep ? ' --keep-history' : ''}`;
   const find = clue === 'version' ? 'helm list -A' : 'kubectl get deployments -A -o wide';
-  const subtask = {
+  return {
     id: 'uninstall',
     steps: [
       paragraph(
@@ -71,16 +77,21 @@ function buildUninstallTask(spec: UninstallSpec): TaskContent {
     wrong: [
       taskScript(
         'namesake',
-        'Also uninstalls the release with the same name in another namespace.',
+        'You also uninstalled the release with the same name in another namespace.',
         uninstall(target),
         uninstall(namesake),
       ),
       taskScript(
         'kubectl',
-        'Deletes the Deployment, which leaves the release installed.',
+        'You deleted the Deployment, which leaves the release installed.',
         `kubectl delete deployment -n ${target.namespace} -l app.kubernetes.io/instance=${target.name}`,
       ),
-      keepsHistory && taskScript('history', 'Deletes the history too.', uninstall(target, false)),
+      keepsHistory &&
+        taskScript(
+          'history',
+          'You uninstalled the release without `--keep-history`, which deletes its history.',
+          uninstall(target, false),
+        ),
     ],
     hint: keepsHistory
       ? '`helm uninstall` deletes the history unless you pass `--keep-history`.'
@@ -90,7 +101,12 @@ function buildUninstallTask(spec: UninstallSpec): TaskContent {
       keepsHistory && '`--keep-history` deletes the resources but keeps the revisions.',
     ),
   };
-  return composeTask([subtask], {
+}
+
+function buildUninstallTask(spec: UninstallSpec): TaskContent {
+  const { releases, clue } = spec;
+  const [target] = releases;
+  return composeTask([uninstallRelease(spec)], {
     profile: 'solo',
     context: [
       'Helm releases are installed in several namespaces.',

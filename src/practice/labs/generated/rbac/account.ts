@@ -59,11 +59,13 @@ function templateOf({ app, subject, token, audience, hours }: AccountSpec): obje
 
 function createPodChecks(spec: AccountSpec): TaskCheck[] {
   const { app, subject, token, audience, hours } = spec;
-  const mounts = 'p.spec.containers[0].?volumeMounts.orValue([])';
+  const mounts = 'volumeMounts(p.spec.containers[0])';
   const paths = `${mounts}.map(m, m.mountPath).join(", ")`;
-  const found = `size(${mounts}) == 0 ? "no mounts" : "mounts at " + ${paths}`;
+  const found = `(size(${mounts}) == 0 ? "no mounts" : "mounts at " + ${paths}) + ", with automountServiceAccountToken " + (has(p.spec.automountServiceAccountToken) ? string(p.spec.automountServiceAccountToken) : "not set") + " in the Pod"`;
   const isMounted = `${mounts}.exists(m, m.mountPath == "${defaultMount}")`;
-  const hasApiToken = `${mounts}.exists(m, p.spec.volumes.exists(v, v.name == m.name && v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) && !has(s.serviceAccountToken.audience))))`;
+  const hasToken = (that: string): string =>
+    `mounts(p).exists(m, m.container == p.spec.containers[0].name && m.volume.?projected.?sources.orValue([]).exists(s, ${that}))`;
+  const hasApiToken = hasToken('has(s.serviceAccountToken) && !has(s.serviceAccountToken.audience)');
   const usesAccount = expectOfPods(
     `p.spec.serviceAccountName == "${subject.name}"`,
     `the ServiceAccount ${subject.name}`,
@@ -71,15 +73,15 @@ function createPodChecks(spec: AccountSpec): TaskCheck[] {
   );
   const path = 's.serviceAccountToken.path';
   // With `subPath`, the mount has only that file or directory of the volume.
-  const file = `[("/" + m.?subPath.orValue("") + "/").replace("//", "/")].map(sub, ("/" + ${path} + "/").startsWith(sub) ? (m.mountPath + ("/" + ${path}).substring(size(sub) - 1)).replace("//", "/") : "")[0]`;
-  const projects = `v.?projected.?sources.orValue([]).exists(s, s.?serviceAccountToken.?audience.orValue("") == "${audience}" && s.serviceAccountToken.expirationSeconds == ${hours * 3600} && ${file} == "${tokenDirectory}/token")`;
+  const file = `[("/" + m.subPath + "/").replace("//", "/")].map(sub, ("/" + ${path} + "/").startsWith(sub) ? (m.mountPath + ("/" + ${path}).substring(size(sub) - 1)).replace("//", "/") : "")[0]`;
+  const projects = `s.?serviceAccountToken.?audience.orValue("") == "${audience}" && s.serviceAccountToken.expirationSeconds == ${hours * 3600} && ${file} == "${tokenDirectory}/token"`;
   const conditions = presentItems([
     token === 'default' || token === 'restored'
       ? expectOfPods(hasApiToken, 'a mounted API token', found)
       : expectOfPods(`!${isMounted}`, 'no automatically mounted API token', found),
     token === 'projected' &&
       expectOfPods(
-        `${mounts}.exists(m, p.spec.volumes.exists(v, v.name == m.name && ${projects}))`,
+        hasToken(projects),
         `a token for ${audience} that is valid for ${hours} hours, at ${tokenDirectory}/token`,
         found,
       ),
@@ -201,10 +203,10 @@ export const accountGoal = defineGoal<AccountSpec>({
           taskScript('on-account', 'Disables the token on the ServiceAccount.', account, disable, setAccount),
       ],
       wrong: [
-        taskScript('unused', 'Creates the ServiceAccount, but does not use it in the Deployment.', account, grant),
+        taskScript('unused', 'You created the ServiceAccount, but did not use it in the Deployment.', account, grant),
         taskScript(
           'cluster-admin',
-          'Grants `cluster-admin`, which allows everything.',
+          'You granted `cluster-admin`, which allows everything.',
           account,
           bindAdmin(subject),
           patch,
@@ -212,7 +214,7 @@ export const accountGoal = defineGoal<AccountSpec>({
         token !== 'default' &&
           taskScript(
             'token-unchanged',
-            'Changes the ServiceAccount, but not how tokens are mounted.',
+            'You changed the ServiceAccount, but not how tokens are mounted.',
             account,
             grant,
             setAccount,

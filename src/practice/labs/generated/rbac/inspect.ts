@@ -72,7 +72,8 @@ const describeRepairTask = (
   role: { name: string },
 ): TaskContent['task'] => ({
   context: [
-    `In namespace ${code(namespace)}, the Role and the RoleBinding named ${code(role.name)} are meant to give the ${nameSubject(subject)} these permissions: ${describeAccesses(accesses)}. Requests fail with \`Forbidden\`.`,
+    `In namespace ${code(namespace)}, the Role and the RoleBinding named ${code(role.name)} are meant to give the ` +
+      `${nameSubject(subject)} these permissions: ${describeAccesses(accesses)}. Requests fail with \`Forbidden\`.`,
   ],
   steps: [
     'Fix the Role, the RoleBinding or both, so that they grant exactly these permissions, and only to this subject.',
@@ -141,22 +142,22 @@ export const repairGoal = defineGoal<RepairSpec>({
       solution: script(fixRole, fixBinding),
       also: [taskScript('recreate', 'Writes both objects again.', applyRole(role, accesses), recreate)],
       wrong: [
-        taskScript('cluster-admin', 'Grants `cluster-admin`, which allows everything.', bindAdmin(subject)),
+        taskScript('cluster-admin', 'You granted `cluster-admin`, which allows everything.', bindAdmin(subject)),
         taskScript(
           'all-verbs',
-          'Allows every verb on the resources.',
+          'You allowed every verb on the resources.',
           applyRole(role, withAllVerbs(accesses)),
           fixBinding,
         ),
         bindingFault === 'subject-kind' &&
           taskScript(
             'both-subjects',
-            'Adds the right subject, but keeps the wrong one.',
+            'You added the right subject, but kept the wrong one.',
             fixRole,
             applyCommand(bindingManifest({ ...binding, subjects: [confuseKind(subject), subject] })),
           ),
         fixRole && fixBinding
-          ? taskScript('binding-only', 'Fixes the RoleBinding, but not the Role.', fixBinding)
+          ? taskScript('binding-only', 'You fixed the RoleBinding, but not the Role.', fixBinding)
           : undefined,
       ],
       explanation: [
@@ -250,7 +251,9 @@ export const auditGoal = defineGoal<AuditSpec>({
     const matching = accounts.filter(({ how }) => auditCases[how][0] !== isInverted).map(({ subject }) => subject.name);
     const answer = presentItems([...matching, isInverted && 'default']).sort();
     const loop = (flags: string): string =>
-      `for name in $(kubectl get serviceaccounts -n ${namespace} -o jsonpath='{.items[*].metadata.name}'); do\n  if ${isInverted ? '! ' : ''}kubectl auth can-i ${access.verbs.join()} ${access.resource} --quiet ${flags}; then echo "$name"; fi\ndone > ~/accounts.txt`;
+      `for name in $(kubectl get serviceaccounts -n ${namespace} -o jsonpath='{.items[*].metadata.name}'); ` +
+      `do\n  if ${isInverted ? '! ' : ''}kubectl auth can-i ${access.verbs.join()} ${access.resource} --quiet ` +
+      `${flags}; then echo "$name"; fi\ndone > ~/accounts.txt`;
     const account = `--as="system:serviceaccount:${namespace}:$name"`;
     return {
       namespace,
@@ -265,7 +268,9 @@ export const auditGoal = defineGoal<AuditSpec>({
       ],
       task: {
         steps: [
-          `Find all ServiceAccounts in namespace ${code(namespace)} that are ${isInverted ? 'not ' : ''}allowed to ${code(access.verbs.join())} ${access.noun} in that namespace. Write their names to \`~/accounts.txt\`, one per line.`,
+          `Find all ServiceAccounts in namespace ${code(namespace)} that are ${isInverted ? 'not ' : ''}allowed to ` +
+            `${code(access.verbs.join())} ${access.noun} in that namespace. ` +
+            `Write their names to \`~/accounts.txt\`, one per line.`,
         ],
         constraints: ['Do not create, modify or delete any role or binding.'],
       },
@@ -278,10 +283,14 @@ export const auditGoal = defineGoal<AuditSpec>({
       wrong: [
         taskScript(
           'short-name',
-          'Impersonates a user that has the name of the ServiceAccount.',
+          'You impersonated a user that has the name of the ServiceAccount.',
           loop(`-n ${namespace} --as="$name"`),
         ),
-        taskScript('no-namespace', 'Tests the permission in the `default` namespace.', loop(`-n default ${account}`)),
+        taskScript(
+          'no-namespace',
+          'You tested the permission in the `default` namespace.',
+          loop(`-n default ${account}`),
+        ),
       ],
       explanation: [
         paragraph(

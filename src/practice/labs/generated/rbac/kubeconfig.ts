@@ -127,6 +127,26 @@ const createCommandCheck = (
 
 const prints = (text: string | number): string => `result.stdout.trim() == "${text}"`;
 
+const createPortableCheck = ({ credential }: KubeconfigSpec, kubectl: string): TaskCheck =>
+  createCommandCheck(
+    'portable',
+    'The kubeconfig is self-contained, and has one user',
+    'Referenced files are missing on other computers, and every credential in the file is handed over with it.',
+    20,
+    `{ ${kubectl} config view --minify | grep -oE '^ +certificate-authority(-data)?:'; ${kubectl} config view | ` +
+      `grep -oE '^ +(client-certificate|client-key|token|password|exec|auth-provider|as)(-data|File)?:'; } | ` +
+      `tr -d ' :' | xargs`,
+    [
+      [
+        prints(
+          `certificate-authority-data ${credential === 'certificate' ? 'client-certificate-data client-key-data' : 'token'}`,
+        ),
+        'an embedded CA certificate and one embedded credential',
+      ],
+    ],
+    '"a file with the fields " + output.replace(" ", ", ")',
+  );
+
 function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
   const { namespace, subject, credential, group, days } = spec;
   const kubectl = `kubectl --kubeconfig=${pathOf(spec)}`;
@@ -157,7 +177,10 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
       [
         credential === 'secret'
           ? [prints('unlimited'), 'a token with an unlimited lifetime']
-          : [prints(days * 24), `a lifetime of ${days} days`],
+          : [
+              prints(days * 24),
+              `a lifetime of ${days} days for the ${credential === 'certificate' ? 'client certificate' : 'token'}`,
+            ],
       ],
       'output.matches("^[0-9]+$") ? (int(output) % 24 == 0 ? string(int(output) / 24) + " days" : output + " hours") : output',
     ),
@@ -169,22 +192,7 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
       view('{.current-context}/{.contexts[0].context.namespace}'),
       [[`result.stdout.trim().endsWith("/${namespace}")`, `a current context with the namespace ${namespace}`]],
     ),
-    createCommandCheck(
-      'portable',
-      'The kubeconfig is self-contained, and has one user',
-      'Referenced files are missing on other computers, and every credential in the file is handed over with it.',
-      20,
-      `{ ${kubectl} config view --minify | grep -oE '^ +certificate-authority(-data)?:'; ${kubectl} config view | grep -oE '^ +(client-certificate|client-key|token|password|exec|auth-provider|as)(-data|File)?:'; } | tr -d ' :' | xargs`,
-      [
-        [
-          prints(
-            `certificate-authority-data ${credential === 'certificate' ? 'client-certificate-data client-key-data' : 'token'}`,
-          ),
-          'an embedded CA certificate and one embedded credential',
-        ],
-      ],
-      '"a file with the fields " + output.replace(" ", ", ")',
-    ),
+    createPortableCheck(spec, kubectl),
   ];
 }
 
@@ -262,17 +270,17 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
       wrong: [
         taskScript(
           'admin-copy',
-          'Copies your own kubeconfig, which has the credentials of an administrator.',
+          'You copied your own kubeconfig, which has the credentials of an administrator.',
           onHost(`kubectl config view --raw > ${subject.name}.conf`),
         ),
         taskScript(
           'default-namespace',
-          'Leaves the context in the `default` namespace.',
+          'You left the context in the `default` namespace.',
           writeKubeconfig(spec, 'default'),
         ),
         taskScript(
           'short-lived',
-          'Creates a credential that expires after one day.',
+          'You created a credential that expires after one day.',
           writeKubeconfig({ ...spec, days: 1, credential: credential === 'secret' ? 'token' : credential }),
         ),
       ],

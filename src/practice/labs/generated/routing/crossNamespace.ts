@@ -53,11 +53,11 @@ const listenerOf = ({ secret }: Site, namespaces: Fields): Listener => ({
 function describeAccess(site: Site, isLabeled: boolean): Obstacle {
   const label = `${labelKey}=${labelValue}`;
   const allow = (namespaces: Fields): string =>
-    `kubectl patch gateway ${site.parent.name} -n ${gatewayNamespace} --type=json \\\n  -p '${JSON.stringify([{ op: 'replace', path: '/spec/listeners/0/allowedRoutes/namespaces', value: namespaces }])}'`;
+    `kubectl patch gateway ${site.parent.name} -n ${gatewayNamespace} --type=json \\\n  -p ` +
+    `'${JSON.stringify([{ op: 'replace', path: '/spec/listeners/0/allowedRoutes/namespaces', value: namespaces }])}'`;
   const selector = { matchLabels: { [labelKey]: labelValue } };
   const addLabel = `kubectl label namespace ${site.namespace} ${label}`;
-  const terms =
-    '(n.selector.?matchLabels.orValue({}).map(k, k + " In " + n.selector.matchLabels[k]) + n.selector.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(","))).distinct()';
+  const terms = 'describeRequirements(n.selector)';
   // An empty selector matches all namespaces.
   const accepts = isLabeled
     ? `n.from == "Selector" && ${terms} == ["${labelKey} In ${labelValue}"]`
@@ -88,10 +88,10 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
     },
     fix: isLabeled ? script(allow({ from: 'Selector', selector }), addLabel) : allow({ from: 'All' }),
     mistake: isLabeled
-      ? taskScript('all-namespaces', 'Accepts routes from every namespace.', allow({ from: 'All' }))
+      ? taskScript('all-namespaces', 'You accepted routes from every namespace.', allow({ from: 'All' }))
       : taskScript(
           'one-namespace',
-          'Accepts routes only from labeled namespaces.',
+          'You accepted routes only from labeled namespaces.',
           allow({ from: 'Selector', selector }),
           addLabel,
         ),
@@ -120,7 +120,10 @@ function describeGrant({ from, to }: Reference): Obstacle {
       namespace: to.namespace,
       conditions: [
         {
-          that: `size(objects) > 0 && objects.all(g, g.spec.from.all(f, f.group == "${gatewayGroup}" && f.kind == "${from.kind}" && f.namespace == "${from.namespace}") && g.spec.to.all(t, t.kind == "${to.kind}" && t.?name.orValue("") == "${to.name}"))`,
+          that:
+            `size(objects) > 0 && objects.all(g, g.spec.from.all(f, f.group == "${gatewayGroup}" && ` +
+            `f.kind == "${from.kind}" && f.namespace == "${from.namespace}") && ` +
+            `g.spec.to.all(t, t.kind == "${to.kind}" && t.?name.orValue("") == "${to.name}"))`,
           expect: `access from ${from.kind} in ${from.namespace} to ${to.kind} ${to.name}`,
           found:
             'objects.map(g, "from " + g.spec.from.map(f, f.kind + " in " + f.namespace).join(", ") + " to " + g.spec.to.map(t, t.kind + " " + t.?name.orValue("(any name)")).join(", "))',
@@ -128,7 +131,7 @@ function describeGrant({ from, to }: Reference): Obstacle {
       ],
     },
     fix: grant(to.name),
-    mistake: taskScript(`every-${id}`, `Omits the name, which grants access to every ${to.kind}.`, grant()),
+    mistake: taskScript(`every-${id}`, `You omitted the name, which grants access to every ${to.kind}.`, grant()),
   };
 }
 
@@ -162,13 +165,13 @@ const crossNamespaceDocs = [
 const listViolations = (site: Site, solution: string): TaskScript[] => [
   taskScript(
     'modified-route',
-    'Also removes the hostname from the HTTPRoute, which then serves every host.',
+    'You also removed the hostname from the HTTPRoute, which then serves every host.',
     solution,
     `kubectl patch httproute ${site.name} -n ${site.namespace} --type=merge -p '{"spec":{"hostnames":null}}'`,
   ),
   taskScript(
     'second-route',
-    'Also creates a second HTTPRoute.',
+    'You also created a second HTTPRoute.',
     solution,
     applyCommand(siteManifest({ ...site, name: `${site.name}-copy` })),
   ),
@@ -228,7 +231,9 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
       prepare: [createSecretStep(site, secretNamespace)],
       task: {
         context: [
-          `The HTTPRoute ${code(name)} in namespace ${code(namespace)} is meant to serve ${code(`http${secret ? 's' : ''}://${host}${rules[0]?.path}`)} through the Gateway ${code(parent.name)} in namespace ${code(gatewayNamespace)}, but requests fail.`,
+          `The HTTPRoute ${code(name)} in namespace ${code(namespace)} is meant to serve ` +
+            `${code(`http${secret ? 's' : ''}://${host}${rules[0]?.path}`)} through the Gateway ${code(parent.name)} in ` +
+            `namespace ${code(gatewayNamespace)}, but requests fail.`,
         ],
         steps: obstacles.map(({ step }) => step),
         constraints: [

@@ -80,8 +80,8 @@ function createListenerCheck(spec: GatewaySpec): TaskCheck {
 
 function listRedirectChecks(site: Site): TaskCheck[] {
   const why = 'Clients that use HTTP cannot reach the application unless they are redirected to HTTPS.';
-  const redirects = 'object.spec.rules.map(r, r.?filters.orValue([]).filter(f, has(f.requestRedirect))).flatten()';
-  const filterTypes = 'object.spec.rules.map(r, r.?filters.orValue([]).map(f, f.type).join(" and "))';
+  const redirects = 'routeRules(object).map(r, r.filters.filter(f, has(f.requestRedirect))).flatten()';
+  const filterTypes = 'routeRules(object).map(r, r.filters.map(f, f.type).join(" and "))';
   const paths = ['/', ...site.rules.map(({ path }) => path)];
   return [
     {
@@ -104,7 +104,9 @@ function listRedirectChecks(site: Site): TaskCheck[] {
       name: `${site.name}-redirect`,
       conditions: [
         {
-          that: `size(${redirects}) > 0 && ${redirects}.map(f, f.requestRedirect).all(r, r.scheme == "https" && !has(r.path) && r.?port.orValue(443) == 443 && r.?hostname.orValue("${site.host}") == "${site.host}")`,
+          that:
+            `size(${redirects}) > 0 && ${redirects}.map(f, f.requestRedirect).all(r, r.scheme == "https" && ` +
+            `!has(r.path) && r.?port.orValue(443) == 443 && r.?hostname.orValue("${site.host}") == "${site.host}")`,
           expect: 'a redirect that changes only the scheme, to https',
           found: `${redirects}.map(f, f.requestRedirect)`,
         },
@@ -119,7 +121,7 @@ function listRedirectChecks(site: Site): TaskCheck[] {
           'only rules for certain paths, methods, headers or query parameters',
         ),
         {
-          that: `object.spec.parentRefs.all(p, p.name == "${site.parent.name}" && (p.?sectionName.orValue("") == "http" || p.?port.orValue(0) == 80))`,
+          that: `parentRefs(object).all(p, p.name == "${site.parent.name}" && (p.sectionName == "http" || p.port == 80))`,
           expect: 'a route that is attached only to the listener http',
           found: 'object.spec.parentRefs.map(p, p.?sectionName.orValue("all listeners") + " of " + p.name)',
         },
@@ -167,16 +169,21 @@ function buildGatewayTask(spec: GatewaySpec, cleanup?: string): Omit<TaskContent
     wrong: [
       taskScript(
         'gateway-class',
-        'Keeps the class `example-class` from the documentation, which no controller implements.',
+        'You kept the class `example-class` from the documentation, which no controller implements.',
         render(gatewayManifest(site, listListeners(spec), 'example-class'), site),
       ),
       hostname !== undefined &&
         taskScript(
           'any-host',
-          'Omits the hostname of the listener, which then accepts every host.',
+          'You omitted the hostname of the listener, which then accepts every host.',
           render(gatewayManifest(site, listListeners({ ...spec, hostname: undefined })), site),
         ),
-      redirects && taskScript('temporary', 'Redirects with status 302.', render(gateway, site, 302)),
+      redirects &&
+        taskScript(
+          'temporary',
+          'The redirect has the status code 302 instead of the required one.',
+          render(gateway, site, 302),
+        ),
       ...listMistakeScripts(site, (route) => render(gateway, route)).slice(-2),
       ...listAdditionScripts(site, render(gateway, site)),
     ],
@@ -266,7 +273,9 @@ export const migrateGoal = defineGoal<{ site: Site; deletesIngress: boolean }>({
           `The Ingress ${code(name)} in namespace ${code(namespace)} no longer has a controller, and must be migrated to Gateway API.`,
         ],
         steps: [
-          `Create a Gateway named ${code(parent.name)} of the class ${code(controllerClass)} in the same namespace. Give it one ${secret ? 'HTTPS listener on port `443`, with the hostname and the TLS Secret' : 'HTTP listener on port `80`, with the hostname'} of the Ingress.`,
+          `Create a Gateway named ${code(parent.name)} of the class ${code(controllerClass)} in the same namespace. ` +
+            `Give it one ${secret ? 'HTTPS listener on port `443`, with the hostname and the TLS Secret' : 'HTTP listener on port `80`, with the hostname'} ` +
+            `of the Ingress.`,
           `Create an HTTPRoute named ${code(name)} in that namespace. Attach it to the Gateway, and give it the same routing rules as the Ingress.`,
           deletesIngress && 'Delete the Ingress.',
         ],

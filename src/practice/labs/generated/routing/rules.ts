@@ -143,7 +143,9 @@ export const createGoal = (kind: SiteKind): TaskGoal =>
             describeDefault(site),
           ],
         },
-        hint: `${code(`kubectl get services -n ${namespace}`)} shows the ports. ${isIngress ? '`kubectl create ingress --help` has examples.' : '`kubectl explain httproute.spec.rules` describes the fields.'}`,
+        hint:
+          `${code(`kubectl get services -n ${namespace}`)} shows the ports. ` +
+          `${isIngress ? '`kubectl create ingress --help` has examples.' : '`kubectl explain httproute.spec.rules` describes the fields.'}`,
         ruleChecks: createRuleChecks(site),
       });
     },
@@ -185,8 +187,8 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
         ...content,
         wrong: [
           ...content.wrong,
-          taskScript('replaced', 'Replaces the existing rule instead of adding to it.', replaced),
-          secret !== undefined && taskScript('no-tls', 'Adds the rule, but not TLS.', withoutTls),
+          taskScript('replaced', 'You replaced the existing rule instead of adding to it.', replaced),
+          secret !== undefined && taskScript('no-tls', 'You added the rule, but not TLS.', withoutTls),
         ],
       };
     },

@@ -55,8 +55,8 @@ function divide(spec: DivisionSpec, percent: number, includesInit = spec.hasInit
 }
 
 function expectSpare({ target, spare }: DivisionSpec, name: NodeResource): CheckCondition {
-  const requestOf = `quantity(c.?resources.?requests.?${name}.orValue("0")).asApproximateFloat()`;
-  const onNode = `all.filter(p, p.spec.?nodeName.orValue("") == "${target}" && p.status.phase in ["Pending", "Running"])`;
+  const requestOf = `request(c, "${name}").asApproximateFloat()`;
+  const onNode = `all.filter(p, nodeName(p) == "${target}" && p.status.phase in ["Pending", "Running"])`;
   const requested = `${onNode}.map(p, p.spec.containers.map(c, ${requestOf}).sum()).sum()`;
   const percent = `(100.0 - 100.0 * ${requested} / quantity(node.status.allocatable.${name}).asApproximateFloat())`;
   return {
@@ -68,13 +68,12 @@ function expectSpare({ target, spare }: DivisionSpec, name: NodeResource): Check
 
 function createDivisionChecks(spec: DivisionSpec): TaskCheck[] {
   const { app, namespace, target, resources, hasInitContainer } = spec;
-  const request = (list: string, name: string): string =>
-    `p.spec.${list}[0].?resources.?requests.?${name}.orValue("0")`;
+  const request = (list: string, name: string): string => `request(p.spec.${list}[0], "${name}")`;
   const equalInit = resources.map((name) =>
     expectOfPods(
-      `quantity(${request('initContainers', name)}) == quantity(${request('containers', name)})`,
+      `${request('initContainers', name)} == ${request('containers', name)}`,
       `the same ${name} request for both containers`,
-      `${request('initContainers', name)} + " and " + ${request('containers', name)}`,
+      'allContainers(p).map(c, c.name + " with " + describeResources(c)).join("; ")',
     ),
   );
   const shares = createRolloutCheck(
@@ -108,16 +107,16 @@ function createDivisionChecks(spec: DivisionSpec): TaskCheck[] {
 }
 
 const listDivisionMistakes = (spec: DivisionSpec, percent: number): TaskScript[] => [
-  taskScript('too-low', 'Uses low requests, which fit but leave half of the node unrequested.', divide(spec, 50)),
+  taskScript('too-low', 'You used low requests, which fit but leave half of the node unrequested.', divide(spec, 50)),
   taskScript(
     'limits',
-    'Also adds limits, which the task does not ask for.',
+    'You also added limits, which the task does not ask for.',
     divide(spec, percent),
     `kubectl set resources deployment ${spec.app} -n ${spec.namespace} --limits=cpu=1,memory=2Gi`,
   ),
   spec.hasInitContainer
-    ? taskScript('init-container', 'Leaves the high requests of the init container.', divide(spec, percent, false))
-    : taskScript('no-reserve', 'Divides the whole node, and leaves no reserve.', divide(spec, 99)),
+    ? taskScript('init-container', 'You left the high requests of the init container.', divide(spec, percent, false))
+    : taskScript('no-reserve', 'You divided the whole node among the Pods, and left no reserve.', divide(spec, 99)),
 ];
 
 export const divideGoal = defineGoal<DivisionSpec>({

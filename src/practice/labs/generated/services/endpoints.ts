@@ -143,7 +143,8 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
         steps: [
           exists
             ? `Replace the Service with a headless Service that has the same name, selector and port.`
-            : `Create ${namesService ? `a headless Service named ${code(service)}` : 'the headless Service that the StatefulSet refers to'}, with the selector of the StatefulSet and the TCP port ${code(podPort)}.`,
+            : `Create ${namesService ? `a headless Service named ${code(service)}` : 'the headless Service that the StatefulSet refers to'}, ` +
+              `with the selector of the StatefulSet and the TCP port ${code(podPort)}.`,
           `Ensure that each Pod has its own DNS name under this Service${isUnready ? ', even while it is not ready' : ''}.`,
         ],
         constraints: ['Do not modify the StatefulSet.'],
@@ -155,16 +156,16 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
       checks: listHeadlessChecks(spec),
       solution: render(),
       wrong: [
-        taskScript('service-name', 'Names the Service after the StatefulSet.', render({ metadata: { name } })),
+        taskScript('service-name', 'You named the Service after the StatefulSet.', render({ metadata: { name } })),
         taskScript(
           'selector',
-          'Selects the name of the Service, which no Pod has as a label.',
+          'You selected the name of the Service, which no Pod has as a label.',
           render({ spec: { selector: { app: service } } }),
         ),
         isUnready &&
           taskScript(
             'ready-only',
-            'Publishes only the ready Pods.',
+            'You published only the ready Pods.',
             render({ spec: { publishNotReadyAddresses: false } }),
           ),
       ],
@@ -214,8 +215,8 @@ function buildAliasTask({ name, namespace }: ExternalSpec): TaskContent {
     ],
     solution: create(host),
     wrong: [
-      taskScript('domain', 'Refers to the domain instead of the host.', create('example.com')),
-      taskScript('default-namespace', 'Creates the Service in the `default` namespace.', create(host, 'default')),
+      taskScript('domain', 'You referred to the domain instead of the host.', create('example.com')),
+      taskScript('default-namespace', 'You created the Service in the `default` namespace.', create(host, 'default')),
     ],
     explanation: [why],
   };
@@ -224,11 +225,14 @@ function buildAliasTask({ name, namespace }: ExternalSpec): TaskContent {
 const sliceConditions = [
   expectThat('objects.all(s, s.addressType == "IPv4")', 'the address type IPv4', 'another address type'),
   expectThat(
-    'objects.all(s, !s.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "Endpoints"))',
+    'objects.all(s, !ownedBy(s, "Endpoints"))',
     'an EndpointSlice that you created',
     'one that mirrors a deprecated Endpoints object',
   ),
 ];
+
+const describeEndpoints = (addresses: readonly string[]): string =>
+  `the ready endpoints ${addresses.join(', ')}, in an EndpointSlice with the label kubernetes.io/service-name`;
 
 function listSliceChecks({ name, namespace, addresses, hasService, podPort }: ExternalSpec): TaskCheck[] {
   const service = serviceTarget(name, namespace);
@@ -238,8 +242,7 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
     selector: `kubernetes.io/service-name=${name}`,
   };
   const waiting = { kind: 'converge', weight: 25, ...slices, within: 5, hold: 0 } as const;
-  const ready =
-    'objects.map(s, s.?endpoints.orValue([]).filter(e, e.?conditions.?ready.orValue(true)).map(e, e.addresses[0])).flatten().distinct().sort()';
+  const ready = 'endpoints(objects).filter(e, e.ready).map(e, e.address).distinct().sort()';
   return [
     hasService
       ? protectObject(service, 'Service')
@@ -265,7 +268,7 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
       title: 'Each host is an endpoint of the Service',
       why: 'A slice belongs to the Service in its label, and kube-proxy uses only the first address of each endpoint.',
       ...waiting,
-      conditions: [expectValue(ready, addresses, `the ready endpoints ${addresses.join(', ')}`), ...sliceConditions],
+      conditions: [expectValue(ready, addresses, describeEndpoints(addresses)), ...sliceConditions],
     },
     {
       id: 'ports',
@@ -334,18 +337,18 @@ function buildSliceTask(spec: ExternalSpec): TaskContent {
     wrong: [
       taskScript(
         'no-label',
-        'Omits the label that links the EndpointSlice to the Service.',
+        'You omitted the label that links the EndpointSlice to the Service.',
         render({ metadata: { name, namespace } }),
       ),
       taskScript(
         'port-name',
-        'Gives the port a different name than in the Service.',
+        'You gave the port a different name than in the Service.',
         render({ ports: [{ name: 'https', port: 443 }] }),
       ),
       addresses.length > 1 &&
         taskScript(
           'one-endpoint',
-          'Lists both addresses in one endpoint, of which only the first is used.',
+          'You listed both addresses in one endpoint, of which only the first is used.',
           render({ endpoints: [{ addresses }] }),
         ),
     ],

@@ -1,4 +1,5 @@
 // The goal that changes how the Pods of a Deployment resolve names.
+import type { ProofExemption } from '../../exemptions.ts';
 import { expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
@@ -100,7 +101,7 @@ function requireClusterDns(spec: PodDnsSpec): Requirement {
     checks: [createLookupCheck(spec, 'host-network', `${server.name}.${domainOf(server)}`, why)],
     fields: podFields({ dnsPolicy: 'ClusterFirstWithHostNet' }),
     mistake: {
-      comment: 'Sets the policy `Default`, which uses the DNS settings of the node.',
+      comment: 'You chose a DNS policy under which a Pod on the host network uses the DNS settings of the node.',
       fields: podFields({ dnsPolicy: 'Default' }),
     },
   };
@@ -124,7 +125,7 @@ function requireSearchDomain(spec: PodDnsSpec): Requirement {
     ],
     fields: podFields({ dnsConfig: { searches: [domain] } }),
     mistake: {
-      comment: 'Omits `svc` from the search domain.',
+      comment: 'You omitted `svc` from the search domain.',
       fields: podFields({ dnsConfig: { searches: [domain.replace('.svc', '')] } }),
     },
   };
@@ -174,6 +175,14 @@ const listObjects = ({ app, namespace, server, features }: PodDnsSpec): Manifest
   }),
 ];
 
+const exemptions: ProofExemption[] = [
+  {
+    proof: 'findings',
+    scripts: ['host-network.sh'],
+    reason: 'Several DNS settings are correct, so the check shows the error of a lookup.',
+  },
+];
+
 export const podDnsGoal = defineGoal<PodDnsSpec>({
   id: 'pod-dns',
   draw: (draw, level) => ({
@@ -202,6 +211,7 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
     const hostNetwork = features.includes('host-network');
     return composeTask([task], {
       profile: 'solo',
+      exemptions,
       namespace,
       docs: [
         dnsDocs(hostNetwork ? "Pod's DNS Policy" : "Pod's DNS Config"),
@@ -229,7 +239,7 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
       violations: [
         taskScript(
           'other-option',
-          'Also adds a resolver option.',
+          'You also added a resolver option.',
           patchCommand(
             subject,
             podFields({ dnsConfig: { options: [{ name: 'ndots', value: String(spec.ndots) }, { name: 'edns0' }] } }),
@@ -240,7 +250,7 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
         pausedScript(spec, task.run),
         taskScript(
           'other-setting',
-          'Also switches the network namespace of the Pods.',
+          'You also switched the network namespace of the Pods.',
           task.run,
           patchCommand(subject, podFields({ hostNetwork: !hostNetwork })),
         ),

@@ -1,6 +1,6 @@
 // The goals that bind a PVC to an available volume: a particular one, or one that a faulty PVC misses.
 import type { CheckCondition } from '../../checks/condition.ts';
-import { expectNone, selectsLabels, type TaskCheck } from '../checks.ts';
+import { expectNone, expectValue, type TaskCheck } from '../checks.ts';
 import { awaitApp, deploymentTarget, describeApp } from '../deployment.ts';
 import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
@@ -42,17 +42,22 @@ const protectVolumes = () =>
   protectStorage('The PersistentVolumes are unchanged', { resource: 'persistentvolumes', forbidNew: true });
 
 /** `protectVolumes` ignores `claimRef`, which the controller sets. The controller also annotates the volume. */
-const createUnreservedCheck = (claim: Claim, volume: string): TaskCheck => ({
-  ...createBoundCheck(
-    claim,
-    expectVolume(volume),
+const unreservedCheck: TaskCheck = {
+  id: 'unreserved',
+  kind: 'object',
+  title: 'No PersistentVolume is reserved manually',
+  why: 'Setting a claimRef modifies the volume, and a PVC can select its volume without that.',
+  weight: 5,
+  kept: true,
+  resource: 'persistentvolumes',
+  conditions: [
     expectNone(
-      'volumes.filter(v, has(v.spec.claimRef) && !v.metadata.?annotations[?"pv.kubernetes.io/bound-by-controller"].hasValue()).map(v, v.metadata.name)',
-      'no PersistentVolume whose claimRef was set manually',
+      'objects.filter(v, has(v.spec.claimRef) && ["bound-by-controller", "provisioned-by"].all(a, ' +
+        '!v.metadata.?annotations[?"pv.kubernetes.io/" + a].hasValue())).map(v, "spec.claimRef of " + v.metadata.name)',
+      'no claimRef without the annotation pv.kubernetes.io/bound-by-controller',
     ),
-  ),
-  with: { volumes: { resource: 'persistentvolumes' } },
-});
+  ],
+};
 
 interface SelectionSpec extends StorageApp {
   /** What identifies the volume in the task. */
@@ -99,8 +104,18 @@ function describeCriterion({ criterion, names: [name], labels }: SelectionSpec):
   }[criterion];
 }
 
+/** It fails only together with the status, as one of its causes. */
+const expectVolumeMode = ({ isBlock }: Claim): CheckCondition => ({
+  ...expectValue(
+    'object.spec.volumeMode',
+    isBlock ? 'Block' : 'Filesystem',
+    'the volume mode of that PersistentVolume',
+  ),
+  why: 'A PVC binds only to a volume with the same volumeMode, which defaults to Filesystem.',
+});
+
 function expectSelector(labels: Record<string, string>): CheckCondition {
-  const selects = (own: object): string => selectsLabels('object.spec.selector', JSON.stringify(own));
+  const selects = (own: object): string => `selects(object.spec.selector, ${JSON.stringify(own)})`;
   return {
     that: `has(object.spec.selector) && ${selects(labels)} && !${selects({ ...labels, stage: 'test' })}`,
     expect: 'a selector that matches only this volume',
@@ -111,7 +126,7 @@ function expectSelector(labels: Record<string, string>): CheckCondition {
 const reserveVolume = (claim: Claim, volume: string): TaskScript =>
   taskScript(
     'claim-ref',
-    'Reserves the volume with a `claimRef`, which modifies it.',
+    'You reserved the volume with a `claimRef`, which modifies it.',
     `kubectl patch pv ${volume} -p '${JSON.stringify({ spec: { claimRef: { namespace: claim.namespace, name: claim.name } } })}'`,
     applyClaim(claim),
   );
@@ -154,17 +169,17 @@ export const selectGoal = defineGoal<SelectionSpec>({
         notes,
       ],
       checks: [
-        createUnreservedCheck(claim, name),
+        createBoundCheck(own, expectVolume(name), expectVolumeMode(own)),
+        unreservedCheck,
         {
           ...createBoundCheck(
             claim,
             expectVolume(name),
-            expectRequest(claim),
+            { ...expectRequest(claim), why: 'A PVC gets the whole volume, even if it requests less.' },
             criterion === 'labels' && expectSelector(labels),
           ),
           id: 'request',
           title: 'It has the required settings',
-          why: 'A PVC gets the whole volume, even if it requests less.',
           weight: 25,
         },
         protectVolumes(),
@@ -175,13 +190,13 @@ export const selectGoal = defineGoal<SelectionSpec>({
           taskScript('volume-name', 'Also names the volume.', applyClaim({ ...own, volumeName: name })),
       ],
       wrong: [
-        taskScript('any-volume', 'Does not single out the volume, so the PVC binds to another one.', applyClaim(claim)),
+        taskScript('any-volume', 'The PVC also matches another volume, and was bound to that one.', applyClaim(claim)),
         taskScript(
           'default-class',
-          'Omits the class, so the PVC gets the default class and stays Pending.',
+          'You omitted the class, so the PVC gets the default class and stays Pending.',
           applyClaim({ ...own, className: undefined }),
         ),
-        criterion === 'name' && reserveVolume(claim, name),
+        reserveVolume(own, name),
       ],
       explanation: [
         notes,
@@ -258,7 +273,8 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
         causes,
       ],
       checks: [
-        createUnreservedCheck(claim, volume),
+        createBoundCheck(claim, expectVolume(volume)),
+        unreservedCheck,
         createMountCheck(spec),
         protectStorage(
           'The volume and the Deployment are unchanged',
@@ -271,19 +287,20 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
       wrong: [
         taskScript(
           'default-class',
-          'Omits the class, so a new and empty volume is provisioned.',
+          'You omitted the class, so a new and empty volume is provisioned.',
           replace({ ...claim, className: undefined }),
         ),
         taskScript(
           'changed-volume',
-          'Recreates the volume to match the PVC.',
+          'You recreated the volume to match the PVC.',
           `kubectl delete pv ${volume}`,
           applyCommand(volumeManifest({ ...volumeFor(breakClaim(claim, faults), volume), labels: { tier: 'gold' } })),
         ),
+        { ...reserveVolume(claim, volume), run: script(deleteClaim(claim), reserveVolume(claim, volume).run) },
         faults.length > 1 &&
           taskScript(
             'one-cause',
-            'Leaves one of the differences in place.',
+            'You fixed only some of the differences between the PVC and the volume.',
             replace(breakClaim(claim, faults.slice(-1))),
           ),
       ],

@@ -140,7 +140,9 @@ export const classGoal = defineGoal<ClassSpec>({
       ],
       task: {
         steps: [
-          `Create a StorageClass named ${code(name)} with the provisioner ${code(provisioner)}. Its volumes must be provisioned only when a Pod needs them, ${expands ? 'be expandable, ' : ''}and be ${retains ? 'kept' : 'deleted'} when they are released.`,
+          `Create a StorageClass named ${code(name)} with the provisioner ${code(provisioner)}. ` +
+            `Its volumes must be provisioned only when a Pod needs them, ` +
+            `${expands ? 'be expandable, ' : ''}and be ${retains ? 'kept' : 'deleted'} when they are released.`,
           isDefault && 'Make it the only default StorageClass.',
           isUsed &&
             `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} of this class with the access mode ${code(claim.mode)}.`,
@@ -161,21 +163,21 @@ export const classGoal = defineGoal<ClassSpec>({
       wrong: [
         taskScript(
           'immediate',
-          'Omits the binding mode, which defaults to `Immediate`.',
+          'You omitted the binding mode, which defaults to `Immediate`.',
           applyClass(spec, { volumeBindingMode: undefined }),
           switchDefault,
           use,
         ),
         taskScript(
           'policy',
-          'Uses the opposite reclaim policy.',
+          'You used the opposite reclaim policy.',
           applyClass({ ...spec, retains: !retains }),
           switchDefault,
           use,
         ),
         taskScript(
           'two-defaults',
-          'Leaves two classes marked as the default.',
+          'You left two classes marked as the default.',
           applyClass(spec),
           markDefault(name, true),
           use,

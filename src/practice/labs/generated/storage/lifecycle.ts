@@ -80,34 +80,45 @@ const ownPolicy =
 
 /** The names of provisioned volumes are not known in advance, so a protected selection cannot tell them apart. */
 const describeOthers = (volumes: string): string =>
-  `${volumes}.filter(v, v.metadata.name == other.spec.volumeName).map(v, [v.metadata.uid, has(v.metadata.deletionTimestamp), v.metadata.?labels.orValue({}), v.metadata.?annotations.orValue({}), v.spec])`;
+  `${volumes}.filter(v, v.metadata.name == other.spec.volumeName).map(v, [v.metadata.uid, ` +
+  `has(v.metadata.deletionTimestamp), v.metadata.?labels.orValue({}), v.metadata.?annotations.orValue({}), v.spec])`;
+
+const protectNeighbor = ({ app, claim }: ReclaimSpec['neighbor']): TaskCheck => ({
+  id: 'other-volume',
+  kind: 'object',
+  title: `The volume of ${app} is unchanged`,
+  why: 'A retained volume is never cleaned up, so only the volume whose data is needed gets that policy.',
+  weight: 8,
+  kept: true,
+  resource: 'persistentvolumes',
+  with: { other: atStart(claim), before: { resource: 'persistentvolumes', when: 'start' } },
+  conditions: [
+    {
+      that: `${describeOthers('objects')} == ${describeOthers('before')}`,
+      expect: `the original volume of ${app}, with the reclaim policy Delete`,
+      found:
+        '(objects.filter(v, v.metadata.name == other.spec.volumeName).map(v, "a modified volume with the reclaim policy " + v.spec.persistentVolumeReclaimPolicy) + ["it was deleted"])[0]',
+    },
+  ],
+});
 
 function createReclaimChecks({ app, namespace, claim, neighbor, sequel, destination }: ReclaimSpec): TaskCheck[] {
   const retained: TaskCheck = {
     id: 'retained',
     kind: 'converge',
-    title: 'The right volume is retained, and no other',
+    title: 'The right volume is retained',
     why: 'With the reclaim policy Delete, the volume and its data are deleted as soon as the PVC is.',
     weight: 50,
     resource: 'persistentvolumes',
-    with: {
-      own: atStart(claim),
-      other: atStart(neighbor.claim),
-      before: { resource: 'persistentvolumes', when: 'start' },
-    },
+    with: { own: atStart(claim) },
     within: 0,
     hold: 5,
     conditions: [
       {
         that: `${ownPolicy} == ["Retain"]`,
         expect: `the volume of ${app} with the reclaim policy Retain`,
-        found: `(${ownPolicy} + ["the volume was deleted"])[0]`,
+        found: `(${ownPolicy} + ["the volume " + own.spec.volumeName + " was deleted"])[0]`,
       },
-      expectThat(
-        `${describeOthers('objects')} == ${describeOthers('before')}`,
-        `the volume of ${neighbor.app} unchanged`,
-        'it was modified or deleted',
-      ),
     ],
   };
   const moved = createBoundCheck(
@@ -116,6 +127,7 @@ function createReclaimChecks({ app, namespace, claim, neighbor, sequel, destinat
   );
   return presentItems<TaskCheck>([
     retained,
+    protectNeighbor(neighbor),
     sequel !== 'nothing' &&
       createDeletionCheck(namespace, 'no-app', 'deployments.apps', app, `Deployment ${app} is deleted`),
     sequel !== 'nothing' &&
@@ -207,10 +219,10 @@ export const reclaimGoal = defineGoal<ReclaimSpec>({
       checks: createReclaimChecks(spec),
       solution: script(findVolume(claim), retainVolume, rest),
       wrong: [
-        taskScript('data-lost', 'Deletes the PVC while the reclaim policy is still `Delete`.', remove),
+        taskScript('data-lost', 'You deleted the PVC while the reclaim policy is still `Delete`.', remove),
         taskScript(
           'both-volumes',
-          'Also changes the volume of the other application.',
+          'You also changed the volume of the other application.',
           findVolume(neighbor.claim),
           retainVolume,
           findVolume(claim),
@@ -220,7 +232,7 @@ export const reclaimGoal = defineGoal<ReclaimSpec>({
         sequel === 'move' &&
           taskScript(
             'still-released',
-            'Leaves the old `claimRef`, so the new PVC stays Pending.',
+            'You left the old `claimRef`, so the new PVC stays Pending.',
             findVolume(claim),
             retainVolume,
             remove,
@@ -265,7 +277,7 @@ function createExpansionChecks({
   const setting = {
     that: 'storageClass != null && !storageClass.?allowVolumeExpansion.orValue(false)',
     expect: 'a class that no longer allows expansion',
-    found: 'storageClass == null ? "the class was deleted" : "it allows expansion"',
+    found: 'storageClass == null ? "the class was deleted" : "allowVolumeExpansion is true"',
   };
   return presentItems<TaskCheck>([
     request,
@@ -341,17 +353,22 @@ export const expandGoal = defineGoal<ExpansionSpec>({
       wrong: [
         taskScript(
           'both-claims',
-          'Also expands the PVC of the other application, which cannot be undone.',
+          'You also expanded the PVC of the other application, which cannot be undone.',
           expand(claim, neighbor.claim),
         ),
         taskScript(
           'volume-capacity',
-          'Edits the capacity of the PersistentVolume, which resizes nothing.',
+          'You edited the capacity of the PersistentVolume, which resizes nothing.',
           findVolume(claim),
           `kubectl patch pv "$volume" -p '{"spec":{"capacity":{"storage":"${size}Gi"}}}'`,
         ),
         isTemporary &&
-          taskScript('left-open', 'Leaves expansion enabled.', allowExpansion(className, true), resize(claim, size)),
+          taskScript(
+            'left-open',
+            'You left `allowVolumeExpansion` enabled in the StorageClass.',
+            allowExpansion(className, true),
+            resize(claim, size),
+          ),
       ],
       explanation: [
         `${code(spec.app)} uses the PVC ${code(claim.name)}. ${note} The volume keeps its data, and a request cannot be lowered below the capacity.`,

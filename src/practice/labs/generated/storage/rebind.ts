@@ -36,7 +36,8 @@ function describeRebindTask(spec: RebindSpec): TaskContent['task'] {
   const { namespace, claim, volume, rival } = spec;
   return {
     context: [
-      `The PersistentVolumeClaim (PVC) ${code(claim.name)} in namespace ${code(namespace)} was deleted by accident. Its PersistentVolume${rival ? '' : `, ${code(volume)},`} was retained and still has the data.`,
+      `The PersistentVolumeClaim (PVC) ${code(claim.name)} in namespace ${code(namespace)} was deleted by accident. ` +
+        `Its PersistentVolume${rival ? '' : `, ${code(volume)},`} was retained and still has the data.`,
     ],
     steps: ['Create the PVC again, and bind it to that volume. Request its full capacity.', describeMountStep(spec)],
     constraints: [
@@ -112,16 +113,16 @@ export const rebindGoal = defineGoal<RebindSpec>({
         ),
       ],
       wrong: [
-        taskScript('still-released', 'Leaves the old `claimRef`, so the PVC stays Pending.', use(volume)),
+        taskScript('still-released', 'You left the old `claimRef`, so the PVC stays Pending.', use(volume)),
         taskScript(
           'new-volume',
-          'Uses the default class, which provisions a new and empty volume.',
+          'You used the default class, which provisions a new and empty volume.',
           use(volume, { className: undefined, volumeName: undefined }),
         ),
         rival !== undefined &&
           taskScript(
             'other-volume',
-            'Binds the volume of a PVC from another namespace.',
+            'You bound the volume of a PVC from another namespace.',
             clearClaimRef(rival),
             use(rival),
           ),

@@ -76,7 +76,9 @@ function describeStaticTask(spec: StaticSpec) {
       : `the access mode ${code(claim.mode)}`;
   return {
     steps: [
-      `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. Give it a capacity of ${code(`${volume.size}Gi`)}, ${describeClass(claim.className)}, and ${mode}. Its data must be kept when it is released.`,
+      `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. ` +
+        `Give it a capacity of ${code(`${volume.size}Gi`)}, ${describeClass(claim.className)}, and ${mode}. ` +
+        `Its data must be kept when it is released.`,
       `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} and is bound to this volume.`,
       isMounted && describeMountStep(spec),
     ],
@@ -87,7 +89,7 @@ function describeStaticTask(spec: StaticSpec) {
 function createVolumeCheck(spec: StaticSpec): TaskCheck {
   const { type, path, node } = spec;
   const { name, size, mode, className } = volumeOf(spec);
-  const terms = 'object.spec.?nodeAffinity.?required.?nodeSelectorTerms.orValue([])';
+  const terms = 'nodeSelectorTerms(object)';
   const actualPath = `object.spec.?${type}.?path.orValue("no ${type} source")`;
   return {
     id: 'volume',
@@ -112,7 +114,7 @@ function createVolumeCheck(spec: StaticSpec): TaskCheck {
         ),
       type === 'local' &&
         expectThat(
-          `size(${terms}) > 0 && ${terms}.all(t, t.?matchExpressions.orValue([]).exists(e, e.key == "kubernetes.io/hostname" && e.operator == "In" && e.values == ["${node}"]))`,
+          `size(${terms}) > 0 && ${terms}.all(t, requiresLabel(t, "kubernetes.io/hostname", "${node}"))`,
           `a node affinity for ${node} only`,
           'a missing or different node affinity',
         ),
@@ -216,18 +218,18 @@ export const staticGoal = defineGoal<StaticSpec>({
       wrong: [
         taskScript(
           'default-class',
-          'Omits the class in the PVC, which therefore gets the default class.',
+          'You omitted the class in the PVC, which therefore gets the default class.',
           create(volume, { ...own, className: undefined }),
         ),
         taskScript(
           'delete-policy',
-          'Uses the reclaim policy `Delete`, which does not keep the data.',
+          'You used the reclaim policy `Delete`, which does not keep the data.',
           create({ ...volume, policy: 'Delete' }),
         ),
         rival !== undefined &&
           taskScript(
             'other-volume',
-            'Does not name the volume, so the PVC binds to a smaller one.',
+            'You did not name the volume, so the PVC binds to a smaller one.',
             create(volume, { ...claim, volumeName: undefined }),
           ),
       ],

@@ -83,10 +83,10 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
         env: [{ name: `APP_${key}`, valueFrom: { [`${field}KeyRef`]: { name: source, key } } }],
       }),
       wrong: [
-        'Copies the value into the Pod template.',
+        'You copied the value into the Pod template instead of referring to its key.',
         containerFields(app, { env: [{ name: `APP_${key}`, value }] }),
       ],
-      that: `${main}.env.exists(e, e.name == "APP_${key}" && e.?valueFrom.?${field}KeyRef.?name.orValue("") == "${source}")`,
+      that: `env(${main}).exists(e, e.name == "APP_${key}" && e.${field} == "${source}")`,
       test: [`printenv APP_${key}`, value, `the value of ${key} in APP_${key}`],
     },
     'all-variables': {
@@ -94,14 +94,23 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
       why: '`envFrom` creates a variable for every key, including keys that are added before a later restart.',
       fields: containerFields(app, { envFrom: [{ [`${field}Ref`]: { name: source } }] }),
       wrong: [
-        'Adds a prefix to the names.',
+        'You added a prefix to the names of the variables.',
         containerFields(app, { envFrom: [{ prefix: 'X_', [`${field}Ref`]: { name: source } }] }),
       ],
-      that: `${main}.envFrom.exists(e, e.?${field}Ref.?name.orValue("") == "${source}")`,
+      that: `envFrom(${main}).exists(e, e.${field} == "${source}")`,
       test: [`printenv ${otherKey}`, otherValue, `the variable ${otherKey}`],
     },
   };
 }
+
+/** CEL for what a container has in each list. */
+const describeUsage = {
+  env: (container: string) =>
+    `env(${container}).map(e, e.name + (e.key == "" ? " with a literal value" : " from the key " + e.key + " of " + e.configMap + e.secret))`,
+  envFrom: (container: string) =>
+    `envFrom(${container}).map(e, e.configMap + e.secret + (e.prefix == "" ? "" : " with the prefix " + e.prefix))`,
+  volumeMounts: () => 'describeMounts(object)',
+};
 
 function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-file', UsageDetails> {
   const { app, kind, entries } = spec;
@@ -115,15 +124,15 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       podFields({ volumes: [{ name: source, [field]: { [nameField]: source } }] }),
     );
   const mounts = (condition: string): string =>
-    `${main}.volumeMounts.exists(m, ${condition} && object.spec.template.spec.volumes.exists(v, v.name == m.name && (v.?${field}.?${nameField}.orValue("") == "${source}" || v.?projected.?sources.orValue([]).map(s, s.?${field}.?name.orValue("")) == ["${source}"])))`;
+    `volumeMounts(${main}).exists(m, ${condition} && volumes(object).exists(v, v.name == m.name && v.${field}s == ["${source}"]))`;
   const [directory, file] = [`/etc/${app}`, `/etc/nginx/${app}.txt`];
   return {
     directory: {
       step: `Mount all keys as files in ${code(directory)}, and mark the mount as read-only.`,
       why: `A \`${field}\` volume has one file for each key, and \`readOnly\` is a field of the mount.`,
       fields: mount({ mountPath: directory, readOnly: true }),
-      wrong: ['Does not mark the mount as read-only.', mount({ mountPath: directory })],
-      that: mounts(`m.mountPath in ["${directory}", "${directory}/"] && m.?readOnly.orValue(false)`),
+      wrong: ['You did not mark the mount as read-only.', mount({ mountPath: directory })],
+      that: mounts(`m.mountPath == "${directory}" && m.readOnly`),
       test: [
         `cat ${directory}/${key} ${directory}/${otherKey}`,
         value + otherValue,
@@ -134,7 +143,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       step: `Mount only the key ${code(key)} as the file ${code(file)}, without hiding the other files in that directory.`,
       why: 'A mount with `subPath` adds a single file. Without it, the mount path becomes a directory.',
       fields: mount({ mountPath: file, subPath: key }),
-      wrong: ['Omits `subPath`, so the path becomes a directory.', mount({ mountPath: file })],
+      wrong: ['You omitted `subPath`, so the path becomes a directory.', mount({ mountPath: file })],
       that: mounts(`m.mountPath == "${file}"`),
       test: [`cat ${file}`, value, `the value of ${key} in ${file}`],
     },
@@ -142,9 +151,9 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
 }
 
 /** The list of the container to which each usage adds one entry, and CEL that describes an entry `e`. */
-const changedLists: Record<Usage, [field: string, entry: string]> = {
+const changedLists: Record<Usage, [field: keyof typeof describeUsage, entry: string]> = {
   variable: ['env', 'e.name'],
-  'all-variables': ['envFrom', 'e.?secretRef.?name.orValue(e.?configMapRef.?name.orValue(""))'],
+  'all-variables': ['envFrom', 'e.secret + e.configMap'],
   directory: ['volumeMounts', 'e.mountPath'],
   'single-file': ['volumeMounts', 'e.mountPath'],
 };
@@ -155,8 +164,8 @@ function requireUsage(spec: ConfigurationSpec, usage: Usage): Requirement {
   const { step, why, fields, wrong, that, test } = { ...describeVariables(spec), ...describeMounts(spec) }[usage];
   const [command, output, expect] = test;
   const [list, entry] = changedLists[usage];
-  const entries = `${containerNamed(app)}.?${list}.orValue([]).map(e, ${entry})`;
-  const volumes = 'object.spec.template.spec.?volumes.orValue([]).map(v, v.name)';
+  const entries = `${list}(${containerNamed(app)}).map(e, ${entry})`;
+  const volumes = 'volumes(object).map(v, v.name)';
   const check: TaskCheck = {
     id: usage,
     kind: 'host',
@@ -167,16 +176,25 @@ function requireUsage(spec: ConfigurationSpec, usage: Usage): Requirement {
     with: { object: deploymentTarget(app, namespace) },
     run: { result: `sleep 20; ${adminKubectl} exec -n ${namespace} deployment/${app} -c ${app} -- ${command}` },
     conditions: [
-      expectThat(
+      {
         that,
-        `a ${usage === 'directory' ? 'read-only mount' : 'use'} of ${kind} ${source}`,
-        'no such setting in the container',
-      ),
+        expect: `a ${usage === 'directory' ? 'read-only mount' : 'use'} of ${kind} ${source}`,
+        found: describeUsage[list](containerNamed(app)),
+        main: true,
+      },
       { that: `size(${entries}) <= 1`, expect: `no other entry in ${list}`, found: entries },
       ...(list === 'volumeMounts'
         ? [{ that: `size(${volumes}) <= 1`, expect: 'no other volume', found: volumes }]
         : []),
-      { that: `result.stdout.trim() == "${output}"`, expect, found: '(result.stdout + result.stderr).trim()' },
+      {
+        that: `result.stdout.trim() == "${output}"`,
+        expect,
+        found:
+          usage === 'all-variables'
+            ? `"it is missing or differs; envFrom has " + ${describeUsage.envFrom(containerNamed(app))}.join(", ")`
+            : '(result.stdout + result.stderr).trim()',
+        main: true,
+      },
     ],
   };
   return {
@@ -282,7 +300,7 @@ export const configureGoal = (kind: Kind): TaskGoal =>
         violations: [
           taskScript(
             'other-variable',
-            'Also sets another variable.',
+            'You also set another variable.',
             `kubectl set env ${appArguments(spec)} DEBUG=true`,
           ),
         ],

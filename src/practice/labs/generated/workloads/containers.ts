@@ -23,7 +23,7 @@ import { combineRequirements, requireFields, type Requirement } from '../require
 import { adminKubectl, patchCommand, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
-import { commandLineOf, expectCommand, listApplicationObjects } from './application.ts';
+import { expectCommand, listApplicationObjects } from './application.ts';
 
 interface ProbeChoice {
   type: 'startup' | 'readiness' | 'liveness';
@@ -87,7 +87,7 @@ function requireProbe({ app, namespace }: TaskApp, { type, handler, period, thre
       },
     ],
     fields: withThreshold(threshold),
-    mistake: { comment: `Keeps the default failure threshold of the ${type} probe.`, fields: withThreshold(3) },
+    mistake: { comment: `You kept the default failure threshold of the ${type} probe.`, fields: withThreshold(3) },
   });
 }
 
@@ -191,11 +191,13 @@ function createEffectCheck(spec: SidecarSpec): TaskCheck {
 function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
   const { app, namespace, role } = spec;
   const [target, directory, pod] = [deploymentTarget(app, namespace), directoryOf(spec), 'object.spec.template.spec'];
-  const helpers = `${pod}.?${role === 'container' ? 'containers' : 'initContainers'}.orValue([]).filter(c, c.name == "${helperName}")`;
+  const helpers = `${role === 'container' ? `${pod}.containers` : 'initContainers(object)'}.filter(c, c.name == "${helperName}")`;
   const mountsVolume = (container: string): string =>
-    `${container}.?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath in ["${directory}", "${directory}/"])`;
+    `volumeMounts(${container}).exists(m, m.name == v.name && m.mountPath == "${directory}")`;
   const shared = expectThat(
-    `${pod}.volumes.exists(v, has(v.emptyDir)${spec.hasVolume ? ' && v.name == "shared"' : ''} && ${mountsVolume(containerNamed(app))} && (${pod}.containers + ${pod}.?initContainers.orValue([])).exists(c, c.name == "${helperName}" && ${mountsVolume('c')}))`,
+    `${pod}.volumes.exists(v, has(v.emptyDir)${spec.hasVolume ? ' && v.name == "shared"' : ''} && ` +
+      `${mountsVolume(containerNamed(app))} && allContainers(object).exists(c, c.name == "${helperName}" && ` +
+      `${mountsVolume('c')}))`,
     `${spec.hasVolume ? 'the existing' : 'one emptyDir'} volume at ${directory} in both containers`,
     'no such volume',
   );
@@ -210,12 +212,13 @@ function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
         [helperImage],
         `${roles[role][0]} with the image ${helperImage}`,
       ),
-      expectValue(
-        `${helpers}.exists(c, c.?restartPolicy.orValue("") == "Always")`,
-        role === 'sidecar',
-        role === 'sidecar' ? 'a container that is restarted' : 'no restart policy of its own',
-      ),
-      expectCommand(commandLineOf(`${helpers}[0]`), helperCommand(spec)),
+      {
+        that: `${helpers}.exists(c, c.?restartPolicy.orValue("") == "Always") == ${role === 'sidecar'}`,
+        expect: role === 'sidecar' ? 'a container that is restarted' : 'no restart policy of its own',
+        found: `(${helpers}.map(c, "restartPolicy: " + c.?restartPolicy.orValue("not set")) + ["no such container"])[0]`,
+        main: true,
+      },
+      expectCommand(`commandLine(${helpers}[0])`, helperCommand(spec)),
     ),
     objectCheck(
       target,
@@ -284,14 +287,18 @@ function addHelper(spec: SidecarSpec, as: SidecarSpec['role'], isMounted = true)
 
 const listSidecarMistakes = (spec: SidecarSpec): TaskScript[] => [
   pausedScript(spec, addHelper(spec, spec.role)),
-  taskScript('no-mount', 'Does not mount the volume in the new container.', addHelper(spec, spec.role, false)),
+  taskScript('no-mount', 'You did not mount the volume in the new container.', addHelper(spec, spec.role, false)),
   spec.role === 'sidecar'
     ? taskScript(
         'init-container',
-        'Omits the restart policy, so the Pod never finishes initializing.',
+        'You omitted the restart policy, so the Pod never finishes initializing.',
         addHelper(spec, 'init'),
       )
-    : taskScript('native-sidecar', 'Adds a native sidecar container instead.', addHelper(spec, 'sidecar')),
+    : taskScript(
+        'native-sidecar',
+        'You added a sidecar container under `initContainers` instead of a regular container.',
+        addHelper(spec, 'sidecar'),
+      ),
 ];
 
 export const sidecarGoal = defineGoal<SidecarSpec>({
@@ -336,7 +343,9 @@ export const sidecarGoal = defineGoal<SidecarSpec>({
       setup: [namespaceManifest(namespace), deploymentManifest(app, namespace, initialPodOf(spec))],
       task: {
         context: [
-          `The ${describeApp(spec)} ${role === 'init' ? `needs the file ${code(`${directory}/status`)} before it starts` : `writes its log to ${code(`${directory}/app.log`)}, where \`kubectl logs\` cannot read it`}.`,
+          role === 'init'
+            ? `The ${describeApp(spec)} needs the file ${code(`${directory}/status`)} before it starts.`
+            : `The ${describeApp(spec)} writes its log to ${code(`${directory}/app.log`)}, where \`kubectl logs\` cannot read it.`,
         ],
         steps: [
           `Add ${roles[role][0]} named ${code(helperName)} to the Deployment. Use the image ${code(helperImage)} and the command ${code(`sh -c '${helperCommand(spec)}'`)}.`,

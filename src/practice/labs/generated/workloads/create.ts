@@ -13,7 +13,7 @@ import type { SkillId } from '../skills.ts';
 import { composeTask } from '../subtasks.ts';
 import { code } from '../text.ts';
 import { createRunningCheck, type WorkloadKind as Kind } from './running.ts';
-import { commandLineOf, expectCommand } from './application.ts';
+import { expectCommand } from './application.ts';
 import {
   drawCronSettings,
   drawJobSettings,
@@ -104,11 +104,11 @@ function requireAllNodes(spec: CreationSpec): Requirement {
     title: 'The DaemonSet covers all nodes',
     why: `A DaemonSet needs a toleration for the taint ${code(key)} to run on that node.`,
     conditions: [
-      { that: `size(object.${pod}.?tolerations.orValue([])) > 0`, expect: 'a toleration', found: '"none"' },
+      { that: 'size(tolerations(object)) > 0', expect: 'a toleration', found: '"none"' },
       expectValue('object.status.desiredNumberScheduled', 3, 'Pods for 3 nodes'),
     ],
     fields: fieldsAt(pod, { tolerations: [{ key, operator: 'Exists', effect: 'NoSchedule' }] }),
-    mistake: { comment: 'Omits the toleration, so the control plane node gets no Pod.', fields: {} },
+    mistake: { comment: 'You omitted the toleration, so the control plane node gets no Pod.', fields: {} },
   });
 }
 
@@ -161,7 +161,7 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
         'A busybox container runs only as long as its `command` does.',
         fieldsAt(pod, { containers: [{ name: 'tools', image: 'busybox:1.36', command: ['sleep', 'infinity'] }] }),
         expectValue(`shortImage(${named('tools')}.image)`, 'busybox:1.36', 'the image busybox:1.36'),
-        expectCommand(commandLineOf(named('tools')), 'sleep infinity'),
+        expectCommand(`commandLine(${named('tools')})`, 'sleep infinity'),
       );
     case 'control-plane':
       return requireAllNodes(spec);
@@ -178,14 +178,10 @@ function requireBasics(spec: CreationSpec): Requirement {
   const container = { name: app, image, ...(isBatch(kind) && { command: ['sleep', '2'] }) };
   const conditions = [
     expectValue(`${main}.map(c, shortImage(c.image))`, [image], `a container ${app} with the image ${image}`),
-    expectValue(
-      `size(object.${pod}.containers + object.${pod}.?initContainers.orValue([]))`,
-      count,
-      count === 1 ? 'one container' : 'two containers',
-    ),
+    expectValue('size(allContainers(object))', count, count === 1 ? 'one container' : 'two containers'),
     ...(hasReplicas ? [expectValue('object.spec.replicas', replicas, `${replicas} replicas`)] : []),
     isBatch(kind)
-      ? expectCommand(commandLineOf(`${main}[0]`), 'sleep 2')
+      ? expectCommand(`commandLine(${main}[0])`, 'sleep 2')
       : expectValue(`object.${pod.replace(/spec$/, 'metadata')}.labels.app`, app, `the Pod label app=${app}`),
   ];
   return requireFields(targetOf(spec), {
@@ -238,7 +234,7 @@ function requireSchedule(spec: CreationSpec): Requirement {
     ],
     fields: fieldsAt('spec.schedule', `${minute} ${hour} * * *`),
     mistake: {
-      comment: 'Swaps the hour and the minute.',
+      comment: 'You swapped the hour and the minute in the schedule, which starts with the minute.',
       fields: fieldsAt('spec.schedule', `${hour} ${minute} * * *`),
     },
   });
@@ -250,7 +246,7 @@ const serviceNameSetting = ({ app }: TaskApp): Setting => ({
   step: `Give the Pods stable DNS names through the existing headless Service ${code(`${app}-peers`)}.`,
   title: 'The Pods have stable DNS names',
   why: '`serviceName` names the headless Service under which each Pod gets a DNS record.',
-  wrong: [app, 'Uses the name of the StatefulSet as the name of its Service.'],
+  wrong: [app, 'You used the name of the StatefulSet as the name of its Service.'],
 });
 
 const protectService = ({ app, namespace }: TaskApp): TaskCheck =>
@@ -277,17 +273,17 @@ const listMistakes = (
   extras.includes('variable') &&
     taskScript(
       'repeated-variable',
-      'Sets `WORKERS` twice, and the last value applies.',
+      'You set `WORKERS` twice, and the last value applies.',
       solution.replace(/^( *)- name: WORKERS\n.*\n/m, '$&$1- name: WORKERS\n$1  value: "5"\n'),
     ),
   taskScript(
     'no-tag',
-    'Omits the tag of the image, which selects `latest`.',
+    'You omitted the tag of the image, which selects `latest`.',
     solution.replace(image, image.replace(/:.*/, '')),
   ),
   taskScript(
     'default-namespace',
-    `Creates the ${kind} in the \`default\` namespace.`,
+    `You created the ${kind} in the \`default\` namespace.`,
     applyFields(fields, { metadata: { namespace: 'default' } }),
   ),
 ];

@@ -1,0 +1,17 @@
+denied: '{user}에게 클러스터 범위에서 {resource}에 대한 {verb} 권한이 없습니다.'
+deniedIn: '{user}에게 {namespace} 네임스페이스에서 {resource}에 대한 {verb} 권한이 없습니다.'
+grantsOnly: '{binding}은(는) {subjects}에게만 롤을 부여합니다.'
+subject: '{binding}의 주체는 {subjects}이지만 요청한 주체는 {user}입니다.'
+onlyIn: '{binding}은(는) {namespace} 네임스페이스에만 적용됩니다.'
+otherNamespace: '{binding}은(는) {namespace} 네임스페이스에 있지만 요청 대상은 {wanted} 네임스페이스입니다.'
+clusterScope: '{binding}은(는) {namespace} 네임스페이스에만 적용되며, 클러스터 범위의 요청에는 ClusterRoleBinding이 필요합니다.'
+grants: '{binding}이(가) 부여하는 {role}에는 이 요청을 허용하는 규칙이 없습니다.'
+noRule: '{role}에 {resource}에 대한 규칙이 없습니다.'
+ruleField: '{role} 규칙의 {field} 값은 {listed}이지만 요청에는 {wanted}이(가) 필요합니다.'
+refersTo: '{binding}은(는) {kind} {name}을(를) 참조합니다.'
+roleKind: '{binding}은(는) {kind} {name}을(를) 참조하지만 실제 종류는 {other}입니다.'
+unbound: '{role}은(는) 이 요청을 허용하지만 이를 {user}에게 부여하는 바인딩이 없습니다.'
+noBinding: '{resource}에 대한 {verb} 권한이 있는 롤을 {user}에게 부여하는 바인딩이 없습니다.'
+newBinding: 새 {kind}
+otherSubject: '{user}에게 이 권한을 주는 바인딩이 없습니다. {binding}은(는) 이 요청을 허용하지만 대상은 {subjects}뿐입니다.'
+caller: 요청을 보내는 주체

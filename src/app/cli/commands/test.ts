@@ -1,0 +1,51 @@
+// cka-lab test and submit: start a task that is new to the user, without help, and grade it once.
+import { openSession } from '../../session/diskSessionStore.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
+import { writeOut } from '../../system/stdio.ts';
+import { describeTestResult } from '../text/resultText.ts';
+import { printScore } from './check.ts';
+import { confirmDiscard, parseSeed, printStartedLab } from './start.ts';
+import type { AddCommand } from './types.ts';
+
+const seenMessage = 'You have recently seen this task or one like it, so it opened as practice and not as a test.\n';
+const repeatMessage =
+  'No new task is left, and you have recently seen one like this. It can prove the skill, but does not change your readiness.\n';
+
+function startTest(subject: string | undefined, { seed }: { seed?: number }): void {
+  const session = openSession();
+  session.refuseInExam();
+  const before = session.current();
+  const { task, isEvidence, isPractice, item } = session.progress.pickTest({ subject, seed });
+  if (before?.mode === 'test' && before.lab.id === task.id && seed === undefined) {
+    writeOut('This test is already in progress.\n\n');
+    printStartedLab(session, undefined);
+  } else {
+    if (before && !before.solved && !confirmDiscard(before)) return;
+    if (isPractice) session.start(task.id);
+    else session.startTest(task.id);
+    if (item) writeOut(formatUserMessage(`${item.why}\n\n`));
+    printStartedLab(session, before);
+    if (!isEvidence) writeOut(formatUserMessage(isPractice ? seenMessage : repeatMessage));
+  }
+  session.taskShown();
+}
+
+export const test: AddCommand = (program) => {
+  program
+    .command('test')
+    .description('test yourself on a new task, without help')
+    .argument('[subject]', 'a skill, a family of generated tasks, or a domain (default: what your plan needs)')
+    .option('--seed <number>', 'random seed, to draw the same task as another user', parseSeed)
+    .action(startTest);
+};
+
+export const submit: AddCommand = (program) => {
+  program
+    .command('submit')
+    .description('grade the current test (exits with 0 only if all checks pass)')
+    .option('--json', 'print the result as JSON')
+    .action((options: { json?: boolean }) => {
+      const session = openSession();
+      printScore(session, session.submit(), options, describeTestResult);
+    });
+};

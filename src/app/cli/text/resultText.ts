@@ -1,0 +1,34 @@
+// States what follows from a check in practice, and from a test.
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+import type { OpenLab, Session } from '#practice/session/labs/index.ts';
+
+/** Empty unless the lab was solved with the solution. */
+export function describeCheckResult(session: Session, passed: boolean): string {
+  const { lab, helped } = session.opened();
+  if (!passed || !helped) return '';
+  return `Solved with the solution.${session.progress.returnsTomorrow(lab.id) ? ' It returns tomorrow.' : ''}`;
+}
+
+export function describeTestResult(session: Session, passed: boolean): string {
+  const { isEvidence, proven } = session.progress.describeTest(session.opened().lab.id);
+  return [
+    isEvidence
+      ? 'This test counts toward your readiness.'
+      : 'You had recently seen a task like this one, so this test does not change your readiness.',
+    ...(proven.length > 0 ? [`It proves ${joinWithAnd(proven.map(({ title }) => `"${title}"`))}.`] : []),
+    ...(passed
+      ? []
+      : [
+          'The task continues as practice, so you can now run `cka-lab check`, `cka-lab hint`, and `cka-lab solution`.',
+          'If you think that the grading is wrong, run `cka-lab dispute`.',
+        ]),
+  ].join(' ');
+}
+
+/** Reports what happened to the lab that was open before another one replaced it. Empty if nothing was lost. */
+export function describeReplacedLab(session: Session, before: OpenLab | undefined): string {
+  if (!before || before.solved) return '';
+  const { id } = before.lab;
+  if (before.mode === 'practice') return `Your work in the previous lab, ${id}, was discarded.\n`;
+  return `The test ${id} ended and was graded as it was: ${session.generated.lastTestPoints(id)} of 100 points.\n`;
+}
