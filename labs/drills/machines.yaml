@@ -113,6 +113,8 @@ drills:
     wrong:
       - ['ssh __NODE__ "sudo crictl ps -aq | wc -l > /tmp/__FILE__.txt"']
       - ['ssh __NODE__ "sudo crictl ps -a | grep -c Running > /tmp/__FILE__.txt"']
+    exemptions:
+      - {proof: test-objects, reason: A debug container that has exited changes the answer.}
   - id: dr-journal-lines
     skills: [kubelet]
     title: journalctl -u
