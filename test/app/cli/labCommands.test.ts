@@ -80,19 +80,21 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     const [account, permissions, binding, nothingElse] = lab.checks;
     const forbidden = (resource: string): string =>
       `Expected: ServiceAccount crane-bot can create ${resource}.apps in namespace shipyard Found: the request is forbidden`;
+    const unbound = 'no RoleBinding or ClusterRoleBinding names the subject';
     const noBinding =
       'Cause: ClusterRole workload-creator would allow the request, but no binding grants it to ServiceAccount shipyard/crane-bot. Where: a new RoleBinding';
     expect(collapseWhitespace(type('cka-lab check'))).toBe(
       collapseWhitespace(`${lab.title}
       10/10 ✓ passed ${account?.title}
       0/40 ✗ failed ${permissions?.title}
-        ${['deployments', 'statefulsets', 'daemonsets'].map(forbidden).join(' ')}
+        ${forbidden('deployments')}; ${unbound}
+        ${['statefulsets', 'daemonsets'].map(forbidden).join(' ')}
         ${noBinding}
       0/15 ✗ failed ${binding?.title}
         Expected: RoleBinding crane-bot in namespace shipyard Found: it does not exist
         Why it matters: ${binding?.why}
       0/35 ✗ failed ${nothingElse?.title}
-        ${forbidden('deployments')}
+        ${forbidden('deployments')}; ${unbound}
         ${noBinding}
       10 of 100 points (time 0:00, target 4:00)
       Related documentation:

@@ -41,14 +41,24 @@ globalThis.Date = class extends Date {
   return {
     ...app,
     press,
-    /** Closes a page, gives up a round of drills, or solves a lab with its solution. Then opens the next item. */
-    async playItem(): Promise<'drills' | 'lab' | 'page' | 'summary'> {
+    /** Closes a page, gives up a round of drills or a test, or solves a lab with its solution. Then opens the next item. */
+    async playItem(): Promise<'drills' | 'lab' | 'page' | 'test' | 'summary'> {
       await app.see(/── Done today|base:~\$|^ Documentation /);
       if (app.seen().includes('── Done today')) return 'summary';
       if (header().startsWith(' Documentation ')) {
         await press('\x1b', /✓ {2}Page .*Menu/s);
         app.child.write('\r');
         return 'page';
+      }
+      if (header().includes('Test: ')) {
+        await press('\x1bOQ', 'Submit the test?');
+        await press('y', 'F7 Next');
+        const submitted = header();
+        app.child.write('\x1b[18~');
+        await app.until(() => header() !== submitted || app.seen().includes('y Yes'), 'a question or the next item');
+        if (header() === submitted) app.child.write('y');
+        await app.until(() => header() !== submitted, 'the next item');
+        return 'test';
       }
       const isDrill = / drill 1 of /.test(app.seen());
       if (isDrill) {
@@ -74,7 +84,7 @@ globalThis.Date = class extends Date {
           .seen()
           .split(`── ${heading} `)[1]
           ?.split(/\n ── /)[0] ?? '';
-      return [...section.matchAll(/^ [> ] [·✓~] {2}(\S+) +(.+?) +\d+ min *$/gm)].map(
+      return [...section.matchAll(/^ [> ] [·✓✗~] {2}(\S+) +(.+?) +\d+ min *$/gm)].map(
         ([, kind, title]) => `${kind}: ${title}`,
       );
     },
@@ -90,8 +100,8 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await first.see('Where do you want to begin?');
     await first.press('\x1b[B\r', '> Exam date');
     await first.press('2031-04-14\r', '> Minutes per day');
-    await first.press('14\r', /Exam in 42 days.*> · {2}Exam +Placement test.*show where to start\..*Menu/s);
-    await first.press('\r', 'Start the 20-minute exam?');
+    await first.press('14\r', /Exam in 42 days.*> · {2}Exam +Placement test.*first estimate of your score\..*Menu/s);
+    await first.press('\r', 'Start the 25-minute exam?');
     await first.press('\r', 'base:~$');
     await first.press('\x07x', 'Finish the exam?');
     await first.press('y', 'cka-lab: results for Placement test');
@@ -100,11 +110,11 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     while ((await first.playItem()) !== 'summary');
     await first.see(/Streak: 1 day .*── Tomorrow.*── Readiness/s);
     expect(first.listItems('Done today').length).toBeGreaterThan(1);
-    expect(first.listItems('Done today')[0]).toMatch(/^Lab: /);
-    expect(first.seen()).toMatch(/── Skills that moved.*\n {3}\S.* untested → +\d+%/);
+    expect(first.listItems('Done today')[0]).toMatch(/^Test: /);
+    expect(first.seen()).toMatch(/── Skills that moved.*\n {3}None today\./);
     const promised = first.listItems('Tomorrow');
     expect(promised).not.toEqual([]);
-    await first.press('\r', /── Today .*> · {2}Drills.*Skipped drills do not count/s);
+    await first.press('\r', /── Today .*~ {2}Exam +Placement test.*✗ {2}Test .*Menu/s);
     first.child.write('q');
     expect(await first.exit()).toBe(0);
 
@@ -152,7 +162,8 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
   });
 
   it('runs a watch in one tab while cka-lab commands and kubectl run in another', { tags: 'long' }, async () => {
-    const { child, see, screen } = start();
+    // The pane must have room for both the results and the hint.
+    const { child, see, screen } = start(100, 50);
     await see('Labs');
     await expect.poll(() => screen.modes.mouseTrackingMode).toBe('drag');
     child.write('s');
