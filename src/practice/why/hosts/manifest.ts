@@ -73,8 +73,7 @@ export function explainMissingPod(host: HostState, name: string): Answer {
       cause: { text: sentence('controlPlane.wrongDirectory', params), where: [where] },
     };
   }
-  const other = loadManifest(host, standard)?.pod;
-  if (other) return { steps: [none] };
+  if (loadManifest(host, standard)?.pod) return { steps: [none] };
   const moved = Object.keys(host.files).find(
     (path) => path.split('/').at(-1)?.includes(name) && loadManifest(host, path)?.pod,
   );
