@@ -5,7 +5,7 @@ import { findConventionWarnings } from '#app/cli/text/labConventions.ts';
 import { readPages, readSkills } from '#app/content/labs.ts';
 import { TaskDraw } from '#practice/labs/generated/draw.ts';
 import { taskLevels } from '#practice/labs/generated/family.ts';
-import { curriculum } from '#practice/labs/generated/skills.ts';
+import { curriculum } from '#practice/labs/generated/curriculum.ts';
 import { presentItems } from '#practice/labs/generated/text.ts';
 import {
   explainLab,
@@ -145,7 +145,7 @@ for (const family of listTaskFamilies())
     it('does so for 200 seeds', ciTier, () => expectWellFormed(tasksOfSeeds(family.id, 1, 200), 60));
   });
 
-it('has the skills of labs/skills.yaml', () => {
+it('has the skills of labs/skills.yaml (run `npm run curriculum` after a change)', () => {
   expect(curriculum.flatMap(([domain, competency, ids]) => ids.map((id) => ({ id, domain, competency })))).toEqual(
     readSkills().map(({ id, domain, competency }) => ({ id, domain, competency })),
   );
