@@ -1,5 +1,5 @@
 import type { Cluster } from '#cluster/index.ts';
-import type { UserTerminal } from '#practice/session/labs/index.ts';
+import type { UserTerminal } from '#practice/session/index.ts';
 import { runInSimulatedTime } from '#practice/session/scripts/userScript.ts';
 
 /** Runs a line at a terminal and returns its output, completing waits immediately. */

@@ -1,7 +1,7 @@
 // A simulated user at the terminal of a cluster's base host, in simulated time.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { ShellInterrupted, resolveShellPath } from '#linux/shell/index.ts';
-import { UserTerminal, type TerminalState } from '#practice/session/labs/index.ts';
+import { UserTerminal, type TerminalState } from '#practice/session/index.ts';
 import { connectToApiServer } from '#app/cluster/index.ts';
 
 export class TerminalDriver {

@@ -16,7 +16,7 @@ import {
   splitCommandLine,
   withValues,
 } from '#practice/labs/index.ts';
-import { prepareLabCluster } from '#practice/session/labs/index.ts';
+import { prepareLabCluster } from '#practice/session/index.ts';
 import { copyClusterState, createLabWorld } from '#practice/session/world.ts';
 import { settledClusterState } from '../initialClusters.ts';
 import { tasksOfSeeds } from '../practice/labs/generated/seeds.ts';

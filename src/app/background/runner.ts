@@ -3,7 +3,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
-import type { SessionStore } from '#practice/session/labs/index.ts';
+import type { SessionStore } from '#practice/session/index.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
 import { summarizePlanInputs, type UpcomingItem } from '#practice/session/upcoming.ts';
 import { packageDirectory } from '../content/packageFolder.ts';

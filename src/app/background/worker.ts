@@ -1,6 +1,6 @@
 // The app's background process: runs the jobs that runner.ts sends. It takes no lock and writes only caches.
 import { withCancellation } from '#lib/sim/index.ts';
-import { listOfferedLabs, type SessionStore } from '#practice/session/labs/index.ts';
+import { listOfferedLabs, type SessionStore } from '#practice/session/index.ts';
 import { runReviewJob } from '#practice/session/review/index.ts';
 import { prepareUpcomingItem } from '#practice/session/upcoming.ts';
 import { readLabs } from '../content/labs.ts';

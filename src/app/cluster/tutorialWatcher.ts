@@ -1,5 +1,5 @@
 // Watches the user's cluster during a tutorial and checks it against the current step.
-import type { Session } from '#practice/session/labs/index.ts';
+import type { Session } from '#practice/session/index.ts';
 import type { LabLease } from './index.ts';
 import { withLease } from './lease.ts';
 import { ClusterPoller } from './clusterPoller.ts';

@@ -6,7 +6,7 @@ import {
   type IncidentCatalog,
   listApplicationDeployments,
   type SessionStore,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { loadPrebuiltCluster, writePrebuiltCluster } from './prebuiltClusters.ts';
 
 const hour = 3_600_000;

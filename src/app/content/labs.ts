@@ -25,7 +25,7 @@ import {
   declaredReleaseOf,
   pinRelease,
   withReleaseValues,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { getPrebuiltContent, packageDirectory, createContentReader } from './packageFolder.ts';
 import { getChosenRelease } from './release.ts';
 import { openScenarioDirectory, readSources } from './scenarioDirectory.ts';

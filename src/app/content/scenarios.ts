@@ -4,7 +4,7 @@ import { printable } from '#lib/formats/printable.ts';
 import { type Course, type CourseEntry, readCourse } from '#practice/scenarios/course.ts';
 import { type ScenarioDirectory, ScenarioError } from '#practice/scenarios/directory.ts';
 import { isScenario, loadScenario } from '#practice/scenarios/index.ts';
-import { type Lab, pinRelease, SessionError } from '#practice/session/labs/index.ts';
+import { type Lab, pinRelease, SessionError } from '#practice/session/index.ts';
 import { getChosenRelease } from './release.ts';
 import { openScenarioDirectory } from './scenarioDirectory.ts';
 

@@ -7,7 +7,7 @@ import {
   pinRelease,
   prepareLabCluster,
   type SessionStore,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
 import { createClusterState } from '../cluster/index.ts';
 import { getChosenRelease } from '../content/release.ts';

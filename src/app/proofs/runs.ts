@@ -2,13 +2,7 @@
 // runs a script nor grades a check again.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { Finding } from '#practice/labs/index.ts';
-import {
-  givenFilesOf,
-  type Lab,
-  type LabScore,
-  type PreparedLabCluster,
-  scoreLab,
-} from '#practice/session/labs/index.ts';
+import { givenFilesOf, type Lab, type LabScore, type PreparedLabCluster, scoreLab } from '#practice/session/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
 
 type LabChecks = Lab['checks'];

@@ -1,6 +1,6 @@
 // Runs one of a lab's scripts in simulated time, and compares its score with the one that such a script must get.
 import { isQuickCheck } from '#practice/labs/index.ts';
-import { checkStatusOf, type Lab, type LabScore } from '#practice/session/labs/index.ts';
+import { checkStatusOf, type Lab, type LabScore } from '#practice/session/index.ts';
 import { EndlessWait } from '#practice/session/scripts/driver.ts';
 import type { ProofRun, ProofRuns } from './runs.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';

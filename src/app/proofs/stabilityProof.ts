@@ -3,7 +3,7 @@ import type { Cluster } from '#cluster/index.ts';
 import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import type { UnchangedSpec } from '#practice/labs/checks/unchanged.ts';
 import type { LabCluster } from '#practice/labs/index.ts';
-import type { Lab } from '#practice/session/labs/index.ts';
+import type { Lab } from '#practice/session/index.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import type { ProofRuns } from './runs.ts';
 import {

@@ -1,6 +1,6 @@
 // Verifies a lab that has steps. Each step is tested on the cluster that the solutions of the earlier steps left.
 import { Cluster } from '#cluster/index.ts';
-import { givenFilesOf, type Lab, type PreparedLabCluster, type TerminalState } from '#practice/session/labs/index.ts';
+import { givenFilesOf, type Lab, type PreparedLabCluster, type TerminalState } from '#practice/session/index.ts';
 import { openLabPage } from '#practice/session/labs/pages.ts';
 import { firstPageOf, isTutorial, labAtPage, type SetupReport } from '#practice/session/labs/steps.ts';
 import { copyClusterState } from '#practice/session/world.ts';

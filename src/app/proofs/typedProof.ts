@@ -1,7 +1,7 @@
 // Proves one script of a tutorial's step by typing it line by line, because the step can depend on a command's output
 // and on the host to which an earlier step logged in.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import type { TerminalState, Tutorial } from '#practice/session/labs/index.ts';
+import type { TerminalState, Tutorial } from '#practice/session/index.ts';
 import { commandsOf, tutorialStepAt } from '#practice/session/labs/steps.ts';
 import { StepTracker } from '#practice/session/labs/stepTracker.ts';
 import { readingTimeMs, typeCommand } from '#practice/session/labs/tutorialReplay.ts';

@@ -1,7 +1,7 @@
 // Runs the credential plugin that the user's kubeconfig names (upstream: client-go's plugin/pkg/client/auth/exec).
 import spawn from 'cross-spawn';
 import type { Json } from '#lib/json.ts';
-import { SessionError } from '#practice/session/labs/index.ts';
+import { SessionError } from '#practice/session/index.ts';
 import { isStdoutTerminal } from '../system/stdio.ts';
 import type { ClientCertificate } from './syncHttpClient.ts';
 import { errorCode } from '../system/errors.ts';

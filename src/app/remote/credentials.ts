@@ -3,7 +3,7 @@ import { dirname, resolve } from 'node:path';
 import type { Json } from '#lib/json.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
 import type { KubeconfigContextEntries } from '#clients/kubectl/kubeconfig/entries.ts';
-import { SessionError } from '#practice/session/labs/index.ts';
+import { SessionError } from '#practice/session/index.ts';
 import { type CredentialSource, credentialPlugin } from './credentialPlugin.ts';
 
 /** Returns the decoded value of `FIELD-data`, or else the content of the file that `FIELD` names. */

@@ -1,7 +1,7 @@
 // Chooses the proxy for an API server from the kubeconfig or the environment (upstream: clientcmd and
 // x/net/http/httpproxy).
 import { BlockList, isIP } from 'node:net';
-import { SessionError } from '#practice/session/labs/index.ts';
+import { SessionError } from '#practice/session/index.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

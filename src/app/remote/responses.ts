@@ -3,7 +3,7 @@ import { tryOr } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { ApiHttpResponse, ApiHttpRequest } from '#kubernetes/client/http.ts';
 import { isObject } from '#lib/json.ts';
-import { SessionError } from '#practice/session/labs/index.ts';
+import { SessionError } from '#practice/session/index.ts';
 import type { NetworkFailure } from './syncHttpClient.ts';
 
 const maxRetries = 10;

@@ -3,7 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Cluster } from '#cluster/index.ts';
-import { isGeneratedLabId, type SessionStore, Session } from '#practice/session/labs/index.ts';
+import { isGeneratedLabId, type SessionStore, Session } from '#practice/session/index.ts';
 import { playedLabPrefix } from '#practice/session/labs/steps.ts';
 import { hasSandboxBackup } from '../store/sandboxBackup.ts';
 import { DiskAttemptStore } from '../store/attempts/store.ts';

@@ -1,6 +1,6 @@
 // Drives a command line to completion: performs its waits, and delivers Ctrl-C and Ctrl-Z.
 import { ShellInterrupted, type DriverProgram, type DriverWait, ShellSuspended } from '#linux/shell/index.ts';
-import type { UserTerminal } from '#practice/session/labs/index.ts';
+import type { UserTerminal } from '#practice/session/index.ts';
 import type { EditorManager } from './editors.ts';
 import { nextEventTime } from '../cluster/leasedCluster.ts';
 import { ClusterReplacedError } from '../cluster/lease.ts';

@@ -1,5 +1,5 @@
 // Opens the shells of drills. Each drill has a new cluster and therefore a new shell.
-import { newTerminal, type TerminalState } from '#practice/session/labs/index.ts';
+import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 import type { LabLease } from '../cluster/index.ts';
 import { InteractiveShell } from './terminal.ts';
 

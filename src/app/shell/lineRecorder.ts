@@ -1,6 +1,6 @@
 // Records the command lines of a terminal on the simulated hosts, if its cluster belongs to an attempt.
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
-import type { UserTerminal } from '#practice/session/labs/index.ts';
+import type { UserTerminal } from '#practice/session/index.ts';
 import { isReadOnlyLine } from '#practice/session/review/commandText.ts';
 import type { StepOrigin } from '#practice/session/review/record.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';

@@ -1,7 +1,7 @@
 // ssh and scp from the user's computer to the lab's hosts.
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
-import { newTerminal } from '#practice/session/labs/index.ts';
+import { newTerminal } from '#practice/session/index.ts';
 import { parseSshArguments } from '#node/commands/index.ts';
 import type { ShellFileSystem } from '#linux/shell/index.ts';
 import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';

@@ -13,7 +13,7 @@ import {
   type HistoryExpansionResult,
   UserTerminal,
   type TerminalState,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { connectThroughLease, type LabLease } from '../cluster/index.ts';
 import { isUnwritable } from '../system/disk.ts';
 import { EditorManager } from './editors.ts';

@@ -4,7 +4,7 @@ import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
 import { migrateLegacyHosts } from '#cluster/migrations.ts';
 import { upgradeLegacyProgress } from '#practice/labs/index.ts';
-import type { Lab, UserProgress, RunningExam } from '#practice/session/labs/index.ts';
+import type { Lab, UserProgress, RunningExam } from '#practice/session/index.ts';
 import { oldestSaveFormat, type SaveOrigin } from './format.ts';
 
 /**

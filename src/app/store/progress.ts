@@ -1,6 +1,6 @@
 // The files that store the user's progress, the exam in progress, and the labs in use.
 import { type Lab, repairDurations, resolveCheckAliases } from '#practice/labs/index.ts';
-import { createEmptyProgress, type UserProgress } from '#practice/session/labs/index.ts';
+import { createEmptyProgress, type UserProgress } from '#practice/session/index.ts';
 import { DatabaseFile } from './databaseFile.ts';
 
 export class ProgressFile {

@@ -3,7 +3,7 @@
 import { errorMessage } from '#lib/errors.ts';
 import { CanceledError } from '#lib/sim/index.ts';
 import type { MessageParams } from '#practice/i18n/index.ts';
-import type { Session } from '#practice/session/labs/index.ts';
+import type { Session } from '#practice/session/index.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
 import type { App, AppScreen, PagerPage, QuestionLabels, ScreenName, TerminalSize } from './context.ts';
 import type { Action } from './frame/actions.ts';
@@ -16,7 +16,7 @@ import { EditState } from './screens/edit/state.ts';
 import { ExamClock } from './screens/exam/clock.ts';
 import { screens } from './screens/index.ts';
 import { helpPage } from './screens/pager/help.ts';
-import { DocsOverlay } from './screens/pages/overlay.ts';
+import { DocsOverlay } from './screens/docs/overlay.ts';
 import { openSandbox } from './screens/sandbox/open.ts';
 import { createSettings } from './screens/settings/screen.tsx';
 import type { TextStyle } from './text/textStyle.ts';

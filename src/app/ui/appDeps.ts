@@ -2,7 +2,7 @@
 import type { ObjectNode, ObjectQuery } from '#practice/dashboard/objects.ts';
 import type { SavedShell } from '#practice/session/terminal/index.ts';
 import type { WhyFunction } from './text/why.ts';
-import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/labs/index.ts';
+import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/index.ts';
 import type { DisputeReport } from '#practice/session/review/index.ts';
 import type {
   LabCommandHandler,

@@ -6,7 +6,7 @@ import type { AppScreen } from './context.ts';
 import { AppContext } from './frame/hooks.ts';
 import { Editor } from './screens/edit/view.tsx';
 import { Pager } from './screens/pager/view.tsx';
-import { Docs } from './screens/pages/view.tsx';
+import { Docs } from './screens/docs/view.tsx';
 import { toAscii } from './text/glyphs.ts';
 
 /** A screen or an overlay. Its components keep their state for as long as `owner` is among the layers. */

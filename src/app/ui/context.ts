@@ -1,7 +1,7 @@
 // The interface between the app and its screens. Screens import this file and never app.ts, which imports them.
 import type { ReactNode } from 'react';
 import type { MessageParams } from '#practice/i18n/index.ts';
-import type { DocsPage, ExamTask, ExamView, Session } from '#practice/session/labs/index.ts';
+import type { DocsPage, ExamTask, ExamView, Session } from '#practice/session/index.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
 import type { Action, InputScope, KeyHandler } from './frame/actions.ts';
@@ -25,7 +25,7 @@ export type ScreenName =
   | 'lab'
   | 'labs'
   | 'notepad'
-  | 'parts'
+  | 'components'
   | 'sandbox'
   | 'summary'
   | 'tutorial'

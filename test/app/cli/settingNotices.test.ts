@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { proveScript, solutionOf } from '#app/proofs/scriptProof.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
-import { prepareLabCluster } from '#practice/session/labs/index.ts';
+import { prepareLabCluster } from '#practice/session/index.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { node, programs } from '../../shipped/package.ts';
 import { configMapExists, createLab, createRuns } from '../proofs/fixture.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { newTerminal } from '#practice/session/labs/index.ts';
+import { newTerminal } from '#practice/session/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
 import { stdioWindow } from '#app/system/terminalWindow.ts';
 import { openLab } from '#app/cluster/index.ts';

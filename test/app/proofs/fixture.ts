@@ -2,7 +2,7 @@
 import { type GeneratedProof, generatedProofs } from '#app/proofs/generated.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
 import { type Lab, loadLab } from '#practice/labs/index.ts';
-import { prepareLabCluster } from '#practice/session/labs/index.ts';
+import { prepareLabCluster } from '#practice/session/index.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 
 export interface SmallLab {

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { writeFile } from '#linux/host/index.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
-import { newTerminal } from '#practice/session/labs/index.ts';
+import { newTerminal } from '#practice/session/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
 import { waitUntil } from '../../until.ts';
 import { podOf } from './fixture.ts';

@@ -1,6 +1,6 @@
 // Tests that an item that was prepared ahead opens without a setup, and is the one that the user would have got anyway.
 import { expect, it } from 'vitest';
-import type { Session } from '#practice/session/labs/index.ts';
+import type { Session } from '#practice/session/index.ts';
 import { prepareUpcomingItem, type UpcomingItem } from '#practice/session/upcoming.ts';
 import { CachingHome, setUpCachingHomes } from './starts/cachingHome.ts';
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { ApiClient } from '#kubernetes/client/index.ts';
 import type { Cluster } from '#cluster/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { currentSaveFormat } from '#app/store/format.ts';
 import { openLab } from '#app/cluster/index.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { LowSync } from 'lowdb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { HostFiles } from '#linux/shell/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { performWait } from '#app/run/drive.ts';
 import { FileMirror } from '#app/editor/mirror.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { newTerminal } from '#practice/session/labs/index.ts';
+import { newTerminal } from '#practice/session/index.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
 import { Keyboard } from '#app/ui/tty/keyboard.ts';

@@ -34,7 +34,7 @@ it.each(sizes)('shows at %dx%d who does what because of a command', { tags: 'lon
   type('create deployment hello --image=nginx --replicas=2');
   pass(10);
   const app = openTestApp(columns, rows, { observeCluster: observerFactory(cluster) });
-  app.app.navigate('parts');
+  app.app.navigate('components');
   await app.type(...Array<string>(8).fill(keys.left));
   expect(maskDiagram(app.frame())).toMatchSnapshot();
   expect(app.frame().split('\n')).toHaveLength(rows);
@@ -57,7 +57,7 @@ it.each(sizes)('shows the sandbox and the tutorial at %dx%d', { tags: 'long' }, 
 it('stops a component as an administrator would, shows pending work, and restarts it', { tags: 'long' }, async () => {
   const { type, cluster, pass } = createKubectlTerminal();
   const app = openTestApp(100, 30, { observeCluster: observerFactory(cluster) });
-  app.app.navigate('parts');
+  app.app.navigate('components');
   // Tab from the API server past etcd and the controller manager.
   await app.type('\t', '\t', '\t', ' ');
   expect(type('create deployment hello --image=nginx --replicas=2')).toBe('deployment.apps/hello created\n');
@@ -80,7 +80,7 @@ it("shows a request's client, Service, rule and target, and the NetworkPolicy th
   pass(30);
   type('exec client -- curl -s web');
   const app = openTestApp(80, 24, { observeCluster: observerFactory(cluster) });
-  app.app.navigate('parts');
+  app.app.navigate('components');
   await app.type('2');
   expect(app.frame()).toContain('No requests since you opened this view.');
   expect(type('exec client -- curl -sI web')).toContain('HTTP/1.1 200 OK');
@@ -107,7 +107,7 @@ it.each(['en', 'ko'])('fits in every size, and says the same without colors (%s)
     const frames = [];
     for (const level of [0, 3] as const) {
       const { app, frame } = openTestApp(columns, rows, deps, createTheme(level));
-      app.navigate('parts');
+      app.navigate('components');
       app.flush();
       await Promise.resolve();
       frames.push(frame());

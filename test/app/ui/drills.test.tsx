@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { DrillRunner, drillGroups, splitCommandLine } from '#practice/session/labs/index.ts';
+import { DrillRunner, drillGroups, splitCommandLine } from '#practice/session/index.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppShell } from '#app/ui/appDeps.ts';

@@ -11,8 +11,8 @@ import type {
   ProgressTracker,
   ProgressView,
   TaskReport,
-} from '#practice/session/labs/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';

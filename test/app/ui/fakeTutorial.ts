@@ -1,7 +1,7 @@
 // A tutorial runner without a cluster, on two steps of the first tutorial.
 import { readTutorials } from '#app/content/labs.ts';
 import { positionAt, tutorialStepAt } from '#practice/labs/index.ts';
-import type { OpenTutorial, Tutorial, TutorialSummary } from '#practice/session/labs/index.ts';
+import type { OpenTutorial, Tutorial, TutorialSummary } from '#practice/session/index.ts';
 import { viewSteps } from '#practice/session/labs/steps.ts';
 
 function loadShortTutorial(): Tutorial {

@@ -8,7 +8,7 @@ import {
   DocsCatalog,
   type LabScore,
   type Session,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { GeneratedTasks } from '#practice/session/labs/generatedTasks.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { AttemptReviews } from '#practice/session/review/index.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';
-import type { Lab, LabSummary } from '#practice/session/labs/index.ts';
+import type { Lab, LabSummary } from '#practice/session/index.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
 import { fixedCatalog } from '../../practice/study/catalog.ts';
 import { Student } from '../../practice/study/student.ts';

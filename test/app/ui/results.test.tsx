@@ -5,7 +5,7 @@ import { roundResultScreen } from '#app/ui/screens/results/round.tsx';
 import { resultsScreen } from '#app/ui/screens/results/screen.tsx';
 import { finishTutorial } from '#app/ui/screens/results/tutorial.tsx';
 import { computeRoundTotals } from '#practice/session/drills/rounds.ts';
-import type { CheckResult, DrillResult, DrillRound } from '#practice/session/labs/index.ts';
+import type { CheckResult, DrillResult, DrillRound } from '#practice/session/index.ts';
 import { isPending } from '#practice/study/index.ts';
 import { Student } from '../../practice/study/student.ts';
 import { openHome } from './study.ts';

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
 import { readScenarioOrCourse } from '#app/content/scenarios.ts';
 import { entryPoints } from '#app/ui/screens/home/entryPoints.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { bakery, writeScenario } from '../../practice/scenarios/fixture.ts';

@@ -4,7 +4,7 @@ import { cutAtSentence } from '#app/ui/text/wrap.ts';
 import { startExam } from '#app/ui/screens/exam/actions.ts';
 import { startLab } from '#app/ui/screens/lab/start.ts';
 import type { SkillState } from '#practice/study/index.ts';
-import type { CheckResult, Session } from '#practice/session/labs/index.ts';
+import type { CheckResult, Session } from '#practice/session/index.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
 async function openLab(columns: number, rows: number, id = 'web') {

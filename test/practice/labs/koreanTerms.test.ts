@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { readLabs, readPages } from '#app/content/labs.ts';
 import { searchPages } from '#practice/labs/pages/search.ts';
-import { filterLabs, translateKoreanTerms } from '#practice/session/labs/index.ts';
+import { filterLabs, translateKoreanTerms } from '#practice/session/index.ts';
 
 it.each([
   ['파드', 'pod'],

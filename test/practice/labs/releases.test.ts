@@ -14,7 +14,7 @@ import {
 } from '#app/content/labs.ts';
 import { selectedReleaseOf } from '#cluster/state.ts';
 import { type ExamPlan, type Lab, LabError, loadLab } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { currentRelease, releases } from '#releases/index.ts';
 import { initialClusterState } from './learner.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLabs, readPages } from '#app/content/labs.ts';
 import { searchPages } from '#practice/labs/index.ts';
-import { filterLabs, type Lab, type LabSummary, previewLab } from '#practice/session/labs/index.ts';
+import { filterLabs, type Lab, type LabSummary, previewLab } from '#practice/session/index.ts';
 
 const summarize = (lab: Lab): LabSummary => ({ lab, state: 'new', record: undefined });
 const labs = readLabs().map(summarize);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { proveLab } from '#app/proofs/lab.ts';
 import { LabError, loadLab } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { play, writeDirectory } from '../scenarios/fixture.ts';
 import { initialClusterState } from './learner.ts';

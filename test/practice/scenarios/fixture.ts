@@ -8,7 +8,7 @@ import { formatOpenedPage, formatSetupReport, formatStepCheck } from '#app/cli/t
 import { detectInvocation } from '#app/system/invocation.ts';
 import { readScenarioOrCourse } from '#app/content/scenarios.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
-import { type Lab, Session } from '#practice/session/labs/index.ts';
+import { type Lab, Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../labs/learner.ts';
 

@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { replaceCluster } from '#app/cluster/switch.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { CanceledError, withCancellation } from '#lib/sim/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { clusterTime, createTinyCluster, LabHome } from '../../app/store/transactions/labHome.ts';
 import { initialClusterState } from '../labs/learner.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readDrills } from '#app/content/labs.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import { createEmptyProgress, type ExamPlan, type Lab, loadLab } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import type { AttemptEvent } from '#practice/session/review/record.ts';
 import { computeTimeBreakdown, createAttemptClock } from '#practice/session/review/time.ts';

@@ -13,7 +13,7 @@ import {
 } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { initialClusterState } from '../labs/learner.ts';
 
 const day = 24 * 3600_000;

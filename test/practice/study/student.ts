@@ -10,7 +10,7 @@ import {
   recordAttempt,
   type TaskRecord,
 } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { isPending, type PlanItem, StudyModel } from '#practice/study/index.ts';

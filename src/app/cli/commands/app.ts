@@ -19,7 +19,7 @@ import { ClusterPoller } from '../../cluster/clusterPoller.ts';
 import { readPreferences, savePreferences } from '../../store/preferences.ts';
 import { availableLanguages, loadTranslations } from '../../content/translations.ts';
 import { createDrillShellOpener, InteractiveShell, SavedTabs } from '../../shell/index.ts';
-import { newTerminal, Session } from '#practice/session/labs/index.ts';
+import { newTerminal, Session } from '#practice/session/index.ts';
 import type { AppDeps } from '../../ui/appDeps.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
@@ -141,7 +141,7 @@ export function createAppEnvironment(language?: string): AppDeps {
  * running.
  */
 export async function openCompanionScreen(
-  screen: 'dashboard' | 'parts',
+  screen: 'dashboard' | 'components',
   command: Command,
   examError: string,
 ): Promise<void> {

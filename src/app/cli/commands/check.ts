@@ -1,5 +1,5 @@
 // cka-lab check: grades the current lab. Exits with 0 only for a full score.
-import type { LabScore, Session } from '#practice/session/labs/index.ts';
+import type { LabScore, Session } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import {
   withKubectlErrors,

@@ -10,7 +10,7 @@ const componentsCommand =
       .description(description)
       .option('--lang <language>', 'display language: en or ko')
       .action((_, command) =>
-        openCompanionScreen('parts', command, 'the components view is not available during an exam.'),
+        openCompanionScreen('components', command, 'the components view is not available during an exam.'),
       );
   };
 

@@ -2,7 +2,7 @@
 // data.
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { Session, splitCommandLine } from '#practice/session/labs/index.ts';
+import { Session, splitCommandLine } from '#practice/session/index.ts';
 import { createClusterState } from '../../cluster/index.ts';
 import { readLabs } from '../../content/labs.ts';
 import { sleep } from '../../system/sleep.ts';

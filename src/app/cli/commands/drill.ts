@@ -1,7 +1,7 @@
 // cka-lab drill: runs short, timed tasks in the current terminal. cka-lab drills lists them.
 import { CanceledError } from '#lib/sim/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
-import { type DrillRunner, searchDrills, Session } from '#practice/session/labs/index.ts';
+import { type DrillRunner, searchDrills, Session } from '#practice/session/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
 import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';

@@ -1,6 +1,6 @@
 // cka-lab exam: takes a mock exam from the command line, with one subcommand per step.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { ExamOptions, Session } from '#practice/session/labs/index.ts';
+import type { ExamOptions, Session } from '#practice/session/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';

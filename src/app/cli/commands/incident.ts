@@ -1,6 +1,6 @@
 // cka-lab incident: starts a generated troubleshooting lab. cka-lab incident list: lists the faults that it can have.
 import { Option } from 'commander';
-import { faultLayerNames, formatIncidentId, type IncidentOptions } from '#practice/session/labs/index.ts';
+import { faultLayerNames, formatIncidentId, type IncidentOptions } from '#practice/session/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { readIncidentCatalog } from '../../content/labs.ts';
 import { openSession } from '../../session/diskSessionStore.ts';

@@ -14,7 +14,7 @@ import {
   labSchema,
   createLabTemplate,
   SessionError,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { readPages, readSkills, readLabSources } from '../../content/labs.ts';
 import { findConventionWarnings } from '../text/labConventions.ts';

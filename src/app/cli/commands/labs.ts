@@ -7,7 +7,7 @@ import {
   labStates,
   printable,
   SessionError,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';

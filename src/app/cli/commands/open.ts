@@ -1,6 +1,6 @@
 // cka-lab open and sandbox: open the app at a specific place instead of the home screen.
 import type { Command } from 'commander';
-import { SessionError } from '#practice/session/labs/index.ts';
+import { SessionError } from '#practice/session/index.ts';
 import { isRealLabActive } from '../../remote/labs.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { deferWarningsUntilExit } from '../../system/report.ts';

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { joinLines } from '#lib/strings.ts';
 import type { Course, CourseEntry } from '#practice/scenarios/course.ts';
-import { type Lab, printable, type Session, SessionError } from '#practice/session/labs/index.ts';
+import { type Lab, printable, type Session, SessionError } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../content/scenarios.ts';

@@ -1,6 +1,6 @@
 // cka-lab progress: shows, exports and imports the user's progress.
 import { decodeText } from '#lib/formats/encoding.ts';
-import { SessionError } from '#practice/session/labs/index.ts';
+import { SessionError } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { readUserFile } from '../../system/userFile.ts';

@@ -1,6 +1,6 @@
 // cka-lab review [ATTEMPT]: reviews or retries a recorded attempt. Its subcommands list and delete the records.
 import { InvalidArgumentError, Option } from 'commander';
-import { type Session, SessionError } from '#practice/session/labs/index.ts';
+import { type Session, SessionError } from '#practice/session/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';

@@ -1,5 +1,5 @@
 // cka-lab shell: starts the user's shell with the simulated kubectl available.
-import type { Session } from '#practice/session/labs/index.ts';
+import type { Session } from '#practice/session/index.ts';
 import { labHome } from '../../system/home.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { openUserLab } from '../../run/kubectl.ts';

@@ -1,5 +1,5 @@
 // cka-lab solution: prints the solution and explanation for the current lab.
-import { withLocalPaths } from '#practice/session/labs/index.ts';
+import { withLocalPaths } from '#practice/session/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { renderAlternatives } from '../../ui/text/alternatives.ts';

@@ -10,7 +10,7 @@ import {
   SessionError,
   type TaskLevel,
   listTaskFamilies,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';

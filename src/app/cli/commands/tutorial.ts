@@ -1,7 +1,7 @@
 // cka-lab tutorial: opens a tutorial in the app, or lists the tutorials.
 import Table from 'cli-table3';
 import type { Command } from 'commander';
-import type { TutorialSummary } from '#practice/session/labs/index.ts';
+import type { TutorialSummary } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { toJson } from '../text/json.ts';

@@ -1,6 +1,6 @@
 // The bug report of a dispute, in Markdown. It is in English, like the project's issues.
 import { printable } from '#lib/formats/printable.ts';
-import { parseGeneratedId, parseIncidentId } from '#practice/session/labs/index.ts';
+import { parseGeneratedId, parseIncidentId } from '#practice/session/index.ts';
 import type { DisputeReport } from '#practice/session/review/index.ts';
 import { currentOrigin } from '../../store/format.ts';
 import { saveAsNewFile } from '../../system/newFile.ts';

@@ -7,7 +7,7 @@ import {
   type FoundPage,
   pageGroups,
   splitPageParts,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { detectInvocation } from '../../system/invocation.ts';
 import { renderCodeLines } from '../../ui/text/code.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';

@@ -1,6 +1,6 @@
 // Formats drills for the terminal: the list with personal bests, a goal, and a round summary.
 import Table from 'cli-table3';
-import { type DrillSummary, type DrillRound, type DrillView, drillGroups } from '#practice/session/labs/index.ts';
+import { type DrillSummary, type DrillRound, type DrillView, drillGroups } from '#practice/session/index.ts';
 import { renderRoundTotals } from '../../ui/text/drillFeedback.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatClockDuration, formatShortDuration } from '../../ui/text/duration.ts';

@@ -1,6 +1,6 @@
 // Formats exams for the terminal: the available exams, the exam status and the current task.
 import Table from 'cli-table3';
-import { type ExamSummary, type ExamTask, type ExamView, withLocalPaths } from '#practice/session/labs/index.ts';
+import { type ExamSummary, type ExamTask, type ExamView, withLocalPaths } from '#practice/session/index.ts';
 import { substituteInvocation, quoteShellArgument } from '../../system/invocation.ts';
 import { formatTaskHeading, formatTaskTable, renderExamTask } from '../../ui/screens/exam/taskText.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';

@@ -1,6 +1,6 @@
 // The output of `cka-lab labs --generated`.
 import Table from 'cli-table3';
-import type { FamilySummary } from '#practice/session/labs/index.ts';
+import type { FamilySummary } from '#practice/session/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { trimLineEnds } from './labList.ts';
 import type { OutputStyle } from './outputStyle.ts';

@@ -8,7 +8,7 @@ import {
   checkStatusOf,
   taskHosts,
   withLocalPaths,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { labPageAt } from '#practice/session/labs/steps.ts';
 import { listLinkedPages } from '../../ui/text/task.ts';
 import { withLocalFindings } from './localPaths.ts';

@@ -1,5 +1,5 @@
 // Formats the user's progress for the terminal, with the content of the app's Progress screen.
-import type { ProgressOverview } from '#practice/session/labs/index.ts';
+import type { ProgressOverview } from '#practice/session/index.ts';
 import { renderOverview, renderSkillTable } from '../../ui/text/progress.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { trimLineEnds } from './labList.ts';

@@ -1,5 +1,5 @@
 // Messages printed before a lab is prepared on a real cluster and after it is stopped.
-import { formatObjectName, type RealLabPlan, printable, type RealServer } from '#practice/session/labs/index.ts';
+import { formatObjectName, type RealLabPlan, printable, type RealServer } from '#practice/session/index.ts';
 import { quoteShellArgument } from '../../system/invocation.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import type { OutputStyle } from './outputStyle.ts';

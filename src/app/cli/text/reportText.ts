@@ -1,11 +1,6 @@
 // Formats an exam report for the terminal or as Markdown, from the same parts as the app's results screen.
 import type { Translations } from '#practice/i18n/index.ts';
-import {
-  checkStatusOf,
-  type ExamReport,
-  type PracticeSuggestion,
-  type TaskReport,
-} from '#practice/session/labs/index.ts';
+import { checkStatusOf, type ExamReport, type PracticeSuggestion, type TaskReport } from '#practice/session/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { plainText } from '../../ui/text/inlineText.ts';

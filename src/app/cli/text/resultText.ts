@@ -1,6 +1,6 @@
 // States what follows from a check in practice, and from a test.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
-import type { OpenLab, Session } from '#practice/session/labs/index.ts';
+import type { OpenLab, Session } from '#practice/session/index.ts';
 
 /** Empty unless the lab was solved with the solution. */
 export function describeCheckResult(session: Session, passed: boolean): string {

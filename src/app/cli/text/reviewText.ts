@@ -1,6 +1,6 @@
 // The output of `cka-lab review`. The JSON fields are a public interface (docs/review.md).
 import Table from 'cli-table3';
-import { printable } from '#practice/session/labs/index.ts';
+import { printable } from '#practice/session/index.ts';
 import type { AttemptListing, AttemptReview } from '#practice/session/review/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
 import { loadTranslations } from '../../content/translations.ts';

@@ -1,5 +1,5 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
-import { maxPointsOf, type OpenLab, type LabScore } from '#practice/session/labs/index.ts';
+import { maxPointsOf, type OpenLab, type LabScore } from '#practice/session/index.ts';
 import { renderCheckResult, renderLikelyMistake } from '../../ui/screens/pager/checks.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { withLocalFindings } from './localPaths.ts';

@@ -1,5 +1,5 @@
 // The output of `cka-lab status`. The JSON fields are a public interface (docs/commands.md).
-import { type ExamView, type OpenLab, printable } from '#practice/session/labs/index.ts';
+import { type ExamView, type OpenLab, printable } from '#practice/session/index.ts';
 import { formatUserMessage, quoteShellArgument } from '../../system/invocation.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { formatExamClock } from './examText.ts';

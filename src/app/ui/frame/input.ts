@@ -1,5 +1,5 @@
 // Routes keys and mouse events to the pending question, the menu, an action, or the current screen, in that order.
-import { printable } from '#practice/session/labs/index.ts';
+import { printable } from '#practice/session/index.ts';
 import type { App, AppInput, PendingQuestion } from '../context.ts';
 import { toLatinKeys } from '../tty/hangulKeys.ts';
 import type { KeyPress } from '../tty/keyboard.ts';

@@ -1,5 +1,5 @@
 // A prompt with the text that the user types to search a list.
-import { printable } from '#practice/session/labs/index.ts';
+import { printable } from '#practice/session/index.ts';
 import { widthOf } from '../text/width.ts';
 import { useApp, useKeys } from './hooks.ts';
 import { Region, useColumnWidth } from './layout.tsx';

@@ -28,7 +28,7 @@ export const screens: Readonly<Record<ScreenName, (app: App) => AppScreen>> = {
   lab: labScreen,
   labs: labsScreen,
   notepad: notepadScreen,
-  parts: componentsScreen,
+  components: componentsScreen,
   sandbox: sandboxScreen,
   summary: dayResultScreen,
   tutorial: tutorialScreen,

@@ -1,6 +1,6 @@
 // The shell of a drill round, shared by the app and `cka-lab drill`. It stays the same for the terminal while the
 // cluster and the shell behind it are replaced for each drill.
-import type { DrillRunner, DrillView } from '#practice/session/labs/index.ts';
+import type { DrillRunner, DrillView } from '#practice/session/index.ts';
 import type { AppShell, Running, TerminalWindow } from '../appDeps.ts';
 
 /** Whether the line is the request to give up. It is not passed to bash. */

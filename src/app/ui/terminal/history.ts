@@ -1,5 +1,5 @@
 // Command history navigation with the arrow keys and Ctrl-R. The shell stores the entries.
-import { splitHistoryWords } from '#practice/session/labs/index.ts';
+import { splitHistoryWords } from '#practice/session/index.ts';
 
 /** A history entry, its index from the oldest entry, and the offset of the match in it. */
 export interface HistoryMatch {

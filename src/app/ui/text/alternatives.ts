@@ -1,5 +1,5 @@
 // The sections "Common mistakes" and "Other solutions", which follow a solution in the app and in the commands.
-import { printable } from '#practice/session/labs/index.ts';
+import { printable } from '#practice/session/index.ts';
 import type { LabAlternatives } from '#practice/session/review/index.ts';
 import { renderCodeLines } from './code.ts';
 import { hangIndent, renderSection, type TextStyle } from './textStyle.ts';

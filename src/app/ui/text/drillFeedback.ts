@@ -1,12 +1,6 @@
 // Renders the feedback of a drill round for the app and the CLI: verdicts, near misses, solutions and totals.
 import type { Translations } from '#practice/i18n/index.ts';
-import type {
-  DrillResult,
-  DrillRound,
-  DrillRoundTotals,
-  DrillView,
-  SolutionLine,
-} from '#practice/session/labs/index.ts';
+import type { DrillResult, DrillRound, DrillRoundTotals, DrillView, SolutionLine } from '#practice/session/index.ts';
 import { formatShortDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';

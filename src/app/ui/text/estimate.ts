@@ -1,5 +1,5 @@
 // Renders where the user stands: the estimate in large digits or how to get one, and its trend.
-import type { DailyEstimate, ProgressSnapshot } from '#practice/session/labs/index.ts';
+import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import { parseDay, passMark, type Readiness, type StudyPlan } from '#practice/study/index.ts';
 import { formatMonthDay } from './dates.ts';
 import { renderEstimate } from './readiness.ts';

@@ -1,5 +1,5 @@
 // Renders the user's progress for `cka-lab progress`.
-import type { ProgressOverview } from '#practice/session/labs/index.ts';
+import type { ProgressOverview } from '#practice/session/index.ts';
 import type { Readiness, StudyCalendar } from '#practice/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { chartMarks, hasTrend, renderChart } from './chart.ts';

@@ -1,6 +1,6 @@
 // Renders the parts of an exam report, for the results screen and for `cka-lab report`.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { ExamReport, PracticeSuggestion, TaskReport } from '#practice/session/labs/index.ts';
+import type { ExamReport, PracticeSuggestion, TaskReport } from '#practice/session/index.ts';
 import { placementTest } from '#practice/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { renderCheckResult } from '../screens/pager/checks.ts';

@@ -1,6 +1,6 @@
 // Renders the map of skills: one row of cells per domain, and its legend.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { ExamDomain } from '#practice/session/labs/index.ts';
+import type { ExamDomain } from '#practice/session/index.ts';
 import { isProven, type SkillChange, type SkillState, skillStates } from '#practice/study/index.ts';
 import { renderCell } from './glyphs.ts';
 import type { TextStyle } from './textStyle.ts';

@@ -1,6 +1,6 @@
 // Titles, and the sentences that the core produces, in the user's language. Lab titles stay in English.
 import { defaultLanguage, type MessageParams, type Translations } from '#practice/i18n/index.ts';
-import { domains, type ExamDomain, parseIncidentId } from '#practice/session/labs/index.ts';
+import { domains, type ExamDomain, parseIncidentId } from '#practice/session/index.ts';
 
 interface Titled {
   id: string;

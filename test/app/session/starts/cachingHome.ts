@@ -11,7 +11,7 @@ import { createStartCache } from '#app/session/startCache.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
 import { mapValues } from '#lib/json.ts';
-import { Session, type SessionStore } from '#practice/session/labs/index.ts';
+import { Session, type SessionStore } from '#practice/session/index.ts';
 import type { PreparedStart } from '#practice/session/starts/cache.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
 

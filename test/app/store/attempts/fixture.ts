@@ -4,7 +4,7 @@ import { InteractiveShell } from '#app/shell/terminal.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { newTerminal, Session } from '#practice/session/labs/index.ts';
+import { newTerminal, Session } from '#practice/session/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
 import { finish } from '../../../practice/labs/recordedRun.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';

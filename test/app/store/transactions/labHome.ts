@@ -10,7 +10,7 @@ import { LabsFile } from '#app/store/progress.ts';
 import { hasSandboxBackup, loadSandboxBackup } from '#app/store/sandboxBackup.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ExamPlan, Lab, Tutorial } from '#practice/labs/index.ts';
-import { Session, type SessionStore } from '#practice/session/labs/index.ts';
+import { Session, type SessionStore } from '#practice/session/index.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { captureDirectory } from './faultyDisk.ts';
 import type { HostState } from '#linux/host/index.ts';

@@ -19,7 +19,7 @@ import {
   type TaskLevel,
   withValues,
 } from '#practice/labs/index.ts';
-import { prepareLabCluster } from '#practice/session/labs/index.ts';
+import { prepareLabCluster } from '#practice/session/index.ts';
 import { ciTier, fullTier, type Tier } from '../../../sampling.ts';
 import { initialClusterState, sharedRunsOf } from '../learner.ts';
 import { runRecorded } from '../recordedRun.ts';

@@ -15,7 +15,7 @@ import {
 } from '#practice/labs/index.ts';
 import { DocsCatalog } from '#practice/session/docsCatalog.ts';
 import { planExam } from '#practice/session/exams/plan.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { StudyModel } from '#practice/study/index.ts';
 import { ciTier } from '../../../sampling.ts';

@@ -6,7 +6,7 @@ import { runScript } from '#practice/session/scripts/userScript.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { IncidentCatalog, Lab } from '#practice/labs/index.ts';
 import { planExam } from '#practice/session/exams/plan.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { Candidate } from '../../session/exams/candidate.ts';
 import { initialClusterState } from '../learner.ts';

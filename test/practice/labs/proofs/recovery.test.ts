@@ -5,7 +5,7 @@ import { readTutorials } from '#app/content/labs.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { isObjectCheck } from '#practice/labs/checks/object.ts';
 import { commandsOf, type Tutorial, type TutorialStep, type UserProgress } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { readingTimeMs, typeCommand } from '#practice/session/labs/tutorialReplay.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createTerminal } from '#practice/session/scripts/userScript.ts';

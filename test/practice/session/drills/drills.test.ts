@@ -5,7 +5,7 @@ import { rankBySkills } from '#practice/study/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { planRound } from '#practice/session/drills/rounds.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { searchDrills, Session, splitCommandLine } from '#practice/session/labs/index.ts';
+import { searchDrills, Session, splitCommandLine } from '#practice/session/index.ts';
 import { readDrills, readLabs } from '#app/content/labs.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 

@@ -1,7 +1,7 @@
 // A simulated exam candidate that opens tasks and types in their terminals, in simulated time.
 import type { ExamPlan, IncidentCatalog, Lab } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { type UserTerminal, Session } from '#practice/session/labs/index.ts';
+import { type UserTerminal, Session } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 import { runLineForOutput } from '../../../terminalScreen.ts';

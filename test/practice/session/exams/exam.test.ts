@@ -4,7 +4,7 @@ import type { ExamPlan, Lab } from '#practice/labs/index.ts';
 import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { Session, splitCommandLine } from '#practice/session/labs/index.ts';
+import { Session, splitCommandLine } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const minute = 60_000;

@@ -2,7 +2,7 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import type { ExamPlan, Lab } from '#practice/labs/index.ts';
-import type { ExamTask } from '#practice/session/labs/index.ts';
+import type { ExamTask } from '#practice/session/index.ts';
 import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
 import { fullTier } from '../../../sampling.ts';

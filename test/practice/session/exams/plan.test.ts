@@ -2,7 +2,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { LabAttempt, ExamDomain, ExamRecord, Lab, TaskRecord } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { type ExamOptions, Session } from '#practice/session/labs/index.ts';
+import { type ExamOptions, Session } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const minute = 60_000;

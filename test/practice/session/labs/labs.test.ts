@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Lab } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { Session, SessionError, splitCommandLine } from '#practice/session/labs/index.ts';
+import { Session, SessionError, splitCommandLine } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const lab: Lab = {

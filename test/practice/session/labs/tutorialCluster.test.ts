@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { isTutorial, loadLab } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/labs/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';

@@ -13,7 +13,7 @@ import {
   type LabScore,
   Session,
   splitCommandLine,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const manifest = `apiVersion: v1

@@ -1,7 +1,7 @@
 // A round of drills: the goal, the last verdict and the terminal. A wide window also lists the results so far.
 import { useLayoutEffect } from 'react';
 import { errorMessage } from '#lib/errors.ts';
-import type { DrillResult, DrillRound, DrillView } from '#practice/session/labs/index.ts';
+import type { DrillResult, DrillRound, DrillView } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';

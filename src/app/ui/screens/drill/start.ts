@@ -1,5 +1,5 @@
 // Starts a round of drills.
-import type { DrillRound } from '#practice/session/labs/index.ts';
+import type { DrillRound } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 
 /** `round` is the name of a drill, a group, `mixed` or `missed`, or an earlier round whose missed drills to retry. */

@@ -1,5 +1,5 @@
 // What the user can do with an exam: start it, open and mark its tasks, and finish it.
-import type { ExamOptions } from '#practice/session/labs/index.ts';
+import type { ExamOptions } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { hasUnsavedWork } from '../lab/start.ts';

@@ -1,6 +1,6 @@
 // Tracks the exam in progress across all screens: shows its timer and warnings in the header, and finishes it when time
 // is up.
-import { type ExamTask, type ExamView, examWarnings } from '#practice/session/labs/index.ts';
+import { type ExamTask, type ExamView, examWarnings } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { finishExam } from './grading.tsx';

@@ -1,5 +1,5 @@
 // An exam task with its host, marks and navigation. The task's topic is deliberately not shown.
-import type { ExamTask } from '#practice/session/labs/index.ts';
+import type { ExamTask } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';

@@ -1,6 +1,6 @@
 // The estimate on the home screen, and the page with its details.
 import { useEffect, useState } from 'react';
-import type { DailyEstimate, ProgressSnapshot } from '#practice/session/labs/index.ts';
+import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import type { StudyPlan } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';

@@ -1,5 +1,5 @@
 // The title and the reason of an item of the plan, in the user's language.
-import { parseIncidentId, type Tutorial } from '#practice/session/labs/index.ts';
+import { parseIncidentId, type Tutorial } from '#practice/session/index.ts';
 import type { PlanItem } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';

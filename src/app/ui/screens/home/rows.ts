@@ -1,5 +1,5 @@
 // The rows of the home screen's lists: today's items, and the exercises for one skill.
-import type { ProgressSnapshot, SkillDetail } from '#practice/session/labs/index.ts';
+import type { ProgressSnapshot, SkillDetail } from '#practice/session/index.ts';
 import type { PlanItem, StudyPlan } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { formatMonthDay } from '../../text/dates.ts';

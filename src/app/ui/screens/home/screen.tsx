@@ -1,7 +1,7 @@
 // The home screen: the estimate against the pass mark, today's list, and the map of skills.
 import { Box } from 'ink';
 import { type ComponentProps, useState } from 'react';
-import type { ProgressSnapshot } from '#practice/session/labs/index.ts';
+import type { ProgressSnapshot } from '#practice/session/index.ts';
 import { rankBySkills, type StudyPlan } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, closeAction, docsAction, enterAction } from '../../frame/actions.ts';

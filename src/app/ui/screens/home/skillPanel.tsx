@@ -1,6 +1,6 @@
 // The detail of the selected skill: its way from learned to proven, and its exercises with the next step selected.
 import { useMemo, useState } from 'react';
-import type { ProgressSnapshot, SkillDetail } from '#practice/session/labs/index.ts';
+import type { ProgressSnapshot, SkillDetail } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { Panel, panelInset } from '../../frame/panel.tsx';

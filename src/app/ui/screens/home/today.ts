@@ -1,5 +1,5 @@
 // Today's list: how its items are opened, and how one leads to the next.
-import type { ExamView } from '#practice/session/labs/index.ts';
+import type { ExamView } from '#practice/session/index.ts';
 import { isPending, type PlanItem, type StudyPlan } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { startDrills } from '../drill/start.ts';

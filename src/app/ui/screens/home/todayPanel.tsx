@@ -1,5 +1,5 @@
 // The Today panel: the list, the reason for the selected item, and in the wide layout the week.
-import type { ProgressSnapshot } from '#practice/session/labs/index.ts';
+import type { ProgressSnapshot } from '#practice/session/index.ts';
 import { parseDay, type StudyPlan } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';

@@ -1,11 +1,5 @@
 // The help panels of a lab: the last check and its details, the hints, and the solution.
-import {
-  type CheckResult,
-  checkStatusOf,
-  type LabScore,
-  type OpenLab,
-  printable,
-} from '#practice/session/labs/index.ts';
+import { type CheckResult, checkStatusOf, type LabScore, type OpenLab, printable } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { renderAlternatives } from '../../text/alternatives.ts';
 import { extractScriptCommands } from '../../text/code.ts';

@@ -1,7 +1,7 @@
 // The Objects panel of a wide practice screen: the task's objects with what they own or select, updated live.
 import { memo, useLayoutEffect, useState } from 'react';
 import type { ObjectNode } from '#practice/dashboard/objects.ts';
-import { type Lab, printable } from '#practice/session/labs/index.ts';
+import { type Lab, printable } from '#practice/session/index.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';

@@ -1,6 +1,6 @@
 // The results of a lab and of a test: the figure, the checks, what has changed, and what comes next.
 import { useState } from 'react';
-import { checkStatusOf, type LabScore, type OpenLab, printable } from '#practice/session/labs/index.ts';
+import { checkStatusOf, type LabScore, type OpenLab, printable } from '#practice/session/index.ts';
 import type { ProgressChanges } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, enterAction } from '../../frame/actions.ts';

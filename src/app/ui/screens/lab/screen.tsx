@@ -1,6 +1,6 @@
 // The open lab: practice, with checks, hints and the solution, or a test, which is submitted once.
 import { useMemo, useState } from 'react';
-import { type Lab, type LabScore, type OpenLab, taskHosts } from '#practice/session/labs/index.ts';
+import { type Lab, type LabScore, type OpenLab, taskHosts } from '#practice/session/index.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';

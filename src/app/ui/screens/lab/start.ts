@@ -1,5 +1,5 @@
 // Starts, continues and resets labs and tests. Prompts for confirmation if work would be lost or a test would end.
-import type { Lab, OpenLab } from '#practice/session/labs/index.ts';
+import type { Lab, OpenLab } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 

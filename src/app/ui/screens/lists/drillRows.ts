@@ -1,5 +1,5 @@
 // The rows of the drill list: the rounds, the groups with their progress, and the drills of open groups.
-import { drillGroups, type DrillSummary, searchDrills } from '#practice/session/labs/index.ts';
+import { drillGroups, type DrillSummary, searchDrills } from '#practice/session/index.ts';
 import type { ListRow } from '../../frame/list.tsx';
 import { formatShortDuration } from '../../text/duration.ts';
 import { renderBar, renderMark } from '../../text/glyphs.ts';

@@ -1,7 +1,7 @@
 // The list of drills: groups that open to show their drills, and a search.
 import { Box } from 'ink';
 import { useState } from 'react';
-import { type DrillSummary, searchDrills } from '#practice/session/labs/index.ts';
+import { type DrillSummary, searchDrills } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp, useUpcoming } from '../../frame/hooks.ts';

@@ -1,6 +1,6 @@
 // The list of available exams and previous attempts.
 import { useState } from 'react';
-import type { ExamOptions, ExamRecord, ExamSummary } from '#practice/session/labs/index.ts';
+import type { ExamOptions, ExamRecord, ExamSummary } from '#practice/session/index.ts';
 import { placementTest } from '#practice/study/index.ts';
 import { formatLocalTime } from '../../../system/localTime.ts';
 import type { App, AppScreen } from '../../context.ts';

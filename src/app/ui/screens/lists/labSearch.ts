@@ -9,7 +9,7 @@ import {
   labStates,
   type LabSummary,
   translateKoreanTerms,
-} from '#practice/session/labs/index.ts';
+} from '#practice/session/index.ts';
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 

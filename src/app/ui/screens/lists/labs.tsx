@@ -1,6 +1,6 @@
 // The lab list, with a preview of the selected lab.
 import { useState } from 'react';
-import { type OpenLab, previewLab } from '#practice/session/labs/index.ts';
+import { type OpenLab, previewLab } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys, useUpcoming } from '../../frame/hooks.ts';

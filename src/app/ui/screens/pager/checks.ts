@@ -1,5 +1,5 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
-import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/labs/index.ts';
+import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/index.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';

@@ -1,5 +1,5 @@
 // The result of a day: the estimate, the cells that today has changed, and tomorrow's list.
-import type { ProgressSnapshot } from '#practice/session/labs/index.ts';
+import type { ProgressSnapshot } from '#practice/session/index.ts';
 import type { PlanItem, ProgressChanges, StudyPlan } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { appAction, homeAction } from '../../frame/actions.ts';

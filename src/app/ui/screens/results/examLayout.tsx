@@ -1,7 +1,7 @@
 // The two layouts of the exam report.
 import { Box } from 'ink';
 import type { ComponentProps } from 'react';
-import type { ExamReport, TaskReport } from '#practice/session/labs/index.ts';
+import type { ExamReport, TaskReport } from '#practice/session/index.ts';
 import type { ProgressChanges } from '#practice/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';

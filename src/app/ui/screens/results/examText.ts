@@ -1,5 +1,5 @@
 // Renders the parts of the exam report screen: the score, the estimate, the domains, the tasks and the changed skills.
-import { checkStatusOf, type ExamReport, printable, type TaskReport } from '#practice/session/labs/index.ts';
+import { checkStatusOf, type ExamReport, printable, type TaskReport } from '#practice/session/index.ts';
 import { isProven, placementTest, type ProgressChanges } from '#practice/study/index.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderBar, renderMark } from '../../text/glyphs.ts';

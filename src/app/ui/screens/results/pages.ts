@@ -1,5 +1,5 @@
 // The pages of an exam result: a single task with its checks and solution, the analysis, and the user's notes.
-import type { DocsPage, ExamReport, TaskReport } from '#practice/session/labs/index.ts';
+import type { DocsPage, ExamReport, TaskReport } from '#practice/session/index.ts';
 import type { App, PagerPage } from '../../context.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { plainText } from '../../text/inlineText.ts';

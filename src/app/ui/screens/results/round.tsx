@@ -1,6 +1,6 @@
 // The result of a round of drills: each time against its target, and a shorter command for the worst drill.
 import { useState } from 'react';
-import type { DrillResult, DrillRound } from '#practice/session/labs/index.ts';
+import type { DrillResult, DrillRound } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';

@@ -1,6 +1,6 @@
 // The exam report: the score, the tasks with their lost points and time, and what the exam has changed.
 import { useState } from 'react';
-import type { ExamReport, TaskReport } from '#practice/session/labs/index.ts';
+import type { ExamReport, TaskReport } from '#practice/session/index.ts';
 import type { ProgressChanges } from '#practice/study/index.ts';
 import { formatLocalDate } from '../../../system/localTime.ts';
 import type { App, AppScreen } from '../../context.ts';

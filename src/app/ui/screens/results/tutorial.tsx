@@ -1,6 +1,6 @@
 // The result of a tutorial: its commands, the skills that it has taught, and what to do next.
 import { useState } from 'react';
-import type { Tutorial } from '#practice/session/labs/index.ts';
+import type { Tutorial } from '#practice/session/index.ts';
 import { commandsOf } from '#practice/session/labs/steps.ts';
 import type { ProgressChanges } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';

@@ -1,6 +1,6 @@
 // The parts of a review, as the review screen and `cka-lab review` show them. All recorded text is made printable here.
 import type { MessageParams, Translations } from '#practice/i18n/index.ts';
-import { printable } from '#practice/session/labs/index.ts';
+import { printable } from '#practice/session/index.ts';
 import {
   type AttemptReview,
   isFailureStatus,

@@ -1,7 +1,7 @@
 // The open lab, if it has steps. The user checks each step, and the output of its scripts appears in the terminal, as it
 // does on Killercoda.
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { OpenLab } from '#practice/session/labs/index.ts';
+import type { OpenLab } from '#practice/session/index.ts';
 import {
   formatBlockLabel,
   labPageAt,

@@ -1,7 +1,7 @@
 // A tutorial: one step with the commands to type and, once it is complete, an explanation. Every step has a hint and
 // an answer, and can be restored or skipped.
 import { useLayoutEffect, useRef } from 'react';
-import type { OpenTutorial } from '#practice/session/labs/index.ts';
+import type { OpenTutorial } from '#practice/session/index.ts';
 import { tutorialStepAt, viewedPageOf } from '#practice/session/labs/steps.ts';
 import type { AppDeps } from '../../appDeps.ts';
 import type { App, AppScreen, ScreenName } from '../../context.ts';

@@ -1,6 +1,6 @@
 // Renders the text of a tutorial step in the user's language, with English as the fallback.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { OpenTutorial, Tutorial } from '#practice/session/labs/index.ts';
+import type { OpenTutorial, Tutorial } from '#practice/session/index.ts';
 import { commandsOf, formatStepHint, type StepView } from '#practice/session/labs/steps.ts';
 import type { App } from '../../context.ts';
 import { renderDiffLine } from '../../text/drillFeedback.ts';

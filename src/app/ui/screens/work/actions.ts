@@ -14,7 +14,7 @@ export const componentsAction = (app: App, priority?: number): Action => ({
   name: 'components',
   key: 'components',
   priority,
-  run: () => app.load('parts'),
+  run: () => app.load('components'),
 });
 
 export function tabActions(app: App, tabs: TerminalTabs): Action[] {

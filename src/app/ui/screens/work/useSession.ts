@@ -1,6 +1,6 @@
 // The hook through which a work screen reads the session.
 import { useState } from 'react';
-import type { Session } from '#practice/session/labs/index.ts';
+import type { Session } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 
 /**

@@ -1,7 +1,7 @@
 // The documentation: a list of pages that is searched as the user types, or one page.
 import { useMemo, useState } from 'react';
 import type { Translations } from '#practice/i18n/index.ts';
-import { type DocsPage, firstSentence, type FoundPage, pageGroups } from '#practice/session/labs/index.ts';
+import { type DocsPage, firstSentence, type FoundPage, pageGroups } from '#practice/session/index.ts';
 import { type Action, closeAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { List, type ListRow, selectAction } from '../../frame/list.tsx';

@@ -1,0 +1,105 @@
+// The entry point for the CLI and the app: the session, and the types and functions that its results need.
+export { type OpenLab, Session } from './labs/index.ts';
+export {
+  type CheckResult,
+  type DocsLink,
+  type DocsPage,
+  type ExamDomain,
+  domains,
+  type ExamRecord,
+  type FoundPage,
+  type IncidentCatalog,
+  type IncidentOptions,
+  type Lab,
+  type UserProgress,
+  type LabScore,
+} from '../labs/index.ts';
+export {
+  allLabVariants,
+  declaredReleaseOf,
+  pinRelease,
+  withReleaseValues,
+  type Drill,
+  type SolutionLine,
+  drillGroups,
+  type ExamPlan,
+  codeBlockLines,
+  manifestFileName,
+  firstSentence,
+  givenFilesOf,
+  isDomain,
+  labSchema,
+  listOfferedLabs,
+  bestMatchingLines,
+  faultLayerNames,
+  formatIncidentId,
+  maxIncidentSeed,
+  loadDistraction,
+  loadDrills,
+  loadFault,
+  loadIncidentApplication,
+  generateTask,
+  parseGeneratedId,
+  parseIncidentId,
+  listTaskFamilies,
+  type TaskLevel,
+  loadExam,
+  loadLab,
+  maxPointsOf,
+  isTutorial,
+  loadPage,
+  loadSkills,
+  type Skill,
+  createLabTemplate,
+  createEmptyProgress,
+  type PagePart,
+  pageGroups,
+  splitPageParts,
+  type RunningExam,
+  type Tutorial,
+  checkStatusOf,
+  taskHosts,
+  withLocalPaths,
+  splitCommandLine,
+} from '../labs/index.ts';
+export { type SessionStore, SessionError } from './sessionStore.ts';
+export { isGeneratedLabId } from './generatedLabs.ts';
+export { searchDrills } from './drills/rounds.ts';
+export { DrillRunner } from './drills/index.ts';
+export type { DrillResult, DrillRound, DrillRoundTotals, DrillSummary, DrillView } from './drills/types.ts';
+export { ExamRunner } from './exams/index.ts';
+export type { ExamSelection } from './exams/plan.ts';
+export type { ExamSummary, ExamOptions } from './exams/start.ts';
+export { type ExamTask, type ExamView, examWarnings } from './exams/view.ts';
+export type { PracticeSuggestion } from './exams/suggestions.ts';
+export type { ExamReport, TaskReport } from './exams/report.ts';
+export { printable } from '#lib/formats/printable.ts';
+export {
+  difficultyNameOf,
+  difficultyNames,
+  filterLabs,
+  type LabFilter,
+  labStates,
+  type LabSummary,
+  previewLab,
+} from './labs/filter.ts';
+export { DocsCatalog } from './docsCatalog.ts';
+export { deployApplication, deploymentKeyOf, listApplicationDeployments } from './incidents/application.ts';
+export { type PreparedLabCluster, prepareLabCluster } from './labs/prepare.ts';
+export {
+  createRealClusterStore,
+  formatObjectName,
+  type RealLabPlan,
+  RealLabs,
+  type RealServer,
+} from './real/index.ts';
+export { scoreLab } from './labs/score.ts';
+export type { FamilySummary } from './labs/generatedTasks.ts';
+export type { ProgressOverview, ProgressTracker } from './progress.ts';
+export type { DailyEstimate, ProgressSnapshot, SkillDetail } from './progressSnapshot.ts';
+export type { ProgressView } from './progressView.ts';
+export type { OpenTutorial, TutorialRunner, TutorialSummary } from './labs/tutorials.ts';
+export type { LineCompletions } from './completion/index.ts';
+export { type HistoryExpansionResult, splitHistoryWords } from './terminal/historyExpansion.ts';
+export { newTerminal, UserTerminal, type TerminalState } from './terminal/index.ts';
+export { translateKoreanTerms } from '../labs/index.ts';
