@@ -32,6 +32,15 @@ for (const { id, goals } of listTaskFamilies()) {
         expect(new Set(Array.from({ length: 60 }, (_, seed) => drawShape(seed))).size).toBeGreaterThanOrEqual(3);
       });
 
+      it('has no question whose answer is always the same', () => {
+        const answers = new Map<string, string[]>();
+        for (let seed = 0; seed < 24; seed++)
+          for (const check of presentItems(goal.drawTask(new TaskDraw(`answers/${seed}`), 2).build().checks))
+            if (check.kind === 'file' && check.as === 'word')
+              answers.set(check.id, [...(answers.get(check.id) ?? []), JSON.stringify(check)]);
+        expect([...answers].filter(([, all]) => all.length > 5 && new Set(all).size === 1)).toEqual([]);
+      });
+
       it('matches its snapshot', async () => {
         const file = join(snapshotsOf(id), `${goal.id}.md`);
         // The runner writes a missing snapshot and passes, also in CI.

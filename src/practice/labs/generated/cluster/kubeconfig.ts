@@ -20,17 +20,17 @@ interface KubeconfigSpec {
   users: string[];
   newUser: string;
   namespace: string;
+  /** The API server of each cluster. */
+  servers: string[];
 }
 
 const file = 'team.conf';
 const config = `kubectl config --kubeconfig ${file}`;
 
-const serverOf = (index: number): string => `https://10.40.${index + 1}.10:6443`;
-
-const createKubeconfig = ({ contexts, clusters, users }: KubeconfigSpec) => ({
+const createKubeconfig = ({ contexts, clusters, users, servers }: KubeconfigSpec) => ({
   apiVersion: 'v1',
   kind: 'Config',
-  clusters: clusters.map((name, i) => ({ name, cluster: { server: serverOf(i) } })),
+  clusters: clusters.map((name, i) => ({ name, cluster: { server: servers[i] } })),
   contexts: contexts.map((name, i) => ({ name, context: { cluster: clusters[(i + 1) % 3], user: users[i % 2] } })),
   'current-context': contexts[0],
   users: users.map((name) => ({ name, user: { token: `sample-token-${name}` } })),
@@ -47,7 +47,7 @@ const fileCheck = {
 const readContext = (name: string | undefined, field: string): string =>
   `value.contexts.filter(c, c.name == "${name}").map(c, c.context.?${field}.orValue("not set"))`;
 
-function listQuestions({ contexts, clusters, users }: KubeconfigSpec): Record<'server' | 'contexts', Subtask> {
+function listQuestions({ contexts, clusters, users, servers }: KubeconfigSpec): Record<'server' | 'contexts', Subtask> {
   const why = 'Contexts refer to clusters and users by name, and these names are independent of each other.';
   const view = (flags: string, path: string): string => `${config} view${flags} -o jsonpath='${path}'`;
   return {
@@ -57,7 +57,7 @@ function listQuestions({ contexts, clusters, users }: KubeconfigSpec): Record<'s
       subject: 'the URL of the API server',
       why,
       as: 'word',
-      answer: serverOf(2),
+      answer: servers[2] ?? '',
       run: view(` --minify --context ${contexts[1]}`, '{.clusters[0].cluster.server}'),
       wrong: [
         taskScript(
@@ -320,6 +320,7 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
     users: [0, 1].map(() => draw.name(userNames)),
     newUser: draw.name(userNames),
     namespace: draw.name(namespaceNames),
+    servers: draw.shuffle([40, 41, 42]).map((network) => `https://10.${network}.${draw.int(1, 99)}.10:6443`),
   }),
   outline: (spec) => ({
     title: 'Work with a kubeconfig file',

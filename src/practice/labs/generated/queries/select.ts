@@ -188,7 +188,10 @@ export const selectGoal = defineGoal<SelectSpec>({
       team: draw.name(teamNames),
       criterion: draw.pick(criteria[level]),
       node: draw.pick(['node01', 'node02']),
-      pods: roles.map((role) => ({ ...role, name: draw.name(clientNames) })),
+      pods: [...roles, ...draw.sample([match, match], draw.int(0, 2))].map((role) => ({
+        ...role,
+        name: draw.name(clientNames),
+      })),
     };
   },
   outline: ({ criterion, isClusterWide, isCount }) => ({
