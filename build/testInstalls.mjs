@@ -94,10 +94,16 @@ function tryClone(folder, env) {
   type('npm test -- test/tidy.test.ts test/clients/kubectl/windows.test.ts', { cwd: folder, env, shows: / 0 failed/ });
 }
 
-/** The commands in the README's section Install, without their comments. */
+const installSections = { 'README.md': 'Install', 'docs/guide.md': 'Other ways to install' };
+
+/** The install commands of the README and the guide, without their comments. */
 function readInstallCommands(folder) {
-  const [section] = /^## Install$.*?^## /ms.exec(readFileSync(join(folder, 'README.md'), 'utf8'));
-  return [...section.matchAll(/^ {4}(\S.*?)(?: +#.*)?$/gm)].map(([, command]) => command);
+  return Object.entries(installSections).flatMap(([path, title]) => {
+    const section = readFileSync(join(folder, path), 'utf8')
+      .split(/^## /m)
+      .find((text) => text.split(/\r?\n/, 1)[0] === title);
+    return [...section.matchAll(/^ {4}(\S.*?)(?: +#.*)?$/gm)].map(([, command]) => command);
+  });
 }
 
 /** Starts a generated task with `command`, and solves it with the command that the program suggests. */
@@ -136,7 +142,7 @@ function pack(folder, env) {
   return join(folder, name);
 }
 
-/** Runs the install commands as the README prints them. */
+/** Runs the install commands as the README and the guide print them. */
 function tryReadme(base) {
   const folder = clone('readme');
   const commit = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: folder, encoding: 'utf8' }).stdout.trim();

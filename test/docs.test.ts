@@ -1,6 +1,6 @@
-// Tests that the figures in the README agree with docs/measurements.md, and both with the data that they describe.
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+// Tests that the figures in the manual agree with each other and with the data that they describe, and that its links work.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import {
   readDrills,
@@ -13,7 +13,8 @@ import {
 } from '#app/content/labs.ts';
 import { loadSession } from './recorded/session.mjs';
 
-const readText = (path: string): string => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
+const root = join(import.meta.dirname, '..');
+const readText = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 /** Returns the numbers that replace each `N` of a phrase in a document. Fails if the phrase is missing. */
 function findFigures(path: string, phrase: string): number[] {
@@ -24,6 +25,7 @@ function findFigures(path: string, phrase: string): number[] {
 }
 
 const readme = 'README.md';
+const guide = 'docs/guide.md';
 const measurements = 'docs/measurements.md';
 
 it('the number of matching responses is that of the recordings', () => {
@@ -51,10 +53,34 @@ it.each([
 });
 
 it.each([
-  ['N timed mock exams', readExams()],
-  ['N tutorials', readTutorials()],
-  ['model of N skills', readSkills()],
-  ['The N tasks of `mock-e`', readExams().flatMap(({ id, tasks }) => (id === 'mock-e' ? tasks : []))],
-])('the README has the exact number in "%s"', (phrase, items) => {
-  expect(findFigures(readme, phrase)).toEqual([items.length]);
+  [readme, 'N timed mock exams', readExams()],
+  [readme, 'N tutorials', readTutorials()],
+  [readme, 'model of N skills', readSkills()],
+  [guide, 'The N tasks of `mock-e`', readExams().flatMap(({ id, tasks }) => (id === 'mock-e' ? tasks : []))],
+])('%s has the exact number in "%s"', (path, phrase, items) => {
+  expect(findFigures(path, phrase)).toEqual([items.length]);
+});
+
+it.each([readme, guide])('%s installs the tarball of this version', (path) => {
+  const { version } = JSON.parse(readText('package.json'));
+  expect(readText(path).match(/cka-lab-[\d.]+tgz/g)).toEqual([`cka-lab-${version}.tgz`]);
+});
+
+it('every link between documents leads to a file and a heading', () => {
+  const pages = readdirSync(join(root, 'docs')).flatMap((name) => (name.endsWith('.md') ? `docs/${name}` : []));
+  const listAnchors = (path: string): string[] =>
+    [...readText(path).matchAll(/^#+ (.*)$/gm)].map(([, title = '']) =>
+      title
+        .toLowerCase()
+        .replaceAll(/[^\w -]/g, '')
+        .replaceAll(' ', '-'),
+    );
+  const broken = [readme, 'CHANGELOG.md', 'CONTRIBUTING.md', 'labs/tutorials/README.md', ...pages].flatMap((page) =>
+    [...readText(page).matchAll(/\]\((?!https:)([^)#\s]*)(?:#([^)]+))?\)/g)].flatMap(([link, file, anchor]) => {
+      const target = file ? join(dirname(page), file) : page;
+      const isFound = existsSync(join(root, target)) && (!anchor || listAnchors(target).includes(anchor));
+      return isFound ? [] : `${page}: ${link}`;
+    }),
+  );
+  expect(broken).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// The `--json` output of `check`, `task` and `labs`. These fields are a public interface (docs/commands.md).
+// The `--json` output of `check`, `task` and `labs`. These fields are a public interface (docs/scripting.md).
 import {
   type Lab,
   type LabSummary,

@@ -1,4 +1,4 @@
-// Formats the study plan as text and as JSON. The JSON fields are a public interface (docs/readiness.md).
+// Formats the study plan as text and as JSON. The JSON fields are a public interface (docs/scripting.md).
 import { dailyMinutesRange } from '#practice/labs/index.ts';
 import { isPending, type PlanItem, type StudyPlan } from '#practice/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';

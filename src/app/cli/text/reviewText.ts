@@ -1,4 +1,4 @@
-// The output of `cka-lab review`. The JSON fields are a public interface (docs/review.md).
+// The output of `cka-lab review`. The JSON fields are a public interface (docs/scripting.md).
 import Table from 'cli-table3';
 import { printable } from '#practice/session/index.ts';
 import type { AttemptListing, AttemptReview } from '#practice/session/review/index.ts';

@@ -1,4 +1,4 @@
-// The output of `cka-lab status`. The JSON fields are a public interface (docs/commands.md).
+// The output of `cka-lab status`. The JSON fields are a public interface (docs/scripting.md).
 import { type ExamView, type OpenLab, printable } from '#practice/session/index.ts';
 import { formatUserMessage, quoteShellArgument } from '../../system/invocation.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
