@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Build, median } from './build.mjs';
-import { withApp } from './terminal.mjs';
+import { compareBuilds, withApp } from './terminal.mjs';
 
 const historySizes = [300, 3000];
 /** Measuring starts two minutes after the last key, and includes the first time that the app keeps the cluster awake. */
@@ -97,8 +97,7 @@ async function measureIdleApp({ label, build, command, ready, aim }) {
 }
 
 /** The apps run at the same time, each with its own lab home. */
-export async function idle({ root }) {
-  if (!existsSync('/proc/self/stat')) return [{ label: 'skipped: this scenario needs /proc' }];
+async function measureIdleApps({ root }) {
   const home = { command: 'cka-lab', ready: 'Sandbox', aim: 0.2 };
   const task = { command: 'cka-lab open', ready: ':~$', aim: 1 };
   const cases = [
@@ -116,3 +115,8 @@ export async function idle({ root }) {
     for (const { build } of cases) build.remove();
   }
 }
+
+export const idle = (build) =>
+  existsSync('/proc/self/stat')
+    ? compareBuilds(build, measureIdleApps)
+    : [{ label: 'skipped: this scenario needs /proc' }];

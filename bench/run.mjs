@@ -70,14 +70,15 @@ async function runScenario(name, otherCheckout) {
   }
 }
 
-function formatRow({ label, value, unit, cpu, otherCpu, aim }) {
+function formatRow({ label, value, unit, cpu, otherCpu, otherValue, aim }) {
   if (value === undefined) return `  ${label}`;
   const cells = [
     label.padEnd(44),
     `${value.toFixed(unit === '%' ? 2 : 1).padStart(8)} ${unit.padEnd(6)}`,
-    (cpu === undefined ? '' : `${cpu.toFixed(0)} ms CPU`).padStart(13),
+    (cpu === undefined ? '' : `${cpu.toFixed(cpu < 100 ? 1 : 0)} ms CPU`).padStart(13),
     (aim === undefined ? '' : `aim ${aim}${value > aim ? ' (missed)' : ''}`).padEnd(16),
     otherCpu ? `${(cpu / otherCpu).toFixed(2)} x the other build's CPU time` : '',
+    otherValue === undefined ? '' : `(other build: ${otherValue.toFixed(unit === '%' ? 2 : 1)})`,
   ];
   return `  ${cells.join('  ').trimEnd()}`;
 }

@@ -1,4 +1,5 @@
 // Runs the app in a pseudo-terminal of 160x45, and measures from a keystroke to its result on the screen.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import xterm from '@xterm/headless';
 
@@ -32,6 +33,14 @@ class AppTerminal {
   get screen() {
     const { active } = this.emulator.buffer;
     return Array.from({ length: size.rows }, (_, y) => active.getLine(y)?.translateToString(true) ?? '').join('\n');
+  }
+
+  /** The CPU time of all threads of the app so far, in milliseconds. Only Linux reports it. */
+  get cpuTime() {
+    const threads = `/proc/${this.child.pid}/task`;
+    if (!existsSync(`${threads}/${this.child.pid}/schedstat`)) return undefined;
+    const read = (thread) => Number.parseInt(readFileSync(`${threads}/${thread}/schedstat`, 'utf8'), 10) / 1e6;
+    return readdirSync(threads).reduce((sum, thread) => sum + read(thread), 0);
   }
 
   /** Returns the milliseconds from `start` until the screen matches a text, a pattern or a function. */
@@ -73,6 +82,12 @@ class AppTerminal {
     await this.send(line, line);
     return this.send('\r', text);
   }
+}
+
+/** Returns the rows that `measure` gives for a build. The other build runs at the same time, under the same load. */
+export async function compareBuilds(build, measure) {
+  const [rows, others] = await Promise.all([measure(build), build.other && measure(build.other)]);
+  return rows.map((row, i) => ({ ...row, otherCpu: others?.[i].cpu, otherValue: others?.[i].value }));
 }
 
 /** Runs `measure` with the app open, and returns its result. */
