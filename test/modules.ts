@@ -184,6 +184,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'app/cluster': {
     imports: [
       ...below('app/cluster'),
+      'kubernetes/apimachinery',
       'kubernetes/client',
       'cluster',
       'practice/dashboard',

@@ -1,5 +1,6 @@
 // Keeps the Objects panel up to date. It only reads the cluster that the app already keeps running.
 import type { Cluster } from '#cluster/index.ts';
+import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findTaskObjects, type ObjectNode, type ObjectQuery } from '#practice/dashboard/objects.ts';
 import { catchUpQuietly } from './background.ts';
@@ -14,16 +15,13 @@ const readInterval = 500;
  */
 export function readTaskObjects({ transport, server }: Cluster, query: ObjectQuery): ObjectNode[] | undefined {
   if (!transport) return undefined;
-  try {
-    return findTaskObjects(query, (resource, namespace) => {
+  // The storage cannot decrypt its objects after a mistake in the EncryptionConfiguration.
+  return ignoreApiError('InternalError', () =>
+    findTaskObjects(query, (resource, namespace) => {
       const definition = server.resourceNamed(resource);
       return definition ? server.storage.list(definition, namespace) : [];
-    });
-  } catch (error) {
-    // The storage cannot decrypt its objects after a mistake in the EncryptionConfiguration.
-    if (error instanceof TypeError) throw error;
-    return undefined;
-  }
+    }),
+  );
 }
 
 /** Calls `changed` whenever the objects differ. Returns a function that stops watching. */
