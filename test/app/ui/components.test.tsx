@@ -35,7 +35,9 @@ it.each(sizes)('shows at %dx%d who does what because of a command', { tags: 'lon
   pass(10);
   const app = openTestApp(columns, rows, { observeCluster: observerFactory(cluster) });
   app.app.navigate('components');
-  await app.type(...Array<string>(8).fill(keys.left));
+  await app.type('');
+  expect(app.frame()).toMatch(/^.* step 1 of \d+\n/i);
+  await app.type('\x1b[F', keys.left.repeat(8));
   expect(maskDiagram(app.frame())).toMatchSnapshot();
   expect(app.frame().split('\n')).toHaveLength(rows);
   await app.type('\r');

@@ -15,7 +15,7 @@ import { type ClusterWatch, Dashboard } from '../dashboard/screen.tsx';
 import { ComponentsDiagram } from './drawing.tsx';
 import { objectPage } from './objectPage.ts';
 import { Requests } from './requests.tsx';
-import { liveSelection, type TraceSelection, type TraceView, viewTrace } from './state.ts';
+import { selectLastCommand, type TraceSelection, type TraceView, viewTrace } from './state.ts';
 import { type ClusterTab, createTabFrame, type TabFrame } from './tabs.ts';
 
 /** Matches kubectl, its alias and helm, the commands that usually change a cluster. */
@@ -82,7 +82,7 @@ function Components({ poller, mayStop, frame }: TraceProps) {
   const app = useApp();
   const { translations } = app.deps;
   const [cache] = useState(() => new TraceStepCache());
-  const [selection, setSelection] = useState(liveSelection);
+  const [selection, setSelection] = useState(() => selectLastCommand(cache.of(poller.cluster)));
   const update = (change: Partial<TraceSelection>): void => setSelection((before) => ({ ...before, ...change }));
   const view = viewTrace(poller.cluster, cache, selection, translations);
   const { scene, step, startedBy } = view;

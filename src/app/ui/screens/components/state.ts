@@ -68,6 +68,12 @@ export interface TraceSelection {
 
 export const liveSelection: TraceSelection = { revision: undefined, component: undefined, showsAll: false, typed: [] };
 
+/** Selects the first step of the user's last command, if there is one. */
+export function selectLastCommand(steps: readonly TraceStep[]): TraceSelection {
+  const first = steps.findLast(({ actor, isMinor }) => actor.component === 'you' && !isMinor);
+  return { ...liveSelection, revision: first?.revision };
+}
+
 function explain(cluster: Cluster, step: TraceStep | undefined, selection: TraceSelection, translations: Translations) {
   const { component, typed } = selection;
   const actor = step?.actor.component;
