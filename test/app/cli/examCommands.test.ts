@@ -161,7 +161,7 @@ candidate@base:~$ k uncordon controlplane
 node/controlplane already uncordoned
 × Not yet. Node node02: Expected: a schedulable node. Found: node02 is cordoned (spec.unschedulable is true).
 candidate@base:~$ ?
-× Skipped. Type the solution once to continue:
+Skipped. Type the solution once to continue:
   k uncordon node02
   A drained node stays cordoned until you uncordon it. Evicted Pods do not move back.
 candidate@base:~$ k uncordon node02

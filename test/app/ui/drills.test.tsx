@@ -166,7 +166,7 @@ it('keeps the marks below their words when a solution wraps', () => {
   ).toEqual([
     '✓ 9.0 s, personal best (target 15 s)',
     '· 54 keystrokes, possible in 45',
-    '  k run kiosk --image=nginx',
+    '  k run kiosk --image=nginx \\',
     '  ^',
     '    --port=80 --expose',
     '              ^^^^^^^^',

@@ -53,16 +53,18 @@ function breakCommand(line: string, width: number, continuation: string): string
   return [...rows, line.endsWith(' \\') ? `${row} \\` : row];
 }
 
-/** Returns the rows of a script. Comments and the lines of a here-document get no backslash. */
-export function breakScript(lines: readonly string[], width: number): string[] {
+/** Returns the rows for each line of a script. Comments and the lines of a here-document get no backslash. */
+export function breakLines(lines: readonly string[], width: number): string[][] {
   let delimiter: string | undefined;
-  return lines.flatMap((line) => {
+  return lines.map((line) => {
     const isData = delimiter !== undefined || line.trimStart().startsWith('#');
     if (line.trim() === delimiter) delimiter = undefined;
     else delimiter ??= /(?<!<)<<-? *['"]?(\w+)/.exec(line)?.[1];
     return breakCommand(line, width, isData ? '' : ' \\');
   });
 }
+
+export const breakScript = (lines: readonly string[], width: number): string[] => breakLines(lines, width).flat();
 
 /** Renders a command after a dim prompt. */
 export function renderCommand(command: string, { width, theme }: TextStyle, prompt = '$'): string[] {

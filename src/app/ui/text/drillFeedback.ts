@@ -1,6 +1,7 @@
 // Renders the feedback of a drill round for the app and the CLI: verdicts, near misses, solutions and totals.
 import type { Translations } from '#practice/i18n/index.ts';
 import type { DrillResult, DrillRound, DrillRoundTotals, DrillView, SolutionLine } from '#practice/session/index.ts';
+import { breakLines } from './commands.ts';
 import { formatShortDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
@@ -14,25 +15,19 @@ const maxMissing = 2;
 /** The most rounds that the trend shows. */
 const trendLength = 12;
 
-/** Wraps a command at spaces where possible, and puts carets below the marked parts. */
-function renderCommand({ text, marks }: SolutionLine, width: number, theme: Theme): string[] {
-  const carets = Array.from({ length: text.length }, (_, at) =>
-    marks.some(([start, end]) => start <= at && at < end) ? '^' : ' ',
-  ).join('');
-  const rows: string[] = [];
-  for (let start = 0; start < text.length; ) {
-    const indent = start === 0 ? '  ' : '    ';
-    const limit = start + Math.max(1, width - indent.length);
-    const breaks = [' ', ',', '/'].map((char) => text.lastIndexOf(char, limit - 1) + 1);
-    const end = (limit < text.length && breaks.find((at) => at > start)) || limit;
-    const marked = carets.slice(start, end).trimEnd();
-    rows.push(
-      indent + theme.code(text.slice(start, end).trimEnd()),
-      ...(marked ? [indent + theme.warning(marked)] : []),
-    );
-    start = end;
-  }
-  return rows;
+/** Puts carets below the marked parts of a command that has been broken into rows. */
+function renderCommand({ text, marks }: SolutionLine, rows: readonly string[], theme: Theme): string[] {
+  const carets = text.replace(/./gs, (_, at) => (marks.some(([start, end]) => start <= at && at < end) ? '^' : ' '));
+  let offset = 0;
+  const markWord = (word: string, spaces: string): string => {
+    offset = text.indexOf(word, offset) + word.length;
+    return carets.slice(offset - word.length, offset + spaces.length).padEnd(word.length + spaces.length);
+  };
+  return rows.flatMap((row, y) => {
+    const typed = y < rows.length - 1 ? row.replace(/ \\$/, '') : row;
+    const marked = typed.replace(/(\S+)( *)/g, (_, word, spaces) => markWord(word, spaces)).trimEnd();
+    return [`  ${theme.code(row)}`, ...(marked ? [`  ${theme.warning(marked)}`] : [])];
+  });
 }
 
 /** Tabs are shown as in vim's list mode, because a diff that replaces them would otherwise show no change. */
@@ -45,8 +40,12 @@ export function renderDiffLine(line: string, theme: Theme): string {
 /** The solution and the tip. The tip precedes a diff, which can be too long for the screen. */
 export function renderSolution({ drill, solution = [], tip }: DrillResult, style: TextStyle): string[] {
   const { width, theme, translations } = style;
-  const commands = solution.flatMap((line) => [
-    ...renderCommand(line, width, theme),
+  const rows = breakLines(
+    solution.map(({ text }) => text),
+    width - 2,
+  );
+  const commands = solution.flatMap((line, index) => [
+    ...renderCommand(line, rows[index] ?? [], theme),
     ...(line.diff ?? []).map((row) => renderDiffLine(row, theme)),
   ]);
   const text = tip && translateContent(translations, `content.tips.${drill}`, tip);
@@ -76,7 +75,7 @@ export function renderVerdict(view: DrillView, style: TextStyle): string[] {
   const { result, phase, isRepeat, isPracticed } = view;
   const { width, theme, translations } = style;
   if (!result) return [];
-  const skipped: TextSpan = { text: `× ${translations.format('drill.skipped')}`, style: theme.failure };
+  const skipped: TextSpan = { text: translations.format('drill.skipped'), style: theme.strong };
   if (!result.done && phase === 'finished') {
     const practiced = { text: `✓ ${translations.format('drill.practiced')}`, style: theme.success };
     const outlook = {

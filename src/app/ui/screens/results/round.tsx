@@ -41,7 +41,7 @@ function createTable({ theme, translations, width: available }: TextStyle) {
     const emphasis = done && !inPar ? theme.strong : String;
     const seconds = translations.format('drill.seconds', { seconds: Math.round(time / 1000) });
     return join(
-      `${renderMark(done ? 'passed' : 'failed', theme)} ${formatDrillTitle(translations, { id: result.drill, title: result.title })}`,
+      `${renderMark(done ? 'passed' : 'none', theme)} ${formatDrillTitle(translations, { id: result.drill, title: result.title })}`,
       done ? emphasis(seconds) : label('skipped'),
       barWidth > 0 ? renderTargetBar(done ? time / 1000 / par : 0, barWidth, theme, theme.accent) : '',
       (inPar ? theme.quiet : theme.strong)(extra ? `+${extra}` : String(extra ?? '')),
