@@ -1337,7 +1337,7 @@ drill:
   skipped: Skipped.
   practiced: Practiced.
   typeSolution: 'Type the solution once to continue:'
-  makeChange: Make this change in the editor to continue. F1 shows it in vim.
+  makeChange: Make this change in the editor to continue. In vim, F1 toggles it.
   returnsLater: 'The drill returns in this round if time remains.'
   returnsNextRound: The drill returns in the next round.
   notYet: Not yet.

@@ -1281,7 +1281,7 @@ drill:
   skipped: 건너뛰었습니다.
   practiced: 연습했습니다.
   typeSolution: '계속하려면 풀이를 한 번 입력하세요:'
-  makeChange: 계속하려면 편집기에서 다음과 같이 수정하세요. vim에서는 F1 키로 볼 수 있습니다.
+  makeChange: 계속하려면 편집기에서 다음과 같이 수정하세요. vim에서는 F1 키로 표시하거나 숨깁니다.
   returnsLater: '시간이 남으면 이번 라운드에 다시 나옵니다.'
   returnsNextRound: 이 드릴은 다음 라운드에서 다시 나옵니다.
   notYet: 아직 아닙니다.

@@ -44,11 +44,23 @@ function! s:ToggleTask()
   if s:CloseWindow('task')
     return
   endif
-  call s:OpenWindow('task', 'topleft new')
+  let l:isBeside = s:HasRoomForTask()
+  call s:OpenWindow('task', l:isBeside ? 'topleft vnew' : 'topleft new')
   call s:Fill(s:ReadLines('task'), 1)
-  execute 'resize ' . min([line('$'), &lines / 2])
-  setlocal winfixheight
+  execute l:isBeside ? 'vertical resize ' . s:taskWidth : 'resize ' . min([line('$'), &lines / 2])
+  setlocal winfixheight winfixwidth
   wincmd p
+endfunction
+
+function! s:HasRoomForTask()
+  return s:taskWidth > 0 && &columns - s:taskWidth > 60
+endfunction
+
+" In a wide window, the task stays where the app shows it, unless vim was started with several windows or as ex.
+function! s:KeepTaskVisible()
+  if s:HasRoomForTask() && winnr('$') == 1 && tabpagenr('$') == 1 && mode(1) ==# 'n'
+    call s:ToggleTask()
+  endif
 endfunction
 
 function! s:ShowList()
@@ -156,6 +168,8 @@ if !empty(s:labels)
     if has('timers')
       call timer_start(250, function('s:UpdateTopLine'), {'repeat': -1})
     endif
+    let s:taskWidth = str2nr(get(s:ReadLines('width'), 0, ''))
+    autocmd VimEnter * call s:KeepTaskVisible()
     command! Task call s:ToggleTask()
     nnoremap <silent> <F1> :call <SID>ToggleTask()<CR>
     inoremap <silent> <F1> <C-O>:call <SID>ToggleTask()<CR>

@@ -7,6 +7,8 @@ import { writeOut } from './stdio.ts';
 export interface EditorReference {
   /** The lines of the task, starting with its title. Empty if there is no task. */
   task: readonly string[];
+  /** The width of the task if it stays beside the file, or 0 if it is shown above the file on request. */
+  taskWidth: number;
   /** The list of documentation pages. `text` is Markdown. */
   sections: readonly { title: string; pages: readonly { id: string; title: string; text: string }[] }[];
   /** The keys for the top line, and for the status lines of the task, the list and a page. */

@@ -9,7 +9,8 @@ import type { App, AppScreen, PagerPage, QuestionLabels, ScreenName, TerminalSiz
 import type { Action } from './frame/actions.ts';
 import { InputRouter } from './frame/input.ts';
 import { Regions } from './frame/regions.ts';
-import type { SectionName } from './frame/sections.ts';
+import { type SectionName, sections } from './frame/sections.ts';
+import { TypeAhead } from './frame/typeAhead.ts';
 import type { KeyPress } from './tty/keyboard.ts';
 import type { CursorPosition } from './tty/screen.ts';
 import { EditState } from './screens/edit/state.ts';
@@ -41,8 +42,6 @@ export interface AppOptions {
   quit(): void;
 }
 
-/** The longest pause between keys that still counts as continuous typing, in milliseconds. */
-const typeAheadWindow = 700;
 /** The minimum time between redraws, in milliseconds. */
 const frameInterval = 16;
 
@@ -72,11 +71,12 @@ export class AppController implements App {
   /** Whether the app receives mouse events. */
   hasMouse: boolean;
   workShell: Pick<AppShell, 'isReplaced'> | undefined;
-  /** The time of the last key press that was intended for a terminal that has since closed. */
-  private typedAt: number | undefined;
+  private readonly typeAhead = new TypeAhead((key) => this.deliver(key));
   revision = 0;
   /** The screen with the open terminals, which may be behind another one. */
   working: { name: ScreenName; about: string; screen: AppScreen } | undefined;
+  /** The list or report from which the user has started the current work. */
+  origin: AppScreen | 'labs' | 'home' = 'home';
   private isStale = false;
   private drawn = 0;
   private waiting: NodeJS.Timeout | undefined;
@@ -158,21 +158,17 @@ export class AppController implements App {
   }
 
   terminalLeft(): void {
-    this.typedAt = performance.now();
-  }
-
-  private isTypedAhead({ name }: KeyPress): boolean {
-    if (this.typedAt === undefined) return false;
-    const now = performance.now();
-    const goesOn = now - this.typedAt < typeAheadWindow;
-    this.typedAt = goesOn ? now : undefined;
-    return goesOn && ['text', 'paste', 'enter', 'tab', 'backspace'].includes(name);
+    this.typeAhead.terminalLeft();
   }
 
   press(key: KeyPress): void {
     this.upcoming.keyPressed();
-    if (this.isTypedAhead(key) || this.leaveReplacedCluster()) return;
-    if (key.name !== 'release') this.message = '';
+    this.typeAhead.press(key);
+  }
+
+  private deliver(key: KeyPress): void {
+    if (this.leaveReplacedCluster()) return;
+    if (key.name !== 'release' && this.message !== '') this.showMessage('');
     this.input.press(key);
   }
 
@@ -226,7 +222,13 @@ export class AppController implements App {
   }
 
   navigate(name: ScreenName): void {
+    if (sections.some((section) => section === name)) this.origin = name === 'labs' ? name : 'home';
     this.show(screens[name](this));
+  }
+
+  returnToOrigin(): void {
+    if (typeof this.origin === 'string') this.navigate(this.origin);
+    else this.show(this.origin);
   }
 
   load(name: ScreenName): void {
@@ -284,6 +286,7 @@ export class AppController implements App {
     this.docs.close();
     this.upcoming.screenChanged();
     this.screen = screen;
+    if (screen.isOrigin) this.origin = screen;
     screen.shown?.();
     this.sessionChanged();
   }
@@ -302,12 +305,13 @@ export class AppController implements App {
   /**
    * Opens the built-in editor as an overlay. Resolves to the text, or to undefined if the user exits without saving.
    */
-  readonly edit: TerminalWindow['edit'] = (name, text) =>
+  readonly edit: App['edit'] = (name, text, reference) =>
     new Promise((resolve) => {
       this.editor = new EditState(name, text, (result) => {
         this.editor = undefined;
         resolve(result);
       });
+      this.editor.reference = reference;
       this.changed();
     });
 
@@ -338,6 +342,7 @@ export class AppController implements App {
   close(): void {
     clearTimeout(this.waiting);
     this.render = () => {};
+    this.typeAhead.discard();
     this.upcoming.close();
     this.screen.hidden?.();
     this.closeWork();
@@ -370,7 +375,7 @@ export class AppController implements App {
   busy(message: string, action: () => void): void {
     this.message = message;
     if (message !== '') this.draw();
-    setTimeout(() => {
+    this.typeAhead.schedule(() => {
       this.message = '';
       try {
         this.runAction(action);

@@ -29,14 +29,16 @@ const listScreens = (screen: AppScreen | undefined): AppLayer[] =>
 
 /** Returns the layers from the bottom to the top. */
 function listLayers(app: AppController): AppLayer[] {
-  const { screen, working, page, editor, docs, settings, help, toggleHelp, closePage } = app;
+  const { screen, working, origin, page, editor, docs, settings, help, toggleHelp, closePage } = app;
   const screens = listScreens(screen);
   const docsLayer = { owner: docs, view: () => <Docs key={docs.taskKey} docs={docs} /> };
   return [
     // The documentation reopens where the user left it.
     ...(docs.wasOpened && !docs.isOpen ? [docsLayer] : []),
-    // So does the work screen, with its last check.
-    ...listScreens(working?.screen).filter(({ owner }) => !screens.some((layer) => layer.owner === owner)),
+    // So do the work screen, with its last check, and the report that it returns to.
+    ...[...(typeof origin === 'string' ? [] : listScreens(origin)), ...listScreens(working?.screen)].filter(
+      ({ owner }) => !screens.some((layer) => layer.owner === owner),
+    ),
     ...screens,
     ...(page ? [{ owner: page, view: () => <Pager page={page} onClose={closePage} /> }] : []),
     ...(editor ? [{ owner: editor, view: () => <Editor edit={editor} /> }] : []),

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import type { DocsPage, ExamTask, ExamView, Session } from '#practice/session/index.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
+import type { EditorReference } from '../system/terminalWindow.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
 import type { Action, InputScope, KeyHandler } from './frame/actions.ts';
 import type { Regions } from './frame/regions.ts';
@@ -41,6 +42,8 @@ export interface AppScreen {
   view(): ReactNode;
   /** The screen that this one returns to. Its components keep their state in the meantime. */
   readonly parent?: AppScreen;
+  /** Whether a lab that is started from this screen returns to it. Its components keep their state in the meantime. */
+  readonly isOrigin?: boolean;
   /** Whether the screen shows a clock and must be redrawn every second. */
   readonly ticks?: boolean;
   /** Whether the cluster must keep running although the user presses no key. */
@@ -162,7 +165,7 @@ export interface App {
   /** Schedules a redraw. Multiple changes are batched into one frame. */
   readonly changed: () => void;
   /** Opens the built-in editor. Resolves to the text, or to undefined if the user exits without saving. */
-  readonly edit: TerminalWindow['edit'];
+  edit(name: string, text: string, reference?: EditorReference): Promise<string | undefined>;
   readonly handOver: TerminalWindow['handOver'];
   /** Formats a message of locales/*.yaml in the user's language. */
   translate(key: string, params?: MessageParams): string;
@@ -175,6 +178,8 @@ export interface App {
   /** Navigates to a screen whose data may be slow to read, or unavailable. See `busy`. */
   load(name: ScreenName): void;
   openSection(section: SectionName): void;
+  /** Shows the list of labs or the report from which the work was started, or else the home screen. */
+  returnToOrigin(): void;
   /** Switches between ASCII and Unicode marks, now and for later starts. */
   setAscii(isAscii: boolean): void;
   show(screen: AppScreen): void;
@@ -198,7 +203,7 @@ export interface App {
   showNotice(text: string): void;
   /** Runs work that may be slow. Throws if the user cancels it. */
   runAction<Result>(action: () => Result): Result;
-  /** Shows a status message, then calls `runAction`. An error is shown in the footer instead of being thrown. */
+  /** Shows a status message, then calls `runAction`. Keys wait for it, and an error is shown in the footer. */
   busy(message: string, action: () => void): void;
   copy(text: string): void;
   quit(): void;

@@ -34,6 +34,15 @@ it.each(sizes)('shows every screen of an exam without a function key at %dx%d', 
   expect(frame()).toMatch(/not passed/i);
 });
 
+it('applies each key of a burst to the task that the previous key has opened', async () => {
+  const { app, frame, type } = await openExam();
+  await type(keys.f7 + keys.f7);
+  expect(app.exam.current?.n).toBe(3);
+  await type(`${keys.f5}${keys.f5}pwd`);
+  expect(app.exam.current?.n).toBe(1);
+  expect(frame()).toContain('$ pwd');
+});
+
 it('stays in the task when the user exits the last shell', async () => {
   const { frame, type } = await openExam();
   const heading = frame().split('\n')[0];

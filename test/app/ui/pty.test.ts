@@ -152,6 +152,23 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     },
   );
 
+  it.skipIf(!hasVim)('vim keeps the task beside the file in a wide window', { tags: 'long' }, async () => {
+    const { child, see } = start(160, 45);
+    await see(homeScreen);
+    child.write('2');
+    await see('Search');
+    child.write('\r');
+    await see('base:~$');
+    child.write('vim x\r');
+    await see('Press F1 or run :Task to close the task');
+    child.write('ione\x1b');
+    await see(/\nCollect information about a cluster +[|│]one/);
+    child.write('ZZ');
+    await see('base:~$');
+    child.write('cat x\r');
+    await see(/│ one +│/);
+  });
+
   it.skipIf(!hasVim)('F1 shows the task in vim, and :wq closes both', { tags: 'long' }, async () => {
     const { child, see } = start(80, 24);
     await see(homeScreen);

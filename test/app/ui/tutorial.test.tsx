@@ -45,7 +45,7 @@ it('warns only when the result differs, and keeps the title and the command on t
     /\n Create a Deployment\n.*\$ kubectl create .*\n ~ Not complete yet\. Expected: Deployment hello with 2 replicas\.\n/s,
   );
   deps.shell.remoteHost = 'node02';
-  await type('x');
+  await type('ssh node02\r');
   expect(frame()).toContain(' You are logged in to node02. Run exit first.\n');
 });
 

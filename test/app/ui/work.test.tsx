@@ -78,6 +78,42 @@ it.each(sizes)('zooms the terminal until help is requested at %dx%d', async (col
   expect(frame()).toMatch(/Create the Deployment/);
 });
 
+it('renders only the terminal for a keystroke, unless the key also clears a message', async () => {
+  const { app, frame, type } = await openSandbox();
+  app.showMessage('Saved.');
+  await type('a');
+  expect(frame()).not.toContain('Saved.');
+  const render = vi.spyOn(app, 'render');
+  await type(`cd${keys.left}${keys.left}b`);
+  expect(frame()).toContain('$ abcd\n');
+  expect(app.cursor?.x).toBe('candidate@base:~$ ab'.length);
+  expect(render).not.toHaveBeenCalled();
+});
+
+it('runs the keys of the work screen while the documentation has the focus', async () => {
+  const { app, frame, type } = await openLab(140, 45);
+  await type(`${keys.menu}z`);
+  const zoomed = frame().split('\n').slice(1);
+  await type(`${keys.menu}z`, keys.f8);
+  expect(app.docs.isOpen).toBe(true);
+  await type(`${keys.menu}z`);
+  expect(frame().split('\n').slice(1)).toEqual(zoomed);
+});
+
+it('returns from a lab to the report that started it, until the user opens a section', async () => {
+  const { app, type } = openTestApp(80, 24);
+  const report = { isOrigin: true, view: () => null };
+  app.show(report);
+  app.session.start('web');
+  app.work('lab', 'web');
+  await type(keys.f6);
+  expect(app.screen).toBe(report);
+  app.navigate('labs');
+  app.work('lab', 'web');
+  await type(keys.f6);
+  expect(app.input.scope.section).toBe('labs');
+});
+
 it('keeps the last check while the user visits another screen', async () => {
   const { frame, type, app } = await openLab(80, 24);
   await type(keys.f2);

@@ -43,8 +43,13 @@ export interface InputScope {
   readonly hasPrompt?: boolean;
 }
 
-/** Returns true to keep the key from the remaining handlers. */
+/**
+ * Returns true to keep the key from the remaining handlers. The whole screen is then rendered again, unless the handler
+ * returns `rendersItself` instead.
+ */
 export type KeyHandler = (key: KeyPress) => unknown;
+
+export const rendersItself = Symbol('rendersItself');
 
 export const menuKey = 'ctrl-g';
 

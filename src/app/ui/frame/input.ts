@@ -4,7 +4,16 @@ import type { App, AppInput, PendingQuestion } from '../context.ts';
 import { toLatinKeys } from '../tty/hangulKeys.ts';
 import type { KeyPress } from '../tty/keyboard.ts';
 import type { CursorPosition } from '../tty/screen.ts';
-import { type Action, directKeys, type InputScope, type KeyHandler, letterOf, menuKey, shortcutOf } from './actions.ts';
+import {
+  type Action,
+  directKeys,
+  type InputScope,
+  type KeyHandler,
+  letterOf,
+  menuKey,
+  rendersItself,
+  shortcutOf,
+} from './actions.ts';
 import { TextSelection } from './selection.ts';
 
 export class InputRouter implements AppInput {
@@ -28,7 +37,10 @@ export class InputRouter implements AppInput {
 
   press(key: KeyPress): void {
     this.flush();
-    if (!key.position) this.selection.clear();
+    if (!key.position && this.selection.isStarted) {
+      this.selection.clear();
+      this.app.changed();
+    }
     if (key.position) this.point(key, key.position);
     else if (key.name !== 'text') this.route(key);
     else if (!this.startsWithShortcut(key.text)) this.callHandlers(key);
@@ -38,10 +50,8 @@ export class InputRouter implements AppInput {
       const [letter = '', ...otherLetters] = toLatinKeys(first);
       const rest = [...otherLetters, ...others].join('');
       this.route({ name: 'text', text: letter });
-      this.app.changed();
-      if (rest !== '') this.press({ name: 'text', text: rest });
+      if (rest !== '') this.app.press({ name: 'text', text: rest });
     }
-    this.app.changed();
   }
 
   private startsWithShortcut(text: string): boolean {
@@ -51,7 +61,12 @@ export class InputRouter implements AppInput {
   }
 
   private callHandlers(key: KeyPress): void {
-    [...this.handlers].some((handler) => handler(key) === true);
+    for (const handler of [...this.handlers]) {
+      const result = handler(key);
+      if (result === rendersItself) return;
+      if (result === true) break;
+    }
+    this.app.changed();
   }
 
   private findAction(name: string): Action | undefined {
@@ -59,16 +74,20 @@ export class InputRouter implements AppInput {
   }
 
   private route(key: KeyPress): void {
+    const run = this.findShortcut(key);
+    if (run) {
+      run();
+      this.app.changed();
+    } else this.callHandlers(key);
+  }
+
+  private findShortcut(key: KeyPress): (() => void) | undefined {
+    const { question, menu } = this;
     const name = shortcutOf(key);
-    if (this.question) this.pressInQuestion(name.toLowerCase());
-    else if (this.menu) this.pressInMenu(name, this.menu);
-    else if (this.scope.claims?.(key)) this.callHandlers(key);
-    else if (name === menuKey || name === `alt-${menuKey}`) this.openMenu();
-    else {
-      const action = this.findAction(name);
-      if (action) action.run?.();
-      else this.callHandlers(key);
-    }
+    if (question) return () => this.pressInQuestion(name.toLowerCase());
+    if (menu) return () => this.pressInMenu(name, menu);
+    if (this.scope.claims?.(key)) return undefined;
+    return name === menuKey || name === `alt-${menuKey}` ? this.openMenu : this.findAction(name)?.run;
   }
 
   private pressInQuestion(name: string): void {
@@ -95,6 +114,7 @@ export class InputRouter implements AppInput {
     else if (name === 'click' && this.menu) this.clickInMenu(position);
     else if (name === 'click') this.click(position);
     else this.scroll(position, name === 'wheel-up' ? -1 : 1);
+    this.app.changed();
   }
 
   private click(position: CursorPosition): void {

@@ -45,6 +45,10 @@ export class TextSelection {
     if (pane) this.head = { x, y: Math.max(pane.y, Math.min(pane.y + pane.height - 1, y)) };
   }
 
+  get isStarted(): boolean {
+    return this.anchor !== undefined;
+  }
+
   clear(): void {
     this.anchor = undefined;
     this.head = undefined;

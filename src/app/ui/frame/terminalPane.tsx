@@ -1,26 +1,28 @@
 // Shows a terminal. Its rows are prerendered, because the terminal wraps and styles its own output.
-import { useLayoutEffect } from 'react';
-import type { TerminalFrame } from '../terminal/display.ts';
+import { useLayoutEffect, useSyncExternalStore } from 'react';
 import type { Terminal } from '../terminal/terminal.ts';
 import { Region } from './layout.tsx';
 import { wheelLines } from './regions.ts';
 import { Lines } from './text.tsx';
 
-/** Returns the terminal's rows for this size, which is also the size that its programs see. */
-export function useTerminalFrame(terminal: Terminal, width: number, height: number): TerminalFrame {
-  useLayoutEffect(() => terminal.resize(width, height), [terminal, width, height]);
-  return terminal.draw(width, height);
-}
+/** Returns what `read` finds in the terminal. After a key, the component is rendered again only if that has changed. */
+export const useTerminalValue = (terminal: Terminal, read: () => number): number =>
+  useSyncExternalStore(terminal.subscribe, read);
 
 interface TerminalPaneProps {
   terminal: Terminal;
-  frame: TerminalFrame;
-  /** If the frame is taller, the pane shows the rows around the cursor. */
+  /** The size of the pane, which is also the size that the terminal's programs see. */
+  width: number;
   height: number;
+  hasCursor: boolean;
+  hasPrompt: boolean;
 }
 
-export function TerminalPane({ terminal, frame: { rows, cursor, open }, height }: TerminalPaneProps) {
-  const first = Math.max(0, Math.min(rows.length - height, cursor?.y ?? rows.length));
+/** The only component that is rendered for a typed character. */
+export function TerminalPane({ terminal, width, height, hasCursor, hasPrompt }: TerminalPaneProps) {
+  useTerminalValue(terminal, () => terminal.keyCount);
+  useLayoutEffect(() => terminal.resize(width, height), [terminal, width, height]);
+  const { rows, cursor, open } = terminal.draw(width, height);
   const scroll = (step: number): void => {
     for (let line = 0; line < wheelLines; line++)
       terminal.press({ name: step < 0 ? 'shift-up' : 'shift-down', text: '' });
@@ -28,11 +30,11 @@ export function TerminalPane({ terminal, frame: { rows, cursor, open }, height }
   return (
     <Region
       isPane
-      cursor={cursor && { x: cursor.x, y: cursor.y - first }}
-      wrappedRows={open.slice(first, first + height - 1).flatMap((isOpen, y) => (isOpen ? [y] : []))}
+      cursor={hasCursor ? cursor : undefined}
+      wrappedRows={open.slice(0, height - 1).flatMap((isOpen, y) => (isOpen ? [y] : []))}
       onWheel={scroll}
     >
-      <Lines lines={rows.slice(first)} height={height} />
+      <Lines lines={hasPrompt ? rows : rows.slice(0, cursor?.y)} height={height} />
     </Region>
   );
 }

@@ -51,7 +51,7 @@ export class InlineDisplay extends TerminalDisplay {
     this.size = { width, height };
     const { last } = this;
     const { rows, cursor } = layOutInput(text, at, width, widthOf(last));
-    return { rows: [last + rows[0], ...rows.slice(1)], open: [], cursor, below: 0 };
+    return { rows: [last + rows[0], ...rows.slice(1)], open: [], cursor };
   }
 
   /** Erases the input area and leaves the cursor at the end of the output. */

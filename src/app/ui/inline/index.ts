@@ -74,6 +74,7 @@ class InlineSession {
       },
       this.display,
     );
+    this.terminal.subscribe(this.changed);
   }
 
   open(): void {

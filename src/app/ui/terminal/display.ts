@@ -9,13 +9,11 @@ export interface TerminalFrame {
   cursor: CursorPosition | undefined;
   /** For each row, whether its line wraps onto the next row. */
   open: readonly boolean[];
-  /** Number of rows of newer output below the viewport. */
-  below: number;
 }
 
 export class TerminalDisplay {
   readonly printed = new Scrollback();
-  private scrolled = 0;
+  scrolled = 0;
   size = { width: 80, height: 24 };
 
   /** Returns false if the key is not a scroll key. */
@@ -57,8 +55,7 @@ export class TerminalDisplay {
 
   /** Returns the rows that fit. `at` is the cursor offset in the input text. */
   draw(width: number, height: number, text: string, at: number): TerminalFrame {
-    if (this.scrolled > 0)
-      return { ...this.printed.rows(width, height, this.scrolled), cursor: undefined, below: this.scrolled };
+    if (this.scrolled > 0) return { ...this.printed.rows(width, height, this.scrolled), cursor: undefined };
     const { rows: printed, open } = this.printed.rows(width, height);
     const last = printed.at(-1) ?? '';
     const typed = layOutInput(text, at, width, widthOf(last));
@@ -70,7 +67,6 @@ export class TerminalDisplay {
       rows: rows.slice(first, first + height),
       open: open.slice(first),
       cursor: { x: typed.cursor.x, y: y - first },
-      below: 0,
     };
   }
 }

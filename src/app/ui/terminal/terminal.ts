@@ -11,6 +11,7 @@ import { PromptLineReader } from './lineReader.ts';
 
 export interface TerminalOptions {
   shell: AppShell;
+  /** Called for every change, except what a key changes on the terminal's own rows (see `subscribe`). */
   changed(): void;
   handOver: TerminalWindow['handOver'];
   edit: TerminalWindow['edit'];
@@ -49,6 +50,9 @@ export class Terminal {
   private typedKeys = 0;
   private output = '';
   private typedBlock: string | undefined;
+  private readonly listeners = new Set<() => void>();
+  /** Increases with every key that the terminal handles. */
+  keyCount = 0;
 
   constructor(
     private readonly options: TerminalOptions,
@@ -106,15 +110,21 @@ export class Terminal {
     return this.pendingLines.length > 0 ? this.options.shell.innerPrompt : this.options.shell.prompt;
   }
 
+  /** Calls the listener after each key. Returns a function that removes it. */
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => void this.listeners.delete(listener);
+  };
+
   /** Returns false if the key is not bound. */
   press(key: KeyPress): boolean {
-    if (!this.display.scroll(key.name)) {
-      this.display.toNewest();
-      if (!this.handleKey(key)) return false;
-      this.typedKeys += Math.max(1, key.text.length);
-    }
-    this.options.changed();
-    return true;
+    const isScroll = this.display.scroll(key.name);
+    if (!isScroll) this.display.toNewest();
+    const isBound = isScroll || this.handleKey(key);
+    if (isBound && !isScroll) this.typedKeys += Math.max(1, key.text.length);
+    this.keyCount += 1;
+    for (const listener of this.listeners) listener();
+    return isBound;
   }
 
   /** Inserts a word at the cursor. An immediately following call replaces it. */
@@ -344,6 +354,11 @@ export class Terminal {
   private print(text: string): void {
     this.display.printed.write(text);
     this.options.changed();
+  }
+
+  /** The rows of newer output below those that the user has scrolled to. */
+  get rowsBelow(): number {
+    return this.display.scrolled;
   }
 
   get width(): number {

@@ -9,6 +9,7 @@ import { formatPageTitle } from '../../text/titles.ts';
 export function createEditorReference(
   app: App,
   task: readonly string[],
+  taskWidth: number,
   readClock = (): string => '',
 ): EditorReference {
   const { pages, exam } = app.session;
@@ -21,6 +22,7 @@ export function createEditorReference(
     own.length === 0 ? [] : [{ title: app.translate(key), pages: own.map(translatePage) }];
   return {
     task: task.map(stripStyles),
+    taskWidth,
     sections: [...toSection('docs.groups.task', related), ...toSection('actions.pages.all.label', pages.all())],
     labels: {
       keys: `${app.translate('editor.taskKey')}  ${app.translate('editor.docsKey')}`,

@@ -56,9 +56,10 @@ function showVerdict(context: RoundContext, panes: Panes, view: DrillView): void
   panes.showHelp({
     title,
     render: (style) => {
-      // A long diff scrolls, so that it does not replace the goal.
+      // A long diff scrolls, so that it does not replace the goal. Commands that must be typed are shown whole.
       const lines = renderVerdict(view, style);
-      return lines.map((line, index) => ({ lines: [line], rank: index < 5 ? 0 : optionalRank }));
+      const essential = view.result?.solution?.some(({ diff }) => diff) ? 5 : lines.length;
+      return lines.map((line, index) => ({ lines: [line], rank: index < essential ? 0 : optionalRank }));
     },
   });
   if (goesOn) advance(context);
@@ -108,7 +109,7 @@ function formatStatus(app: App, drill: DrillView): string {
 function ResultRows({ results }: { results: readonly DrillResult[] }) {
   const { theme, width, translations } = useTextStyle();
   const lines = results.map(({ drill, title, done, inPar, time }) => {
-    const mark = renderMark(done ? (inPar ? 'passed' : 'partial') : 'failed', theme);
+    const mark = renderMark(done ? (inPar ? 'passed' : 'partial') : 'none', theme);
     const right = done ? formatShortDuration(time, translations) : translations.format('drill.columns.skipped');
     return alignLeftRight(`${mark} ${formatDrillTitle(translations, { id: drill, title })}`, right, width);
   });
@@ -165,9 +166,10 @@ export function drillScreen(app: App): AppScreen {
     else app.show(roundResultScreen(app, round));
     app.terminalLeft();
   };
-  const { changed, handOver, edit } = app;
+  const { changed, handOver } = app;
   const terminal = new Terminal({
-    ...{ shell, changed, handOver, edit },
+    ...{ shell, changed, handOver },
+    edit: (name, text) => app.edit(name, text, terminals.tabs.reference()),
     onExit: finish,
     onCommand: (...args) => terminals.handlers.onCommand?.(...args),
   });

@@ -1,4 +1,5 @@
 // The built-in editor for computers with no editor installed: its text, cursor and key bindings.
+import type { EditorReference } from '../../../system/terminalWindow.ts';
 import type { Action } from '../../frame/actions.ts';
 import type { KeyPress } from '../../tty/keyboard.ts';
 
@@ -12,6 +13,7 @@ const maxUndoSteps = 200;
 const indentOf = (line: string): string => /^ */.exec(line)?.[0] ?? '';
 
 export class EditState {
+  reference: EditorReference | undefined;
   lines: readonly string[];
   x = 0;
   y = 0;

@@ -1,8 +1,11 @@
 // The built-in editor's screen.
+import { Box } from 'ink';
 import { useLayoutEffect, useState } from 'react';
+import type { EditorReference } from '../../../system/terminalWindow.ts';
 import { docsAction, type InputScope } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
+import { isWide, Panel } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Line, Lines } from '../../frame/text.tsx';
 import type { EditState } from './state.ts';
@@ -15,11 +18,19 @@ function useVisibleStart(position: number, size: number): number {
   return start;
 }
 
+interface EditorScreenProps extends InputScope {
+  edit: EditState;
+  title: string;
+  /** Its task stays beside the text in a wide window. */
+  reference?: EditorReference | undefined;
+}
+
 /** Shows the text and the cursor. The caller passes keys to `edit`. */
-export function EditorScreen({ edit, title, ...scope }: InputScope & { edit: EditState; title: string }) {
+export function EditorScreen({ edit, title, reference, ...scope }: EditorScreenProps) {
   const app = useApp();
   const { size, theme } = app;
-  const [width, height] = [size.columns - 1, bodyHeight(size)];
+  const taskWidth = isWide(size) && reference?.task.length ? Math.min(reference.taskWidth, size.columns - 46) : 0;
+  const [width, height] = [size.columns - 1 - (taskWidth && taskWidth + 2), bodyHeight(size)];
   const top = useVisibleStart(edit.y, height);
   const left = useVisibleStart(edit.x, width);
   useLayoutEffect(() => {
@@ -41,9 +52,18 @@ export function EditorScreen({ edit, title, ...scope }: InputScope & { edit: Edi
       acceptsText
       {...scope}
     >
-      <Region cursor={edit.isConfirming ? undefined : { x: edit.x - left, y: edit.y - top }}>
-        <Lines lines={lines} />
-      </Region>
+      <Box>
+        {taskWidth > 0 && (
+          <Box marginX={1}>
+            <Panel title={app.translate('work.notes.task')} width={taskWidth} height={height}>
+              <Lines lines={reference?.task ?? []} />
+            </Panel>
+          </Box>
+        )}
+        <Region cursor={edit.isConfirming ? undefined : { x: edit.x - left, y: edit.y - top }}>
+          <Lines lines={lines} />
+        </Region>
+      </Box>
     </Screen>
   );
 }
@@ -54,6 +74,7 @@ export function Editor({ edit }: { edit: EditState }) {
   return (
     <EditorScreen
       edit={edit}
+      reference={edit.reference}
       title={edit.isChanged ? app.translate('editor.modified', { name: edit.name }) : edit.name}
       actions={[...edit.actions(), docsAction(() => app.docs.open())]}
       claims={() => edit.isConfirming}

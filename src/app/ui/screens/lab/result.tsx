@@ -158,7 +158,7 @@ export function testResultScreen(
     { name: 'lab.solution', key: 'solution', priority: 7, run: () => resume('solution') },
     { name: 'lab.details', key: 'details', run: () => resume('details') },
     { ...disputeAction(app, id, findAttempt), priority: 6 },
-    backAction(() => app.navigate('home')),
+    backAction(() => app.returnToOrigin()),
   ];
   return { view: () => <TestResult {...{ outcome, rows, note, actions }} /> };
 }

@@ -200,7 +200,7 @@ function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTe
   const task = describeTask(app, lab);
   const clock = (): string => formatClock(app, open, readAt);
   const domain = isWide(app.size) && !isTest ? `${formatDomainTitle(app.deps.translations, lab.domain)} · ` : '';
-  const back: Action = { name: 'back', key: 'back', priority: isTest ? undefined : 2, run: () => app.navigate('home') };
+  const back: Action = { name: 'back', key: 'back', priority: isTest ? undefined : 2, run: () => app.returnToOrigin() };
   return (
     <WorkScreen
       {...{ terminals, panes, task, clock }}

@@ -106,5 +106,6 @@ function ExamResult({ initial, isFromList }: { initial: ExamReport; isFromList: 
 }
 
 export const resultsScreen = (report: ExamReport, isFromList = false): AppScreen => ({
+  isOrigin: true,
   view: () => <ExamResult initial={report} isFromList={isFromList} />,
 });

@@ -22,14 +22,14 @@ interface StackedDemand {
   rows: number;
   task: RowDemand;
   help: RowDemand | undefined;
-  /** Returns the rows that the terminal has filled. */
-  countUsedRows(): number;
+  /** The rows that the terminal has filled. */
+  usedRows: number;
   isTaskWhole: boolean;
   share: number | undefined;
 }
 
 /** Returns the rows of content of the task and the help panel in a narrow window. The terminal gets the rest. */
-export function stackRows({ rows, task, help, countUsedRows, isTaskWhole, share }: StackedDemand) {
+export function stackRows({ rows, task, help, usedRows, isTaskWhole, share }: StackedDemand) {
   // The task has a blank row above it, and each panel also has a title.
   const shared = rows - 3;
   // This is 8 rows at 80x24.
@@ -38,7 +38,7 @@ export function stackRows({ rows, task, help, countUsedRows, isTaskWhole, share 
     share === undefined ? usual : clamp(shared - Math.floor((shared * share) / 100), minTerminalRows, shared - 2);
   if (!help) {
     const canBorrow = task.all > shared - kept && share === undefined;
-    const needed = isTaskWhole ? 0 : canBorrow ? Math.min(kept, countUsedRows()) : kept;
+    const needed = isTaskWhole ? 0 : canBorrow ? Math.min(kept, usedRows) : kept;
     return { task: Math.min(task.all, shared - Math.max(minTerminalRows, needed)), help: 0 };
   }
   const room = shared - kept - 2;

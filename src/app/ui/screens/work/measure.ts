@@ -103,11 +103,15 @@ function renderTask(app: App, { task, panes }: WorkContent, width: number, hasCo
   return task.render(app.textStyle(width, marked === undefined ? app.theme : { ...app.theme, marked }));
 }
 
+/** In a narrow window, the task can borrow the rows that the terminal has not filled. */
+export const countUsedRows = ({ size }: App, terminal: Terminal): number =>
+  isWide(size) ? 0 : terminal.draw(size.columns, size.rows).rows.length;
+
 /** `isSearching` is true while the documentation has the focus. */
 export function measureWork(
   app: App,
   content: WorkContent,
-  terminal: Terminal,
+  usedRows: number,
   parts: readonly HelpPart[],
   isSearching = false,
 ): WorkLayout {
@@ -127,7 +131,7 @@ export function measureWork(
         rows: bodyHeight(size),
         task: panes.isZoomed ? { all: 0, essential: 0 } : task,
         help,
-        countUsedRows: () => terminal.draw(size.columns, size.rows).rows.length,
+        usedRows,
         isTaskWhole: Boolean(panes.isTaskWhole),
         share: panes.share,
       });

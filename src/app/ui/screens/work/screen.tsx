@@ -1,10 +1,11 @@
 // The screen on which the user works in a terminal. Keys that belong to no action go to the terminal.
 import { useLayoutEffect, useMemo } from 'react';
 import type { App, DocsTarget } from '../../context.ts';
-import { type Action, docsAction } from '../../frame/actions.ts';
+import { type Action, directKeys, docsAction, rendersItself } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { isWide } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
+import { useTerminalValue } from '../../frame/terminalPane.tsx';
 import { createTheme } from '../../text/theme.ts';
 import { stripStyles } from '../../text/width.ts';
 import type { KeyPress } from '../../tty/keyboard.ts';
@@ -13,7 +14,7 @@ import { createEditorReference } from '../docs/editorReference.ts';
 import { keepPage } from '../docs/pageReader.tsx';
 import { insertActions, paneActions, tabActions } from './actions.ts';
 import { type HelpPart, joinParts, joinTask, type TaskText } from './fit.ts';
-import { measureWork, useHelpParts } from './measure.ts';
+import { countUsedRows, measureWork, useHelpParts, type WorkLayout } from './measure.ts';
 import type { Panes } from './panes.ts';
 import type { TerminalHandlers, WorkTerminals } from './terminals.ts';
 import { WorkBody, type WorkBodyProps } from './view.tsx';
@@ -46,8 +47,22 @@ export const createTaskCommand =
     return { status: 0, stdout: isTerminal ? '' : `${text}\n` };
   };
 
+/** The keys of the work screen also apply while the documentation has the focus. They first leave it, as Esc does. */
+function addWorkActions(own: readonly Action[], work: readonly Action[]): Action[] {
+  const taken = own.flatMap((action) => directKeys(action));
+  const leave = own.find(({ keys }) => keys?.includes('escape'));
+  const inherited = work.flatMap(({ name, params, key, run }): Action[] => {
+    const leaveAndRun = (): void => {
+      leave?.run?.();
+      run?.();
+    };
+    return key ? [{ name, key, ...(params && { params }), run: leaveAndRun }] : [];
+  });
+  return [...own, ...inherited.filter((action) => !directKeys(action).some((key) => taken.includes(key)))];
+}
+
 /** F8 opens the task's page next to the terminal. If a page is open or there is none, it opens the search. */
-function openDocs(app: App, props: WorkScreenProps, parts: readonly HelpPart[]): void {
+function openDocs(app: App, props: WorkScreenProps, parts: readonly HelpPart[], workActions: readonly Action[]): void {
   const { panes, terminals, label, isGraded, title, note } = props;
   const { tabs } = terminals;
   const show = (page: Panes['page']): void =>
@@ -60,13 +75,19 @@ function openDocs(app: App, props: WorkScreenProps, parts: readonly HelpPart[]):
     });
   const [related] = app.screen.listPages?.() ?? [];
   const known = panes.page ?? (related && keepPage(app, { page: related, words: [] }));
-  const measure = () => measureWork(app, props, tabs.current, parts, true);
+  const measure = () => measureWork(app, props, countUsedRows(app, tabs.current), parts, true);
   const target: DocsTarget = {
     terminal: tabs.current,
     keepPage: show,
     measure: () => measure().docs,
     view: (actions, search) => (
-      <Screen {...{ label, isGraded, title, actions }} note={note?.()} acceptsText placesMenu>
+      <Screen
+        {...{ label, isGraded, title }}
+        actions={addWorkActions(actions, workActions)}
+        note={note?.()}
+        acceptsText
+        placesMenu
+      >
         <WorkBody {...props} tabs={tabs} layout={measure()} search={search} />
       </Screen>
     ),
@@ -76,16 +97,16 @@ function openDocs(app: App, props: WorkScreenProps, parts: readonly HelpPart[]):
   else app.docs.open(target);
 }
 
-function useTerminalHandlers(app: App, props: WorkScreenProps): void {
+function useTerminalHandlers(app: App, props: WorkScreenProps, { sideWidth, docs }: WorkLayout): void {
   const { terminals, commands, onCommand, title, task, panes, clock } = props;
   useLayoutEffect(() => {
     terminals.handlers = { commands, ...(onCommand && { onCommand }) };
     terminals.tabs.reference = () => {
       // Editors show the task and the open help without colors.
-      const style = app.textStyle(app.size.columns, createTheme(0));
+      const style = app.textStyle(sideWidth > 0 ? docs.width : app.size.columns, createTheme(0));
       const help = panes.help ? ['', panes.help.title, ...joinParts(panes.help.render(style))] : [];
       const lines = title === '' ? [] : [title, ...joinTask(task.render(style)), ...help];
-      return createEditorReference(app, lines, clock);
+      return createEditorReference(app, lines, sideWidth, clock);
     };
   });
 }
@@ -95,8 +116,9 @@ export function WorkScreen(props: WorkScreenProps) {
   const { terminals, panes, label, isGraded, title, about, isPaused } = props;
   const { tabs } = terminals;
   const parts = useHelpParts(app, props);
-  const layout = measureWork(app, props, tabs.current, parts);
-  useTerminalHandlers(app, props);
+  const usedRows = useTerminalValue(tabs.current, () => countUsedRows(app, tabs.current));
+  const layout = measureWork(app, props, usedRows, parts);
+  useTerminalHandlers(app, props, layout);
   const next = props.actions.find(({ keys }) => keys?.includes('enter'));
   const nextKey = next && `${next.name} ${JSON.stringify(next.params)}`;
   const offeredAt = useMemo(() => (nextKey ? app.deps.now() : 0), [app, nextKey]);
@@ -109,13 +131,14 @@ export function WorkScreen(props: WorkScreenProps) {
     if (key.name === 'enter' && panes.isTaskWhole) panes.change({ isTaskWhole: false, taskFirst: undefined });
     if (key.isWheel) tabs.current.press({ ...key, name: `shift-${key.name}` });
     else if (!isPaused || /^(shift-(page)?(up|down)|ctrl-d)$/.test(key.name)) tabs.current.press(key);
+    return rendersItself;
   });
   const hasOwnInsert = isPaused || props.actions.some(({ key }) => key === 'insert');
   // The footer names the ways to get help first, then the panes, and then the ways to leave.
   const isLeaving = ({ key }: Action): boolean => key === 'components' || key === 'back';
-  const actions = [
+  const actions: Action[] = [
     ...props.actions.filter((action) => !isLeaving(action)),
-    { ...docsAction(() => openDocs(app, props, parts)), priority: next ? undefined : 4 },
+    { ...docsAction(() => openDocs(app, props, parts, actions)), priority: next ? undefined : 4 },
     ...paneActions(app, panes, layout).map((action) => (next ? { ...action, priority: undefined } : action)),
     ...props.actions.filter(isLeaving),
     ...(hasOwnInsert ? [] : insertActions(app, props, layout, tabs.current)),

@@ -42,7 +42,7 @@ export function openTerminals(app: App, exitTo: ScreenName, follow?: ShellOption
       shell,
       changed: app.changed,
       handOver: (work) => tab.whenSelected().then(() => app.handOver(work)),
-      edit: (name, text) => tab.whenSelected().then(() => app.edit(name, text)),
+      edit: (name, text) => tab.whenSelected().then(() => app.edit(name, text, tabs.reference())),
       onExit,
       onCommand(...args) {
         terminals.handlers.onCommand?.(...args);

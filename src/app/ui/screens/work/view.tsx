@@ -8,7 +8,7 @@ import { Column, Region } from '../../frame/layout.tsx';
 import { MenuPanel } from '../../frame/menu.tsx';
 import { isWide, Panel, panelInset } from '../../frame/panel.tsx';
 import { bodyHeight } from '../../frame/screen.tsx';
-import { TerminalPane, useTerminalFrame } from '../../frame/terminalPane.tsx';
+import { TerminalPane, useTerminalValue } from '../../frame/terminalPane.tsx';
 import { Lines } from '../../frame/text.tsx';
 import type { TerminalTabs } from '../../terminal/tabs.ts';
 import { alignLeftRight, stripStyles, truncateToWidth, widthOf } from '../../text/width.ts';
@@ -63,11 +63,11 @@ function TerminalPanel({ tabs, layout, panes, isPaused, search, height }: WorkBo
   const app = useApp();
   const inset = panelInset(app.size, true);
   const rows = Math.max(1, height - inset.rows);
-  const frame = useTerminalFrame(tabs.current, layout.mainWidth - inset.columns, rows);
+  const terminal = tabs.current;
+  const below = useTerminalValue(terminal, () => terminal.rowsBelow);
   const isFocused = !search && !isPaused;
-  const shown = { ...frame, cursor: undefined, rows: frame.rows.slice(0, isPaused ? frame.cursor?.y : undefined) };
   const note =
-    (frame.below > 0 && app.translate('work.below', { count: frame.below })) ||
+    (below > 0 && app.translate('work.below', { count: below })) ||
     (panes.isZoomed && formatKeyNote(app, '^G z', 'unzoom')) ||
     (!isWide(app.size) && layout.task.rows > 0 && formatHiddenLines(app, layout.task.hidden));
   return (
@@ -78,7 +78,13 @@ function TerminalPanel({ tabs, layout, panes, isPaused, search, height }: WorkBo
       isFocused={isFocused}
       isTerminal
     >
-      <TerminalPane terminal={tabs.current} frame={isFocused ? frame : shown} height={rows} />
+      <TerminalPane
+        terminal={terminal}
+        width={layout.mainWidth - inset.columns}
+        height={rows}
+        hasCursor={isFocused}
+        hasPrompt={!isPaused}
+      />
     </Panel>
   );
 }
