@@ -2,6 +2,7 @@
 or: or
 cause: 'Cause:'
 where: 'Where:'
+fix: 'Try:'
 failure: 'This command failed: {subject}'
 symptom: 'Unhealthy: {subject}'
 others: 'Other unhealthy objects:'

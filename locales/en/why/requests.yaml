@@ -1,9 +1,9 @@
 # Why a request of a command fails.
 command: the command or its manifest
 prints: 'The command prints: {line}'
-exists: '{kind} {name} already exists, so it cannot be created again.'
+exists: '{kind} {name} already exists, so it cannot be created again. Keep it, choose another name, or delete it first.'
 invalid: '{kind} {name} is invalid: {message}'
-immutable: 'This field cannot be changed, so {kind} {name} has to be recreated: {message}'
+immutable: The field {field} of an existing {kind} cannot be changed. Undo the change, or delete {kind} {name} and create it again.
 unknownField: A {kind} has no field {field}. Check its spelling and its indentation.
 noContainer: 'Pod {name} has no container {container}. Its containers are: {containers}.'
 noProgram: The container of Pod {name} has no program {program}.
@@ -12,4 +12,7 @@ budget: Pod {name} cannot be evicted because {budget} allows no disruption.
 noDisruptions: '{budget} requires {desired} healthy Pods and has {healthy}, so none can be evicted.'
 noKind: The API server does not serve the kind {kind} in {version}. Either the apiVersion or the kind is wrong, or its CustomResourceDefinition is not installed.
 noType: The API server has no resource type {type}.
+noFile: There is no file {path}. Check its name, and the directory that you are in.
+addNamespace: To refer to that one, pass `-n {namespace}`.
+help: The help of the command shows its usage, flags and examples.
 rejected: 'kubectl itself rejects the command: {line}'

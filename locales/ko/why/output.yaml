@@ -1,6 +1,7 @@
 or: 또는
 cause: '원인:'
 where: '위치:'
+fix: '시도:'
 failure: '실패한 명령: {subject}'
 symptom: '비정상: {subject}'
 others: '그 밖의 비정상 오브젝트:'

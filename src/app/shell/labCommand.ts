@@ -9,13 +9,18 @@ export interface LabCommandResult {
 }
 
 /** `isTerminal` is false if the output is redirected. The handler runs while the lease is released. */
-export type LabCommandHandler = (args: readonly string[], isTerminal: boolean, shell?: SavedShell) => LabCommandResult;
+export type LabCommandHandler = (
+  args: readonly string[],
+  isTerminal: boolean,
+  shell?: SavedShell,
+  columns?: number,
+) => LabCommandResult;
 
 export const createLabCommand = (handle: LabCommandHandler, state: () => TerminalState): ShellCommand =>
-  function* ({ args, out, err }) {
+  function* ({ args, out, err, shell }) {
     const result: LabCommandResult = yield {
       for: 'callback',
-      run: () => handle(args, out.terminal === true, state().shells.at(-1)),
+      run: () => handle(args, out.terminal === true, state().shells.at(-1), shell.machine.columns),
     };
     if (result.stdout) out.push(result.stdout);
     if (result.stderr) err.push(result.stderr);

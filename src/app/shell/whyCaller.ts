@@ -6,7 +6,7 @@ import type { KubectlFileSystem } from '#clients/kubectl/environment.ts';
 import { run as runKubectl } from '#clients/kubectl/index.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { SavedShell } from '#practice/session/terminal/index.ts';
-import { commandInShell, commandOnHost, type UserCommand } from '#practice/session/why/context.ts';
+import { commandInShell, commandOnHost, splitShellWords, type UserCommand } from '#practice/session/why/context.ts';
 import type { RecordedFailure, WhyCaller } from '#practice/session/why/index.ts';
 import { connectToCopy, type LabLease } from '../cluster/index.ts';
 import { createRealFileSystem, createLabPathRedirect } from '../run/files.ts';
@@ -20,6 +20,9 @@ const toCommandLine = (argv: readonly string[]): string =>
   argv.length === 1
     ? argv.join()
     : argv.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : singleQuoted(word))).join(' ');
+
+/** Reverses the quoting of `toCommandLine`. */
+const unquote = (word: string): string => word.replace(/'([^']*)'|\\(')/g, '$1$2');
 
 /** Keeps all changes in memory. */
 function withoutWrites(real: KubectlFileSystem, cwd: string): KubectlFileSystem {
@@ -66,10 +69,17 @@ function localCommand(
     .map((arg, i) => (args[i - 1] === '--kubeconfig' ? arg : /^--kubeconfig=(.*)/.exec(arg)?.[1]))
     .find(Boolean);
   const path = redirect(resolve(cwd, flag ?? (kubeconfig || resolve(userHomeDirectory(), '.kube', 'config'))));
+  const readOnly = withoutWrites(files, cwd);
   return {
     line: toCommandLine(argv),
+    withLine: (line) => localCommand(lease, splitShellWords(line).map(unquote), cwd, kubeconfig),
+    files: {
+      readFile: (word) => ignoreErrors(() => readOnly.readFile(unquote(word))),
+      listFiles: (directory) =>
+        ignoreErrors(() => files.readDir(directory).map((file) => `${directory}/${file}`)) ?? [],
+    },
     host: 'base',
-    kubeconfig: { path, text: ignoreErrors(() => withoutWrites(files, cwd).readFile(path)) },
+    kubeconfig: { path, text: ignoreErrors(() => readOnly.readFile(path)) },
     start: (cluster, write) =>
       (name === 'helm' ? runHelm : runKubectl)(args, {
         ...describeUserComputer(cluster.state, cwd),

@@ -15,6 +15,8 @@ import { explainService, listServiceSymptoms } from './network/service.ts';
 import { explainPod } from './pods/index.ts';
 import { explainOutput, explainRequest, findFailedRequest } from './requests.ts';
 import { explainScheduling } from './scheduling.ts';
+import { findCommandSlip } from './slips/command.ts';
+import { findManifestSlip } from './slips/manifest.ts';
 import { explainClaim } from './storage.ts';
 import { listUnhealthyWorkloads } from './subjects.ts';
 import { explainAutoscaler } from './workloads/autoscaling.ts';
@@ -24,6 +26,8 @@ import type { CommandTrace, Explainer, Question, QuestionKind, Symptom, WhyConte
 export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } = {
   // Commands, workloads, storage and access
   command: ({ trace }, context) => {
+    const slip = trace.shell && (findCommandSlip(trace, trace.shell, context) ?? findManifestSlip(trace, context));
+    if (slip) return slip;
     const next = findCommandFailure(trace, context);
     return next ? { steps: [], next } : explainOutput(trace);
   },

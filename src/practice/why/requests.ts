@@ -7,8 +7,9 @@ import { parseRequestInfo, queryValue } from '#kubernetes/apiserver/route.ts';
 import { findDeniedRequest } from './access.ts';
 import { explainRefusal } from './admission.ts';
 import { explainMissingMirrorPod } from './hosts/missingMirror.ts';
-import { explainMissingObject, nameOf, quoteMessage, withSteps } from './objects.ts';
+import { explainMissingObject, joinSentences, nameOf, quoteMessage, withSteps } from './objects.ts';
 import { isPodHealthy } from './pods/index.ts';
+import { locateInManifest } from './slips/manifest.ts';
 import { kubectlCommand, locate, namespaceFlag, sentence, step } from './steps.ts';
 import { askAbout, isObjectHealthy } from './subjects.ts';
 import type { Answer, CommandTrace, Explainer, Location, Question, Sentence, WhyContext } from './types.ts';
@@ -34,7 +35,7 @@ export function findFailedRequest(trace: CommandTrace, context: WhyContext): Que
   if (attributes) return { about: 'access', attributes };
   // A failure to authenticate is a matter of the kubeconfig.
   const exchange = requests.find((each) => each.response.code !== 401 && isPrinted(each, output));
-  return exchange ? { about: 'request', exchange } : (inPod ?? findAwaitedObject(trace, context));
+  return exchange ? { about: 'request', exchange, trace } : (inPod ?? findAwaitedObject(trace, context));
 }
 
 function findExecPod({ requests }: CommandTrace, { client }: WhyContext): Pod | undefined {
@@ -67,7 +68,7 @@ function findAwaitedObject({ requests, output, status }: CommandTrace, context: 
 
 const theCommand: Location = { text: sentence('requests.command') };
 
-export const explainRequest: Explainer<'request'> = ({ exchange }, context) => {
+export const explainRequest: Explainer<'request'> = ({ exchange, trace }, context) => {
   const { request, response } = exchange;
   const status = response.body;
   const { group, version, resource, subresource, namespace, name } = parseRequestInfo(request);
@@ -88,16 +89,41 @@ export const explainRequest: Explainer<'request'> = ({ exchange }, context) => {
   if (refusal) return refusal;
   const params = { kind, name: object.name, message: quoteMessage(status.message.replace(/^.*? is invalid: /, '')) };
   if (status.reason === 'AlreadyExists') return blame('exists', params, theCommand, object);
-  const field = status.details?.causes?.[0]?.field;
-  if (status.reason === 'Invalid')
-    return blame(/immutable|may not change fields/.test(status.message) ? 'immutable' : 'invalid', params, {
-      ...object,
-      field,
-    });
+  if (status.reason === 'Invalid') return explainInvalid(status, object, trace, context);
   const unknown = /unknown field "(.+?)"/.exec(status.message)?.[1];
   if (unknown) return blame('unknownField', { ...params, field: unknown }, { ...object, field: unknown });
   return /cannot unmarshal/.test(status.message) ? blame('invalid', params, object) : { steps: [] };
 };
+
+function explainInvalid(
+  { message, details }: Exchange['response']['body'],
+  object: { kind: string; name: string; namespace: string | undefined },
+  trace: CommandTrace,
+  context: WhyContext,
+): Answer {
+  const [first] = details?.causes ?? [];
+  const reason: string = first?.field ? `${first.field}: ${first.message}` : message.replace(/^.*? is invalid: /, '');
+  const isImmutable = /immutable|may not change fields/.test(reason);
+  // For a Pod, the message lists the fields that may change, and ends with a diff of those that did.
+  const changed = /^[-+]\s+"?(\w+)"?:/m
+    .exec(reason)?.[1]
+    ?.replace(/^[A-Z]+?(?=[A-Z][a-z]|[a-z]|$)/, (start) => start.toLowerCase());
+  const field: string | undefined = first?.field;
+  const params = { kind: object.kind, name: object.name };
+  const text = isImmutable
+    ? sentence('requests.immutable', { ...params, field: changed ?? field ?? 'spec' })
+    : sentence('requests.invalid', { ...params, message: quoteMessage(reason.replace(/ \(e\.g\. .*/s, '')) });
+  const source = locateInManifest(trace, { ...object, field, key: changed }, context);
+  const fix =
+    source && isImmutable && object.kind === 'Pod'
+      ? `kubectl replace --force -f ${source.file}${namespaceFlag(object.namespace)}`
+      : undefined;
+  const isFixed = fix && trace.shell?.run(fix).status === 0;
+  return {
+    steps: [],
+    cause: { text, where: [source?.location ?? { ...object, field }], fix: isFixed ? fix : undefined },
+  };
+}
 
 function explainNotFound({ request, response }: Exchange, context: WhyContext): Answer {
   const { client, cluster } = context;
@@ -117,9 +143,13 @@ function explainNotFound({ request, response }: Exchange, context: WhyContext): 
     name,
     namespace: definition.namespaced ? namespace : undefined,
   };
-  return client.find(missing.resource, name, missing.namespace)
-    ? { steps: [] }
-    : (explainMissingMirrorPod(missing, context) ?? explainMissingObject(missing, theCommand, context));
+  const namesakes = client.list(missing.resource).filter(({ metadata }) => metadata.name === name);
+  if (namesakes.some(({ metadata }) => metadata.namespace === missing.namespace)) return { steps: [] };
+  const answer = explainMissingMirrorPod(missing, context) ?? explainMissingObject(missing, theCommand, context);
+  const elsewhere = namesakes[0]?.metadata.namespace;
+  if (!answer.cause || !elsewhere) return answer;
+  const text = joinSentences(answer.cause.text, sentence('requests.addNamespace', { namespace: elsewhere }));
+  return { ...answer, cause: { ...answer.cause, text } };
 }
 
 /** Explains a failed `kubectl exec`, `logs`, `attach` or `port-forward`. */
@@ -179,11 +209,12 @@ function explainEviction(pod: Pod, context: WhyContext): Answer {
 const clientErrors = [
   [/no matches for kind "(?<kind>.+?)" in version "(?<version>.+?)"/, 'noKind', 'kubectl api-resources'],
   [/doesn't have a resource type "(?<type>.+?)"/, 'noType', 'kubectl api-resources'],
+  [/the path "(?<path>.+?)" does not exist/, 'noFile', 'ls'],
 ] as const;
 
 /** Errors in the arguments or the files, which no change to the cluster would remove. */
 const usageErrors =
-  /^error: (unknown (shorthand )?(flag|command)|required flag|invalid argument|error parsing|the path ".*" does not exist|unable to drain .*\(use --|.*already has .*--overwrite is false)/i;
+  /^error: (unknown (shorthand )?(flag|command)|required flag|invalid argument|error parsing|unable to match a printer|container \S+ is not valid|unable to drain .*\(use --|.*already has .*--overwrite is false)/i;
 
 /** Explains a failure that neither a response nor a connection accounts for. */
 export function explainOutput({ output, command, host, status }: CommandTrace): Answer {
@@ -191,14 +222,21 @@ export function explainOutput({ output, command, host, status }: CommandTrace): 
     const match = pattern.exec(output);
     if (!match) continue;
     const text = sentence(`requests.${key}`, { ...match.groups });
-    return { steps: [step(text, list, 'APIVERSION')], cause: { text, where: [theCommand] } };
+    return {
+      steps: [step(text, list, list === 'ls' ? '' : 'APIVERSION', list === 'ls' ? host : 'base')],
+      cause: { text, where: [theCommand] },
+    };
   }
   const lines = output.split('\n').filter((line) => line.trim() && !line.startsWith('command terminated'));
   const line = lines.find((each) => /^error\b/i.test(each)) ?? lines.at(-1);
   if (!command || line === undefined || status === undefined) return { steps: [] };
   const params = { line: quoteMessage(line) };
+  const cause = {
+    text: sentence('requests.rejected', { line: params.line.replace(/^error: /, '') }),
+    where: [theCommand],
+  };
+  const help = /^See '(kubectl [\w -]+)' for (usage|help)/m.exec(output)?.[1];
+  if (help) return { steps: [step(sentence('requests.help'), help, 'Usage:', host)], cause };
   const steps = [step(sentence('requests.prints', params), command, line.slice(0, 40), host)];
-  return usageErrors.test(line)
-    ? { steps, cause: { text: sentence('requests.rejected', params), where: [theCommand] } }
-    : { steps };
+  return usageErrors.test(line) ? { steps, cause } : { steps };
 }

@@ -35,6 +35,17 @@ export interface Cause {
   text: Sentence;
   /** Alternatives: if two objects disagree, either one may be wrong. */
   where: readonly Location[];
+  /** The user's command without the mistake. */
+  fix?: string | undefined;
+}
+
+/** The place where the user has typed a command. Nothing changes the cluster or a file. */
+export interface UserShell {
+  run(line: string): Pick<CommandTrace, 'status' | 'output'>;
+  /** `path` is a word of a command line. */
+  readFile(path: string): string | undefined;
+  /** Returns the paths of the files in a directory. On a simulated host, it includes the next level. */
+  listFiles(directory: string): string[];
 }
 
 /** What a command line did on a copy of the cluster. */
@@ -53,6 +64,8 @@ export interface CommandTrace {
   denials: readonly AuthorizationAttributes[];
   /** Set if the command ran in the user's own shell, with this file instead of the kubeconfig of `host`. */
   kubeconfig?: { path: string; text: string | undefined } | undefined;
+  /** Set for a command that the user has typed. */
+  shell?: UserShell | undefined;
 }
 
 /** The subject of each kind of question. */
@@ -72,7 +85,7 @@ interface Subjects {
   /** Why is this request forbidden? `pod` has sent it. */
   access: { attributes: AuthorizationAttributes; pod?: Pod };
   /** Why does the API server respond to this request with an error? */
-  request: { exchange: CommandTrace['requests'][number] };
+  request: { exchange: CommandTrace['requests'][number]; trace: CommandTrace };
   /**
    * Why does this connection fail, or get an HTTP status of 400 or above? `flows` has those around it. `pod` is the
    * client, which may no longer exist. `service` is set if a proxy has taken the address from its endpoints.

@@ -29,11 +29,19 @@ const manifest = `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}
 const unknownField = `Cause: A Pod has no field spec.containers[0].imag. Check its spelling and its indentation.
 Where: pod/web -n default, spec.containers[0].imag
 `;
+const unknownFieldInFile = `1. The manifest web.yaml is not valid.
+     base$ cat -n web.yaml
+Cause: A Pod has no field spec.containers[0].imag. Replace imag with image.
+Where: web.yaml
+`;
 
 it('explains the last failure in the own shell and on a host, and changes nothing', () => {
   const { home, type } = openHome();
   writeFileSync(join(home, 'web.yaml'), manifest);
-  expect(type('cka-lab why -- kubectl create -f web.yaml')).toBe(unknownField);
+  expect(type('cka-lab why -- kubectl create -f web.yaml')).toBe(unknownFieldInFile);
+  expect(type('cka-lab why -- kubectl create -f web.yml')).toBe(
+    'Cause: There is no file web.yml, but there is web.yaml.\nWhere: the command\nTry: kubectl create -f web.yaml\n',
+  );
   expect(type('kubectl create -f -', manifest)).toContain('configmap/a created');
   expect(type('cka-lab why')).toBe(`This command failed: kubectl create -f -\n${unknownField}`);
   type('cka-lab ssh base kubectl get configmap b');

@@ -5,6 +5,7 @@ import { loadTranslations } from '#app/content/translations.ts';
 import { runWhy } from '#app/ui/text/why.ts';
 import { Cluster } from '#cluster/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import type { SessionStore } from '#practice/session/sessionStore.ts';
 import { commandOnHost, createWhyContext, traceCommand } from '#practice/session/why/context.ts';
 import { explainForUser, type RecordedFailure, type WhyReport } from '#practice/session/why/index.ts';
 import { initialClusterState } from '../labs/learner.ts';
@@ -21,6 +22,10 @@ export function runSetup(cluster: Cluster, script: string): void {
 export function askWhy(cluster: Cluster, args: string, failure?: RecordedFailure, language = 'en'): string {
   const store = createMemorySessionStore([], initialClusterState, () => cluster.now);
   store.enter(cluster.state);
+  return askWhyIn(store, args, failure, language);
+}
+
+export function askWhyIn(store: SessionStore, args: string, failure?: RecordedFailure, language = 'en'): string {
   const caller = {
     command: (argv: readonly string[]) => commandOnHost('base', argv.join(' ')),
     readFailure: () => failure,
@@ -30,7 +35,8 @@ export function askWhy(cluster: Cluster, args: string, failure?: RecordedFailure
     args.split(' ').filter(Boolean),
     (target, all) => {
       const report = explainForUser(store, target, caller, all);
-      if (!('key' in report) && report.seconds === undefined) expectEvidence(cluster, report);
+      if (!('key' in report) && report.seconds === undefined)
+        store.withCluster((cluster) => expectEvidence(cluster, report));
       return report;
     },
     translations,

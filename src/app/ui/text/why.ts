@@ -3,8 +3,10 @@ import { printable } from '#lib/formats/printable.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import type { WhyReport, WhyTarget } from '#practice/session/why/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
+import { splitShellWords } from '#practice/why/slips/words.ts';
 import type { Sentence, Step } from '#practice/why/types.ts';
-import { hangIndent, type TextStyle, wrapText } from './textStyle.ts';
+import { hangIndent, type TextStyle } from './textStyle.ts';
+import { widthOf } from './width.ts';
 
 interface WhyArguments {
   target: WhyTarget;
@@ -42,16 +44,49 @@ function parseWhyArguments(args: readonly string[], translations: Translations):
   return { ...options, target: { type, name, namespace } };
 }
 
+/** Never splits a word, so that a path or a flag can be copied. A word that is too long gets a line of its own. */
+function fillLines(words: readonly string[], width: number): string[] {
+  const lines: string[] = [];
+  for (const word of words) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && widthOf(longer) <= width) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+/** Keeps the text between backticks on one line, if it fits. */
+function wrapWords(text: string, width: number): string[] {
+  const words = text.match(/(?:`[^`\n]*`|\S)+/g) ?? [];
+  return fillLines(
+    words.flatMap((word) => (widthOf(word) > width ? word.split(' ') : [word])),
+    width,
+  );
+}
+
+/** A long command continues after a backslash, so that it can be copied. */
+function renderCommandAfter(label: string, command: string, { theme, width }: TextStyle): string[] {
+  const text = printable(command);
+  const room = width - widthOf(label);
+  if (widthOf(text) <= room || text.includes('\n')) return [label + theme.code(text)];
+  const rows = fillLines(splitShellWords(text), room - 2);
+  return hangIndent(
+    label,
+    rows.map((row, index) => theme.code(index < rows.length - 1 ? `${row} \\` : row)),
+  );
+}
+
 const hostOf = ({ host }: Step, { base }: WhyReport): string => (host === 'base' ? base : host);
 
-function renderStep(step: Step, index: number, report: WhyReport, { theme, width, translations }: TextStyle): string[] {
+function renderStep(step: Step, index: number, report: WhyReport, style: TextStyle): string[] {
+  const { theme, width, translations } = style;
   const number = `${index + 1}. `;
-  const text = wrapText(printable(formatSentence(step.text, translations)), width - 5);
-  // A command is not wrapped, so that it can be copied.
-  const command = `${theme.quiet(`${hostOf(step, report)}$`)} ${theme.code(printable(step.command))}`;
+  const text = wrapWords(printable(formatSentence(step.text, translations)), width - 5);
+  const command = (indent: string): string[] =>
+    renderCommandAfter(`${indent}${theme.quiet(`${hostOf(step, report)}$`)} `, step.command, style);
   return report.isStepwise
-    ? [number + command, ...hangIndent('     ', text)]
-    : [...hangIndent(number, text), `     ${command}`];
+    ? [...command(number), ...hangIndent('     ', text)]
+    : [...hangIndent(number, text), ...command('     ')];
 }
 
 /** The sentence that takes the place of a cause. */
@@ -69,29 +104,35 @@ const maxOthers = 8;
 function renderWhy(report: WhyReport, style: TextStyle): string[] {
   const { theme, width, translations } = style;
   const { steps, cause, shownLinks, origin, subject } = report;
-  const paragraph = (text: string): string[] => wrapText(printable(text), width);
+  const paragraph = (text: string): string[] => wrapWords(printable(text), width);
   const say = (key: string, params = {}): string[] => paragraph(translations.format(`why.output.${key}`, params));
+  const label = (key: string): string => `${theme.strong(translations.format(`why.output.${key}`))} `;
   const labeled = (key: string, text: string): string[] =>
-    hangIndent(`${theme.strong(translations.format(`why.output.${key}`))} `, wrapText(printable(text), width - 7));
+    hangIndent(label(key), wrapWords(printable(text), width - 7));
   const heading = origin && subject ? say(origin, { subject: subject.replace(/\n.*/s, ' …') }).map(theme.title) : [];
   const links = steps.slice(0, shownLinks).flatMap((step, index) => renderStep(step, index, report, style));
   const conclusion = cause
     ? [
         ...labeled('cause', formatSentence(cause.text, translations)),
         ...labeled('where', formatWhere(cause.where, translations)),
+        ...(cause.fix === undefined ? [] : renderCommandAfter(label('fix'), cause.fix, style)),
       ]
     : paragraph(describeVerdict(report, style));
   const end = shownLinks === undefined ? conclusion : say('again').map(theme.quiet);
   return [...heading, ...links, ...end, ...renderWhyNotes(report, style)];
 }
 
-/** Renders how far the explanation has looked ahead, and the other unhealthy objects. */
-export function renderWhyNotes({ cause, seconds, others = [] }: WhyReport, style: TextStyle): string[] {
+/** Renders how far the explanation has looked ahead, the failing check, and the other unhealthy objects. */
+export function renderWhyNotes({ cause, seconds, unmet, others = [] }: WhyReport, style: TextStyle): string[] {
   const { theme, width, translations } = style;
-  const say = (key: string, params = {}): string[] => wrapText(translations.format(`why.output.${key}`, params), width);
-  const commands = others.slice(0, maxOthers).map((other) => `  cka-lab why ${printable(other)}`);
+  const say = (key: string, params = {}): string[] =>
+    wrapWords(translations.format(`why.output.${key}`, params), width);
+  const commands = others
+    .slice(0, maxOthers)
+    .flatMap((other) => wrapWords(`cka-lab why ${printable(other)}`, width - 2).map((line) => `  ${line}`));
   return [
     ...(cause && seconds !== undefined ? say('ahead', { seconds }).map(theme.quiet) : []),
+    ...(unmet ? ['', ...wrapWords(printable(formatSentence(unmet, translations)), width)] : []),
     ...(others.length > 0 ? ['', ...say('others'), ...commands] : []),
     ...(others.length > maxOthers ? say('more', { count: others.length - maxOthers }) : []),
   ];
@@ -109,10 +150,15 @@ function formatWhyJson(report: WhyReport, style: TextStyle): string {
       command: step.command,
     })),
     cause: cause
-      ? { text: formatSentence(cause.text, translations), where: formatWhere(cause.where, translations) }
+      ? {
+          text: formatSentence(cause.text, translations),
+          where: formatWhere(cause.where, translations),
+          fix: cause.fix,
+        }
       : null,
     message: cause ? null : describeVerdict(report, style),
     others,
+    unmet: report.unmet && formatSentence(report.unmet, translations),
   };
   return JSON.stringify(json, undefined, 2);
 }

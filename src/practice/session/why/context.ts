@@ -7,7 +7,8 @@ import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
 import { maxScriptWork } from '#lib/limits.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import { CallbackSink, type DriverProgram, type ShellIo, TextSource } from '#linux/shell/index.ts';
-import type { CommandTrace, WhyContext } from '../../why/types.ts';
+import { quoteArgument } from '../../why/steps.ts';
+import type { CommandTrace, UserShell, WhyContext } from '../../why/types.ts';
 import { EndlessWait, runToCompletion } from '../scripts/driver.ts';
 import { openScriptShell } from '../scripts/run.ts';
 import { withHostPrograms } from '../terminal/commandEnvironment.ts';
@@ -16,11 +17,17 @@ import { type SavedShell, UserTerminal } from '../terminal/index.ts';
 import { loginOf } from '../terminal/login.ts';
 import { copyClusterState, createLabWorld } from '../world.ts';
 
+export { splitShellWords } from '../../why/slips/words.ts';
+
 /** A command that can be run on any copy of the cluster. */
 export interface UserCommand {
   line: string;
   host: string;
   start(cluster: Cluster, write: (text: string) => void): DriverProgram<number>;
+  /** Returns another command line in the same shell. */
+  withLine?(line: string): UserCommand;
+  /** Set if its files are on the user's own computer. */
+  files?: Pick<UserShell, 'readFile' | 'listFiles'>;
   /** Its standard input. */
   input?: string | undefined;
   /** Set if the command has already run on the cluster, and may have partly succeeded. */
@@ -40,6 +47,7 @@ export const copyCluster = (state: ClusterState): Cluster =>
 export const commandOnHost = (host: string, line: string): UserCommand => ({
   line,
   host,
+  withLine: (other) => commandOnHost(host, other),
   start(cluster, write) {
     const { state } = cluster;
     const shell = openScriptShell(
@@ -57,6 +65,7 @@ export const commandOnHost = (host: string, line: string): UserCommand => ({
 export const commandInShell = (shell: SavedShell, line: string): UserCommand => ({
   line,
   host: shell.host,
+  withLine: (other) => commandInShell(shell, other),
   start(cluster, write) {
     const connect = (server: string): ReturnType<typeof connectToApiServer> => connectToApiServer(cluster, server);
     const window = (): { columns: number; rows: number } => ({ columns: 80, rows: 24 });
@@ -129,6 +138,25 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
     requests,
     denials,
     kubeconfig,
+  };
+}
+
+/** Each call of the result runs on a new copy of `state`. */
+export function openUserShell(state: ClusterState, { withLine, files, input }: UserCommand): UserShell | undefined {
+  if (!withLine) return undefined;
+  const run = (line: string): CommandTrace => traceCommand(copyCluster(state), { ...withLine(line), input });
+  const read = (line: string): string | undefined => {
+    const { status, output } = run(line);
+    return status === 0 ? output : undefined;
+  };
+  return {
+    run,
+    readFile: (path) => read(`cat ${path}`),
+    listFiles: (path) =>
+      read(`find ${quoteArgument(path)} -maxdepth 2 -type f`)
+        ?.split('\n')
+        .filter(Boolean) ?? [],
+    ...files,
   };
 }
 

@@ -7,10 +7,11 @@ import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
 import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { followChain } from '../../why/index.ts';
 import { findSimilarName, subjectOf } from '../../why/objects.ts';
-import { namespaceFlag, sentence } from '../../why/steps.ts';
+import { inCommand } from '../../why/slips/command.ts';
+import { namespaceFlag, quoteArgument, sentence, step } from '../../why/steps.ts';
 import { askAbout } from '../../why/subjects.ts';
 import type { Chain, Sentence, WhyContext } from '../../why/types.ts';
-import { copyCluster, createWhyContext, traceCommand, type UserCommand } from './context.ts';
+import { copyCluster, createWhyContext, openUserShell, traceCommand, type UserCommand } from './context.ts';
 
 export interface Explanation extends Chain {
   /** The object or the command line that the chain is about. */
@@ -137,12 +138,35 @@ function askAboutCommand(state: ClusterState, command: UserCommand): Explanation
       verdict: sentence(isOver ? 'output.succeeds' : 'output.neverEnds'),
     };
   const output = question ? trace.output : command.recordedOutput || trace.output;
-  return { ...followChain({ about: 'command', trace: { ...trace, output } }, context), subject };
+  const shell = trace.status ? openUserShell(state, command) : undefined;
+  return { ...followChain({ about: 'command', trace: { ...trace, output, shell } }, context), subject };
 }
 
+/** An editor session cannot be repeated, but the copy that kubectl has saved fails in the same way. */
+function explainRejectedEdit(state: ClusterState, command: UserCommand): Explanation | undefined {
+  const { recordedOutput: output = '', line: subject, host } = command;
+  const file = /(?:changes has been stored to "|You can run `kubectl replace -f )([^"`]+)/.exec(output)?.[1];
+  const replace = file && command.withLine?.(`kubectl replace -f ${quoteArgument(file)}`);
+  if (!replace) return undefined;
+  if (output.includes('kind and name was changed'))
+    return { steps: [], cause: { text: sentence('slips.renamed'), where: [inCommand] }, state: 'failing', subject };
+  const { steps, cause } = askAboutCommand(state, replace);
+  const first = step(sentence('slips.edit', { file }), `head -20 ${quoteArgument(file)}`, '', host);
+  return { steps: [first, ...steps], cause, state: 'failing', subject };
+}
+
+/** Whether the mistake is in what the user has typed, and not in the cluster. */
+export const isInInput = ({ cause, steps }: Chain): boolean =>
+  steps[0]?.text.key === 'slips.edit' ||
+  cause?.where.some((place) => 'text' in place && /^(requests\.command|slips\.)/.test(place.text.key)) === true;
+
 export function explainCommand(state: ClusterState, command: UserCommand): Explanation {
+  const edit = explainRejectedEdit(state, command);
+  if (edit) return edit;
   const first = askAboutCommand(state, command);
-  return isHealthy(first) ? first : explainOverTime(state, first, (later) => askAboutCommand(later, command));
+  return isHealthy(first) || first.cause?.fix
+    ? first
+    : explainOverTime(state, first, (later) => askAboutCommand(later, command));
 }
 
 function askAboutSymptoms(state: ClusterState): Explanation {

@@ -1,5 +1,5 @@
 // `cka-lab why`: chooses what to explain, and how much of the chain to show.
-import type { ClusterState } from '#cluster/index.ts';
+import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
@@ -8,7 +8,15 @@ import type { Sentence } from '../../why/types.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { UserCommand } from './context.ts';
-import { type Explanation, explainCommand, explainObject, explainSymptoms, readDefaultNamespace } from './explain.ts';
+import {
+  type Explanation,
+  explainCommand,
+  explainObject,
+  explainSymptoms,
+  isInInput,
+  readDefaultNamespace,
+} from './explain.ts';
+import { explainOpenTask } from './requirement.ts';
 
 export type WhyTarget =
   | { type: string; name: string; namespace: string | undefined }
@@ -31,6 +39,8 @@ export interface WhyCaller {
 export interface WhyReport extends Explanation {
   /** What a `why` without arguments has chosen to explain. */
   origin?: 'failure' | 'symptom';
+  /** The first failing check, if the chain is about an unhealthy object. */
+  unmet?: Sentence | undefined;
   /** The name of the host that the steps call `base`. */
   base: string;
   /** Set if only this many links are shown, and no cause. */
@@ -44,13 +54,10 @@ export const isTroubleshooting = ({ domain, incident, source }: Lab): boolean =>
   incident !== undefined || (domain === 'troubleshooting' && !source);
 
 /** A mistake in an earlier command is history, but a failure of the cluster that it has shown is not. */
-function isStillRelevant({ state, cause, steps }: Explanation, isLatest: boolean, symptoms: Explanation): boolean {
+function isStillRelevant(failed: Explanation, isLatest: boolean, symptoms: Explanation): boolean {
+  const { state, cause, steps } = failed;
   if (state === 'healthy') return false;
-  if (!isLatest)
-    return (
-      cause?.where.every((location) => !('text' in location) || location.text.key !== 'requests.command') === true &&
-      steps.length > 0
-    );
+  if (!isLatest) return cause !== undefined && !isInInput(failed) && steps.length > 0;
   return cause !== undefined || steps.length > 1 || state === 'starting' || symptoms.state === 'healthy';
 }
 
@@ -60,20 +67,38 @@ const covers = (chain: Explanation, other: Explanation): boolean =>
     ? deepEqual(other.cause, chain.cause)
     : other.steps.length > 0 && other.steps.every(({ text }) => chain.steps.some((each) => deepEqual(each.text, text)));
 
+function isInTroubleshooting(store: SessionStore): boolean {
+  const { opened } = store.readProgress();
+  const lab = opened?.solvedAt === undefined && opened && store.labInUse(opened.lab);
+  return lab ? isTroubleshooting(lab) : false;
+}
+
+type ChosenExplanation = Omit<WhyReport, 'base'>;
+
+function addOpenTask(store: SessionStore, cluster: Cluster, symptoms: Explanation): ChosenExplanation {
+  const isFailing = symptoms.state === 'failing';
+  const task = isFailing && isInTroubleshooting(store) ? undefined : explainOpenTask(store, cluster);
+  if (task && symptoms.state === 'healthy') return task;
+  if (task?.state !== 'failing') return { ...symptoms, origin: 'symptom' };
+  // A lab may have unhealthy objects by design, so they must not hide the check.
+  return isFailing ? { ...symptoms, origin: 'symptom', unmet: task.steps[0]?.text ?? task.verdict } : task;
+}
+
 function explainWithoutTarget(
-  state: ClusterState,
+  store: SessionStore,
+  cluster: Cluster,
   failure: RecordedFailure | undefined,
-): Explanation & Pick<WhyReport, 'origin'> {
+): ChosenExplanation {
+  const { state } = cluster;
   const symptoms = explainSymptoms(state);
   const failed = failure && explainCommand(state, failure.command);
-  if (!failed || !isStillRelevant(failed, failure.isLatest, symptoms)) return { ...symptoms, origin: 'symptom' };
+  if (!failed || !isStillRelevant(failed, failure.isLatest, symptoms)) return addOpenTask(store, cluster, symptoms);
   const first = symptoms.subject && !covers(failed, symptoms) ? [symptoms.subject] : [];
   const others = symptoms.state === 'failing' ? [...first, ...(symptoms.others ?? [])] : [];
   return { ...failed, others, origin: 'failure' };
 }
 
-function explainTarget(state: ClusterState, target: WhyTarget, caller: WhyCaller): Explanation | Sentence {
-  if (!target) return explainWithoutTarget(state, caller.readFailure());
+function explainTarget(state: ClusterState, target: NonNullable<WhyTarget>, caller: WhyCaller): Explanation | Sentence {
   if ('argv' in target) return explainCommand(state, caller.command(target.argv));
   return explainObject(state, {
     ...target,
@@ -89,13 +114,16 @@ export function explainForUser(
   showsAll: boolean,
 ): WhyReport | Sentence {
   refuseHelp(store, 'why');
-  const report = store.withCluster(({ state }) => {
-    const found = runCancelable(() => explainTarget(state, target, caller));
+  const report = store.withCluster((cluster) => {
+    const { state } = cluster;
+    const found = runCancelable(() =>
+      target ? explainTarget(state, target, caller) : explainWithoutTarget(store, cluster, caller.readFailure()),
+    );
     return 'key' in found ? found : { ...found, base: workHostOf(state).name };
   });
   const { opened } = store.readProgress();
-  const lab = opened?.solvedAt === undefined && opened && store.labInUse(opened.lab);
-  if ('key' in report || showsAll || !lab || !isTroubleshooting(lab) || report.state !== 'failing') return report;
+  if ('key' in report || showsAll || !opened || !isInTroubleshooting(store) || report.state !== 'failing')
+    return report;
   // Names of Pods change, so a chain is recognized by its sentences and its cause.
   const chain = JSON.stringify([report.steps.map(({ text }) => text.key), report.cause?.where]);
   const links = (opened.whyShown?.[chain] ?? 0) + 1;

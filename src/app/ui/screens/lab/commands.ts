@@ -26,7 +26,7 @@ const isCommandName = (name: string): name is CommandName => commandNames.some((
 
 export const createLabCommandHandler =
   (app: App, commands: LabCommands): LabCommandHandler =>
-  (args, isTerminal, shell) => {
+  (args, isTerminal, shell, columns) => {
     const [name = 'help', extra] = args;
     const usage = formatUsage(app);
     const fail = (key: string, more = ''): LabCommandResult => ({
@@ -40,7 +40,7 @@ export const createLabCommandHandler =
         return { status: 1, stderr: `cka-lab: ${translateSentence(app.deps.translations, errorMessage(error))}\n` };
       }
     };
-    if (name === 'why') return attempt(() => whyCommand(app, args.slice(1), isTerminal, shell));
+    if (name === 'why') return attempt(() => whyCommand(app, args.slice(1), isTerminal, shell, columns));
     if (name === 'help' || args.includes('--help') || args.includes('-h')) return { status: 0, stdout: usage };
     if (!isCommandName(name)) return fail('lab.commands.unknown', usage);
     if (extra !== undefined) return fail('lab.commands.noArguments');

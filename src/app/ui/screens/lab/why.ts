@@ -15,7 +15,7 @@ import { stripStyles, widthOf } from '../../text/width.ts';
 import { type HelpPart, optionalRank } from '../work/fit.ts';
 import type { Panes } from '../work/panes.ts';
 
-/** The terminal wraps the lines at its own width, which is narrower next to the task. */
+/** Redirected output is not wrapped. */
 const maxLineWidth = 1000;
 
 export function whyCommand(
@@ -23,9 +23,10 @@ export function whyCommand(
   args: readonly string[],
   isTerminal: boolean,
   shell: SavedShell | undefined,
+  columns = maxLineWidth,
 ): LabCommandResult {
   const render = runWhy(args, app.deps.openWhy(shell), app.deps.translations);
-  const text = `${render(app.textStyle(maxLineWidth)).join('\n')}\n`;
+  const text = `${render(app.textStyle(isTerminal ? columns : maxLineWidth)).join('\n')}\n`;
   return { status: 0, stdout: isTerminal ? text : stripStyles(text) };
 }
 
@@ -51,7 +52,10 @@ function renderChain(report: WhyReport, style: TextStyle): HelpPart[] {
   const label = `    ${theme.quiet(translations.format('why.output.where'))} `;
   const where = wrapText(printable(formatWhere(cause.where, translations)), width - widthOf(label));
   const text = `${translations.format('why.output.cause')} ${formatSentence(cause.text, translations)}`;
-  return [...links, { lines: [...hang('cause', text, theme.strong), ...hangIndent(label, where)] }, notes];
+  const lines = [...hang('cause', text, theme.strong), ...hangIndent(label, where)];
+  if (cause.fix === undefined) return [...links, { lines }, notes];
+  const fix = renderCommand(cause.fix, { ...style, width: width - 4 }, translations.format('why.output.fix'));
+  return [...links, { command: cause.fix, lines: [...lines, ...fix.map((row) => `    ${row}`)] }, notes];
 }
 
 /** Without a target, explains the last failure. In troubleshooting, each press adds one link. */

@@ -1,0 +1,47 @@
+# Slips of typing, in a command or in a manifest.
+command: the command
+inFile: '{file}'
+atLine: '{file}, line {line}'
+program: There is no program {word}. Its name is kubectl.
+subcommand: '`{command}` has no command {word}. The closest is {meant}.'
+noSubcommand: '`{command}` needs one of these words before the name: {names}.'
+createPod: '`kubectl create` has no command for a Pod. `kubectl run` creates one.'
+separator: '`kubectl exec` needs `--`, with a space on each side, before the command that runs in the container.'
+dashes: The flag --{name} needs two dashes.
+flag: This command has no flag {word}. The closest is {meant}.
+required: This command takes its {word} from the flag --{word}, not from an argument.
+fileFlag: A file name needs the flag -f before it.
+file: There is no file {word}, but there is {meant}.
+noType: '{word} is the name of an object. kubectl needs its type before the name.'
+type: The API server has no resource type {word}. The closest is {meant}.
+field: There is no field {word} at this path. The closest is {meant}.
+container: '`kubectl set image` takes CONTAINER=IMAGE. The containers of this object are: {names}.'
+slash: This command takes the name of a Pod without a type, or else TYPE/NAME. It has read {word} as the name.
+format: There is no output format {word}. The closest is {meant}.
+pair: On the command line, join a key and its value with `=`, and without spaces.
+edit: kubectl rejected your edit, and saved a copy as {file}. Edit the object again, or correct the copy and pass it to `kubectl replace -f`.
+renamed: '`kubectl edit` cannot change the apiVersion, the kind or the name of an object. Create a new object instead.'
+rejected: The manifest {file} is not valid.
+tab: This line is indented with a tab, which YAML does not allow. Replace each tab with spaces.
+syntax: 'The file is not valid YAML: {message}. Keys of the same level must start in the same column, and each colon needs a space after it.'
+misspelled: A {kind} has no field {field}. Replace {name} with {meant}.
+misplaced: 'A {kind} has no field {field}. Move {name} to where it exists: {homes}.'
+unknownField: A {kind} has no field {field}. `kubectl explain {path}` lists the fields at this level.
+noKind: The API server does not serve this combination of apiVersion and kind. Both are case-sensitive.
+needs:
+  object: '{field} must be a map, with one `key: value` on each line.'
+  array: '{field} must be a list, in which each item starts with a dash and a space.'
+  string: '{field} must be a string. A number, true or false is a string only in quotes.'
+  number: '{field} must be a number, without quotes or a unit.'
+  bool: '{field} must be true or false, without quotes.'
+  quantity: '{field} must be a quantity, such as 500Mi or 1Gi for bytes, and 250m or 2 for CPU. The units are case-sensitive.'
+header: Write `{line}`.
+colon: A key needs a colon after it, and a space before its value. Write `{line}`.
+dashSpace: The dash of a list item needs a space after it. Write `{line}`.
+addDash: A list is needed here. Write `{line}`.
+removeDash: This line does not start a list item. Replace its dash with a space.
+quote: The value needs quotes. Write `{line}`.
+unquote: The value must not have quotes. Write `{line}`.
+closeQuote: The closing quote is missing. Write `{line}`.
+shift: This line is indented by {from} spaces. With {to}, it becomes {field}, and the manifest is valid.
+shiftBlock: This block of {count} lines is indented by {from} spaces. Shifted to {to}, it becomes {field}, and the manifest is valid.

@@ -1,0 +1,46 @@
+command: 명령
+inFile: '{file}'
+atLine: '{file}, {line}번째 줄'
+program: '{word} 프로그램은 없습니다. 올바른 이름은 kubectl입니다.'
+subcommand: '`{command}`에는 {word} 명령이 없습니다. 가장 비슷한 명령은 {meant}입니다.'
+noSubcommand: '`{command}` 명령은 이름 앞에 다음 중 하나가 필요합니다: {names}.'
+createPod: '`kubectl create`에는 파드를 생성하는 명령이 없습니다. 파드는 `kubectl run`으로 생성합니다.'
+separator: '`kubectl exec`에서는 컨테이너에서 실행할 명령 앞에 `--`를 쓰고, 그 양쪽을 띄어야 합니다.'
+dashes: --{name} 플래그에는 대시가 두 개 필요합니다.
+flag: 이 명령에는 {word} 플래그가 없습니다. 가장 비슷한 플래그는 {meant}입니다.
+required: 이 명령은 {word} 값을 인자가 아니라 --{word} 플래그로 받습니다.
+fileFlag: 파일 이름 앞에는 -f 플래그가 필요합니다.
+file: '{word} 파일은 없고, {meant} 파일이 있습니다.'
+noType: '{word}은(는) 오브젝트의 이름입니다. 이름 앞에 타입을 써야 합니다.'
+type: API 서버에 {word} 리소스 타입이 없습니다. 가장 비슷한 타입은 {meant}입니다.
+field: 이 경로에는 {word} 필드가 없습니다. 가장 비슷한 필드는 {meant}입니다.
+container: '`kubectl set image`는 CONTAINER=IMAGE 형식을 받습니다. 이 오브젝트의 컨테이너: {names}.'
+slash: 이 명령은 타입 없는 파드 이름이나 TYPE/NAME 형식을 받습니다. {word}을(를) 이름으로 해석했습니다.
+format: '{word} 출력 형식은 없습니다. 가장 비슷한 형식은 {meant}입니다.'
+pair: 명령줄에서는 키와 값을 공백 없이 `=`로 연결합니다.
+edit: kubectl이 편집 내용을 거부하고 사본을 {file}에 저장했습니다. 오브젝트를 다시 편집하거나, 사본을 고친 뒤 `kubectl replace -f`에 전달하세요.
+renamed: '`kubectl edit`으로는 오브젝트의 apiVersion, kind, 이름을 바꿀 수 없습니다. 새 오브젝트를 생성하세요.'
+rejected: '{file} 매니페스트가 유효하지 않습니다.'
+tab: 이 줄은 탭으로 들여쓰여 있는데, YAML은 탭을 허용하지 않습니다. 탭을 모두 공백으로 바꾸세요.
+syntax: '올바른 YAML이 아닙니다: {message}. 같은 수준의 키는 같은 열에서 시작해야 하고, 콜론 뒤에는 공백이 필요합니다.'
+misspelled: '{kind}에는 {field} 필드가 없습니다. {name} 대신 {meant}을(를) 쓰세요.'
+misplaced: '{kind}에는 {field} 필드가 없습니다. {name} 필드가 올 수 있는 위치: {homes}.'
+unknownField: '{kind}에는 {field} 필드가 없습니다. 이 수준의 필드는 `kubectl explain {path}` 명령으로 확인하세요.'
+noKind: API 서버가 이 apiVersion과 kind의 조합을 제공하지 않습니다. 둘 다 대소문자를 구분합니다.
+needs:
+  object: '{field} 필드는 한 줄에 `key: value`를 하나씩 쓰는 맵이어야 합니다.'
+  array: '{field} 필드는 각 항목이 대시와 공백으로 시작하는 리스트여야 합니다.'
+  string: '{field} 필드는 문자열이어야 합니다. 숫자, true, false는 따옴표로 감싸야 문자열이 됩니다.'
+  number: '{field} 필드는 따옴표와 단위가 없는 숫자여야 합니다.'
+  bool: '{field} 필드는 따옴표 없는 true 또는 false여야 합니다.'
+  quantity: '{field} 필드는 수량이어야 합니다. 바이트는 500Mi나 1Gi, CPU는 250m이나 2처럼 쓰며, 단위는 대소문자를 구분합니다.'
+header: '이렇게 쓰세요: `{line}`'
+colon: '키 뒤에는 콜론이, 값 앞에는 공백이 필요합니다. 이렇게 쓰세요: `{line}`'
+dashSpace: '리스트 항목의 대시 뒤에는 공백이 필요합니다. 이렇게 쓰세요: `{line}`'
+addDash: '여기에는 리스트가 필요합니다. 이렇게 쓰세요: `{line}`'
+removeDash: 이 줄은 리스트 항목의 시작이 아닙니다. 대시를 공백으로 바꾸세요.
+quote: '값에 따옴표가 필요합니다. 이렇게 쓰세요: `{line}`'
+unquote: '값에 따옴표가 없어야 합니다. 이렇게 쓰세요: `{line}`'
+closeQuote: '닫는 따옴표가 없습니다. 이렇게 쓰세요: `{line}`'
+shift: 이 줄의 들여쓰기는 {from}칸입니다. {to}칸으로 바꾸면 {field} 필드가 되어 매니페스트가 유효해집니다.
+shiftBlock: '{count}줄짜리 이 블록의 들여쓰기는 {from}칸입니다. {to}칸으로 옮기면 {field} 필드가 되어 매니페스트가 유효해집니다.'

@@ -1,0 +1,139 @@
+// Explains the first failing check of the open lab or tutorial step, for a `why` that has found no failure.
+import type { Cluster } from '#cluster/index.ts';
+import { conditionNotMet } from '../../labs/checks/condition.ts';
+import type { FileSpec } from '../../labs/checks/file.ts';
+import type { CheckSpec, Finding } from '../../labs/checks/kind.ts';
+import { type CheckTarget, kindOfResource } from '../../labs/checks/target.ts';
+import {
+  checkStatusOf,
+  type Lab,
+  labAtPage,
+  type Opened,
+  type Tutorial,
+  tutorialPositionOf,
+  tutorialStateOf,
+  tutorialStepAt,
+} from '../../labs/index.ts';
+import { explainMissingObject, joinSentences } from '../../why/objects.ts';
+import { findFileSlip } from '../../why/slips/manifest.ts';
+import { namespaceFlag, quoteArgument, resourceArgument, sentence, step } from '../../why/steps.ts';
+import type { Sentence, Step, WhyContext } from '../../why/types.ts';
+import { scoreLab } from '../labs/score.ts';
+import { fillOpenedLab } from '../labs/selection.ts';
+import { checkTutorialStep, readUserFile } from '../labs/stepTracker.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import { createAnswerFileReader } from '../userFiles.ts';
+import { mayHaveCause } from './awaited.ts';
+import { createCheckContext, explainCheck } from './checks.ts';
+import { createWhyContext } from './context.ts';
+import type { Explanation } from './explain.ts';
+
+/** The fields that tell what a check of any kind reads. */
+type CheckSubject = CheckSpec & Partial<CheckTarget & Pick<FileSpec, 'path' | 'host' | 'as'>>;
+
+const conclude = (state: Explanation['state'], verdict: Sentence, steps: readonly Step[] = []): Explanation => ({
+  steps,
+  cause: undefined,
+  state,
+  verdict,
+});
+
+/** Returns the command that shows what the check reads, and what it shows if that is a missing object. */
+function findEvidence(spec: CheckSubject, context: WhyContext): { command: string; absence?: Sentence } | undefined {
+  const { resource, namespace, name, selector, path } = spec;
+  if (path !== undefined) return { command: `cat ${quoteArgument(path)}` };
+  if (!resource || !context.cluster.transport || !context.cluster.server.resourceNamed(resource)) return undefined;
+  const kind = kindOfResource(resource);
+  if (name === undefined || context.client.find(resource, name, namespace)) {
+    const objects = name ?? (selector && `-l ${quoteArgument(selector)}`);
+    const flags = `${namespaceFlag(namespace)}${objects ? ' -o yaml' : ''}`;
+    return { command: `kubectl get ${resourceArgument(kind)}${objects ? ` ${objects}` : ''}${flags}` };
+  }
+  const { steps, cause } = explainMissingObject({ kind, resource, name, namespace }, { kind, name }, context);
+  return steps[0] && cause && { command: steps[0].command, absence: sentence('checks.absent', { found: cause.text }) };
+}
+
+/** `heading` names the check, and `advice` closes the answer. */
+function explainFinding(
+  spec: CheckSubject,
+  { expected, found }: Finding,
+  [heading, advice]: readonly [Sentence, Sentence],
+  context: WhyContext,
+): Explanation {
+  const { command, absence } = findEvidence(spec, context) ?? {};
+  const trim = (text: string): string =>
+    text
+      .trim()
+      .replace(/\.$/, '')
+      .replace(/\s*\n\s*/g, '; ');
+  const actual = absence ?? (found === conditionNotMet ? undefined : sentence('checks.found', { found: trim(found) }));
+  const text = joinSentences(joinSentences(heading, sentence('checks.expected', { expected: trim(expected) })), actual);
+  if (!command) return conclude('failing', joinSentences(text, advice));
+  return conclude('failing', advice, [step(text, command, '', spec.host)]);
+}
+
+function explainLab(store: SessionStore, cluster: Cluster, lab: Lab, opened: Opened): Explanation | undefined {
+  if (lab.checks.length === 0) return undefined;
+  const { results } = scoreLab(lab, cluster, opened.before, (path) => store.readFile(lab.id, path));
+  const result = results.find((each) => checkStatusOf(each) === 'failed');
+  const spec = lab.checks.find(({ id }) => id === result?.id);
+  if (!result || !spec) return conclude('healthy', sentence('checks.allPass'));
+  const { title, findings } = result;
+  const [finding = { expected: title, found: conditionNotMet }] = findings;
+  const texts = [sentence('checks.fails', { title }), sentence('checks.checkAgain')] as const;
+  const first = explainFinding(spec, finding, texts, createWhyContext(cluster.state));
+  const chain = mayHaveCause(spec, result) && explainCheck(spec, result, lab, createCheckContext(cluster.state));
+  if (!chain) return first;
+  // The first link of the chain shows the evidence of a check that has no command.
+  const [link, ...rest] = chain.steps;
+  if (first.steps.length > 0 || !link) return { ...chain, steps: [...first.steps, ...chain.steps] };
+  return { ...chain, steps: [{ ...link, text: joinSentences(texts[0], link.text) }, ...rest] };
+}
+
+function explainTutorial(store: SessionStore, cluster: Cluster, tutorial: Tutorial): Explanation {
+  const { page, done } = tutorialPositionOf(store.readProgress(), tutorial);
+  const current = tutorialStepAt(tutorial, page);
+  const words = store.translations?.();
+  const translate = (path: string, english: string): string =>
+    words?.has(`tutorialText.${tutorial.id}.${path}`) ? words.format(`tutorialText.${tutorial.id}.${path}`) : english;
+  const params = { title: translate(`steps.${current.id}.title`, current.title) };
+  const unmet = done ? undefined : checkTutorialStep(cluster, tutorial, current);
+  if (!unmet)
+    return conclude('healthy', sentence(done || !current.output ? 'checks.stepDone' : 'checks.noOutput', params));
+  const { expectation, isPending, remove, instead } = unmet;
+  const expected = translate(`expectations.${expectation}`, tutorial.expectations?.[expectation] ?? expectation);
+  const { results } = scoreLab(
+    { ...tutorial, checks: current.checks },
+    cluster,
+    { objects: {}, files: {} },
+    readUserFile,
+  );
+  const index = results.findIndex(({ passed }) => !passed);
+  const spec: CheckSubject | undefined = current.checks[index];
+  if (!spec || isPending) return conclude('starting', sentence('checks.pending', { ...params, expected }));
+  const context = createWhyContext(cluster.state);
+  const command = instead ?? remove;
+  const advice = command
+    ? sentence(instead ? 'checks.instead' : 'checks.remove', { command })
+    : sentence('checks.hint');
+  const finding = { expected, found: results[index]?.findings[0]?.found ?? conditionNotMet };
+  const first = explainFinding(spec, finding, [sentence('checks.stepFails', params), advice], context);
+  const read = createAnswerFileReader({}, readUserFile, cluster.state.base);
+  const slip = spec.path && spec.as === 'yaml' && !spec.host && findFileSlip(spec.path, read(spec.path), context);
+  return slip ? { steps: [...first.steps, ...slip.steps], cause: slip.cause, state: 'failing' } : first;
+}
+
+/** Returns undefined if no lab or tutorial is open on this cluster. */
+export function explainOpenTask(store: SessionStore, cluster: Cluster): Explanation | undefined {
+  const progress = store.readProgress();
+  const { opened, walk, tutorialCluster } = progress;
+  if (opened) {
+    const template = store.labInUse(opened.lab);
+    const lab = template && fillOpenedLab(template, opened);
+    return lab && explainLab(store, cluster, opened.position ? labAtPage(lab, opened.position.page) : lab, opened);
+  }
+  if (!walk || tutorialStateOf(progress, walk.walk) !== 'started') return undefined;
+  const tutorial = store.tutorials().find(({ id }) => id === walk.walk);
+  if (!tutorial || tutorialCluster?.id !== (tutorial.hasOwnCluster && tutorial.id)) return undefined;
+  return explainTutorial(store, cluster, tutorial);
+}

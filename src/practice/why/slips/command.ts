@@ -1,0 +1,271 @@
+// Finds a slip in a kubectl command. Each rule proposes corrected commands, and a run on a copy decides between them.
+import { commandPath, findChild, rootCommand } from '#clients/kubectl/grammar/commands.ts';
+import { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
+import { findCommand } from '#clients/kubectl/grammar/find.ts';
+import { firstPositionalIndex } from '#clients/kubectl/grammar/positionals.ts';
+import type { Container } from '#kubernetes/apis/types.ts';
+import { quoteArgument, sentence } from '../steps.ts';
+import type { Answer, CommandTrace, Sentence, UserShell, WhyContext } from '../types.ts';
+import { findTypo, splitShellWords } from './words.ts';
+
+interface TypedCommand {
+  /** The words after `kubectl`. */
+  args: readonly string[];
+  /** What the first group of the rule's pattern has matched. */
+  word: string;
+  flags: FlagSet;
+  trace: CommandTrace;
+  shell: UserShell;
+  context: WhyContext;
+}
+
+interface Proposal {
+  args: readonly string[];
+  text: Sentence;
+}
+
+interface SlipRule {
+  error: RegExp;
+  propose(command: TypedCommand): Proposal[];
+  /** The error proves the slip, so a single proposal only has to remove it. Otherwise the whole command has to succeed. */
+  isProven?: true;
+}
+
+const propose = (args: readonly string[], key: string, params: Sentence['params'] = {}): Proposal => ({
+  args,
+  text: sentence(`slips.${key}`, params),
+});
+
+const splice = (args: readonly string[], index: number, count: number, ...words: string[]): string[] => [
+  ...args.slice(0, index),
+  ...words,
+  ...args.slice(index + count),
+];
+
+/** Replaces `word` and its quotes in the last argument that contains it. */
+function respell({ args, word }: TypedCommand, key: string, meant: string | undefined): Proposal[] {
+  const index = args.includes(word) ? args.indexOf(word) : args.findLastIndex((arg) => arg.includes(word));
+  if (meant === undefined || index < 0) return [];
+  const arg = args[index] ?? '';
+  const typed = [`'${word}'`, `"${word}"`].find((quoted) => arg.includes(quoted)) ?? word;
+  return [
+    propose(
+      splice(
+        args,
+        index,
+        1,
+        arg.replace(typed, () => meant),
+      ),
+      key,
+      { word, meant },
+    ),
+  ];
+}
+
+/** Returns the indexes of the words that are neither flags nor their values. */
+function listPositionals({ args, flags }: TypedCommand): number[] {
+  const found: number[] = [];
+  for (let next = 0, offset = 0; offset >= 0; next += offset + 1) {
+    offset = firstPositionalIndex(args.slice(next), flags);
+    if (offset >= 0) found.push(next + offset);
+  }
+  return found;
+}
+
+function proposeSubcommand({ args, trace }: TypedCommand): Proposal[] {
+  let parent = rootCommand;
+  for (const [index, word] of args.entries()) {
+    const child = findChild(parent, word);
+    if (child) {
+      parent = child;
+      continue;
+    }
+    if (parent.subcommands.length === 0) break;
+    const params = { command: commandPath(parent), word };
+    if (params.command === 'kubectl create' && /^po(ds?)?$/.test(word))
+      return [propose(splice(args, 0, 2, 'run'), 'createPod')];
+    const meant = findTypo(word, parent.subcommands) ?? /Did you mean this\?\s+(\S+)/.exec(trace.output)?.[1];
+    if (meant) return [propose(splice(args, index, 1, meant), 'subcommand', { ...params, meant })];
+    // A subcommand may have been left out, such as `generic` after `create secret`.
+    const names = parent.subcommands.join(', ');
+    return parent.command.includes(' ')
+      ? parent.subcommands.map((name) => propose(splice(args, index, 0, name), 'noSubcommand', { ...params, names }))
+      : [];
+  }
+  return [];
+}
+
+function proposeSeparator(command: TypedCommand): Proposal[] {
+  const { args, word } = command;
+  const [verb = -1, , program] = listPositionals(command);
+  if (args[verb] !== 'exec' || args.includes('--')) return [];
+  const joined = args.indexOf(word);
+  if (joined >= 0 && (program === undefined || joined < program))
+    return [propose(splice(args, joined, 1, '--', word.slice(2)), 'separator')];
+  if (program === undefined) return [];
+  const dashes = args[program - 1] === '-' ? 1 : 0;
+  return [propose(splice(args, program - dashes, dashes, '--'), 'separator')];
+}
+
+const proposeDashes = ({ args, flags }: TypedCommand): Proposal[] =>
+  args.flatMap((arg, index) => {
+    const name = /^-([a-z][a-z-]+)(?:=|$)|^([a-z][a-z-]+)=/.exec(arg)?.slice(1).find(Boolean);
+    if (!name || !flags.named(name) || args.slice(0, index).includes('--')) return [];
+    return [propose(splice(args, index, 1, arg.replace(/^-?/, '--')), 'dashes', { name })];
+  });
+
+function proposeFlag(command: TypedCommand): Proposal[] {
+  const { word, flags } = command;
+  const name = word.slice(2);
+  const meant = findTypo(name, [...flags.byName.keys()]);
+  return respell(command, 'flag', flags.byShort.has(name) ? `-${name}` : meant && `--${meant}`);
+}
+
+function proposeRequiredFlag(command: TypedCommand): Proposal[] {
+  const { args, word } = command;
+  const last = listPositionals(command).at(-1) ?? 0;
+  return [propose(splice(args, last, 1, `--${word}=${args[last]}`), 'required', { word })];
+}
+
+const proposeFileFlag = (command: TypedCommand): Proposal[] =>
+  listPositionals(command)
+    .filter((index) => /\.(ya?ml|json)$/.test(command.args[index] ?? ''))
+    .map((index) => propose(splice(command.args, index, 0, '-f'), 'fileFlag'));
+
+function proposeFile(command: TypedCommand): Proposal[] {
+  const { word, shell } = command;
+  const nameOf = (path: string): string => path.replace(/.*\//, '');
+  const paths = [...new Set([word.replace(/\/?[^/]*$/, '') || '.', '.'])].flatMap(shell.listFiles);
+  const names = paths.map(nameOf);
+  const name = names.find((each) => [each, each.replace(/\.\w+$/, '')].includes(nameOf(word)));
+  const meant = paths.find((path) => nameOf(path) === (name ?? findTypo(nameOf(word), names)));
+  return respell(command, 'file', meant && quoteArgument(meant.replace(/^\.\//, '')));
+}
+
+const commonResources = ['pods', 'deployments.apps', 'services', 'configmaps', 'secrets', 'namespaces'];
+
+function proposeType(command: TypedCommand): Proposal[] {
+  const { args, word, context } = command;
+  const [object, other] = commonResources.flatMap((resource) =>
+    context.client.list(resource, { fieldSelector: `metadata.name=${word.replace(/[,=\\]/g, '\\$&')}` }),
+  );
+  if (object && !other && args.includes(word))
+    return [propose(splice(args, args.indexOf(word), 0, object.kind.toLowerCase()), 'noType', { word })];
+  const names = context.cluster.server
+    .resources()
+    .flatMap(({ resource, singular, shortNames }) => [resource, singular, ...shortNames]);
+  return respell(command, 'type', findTypo(word, names));
+}
+
+function proposeField(command: TypedCommand): Proposal[] {
+  const { args, word, shell } = command;
+  const parent = args.find((arg) => arg.includes(`.${word}`))?.split(`.${word}`)[0];
+  const fields = parent && shell.run(`kubectl explain ${parent}`).output.match(/(?<=^ {2})\w+(?=\t)/gm);
+  return respell(command, 'field', findTypo(word, fields || []));
+}
+
+function proposeContainer({ args, trace }: TypedCommand): Proposal[] {
+  const spec = trace.requests.map(({ response }) => response.body?.spec).find(Boolean);
+  const names: string[] = ((spec?.template?.spec ?? spec)?.containers ?? []).map(({ name }: Container) => name);
+  const index = args.findLastIndex((arg, i) => !arg.startsWith('-') && !/^(-n|--namespace)$/.test(args[i - 1] ?? ''));
+  const [, given = '', image] = /^(?:(.*)=)?(.*)$/.exec(args[index] ?? '') ?? [];
+  const name = names.length === 1 ? names[0] : findTypo(given, names);
+  if (!name || !args.join(' ').includes('set image ')) return [];
+  return [propose(splice(args, index, 1, `${name}=${image}`), 'container', { names: names.join(', ') })];
+}
+
+/** Rewrites `key:value`, `key value` or `key = value` where kubectl takes a pair, starting from the end. */
+function proposePair(command: TypedCommand): Proposal[] {
+  const { args } = command;
+  const positionals = listPositionals(command);
+  const takesPairs =
+    /^(label|annotate|taint|set)$/.test(args[positionals[0] ?? 0] ?? '') &&
+    !positionals.some((index) => /.=./.test(args[index] ?? ''));
+  const pairFlag = /^(-l|--(from-literal|env|labels|selector))(=|$)/;
+  const startsPair = (arg: string, index: number): boolean =>
+    (takesPairs && positionals.includes(index)) ||
+    /^--[\w-]+:/.test(arg) ||
+    pairFlag.test(arg.includes('=') ? arg : (args[index - 1] ?? ''));
+  return [...args.entries()].reverse().flatMap(([index, arg]) =>
+    (startsPair(arg, index) ? [3, 2, 1] : []).flatMap((count) => {
+      const text = args.slice(index, index + count).join(' ');
+      const [, key, value] = /^((?:--[\w-]+=)?[\w./-]+)(?: ?[:=] | =|:| )([^\s=-][^\s=]*)$/.exec(text) ?? [];
+      // The colon of an image is not a slip.
+      if (!key || index + count > args.length || (count === 1 && args.includes('image'))) return [];
+      return [propose(splice(args, index, count, `${key}=${value}`), 'pair')];
+    }),
+  );
+}
+
+function proposeSlash({ args, word }: TypedCommand): Proposal[] {
+  const index = args.indexOf(word);
+  const name = args[index + 1];
+  return index >= 0 && name ? [propose(splice(args, index, 2, `${word}/${name}`), 'slash', { word })] : [];
+}
+
+const proposeFormat = (command: TypedCommand): Proposal[] =>
+  respell(
+    command,
+    'format',
+    findTypo(command.word, /formats are: (\S+)/.exec(command.trace.output)?.[1]?.split(',') ?? []),
+  );
+
+const rules: readonly SlipRule[] = [
+  { error: /unknown command/, propose: proposeSubcommand, isProven: true },
+  { error: /unknown flag|Unexpected args|must specify/, propose: proposeSubcommand },
+  { error: /pods "(po|pod|deploy|deployment)" not found/, propose: proposeSlash },
+  { error: /exec \[POD\] \[COMMAND\] is not supported/, propose: proposeSeparator, isProven: true },
+  { error: /^error/im, propose: proposeDashes },
+  { error: /unknown flag: (--\S+)|shorthand flag|flag needs an argument|invalid argument/, propose: proposeSeparator },
+  { error: /unknown flag: (--[\w-]+)$/m, propose: proposeFlag, isProven: true },
+  { error: /required flag\(s\) "([\w-]+)"/, propose: proposeRequiredFlag },
+  { error: /Unexpected args|must specify one of -f|have a resource type/, propose: proposeFileFlag, isProven: true },
+  { error: /the path "(.+?)" does not exist/, propose: proposeFile, isProven: true },
+  { error: /have a resource type "(.+?)"/, propose: proposeType, isProven: true },
+  { error: /field "(\w+)" does not exist/, propose: proposeField, isProven: true },
+  { error: /for the output format "(\w+)"/, propose: proposeFormat, isProven: true },
+  { error: /unable to find container|image update is required|\(NotFound\)/, propose: proposeContainer },
+  {
+    error: /key=value|at least one|unknown flag: \S+:|invalid (label|env)|label spec|exactly one NAME|\(NotFound\)/,
+    propose: proposePair,
+  },
+];
+
+function findFlags(args: readonly string[], { cluster }: WhyContext): FlagSet {
+  try {
+    return findCommand(args, cluster.server.release()).flags;
+  } catch {
+    return new FlagSet(rootCommand);
+  }
+}
+
+export const inCommand = { text: sentence('slips.command') };
+
+/** Examines the first kubectl command of a line. */
+export function findCommandSlip(trace: CommandTrace, shell: UserShell, context: WhyContext): Answer | undefined {
+  const words = trace.command.includes('\n') ? [] : splitShellWords(trace.command);
+  const blame = (text: Sentence, fixed: readonly string[]): Answer => ({
+    steps: [],
+    cause: { text, where: [inCommand], fix: fixed.join(' ') },
+  });
+  const [program = ''] = words;
+  if (trace.output.includes(`${program}: command not found`) && findTypo(program, ['kubectl']))
+    return blame(sentence('slips.program', { word: program }), splice(words, 0, 1, 'kubectl'));
+  const start = words.findIndex((word) => word === 'kubectl' || word === 'k') + 1;
+  const length = [...words.slice(start), '|'].findIndex((word) => /^\d?[|&;<>]/.test(word));
+  const args = words.slice(start, start + length);
+  if (start === 0 || !context.cluster.transport) return undefined;
+  const flags = findFlags(args, context);
+  for (const rule of rules) {
+    const [error, word = ''] = rule.error.exec(trace.output) ?? [];
+    if (!error) continue;
+    const proposals = rule.propose({ args, word, flags, trace, shell, context });
+    const isProven = rule.isProven && proposals.length === 1;
+    for (const proposal of proposals) {
+      const fixed = splice(words, start, length, ...proposal.args);
+      const { status, output } = shell.run(fixed.join(' '));
+      if (isProven ? !output.includes(error) : !status && !/^error/im.test(output)) return blame(proposal.text, fixed);
+    }
+  }
+  return undefined;
+}

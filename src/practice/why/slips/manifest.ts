@@ -1,0 +1,188 @@
+// Finds the line of a manifest that kubectl or the API server has rejected, and its repair.
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { specialTypeNames } from '#kubernetes/apis/schema.ts';
+import { jsonKind } from '#lib/go/goJson.ts';
+import { getOwn } from '#lib/json.ts';
+import { quoteMessage } from '../objects.ts';
+import { sentence, step } from '../steps.ts';
+import type { Answer, CommandTrace, Location, Sentence, WhyContext } from '../types.ts';
+import { type CheckedDocument, checkDocument, findFieldLine, joinField, listLinePaths, listNodes } from './document.ts';
+import { chooseEdit, type LineEdit, listEditsNear } from './edits.ts';
+import { findTypo, splitShellWords } from './words.ts';
+
+interface ManifestDocument extends CheckedDocument {
+  file: string;
+  lines: readonly string[];
+  /** The number of lines before it in the file. kubectl counts lines from the start of each document. */
+  offset: number;
+}
+
+interface Diagnosis {
+  text: Sentence;
+  index: number | undefined;
+  /** The edits that may repair it. */
+  edits?: readonly LineEdit[];
+}
+
+const maxManifestLength = 64 * 1024;
+
+function readDocuments(file: string, text: string | undefined, { cluster }: WhyContext): ManifestDocument[] {
+  if (text === undefined || text.length > maxManifestLength) return [];
+  const all = text.split(/\r?\n/);
+  const starts = [0, ...all.flatMap((line, index) => (line.startsWith('---') ? [index + 1] : []))];
+  return starts.map((offset, i) => {
+    const lines = all.slice(offset, (starts[i + 1] ?? all.length + 1) - 1);
+    return { file, lines, offset, ...checkDocument(lines, cluster.server.release()) };
+  });
+}
+
+/** Reads the files that the command passes with `-f`. */
+const readManifests = ({ command, shell }: CommandTrace, context: WhyContext): ManifestDocument[] =>
+  splitShellWords(command.replace(/ (-f|--filename)=/g, ' -f '))
+    .filter((word, i, words) => /^(-f|--filename)$/.test(words[i - 1] ?? '') && word !== '-')
+    .flatMap((file) => readDocuments(file, shell?.readFile(file), context));
+
+const locateLine = ({ file, offset }: ManifestDocument, index: number | undefined): Location => ({
+  text:
+    index === undefined
+      ? sentence('slips.inFile', { file })
+      : sentence('slips.atLine', { file, line: offset + index + 1 }),
+});
+
+function diagnoseSyntax({ lines, error = '', stoppedAt = 0 }: ManifestDocument): Diagnosis {
+  const index = Math.min(
+    stoppedAt,
+    lines.findLastIndex((line) => line.trim()),
+  );
+  if (/^ *\t/.test(lines[index] ?? '')) return { text: sentence('slips.tab'), index };
+  const text = sentence('slips.syntax', { message: error.replace(/^yaml: (line \d+: )?/, '') });
+  return { text, index, edits: listEditsNear(lines, index) };
+}
+
+function diagnoseUnknownField({ lines, value, schema }: ManifestDocument, field: string): Diagnosis {
+  const nodes = listNodes(value, schema).filter((node) => node.schema.properties);
+  const parent = nodes.findLast(({ path }) => !path || field.startsWith(`${path}.`));
+  const name = field.slice(parent?.path ? parent.path.length + 1 : 0);
+  const params = { kind: value.kind, field, name };
+  const index = findFieldLine(lines, field);
+  const homes = nodes.filter((node) => getOwn(node.schema.properties, name)).map(({ path }) => joinField(path, name));
+  const meant = findTypo(name, Object.keys(parent?.schema.properties ?? {}));
+  if (meant && homes.length === 0) return { text: sentence('slips.misspelled', { ...params, meant }), index };
+  // Any field would be valid among labels, so one that the kind has elsewhere may only move there.
+  const edits = listEditsNear(lines, index ?? 0).filter(
+    (edit) => edit.cost === 0 || (edit.index === index && (homes.length === 0 || homes.includes(edit.movesTo ?? ''))),
+  );
+  if (homes.length > 0)
+    return { text: sentence('slips.misplaced', { ...params, homes: homes.slice(0, 3).join(', ') }), index, edits };
+  const path = joinField(value.kind.toLowerCase(), parent?.path.replace(/\[\d+\]/g, '') ?? '').replace(/\.$/, '');
+  return { text: sentence('slips.unknownField', { ...params, path }), index, edits };
+}
+
+const typeNames: Readonly<Record<string, string>> = { integer: 'number', boolean: 'bool' };
+
+function diagnoseType({ lines, value, schema, error = '' }: ManifestDocument): Diagnosis | undefined {
+  // The decoder's path has no list indexes and no map keys.
+  const [, found, path = ''] = /cannot unmarshal (\w+) .*?field \w+\.(\S+)/.exec(error) ?? [];
+  const typeOf = (type = ''): string => typeNames[type] ?? type;
+  const node = listNodes(value, schema).find(
+    (each) =>
+      each.path.replace(/\[\d+\]/g, '').startsWith(path) &&
+      jsonKind(each.value) === found &&
+      typeOf(each.schema.type) !== found &&
+      each.schema.type !== undefined,
+  );
+  if (!node) return undefined;
+  const index = findFieldLine(lines, node.path);
+  const text = sentence(`slips.needs.${typeOf(node.schema.type)}`, { field: node.path });
+  return { text, index, edits: listEditsNear(lines, index ?? 0) };
+}
+
+function diagnoseQuantity({ lines, value, schema }: ManifestDocument): Diagnosis | undefined {
+  for (const node of listNodes(value, schema).filter(({ type }) => type === specialTypeNames.quantity)) {
+    try {
+      parseQuantity(node.value);
+    } catch {
+      return { text: sentence('slips.needs.quantity', { field: node.path }), index: findFieldLine(lines, node.path) };
+    }
+  }
+  return undefined;
+}
+
+/** Tries the served kinds with a similar name, and their API versions. */
+function diagnoseKind({ lines, value }: ManifestDocument, { cluster }: WhyContext): Diagnosis {
+  const resources = cluster.server.resources();
+  const kind = String(value?.kind);
+  const kinds = resources.map((each) => each.kind);
+  const edits = resources
+    .filter((each) => each.kind === (kinds.includes(kind) ? kind : findTypo(kind, kinds)))
+    .flatMap(({ kind, group, version }) => [`kind: ${kind}`, `apiVersion: ${group && `${group}/`}${version}`])
+    .flatMap((line) => {
+      const [key = ''] = line.split(':');
+      const index = lines.findIndex((each) => each.startsWith(key) || findTypo(each.replace(/:.*/, ''), [key]));
+      const text = sentence('slips.header', { line });
+      return [{ index, lines: lines.map((each, i) => (i === index ? line : each)), text, cost: 0 }];
+    });
+  return { text: sentence('slips.noKind'), index: undefined, edits };
+}
+
+function diagnose(document: ManifestDocument): Diagnosis | undefined {
+  const { error, stoppedAt } = document;
+  if (error === undefined) return undefined;
+  if (stoppedAt !== undefined) return diagnoseSyntax(document);
+  const unknown = /^unknown field "(.+)"$/.exec(error)?.[1];
+  return unknown ? diagnoseUnknownField(document, unknown) : (diagnoseType(document) ?? diagnoseQuantity(document));
+}
+
+function explainDiagnosis(document: ManifestDocument, found: Diagnosis, { cluster }: WhyContext): Answer {
+  const edit = chooseEdit(found.edits ?? [], cluster.server.release());
+  const index = edit?.index ?? found.index;
+  const line = document.lines[index ?? 0] ?? '';
+  const summary = edit ? found.text : sentence('slips.rejected', { file: document.file });
+  return {
+    steps: [step(summary, `cat -n ${document.file}`, quoteMessage(line).split(' ')[0] ?? '')],
+    cause: { text: edit?.text ?? found.text, where: [locateLine(document, index)] },
+  };
+}
+
+/** Explains the first mistake in a file that no command has read. */
+export function findFileSlip(file: string, text: string | undefined, context: WhyContext): Answer | undefined {
+  const document = readDocuments(file, text, context).find(({ error }) => error);
+  const diagnosis = document && diagnose(document);
+  return diagnosis && explainDiagnosis(document, diagnosis, context);
+}
+
+/** Names a mistake only if the command has printed the error that it causes. */
+export function findManifestSlip(trace: CommandTrace, context: WhyContext): Answer | undefined {
+  const output = trace.output.replaceAll('\\"', '"');
+  if (!/^error|is invalid/im.test(output)) return undefined;
+  for (const document of readManifests(trace, context)) {
+    const { error, schema, value, stoppedAt } = document;
+    // The patch of `kubectl apply` fails with other words than the decoder.
+    const isPrinted = output.includes(error ?? '') || (stoppedAt === undefined && /unmarshal|patch/.test(output));
+    const diagnosis = isPrinted ? diagnose(document) : undefined;
+    if (diagnosis) return explainDiagnosis(document, diagnosis, context);
+    if (schema || !value || !/no (matches for )?kind "|(apiVersion|kind) not set|'Kind' is missing/.test(output))
+      continue;
+    const kind = diagnoseKind(document, context);
+    if (chooseEdit(kind.edits ?? [], context.cluster.server.release()))
+      return explainDiagnosis(document, kind, context);
+  }
+  return undefined;
+}
+
+/** Returns the file that defines an object, and the line of a field in it, or of `key` somewhere below that field. */
+export function locateInManifest(
+  trace: CommandTrace,
+  { kind, name, field = '', key }: { kind: string; name: string; field: string | undefined; key: string | undefined },
+  context: WhyContext,
+): { file: string; location: Location } | undefined {
+  const document = readManifests(trace, context).find(
+    ({ value }) => value?.kind === kind && value.metadata?.name === name,
+  );
+  if (!document) return undefined;
+  const [path, other] = listLinePaths(document.lines).filter(
+    (each) => each?.startsWith(field) && each.endsWith(`.${key}`),
+  );
+  const index = key && (!path || other) ? undefined : findFieldLine(document.lines, path ?? field);
+  return { file: document.file, location: locateLine(document, index) };
+}
