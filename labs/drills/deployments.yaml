@@ -9,8 +9,8 @@ drills:
   - id: dr-create-deploy
     title: create deploy
     par_seconds: 23
-    goal: Create a Deployment named `__APP__` with the image `nginx:1.29`, __COUNT__ replicas, and container port 80.
-    tip: '`create deploy` takes `--replicas` and `--port`, so you need no manifest. It labels the Pods `app=NAME`.'
+    goal: Create a Deployment named `__APP__` with the image `nginx:1.29` and __COUNT__ replicas.
+    tip: '`create deploy` takes `--replicas`, and `--port` for a container port, so you need no manifest. It labels the Pods `app=NAME`.'
     values:
       count: [4, 3, 5]
     checks:
@@ -21,15 +21,14 @@ drills:
         conditions:
           - {that: 'object.spec.replicas == __COUNT__', expect: __COUNT__ replicas}
           - {that: 'object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: the image nginx:1.29}
-          - {that: 'containerPorts(object.spec.template.spec.containers[0]).exists(p, p.containerPort == 80)', expect: container port 80, found: 'containerPorts(object.spec.template.spec.containers[0]).map(p, p.containerPort)'}
           - {that: 'replicas(object).available == __COUNT__', expect: __COUNT__ available replicas, found: 'replicas(object).available'}
     solution:
-      - kubectl create deploy __APP__ --image=nginx:1.29 --replicas=__COUNT__ --port=80
+      - kubectl create deploy __APP__ --image=nginx:1.29 --replicas=__COUNT__
     also:
-      - ['kubectl create deployment __APP__ --image=nginx:1.29 --port=80', 'kubectl scale deployment __APP__ --replicas=__COUNT__']
+      - ['kubectl create deployment __APP__ --image=nginx:1.29', 'kubectl scale deployment __APP__ --replicas=__COUNT__']
     wrong:
-      - ['kubectl run __APP__ --image=nginx:1.29 --port=80']
-      - ['kubectl create deployment __APP__ --image=nginx:1.29 --replicas=__COUNT__']
+      - ['kubectl run __APP__ --image=nginx:1.29']
+      - ['kubectl create deployment __APP__ --image=nginx:1.29']
   - id: dr-scale
     title: scale
     par_seconds: 16

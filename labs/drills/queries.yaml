@@ -160,6 +160,7 @@ drills:
       - kubectl delete po -n __SPACE__ -l 'app=__APP__,tier!=keep' --now
     also:
       - ["kubectl delete pod -n __SPACE__ -l 'app=__APP__,tier notin (keep)'"]
+      - ["kubectl delete pod -n __SPACE__ -l 'app=__APP__,tier!=keep'"]
     wrong:
       - ['kubectl delete pod -n __SPACE__ -l app=__APP__ --now']
       - ["kubectl delete pod -n __SPACE__ -l 'tier!=keep' --now"]

@@ -142,8 +142,8 @@ steps:
     output: ['secretName: db-login']
     explanation: >-
       Two parts are needed. `volumes` defines a volume named `login`, whose content comes from the Secret.
-      `volumeMounts` refers to that name, and mounts the volume: it appears in the container at `/etc/db`. For a
-      ConfigMap, write `configMap: {name: NAME}` instead of `secret`.
+      `volumeMounts` refers to that name, and mounts the volume: it appears in the container at `/etc/db`. The volume
+      `settings` does the same for the ConfigMap.
     diagram: |
       Secret ──> volumes ──> volumeMounts
       db-login   login       /etc/db/password

@@ -159,7 +159,7 @@ steps:
   - id: probe
     title: When is a Pod ready?
     text: >-
-      A rollout waits for each new Pod to be ready. A readiness probe is a test that defines "ready". Read the probe of
+      A rollout waits for each new Pod to be ready. A readiness probe is a test that defines "ready". Read the probes of
       the new Pod `warmup`, and show the Pod.
     given: [tutorial/warmup.yaml]
     prepare: [kubectl apply -f tutorial/warmup.yaml]
@@ -168,9 +168,9 @@ steps:
       kubectl get pod warmup
     output: ['^warmup +\d/1 +Running']
     explanation: >-
-      The Pod is `Running`, but READY is `0/1`. Every 2 seconds, the kubelet runs `cat /tmp/ready` in the container, and
-      the command fails. Instead of `exec`, a probe can send an HTTP request (`httpGet`) or open a connection
-      (`tcpSocket`).
+      The Pod is `Running`, but READY is `0/1`. Every 2 seconds, the `readinessProbe` runs `cat /tmp/ready` in the
+      container, and the command fails. Instead of `exec`, a probe can open a connection (`tcpSocket`) or send an HTTP
+      request, as the second probe does: `httpGet: {path: /, port: 80}`.
   - id: ready
     title: Make the probe succeed
     text: Make the Pod `warmup` ready without changing its manifest. `touch FILE` creates an empty file.

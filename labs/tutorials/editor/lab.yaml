@@ -6,7 +6,7 @@ summary: Change manifests in vim or nano, repair their indentation, and recover 
 minutes: 15
 kubernetes: current
 skills: [manifests]
-drills: [dr-vim-delete-to-end, dr-vim-copy-lines, dr-edit-indent, dr-edit-shift-block]
+drills: [dr-vim-delete-to-end, dr-vim-copy-lines, dr-edit-indent, dr-edit-missing-space]
 lab: gen-workloads/update
 cleanup:
   - kubectl delete pod sketch poster --ignore-not-found --wait=false

@@ -8,7 +8,7 @@ kubernetes: current
 profile: ha
 skills: [etcd-backup, high-availability, etcd]
 drills: [dr-etcd-save, dr-etcd-keys, dr-etcd-member]
-lab: ca-etcd-snapshot-save
+lab: gen-cluster/etcd-backup
 prepare:
   - kubectl create configmap orders --from-literal=count=42
   - kubectl label configmap orders source=shop
@@ -37,12 +37,12 @@ steps:
   - id: files
     title: Find etcd's certificates
     text: >-
-      etcd accepts only clients with a certificate from its own CA. Log in to controlplane, and look up the paths in
-      etcd's manifest.
+      etcd accepts only clients with a certificate from its own CA. Log in to controlplane, and look up the paths and
+      the address in etcd's manifest. Each `-e` adds a pattern.
     host: any
     solution: |-
       ssh controlplane
-      sudo grep file= /etc/kubernetes/manifests/etcd.yaml
+      sudo grep -e file= -e listen-client /etc/kubernetes/manifests/etcd.yaml
     output: ['--trusted-ca-file=']
     explanation: >-
       The client, `etcdctl`, needs three of these files. Pass the `trusted-ca-file` as `--cacert`, the `cert-file` as
@@ -51,11 +51,12 @@ steps:
   - id: members
     title: List the members
     text: >-
-      Change to the directory of the certificates to keep the command short. Then list the members of the etcd cluster.
+      Change to the directory of the certificates, and list the members of the etcd cluster. `--endpoints` is optional
+      here, because this address is the default.
     host: controlplane
     solution: |-
       cd /etc/kubernetes/pki/etcd
-      sudo etcdctl --cacert ca.crt --cert server.crt --key server.key member list
+      sudo etcdctl --endpoints=https://127.0.0.1:2379 --cacert ca.crt --cert server.crt --key server.key member list
     output: ['started.*controlplane3']
     explanation: >-
       Each line starts with the member's ID, and each member stores all data. To add a control plane node with a new

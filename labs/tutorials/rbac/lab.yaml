@@ -6,8 +6,8 @@ summary: Grant permissions to users and ServiceAccounts with roles and bindings,
 minutes: 15
 kubernetes: current
 skills: [rbac, service-accounts, pod-security]
-drills: [dr-role, dr-rolebinding-sa, dr-can-i, dr-clusterrole, dr-rolebinding-clusterrole]
-lab: ca-rbac-sa-deployer
+drills: [dr-role, dr-rolebinding-sa, dr-can-i, dr-clusterrole]
+lab: gen-rbac/grant
 cleanup:
   - kubectl delete namespace studio --ignore-not-found --wait=false
   - kubectl delete clusterrolebinding mia-nodes --ignore-not-found

@@ -8,7 +8,7 @@ kubernetes: current
 profile: standard
 skills: [node-networking, dns-failures, coredns]
 drills: [dr-ss-port, dr-temp-pod-curl]
-lab: ts-kube-proxy-config
+lab: incident/coredns-stopped
 prepare:
   - kubectl create deployment shop --image=nginx
   - kubectl expose deployment shop --port=80 --cluster-ip=10.96.0.80

@@ -8,7 +8,7 @@ kubernetes: current
 profile: standard
 skills: [apiserver, static-pods]
 drills: [dr-crictl-ended, dr-log-path, dr-ss-port]
-lab: ts-apiserver-bad-plugin
+lab: incident/apiserver-etcd-port
 prepare:
   - >-
     ssh controlplane 'sed -i s/--authorization-mode=/--authorization-modes=/
@@ -60,7 +60,7 @@ steps:
     host: controlplane
     hints:
       - Pass the ID in the first column to `sudo crictl logs`.
-    solution: sudo crictl logs $(sudo crictl ps -aq --name kube-apiserver | head -1)
+    solution: sudo crictl logs --tail=5 $(sudo crictl ps -aq --name kube-apiserver | head -1)
     output: ['unknown flag']
     explanation: >-
       The API server does not know the flag `--authorization-modes`. A component exits if a flag is unknown, a value is

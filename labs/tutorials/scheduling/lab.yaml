@@ -113,6 +113,15 @@ steps:
       This Pod fits, so the rollout completed. A limit (`--limits`) is different from a request: it caps what a running
       container can use. A container is throttled at its CPU limit, and killed if it exceeds its memory limit. A comma
       adds memory, in mebibytes: `cpu=100m,memory=64Mi`.
+  - id: sized
+    title: Requests in a manifest
+    text: You can also write requests and limits in a manifest. Read this example.
+    given: [tutorial/sized.yaml]
+    solution: cat tutorial/sized.yaml
+    output: ['^ +limits: .*128Mi']
+    explanation: >-
+      `resources` belongs to a container, so it aligns with `image`. Both `requests` and `limits` can list `cpu` and
+      `memory`. `kubectl set resources` writes the same fields into the Pod template of a Deployment.
   - id: taint
     title: Taint a node
     text: >-

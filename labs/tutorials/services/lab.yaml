@@ -83,6 +83,16 @@ steps:
     diagram: |
       visitor ──> Service menu:80 ─┬─> Pod:8080
                   (app=menu)       └─> Pod:8080
+  - id: slices
+    title: List the EndpointSlices
+    text: List the EndpointSlices, and find the one of the Service `menu`.
+    hints:
+      - Use `kubectl get` with the type `endpointslices`.
+    solution: kubectl get endpointslices
+    output: ['^menu-\w+ +IPv4']
+    explanation: >-
+      Its name starts with the name of the Service, and it has the same addresses and port. To list only the
+      EndpointSlices of one Service, add `-l kubernetes.io/service-name=menu`.
   - id: connect
     title: Connect by name
     text: >-
@@ -167,19 +177,21 @@ steps:
     title: 'Your turn: expose an application'
     text: >-
       The Pods of the new Deployment `orders` listen on port 5678. Make them reachable inside the cluster at
-      `http://orders`, on port 80.
+      `http://orders`, on port 80, and from outside on a node port.
     given: [tutorial/orders.yaml]
     prepare: [kubectl apply -f tutorial/orders.yaml]
     challenge: true
-    solution: kubectl expose deployment orders --port=80 --target-port=5678
+    solution: kubectl expose deployment orders --port=80 --target-port=5678 --type=NodePort
     remove: kubectl delete service orders
     also:
-      create-service: kubectl create service clusterip orders --tcp=80:5678
+      create-service: kubectl create service nodeport orders --tcp=80:5678
     wrong:
+      cluster-ip: |-
+        kubectl expose deployment orders --port=80 --target-port=5678
       no-target-port: |-
-        kubectl expose deployment orders --port=80
+        kubectl expose deployment orders --port=80 --type=NodePort
       no-port-80: |-
-        kubectl expose deployment orders --port=5678
+        kubectl expose deployment orders --port=5678 --type=NodePort
     eventually: [ready]
     checks:
       - kind: object
@@ -190,6 +202,7 @@ steps:
           - {that: 'object.spec.ports.exists(p, p.port == 80)', expect: orders}
           - {that: 'object.spec.ports.exists(p, p.port == 80 && p.targetPort == 5678 && p.protocol == "TCP")', expect: target}
           - {that: 'object.spec.selector.app == "orders" && size(object.spec.selector) == 1', expect: selector}
+          - {that: 'object.spec.ports.exists(p, p.port == 80 && has(p.nodePort))', expect: outside}
       - kind: object
         resource: deployments.apps
         namespace: default
@@ -205,4 +218,5 @@ expectations:
   orders: Service orders with port 80
   target: port 80 forwards to the port of the Pods
   selector: a selector that matches the orders Pods
+  outside: a node port for Service orders
   ready: a ready Pod (this takes a few seconds)

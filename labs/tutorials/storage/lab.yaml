@@ -6,7 +6,7 @@ summary: Keep data after a Pod is deleted, with PersistentVolumeClaims, Persiste
 minutes: 15
 kubernetes: current
 skills: [persistent-volumes, storage-classes, volumes, reclaim-policies, access-modes]
-drills: [dr-pvc-bind, dr-pv-reclaim, dr-storageclass-default, dr-edit-emptydir]
+drills: [dr-pvc-bind, dr-pv-reclaim, dr-pvc-expand, dr-edit-emptydir]
 lab: st-static-pv-pod
 cleanup:
   - kubectl delete pod notebook archiver --ignore-not-found --wait=false

@@ -7,7 +7,7 @@ minutes: 15
 kubernetes: current
 profile: standard
 skills: [kubeconfig, certificates]
-drills: [dr-approve-csr, dr-context-use, dr-cert-end, dr-certs-renew]
+drills: [dr-approve-csr, dr-context-use, dr-cert-end, dr-certs-renew, dr-rolebinding-clusterrole]
 lab: gen-cluster/certificates
 steps:
   - id: view

@@ -7,7 +7,7 @@ minutes: 15
 kubernetes: current
 skills: [jobs, daemonsets-statefulsets]
 drills: [dr-job, dr-cronjob, dr-job-from-cronjob, dr-cronjob-suspend, dr-scale-statefulset, dr-edit-daemonset]
-lab: wl-cronjob-controls
+lab: gen-workloads/create-cronjob
 cleanup:
   - kubectl delete cronjob tick sweep --ignore-not-found --wait=false
   - kubectl delete job tally flaky tick-now sweep-now --ignore-not-found --wait=false

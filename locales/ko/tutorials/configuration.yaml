@@ -69,9 +69,8 @@ steps:
       컨피그맵이나 시크릿은 컨테이너에 파일로 제공할 수도 있습니다. 이때는 매니페스트가 필요합니다. 예제를 읽어
       보세요.
     explanation: >-
-      두 부분이 필요합니다. `volumes`는 시크릿의 내용을 담은 `login` 볼륨을 정의합니다. `volumeMounts`는 그 이름을
-      참조해 볼륨을 컨테이너의 `/etc/db`에 마운트합니다. 컨피그맵은 `secret` 대신 `configMap: {name: 이름}`으로
-      지정합니다.
+      두 부분이 필요합니다. `volumes`는 시크릿의 내용을 담은 `login` 볼륨을 정의합니다. `volumeMounts`는 그
+      이름을 참조해 볼륨을 컨테이너의 `/etc/db`에 마운트합니다. `settings` 볼륨은 컨피그맵을 같은 방식으로 제공합니다.
   mount:
     title: 마운트된 파일 읽기
     text: >-

@@ -81,8 +81,10 @@ steps:
       롤아웃은 새 파드가 준비될 때까지 기다립니다. 준비 여부는 준비성 프로브라는 검사로 판단합니다. 새 `warmup` 파드의
       프로브를 읽고 파드를 조회하세요.
     explanation: >-
-      파드는 `Running`이지만 READY는 `0/1`입니다. kubelet이 2초마다 컨테이너에서 `cat /tmp/ready`를 실행하는데 이 명령이
-      실패하기 때문입니다. 프로브는 `exec` 대신 HTTP 요청(`httpGet`)이나 TCP 연결(`tcpSocket`)로도 검사할 수 있습니다.
+      파드는 `Running`이지만 READY는 `0/1`입니다. `readinessProbe`가 2초마다 컨테이너에서 `cat
+      /tmp/ready`를 실행하는데 이 명령이 실패하기 때문입니다. 프로브는 `exec` 대신 TCP
+      연결(`tcpSocket`)이나, 두 번째 프로브처럼 HTTP 요청(`httpGet: {path: /, port: 80}`)으로도
+      검사할 수 있습니다.
   ready:
     title: 프로브 통과시키기
     text: 매니페스트를 바꾸지 않고 `warmup` 파드를 준비 상태로 만드세요. `touch 파일`은 빈 파일을 생성합니다.

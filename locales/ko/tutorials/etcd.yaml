@@ -15,15 +15,17 @@ steps:
   files:
     title: etcd 인증서 찾기
     text: >-
-      etcd는 자체 CA가 발급한 인증서가 있는 클라이언트만 허용합니다. controlplane 노드에 로그인하여 etcd 매니페스트에서
-      경로를 찾으세요.
+      etcd는 자체 CA가 서명한 인증서가 있는 클라이언트만 받아들입니다. controlplane에 로그인해 etcd 매니페스트에서
+      경로와 주소를 찾으세요. `-e`는 패턴을 하나씩 추가합니다.
     explanation: >-
       클라이언트인 `etcdctl`에는 이 중 세 파일이 필요합니다. `trusted-ca-file`은 `--cacert`에, `cert-file`은 `--cert`에,
       `key-file`은 `--key`에 지정합니다. `--endpoints`를 생략하면 `127.0.0.1:2379`에 연결합니다. `peer` 파일은 2380번
       포트의 멤버 간 통신에 쓰입니다.
   members:
     title: 멤버 나열하기
-    text: 명령이 짧아지도록 인증서 디렉터리로 이동한 다음, etcd 클러스터의 멤버를 나열하세요.
+    text: >-
+      인증서 디렉터리로 이동한 다음 etcd 클러스터의 멤버를 나열하세요. 이 주소는 기본값이므로 `--endpoints`는 생략할 수
+      있습니다.
     explanation: >-
       각 줄은 멤버 ID로 시작하며, 모든 멤버가 전체 데이터를 저장합니다. 새 멤버와 함께 컨트롤 플레인 노드를 추가하려면
       `kubeadm join`에 `--control-plane`과 `--certificate-key`를 사용합니다. 이 키는 `kubeadm init phase upload-certs

@@ -53,6 +53,12 @@ steps:
       이 파드는 노드에 들어가므로 롤아웃이 완료되었습니다. 제한(`--limits`)은 요청과 달리 실행 중인 컨테이너가 사용할 수
       있는 상한입니다. 컨테이너는 CPU 제한에 도달하면 스로틀링되고, 메모리 제한을 넘으면 강제 종료됩니다. 메모리는
       쉼표로 이어 씁니다(`cpu=100m,memory=64Mi`).
+  sized:
+    title: 매니페스트의 리소스 요청
+    text: 요청과 제한은 매니페스트에도 쓸 수 있습니다. 예제를 읽어 보세요.
+    explanation: >-
+      `resources`는 컨테이너의 필드이므로 `image`와 줄을 맞춥니다. `requests`와 `limits`에는 모두 `cpu`와 `memory`를 쓸
+      수 있습니다. `kubectl set resources`는 같은 필드를 디플로이먼트의 파드 템플릿에 씁니다.
   taint:
     title: 노드에 테인트 설정하기
     text: >-

@@ -47,6 +47,14 @@ steps:
       `Endpoints` 줄에 첫 단계에서 본 파드 주소 2개가 대상 포트 8080과 함께 표시됩니다. 파드가 생기고 사라질 때마다
       쿠버네티스가 이 목록을 갱신합니다. 서비스가 작동하지 않으면 이 줄부터 확인하세요. `kubectl get endpoints menu`도
       같은 주소를 출력합니다.
+  slices:
+    title: 엔드포인트슬라이스 나열하기
+    text: 엔드포인트슬라이스를 나열하고 `menu` 서비스의 것을 찾으세요.
+    hints: >-
+      `kubectl get`에 `endpointslices` 타입을 지정하세요.
+    explanation: >-
+      이름은 서비스 이름으로 시작하며, 주소와 포트는 앞에서 본 것과 같습니다. 한 서비스의 것만 나열하려면
+      `-l kubernetes.io/service-name=menu`를 추가하세요.
   connect:
     title: 이름으로 연결하기
     text: >-
@@ -103,8 +111,8 @@ steps:
   challenge:
     title: '직접 해 보기: 애플리케이션 노출하기'
     text: >-
-      새 `orders` 디플로이먼트의 파드는 5678번 포트에서 수신합니다. 클러스터 안에서 `http://orders`의 80번 포트로
-      접근할 수 있게 하세요.
+      새 `orders` 디플로이먼트의 파드는 5678번 포트에서 수신합니다. 클러스터 안에서는 `http://orders`의 80번
+      포트로, 밖에서는 노드 포트로 접근할 수 있게 하세요.
     explanation: >-
       `kubectl exec visitor -- wget -qO- http://orders`로 확인해 보세요. 서비스가 작동하려면 세 가지가 맞아야
       합니다. 셀렉터가 파드의 레이블과 일치하고, 대상 포트가 애플리케이션의 포트이고, 파드가 준비되어 있어야 합니다.
@@ -114,4 +122,5 @@ expectations:
   orders: 포트가 80인 orders 서비스
   target: 80번 포트를 파드의 포트로 전달
   selector: orders 파드와 일치하는 셀렉터
+  outside: orders 서비스의 노드 포트
   ready: 준비된 파드(몇 초 걸립니다)

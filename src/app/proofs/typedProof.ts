@@ -37,7 +37,7 @@ export function proveTypedScript(
     if (kind !== 'wrong' && (status.kind === 'incomplete' || 'subject' in status))
       problems.push(`The step reports a mistake before "${line}".`);
     const command = typeCommand(cluster, terminal, step, line);
-    transcript.push(`$ ${line}`, ...splitLines(command.output));
+    transcript.push(`$ ${line}`, ...(command.output.match(/.*\n|.+/g) ?? []).map((row) => row.trimEnd()));
     tracker.record(command);
     wait(readingTimeMs);
   }

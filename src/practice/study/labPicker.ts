@@ -123,8 +123,8 @@ export class LabPicker {
       lab.difficulty === 1 &&
       this.model.skillsOf(lab).every((id) => skills.includes(id)) &&
       syllabus.findLabGaps(lab).length === 0;
-    const tutorials = this.model.sources.tutorials();
-    const followUps = course.flatMap((tutorial) => findFollowUp(tutorial, tutorials, this.labs) ?? []);
+    const sources = { ...this.model.sources, labs: () => this.labs };
+    const followUps = course.flatMap((tutorial) => findFollowUp(sources, tutorial) ?? []);
     const taught = [...new Set([...this.labs.filter((lab) => followUps.includes(lab) || isTaught(lab)), ...followUps])];
     if (taught.length > 0) this.labs = taught;
     this.path = new Set(this.labs.map(({ id }) => id));

@@ -1,9 +1,9 @@
 // What to start for one skill, or for `cka-lab test`.
-import { isDomain, type LabOutline } from '../labs/index.ts';
+import { isDomain, type LabOutline, type Syllabus } from '../labs/index.ts';
 import { findLabForSkill } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
 import { buildStudyPlan } from './plan.ts';
-import { isPending, type PlanItem } from './planItems.ts';
+import { findBeginnerSyllabus, isPending, type PlanItem } from './planItems.ts';
 import { listLackingDomains } from './requirements.ts';
 import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
 import { findTest, findTestAmong, findTestInDomain, rankSkillsForTest, shuffleSkills } from './tests.ts';
@@ -17,7 +17,7 @@ export function findNextStep(model: StudyModel, skill: string): SkillStep | unde
   const toStep = (kind: SkillStep['kind'], found?: Omit<SkillStep, 'kind'>): SkillStep | undefined =>
     found && { kind, id: found.id, title: found.title, minutes: found.minutes };
   const tutorial = needsTutorial ? model.sources.tutorials().find(({ skills }) => skills.includes(skill)) : undefined;
-  const test = nextStep === 'test' ? findTest(model, { skill }) : undefined;
+  const test = nextStep === 'test' ? findTest(model, { skill, syllabus: findBeginnerSyllabus(model) }) : undefined;
   return toStep('tutorial', tutorial) ?? toStep('test', test) ?? toStep('lab', findLabForSkill(model, skill));
 }
 
@@ -43,14 +43,23 @@ export const listTestSubjects = ({ skills, sources }: StudyModel): string[] => [
   ...new Set([...skills.values()].map(({ domain }) => domain)),
 ];
 
-function findRequestedTest(model: StudyModel, { subject, seed }: TestRequest): TaskOutline | undefined {
+function findRequestedTest(model: StudyModel, request: TestRequest, syllabus?: Syllabus): TaskOutline | undefined {
+  const { subject, seed } = request;
+  const search = { seed, syllabus };
   if (subject === undefined) {
     const [lacking] = seed === undefined ? listLackingDomains(model) : [];
-    const skills = seed === undefined ? rankSkillsForTest(model) : shuffleSkills(model, seed);
-    return (lacking && findTestInDomain(model, lacking)) ?? findTestAmong(model, skills, { seed })?.task;
+    const ranked = seed === undefined ? rankSkillsForTest(model) : shuffleSkills(model, seed);
+    const skills = ranked.filter(({ id }) => !syllabus || model.progressOf(id).state !== 'not-started');
+    return (lacking && findTestInDomain(model, lacking, search, skills)) ?? findTestAmong(model, skills, search)?.task;
   }
-  if (isDomain(subject)) return findTestInDomain(model, subject, { seed });
-  return findTest(model, model.skills.has(subject) ? { skill: subject, seed } : { family: subject, seed });
+  if (isDomain(subject)) return findTestInDomain(model, subject, search);
+  return findTest(model, { ...search, ...(model.skills.has(subject) ? { skill: subject } : { family: subject }) });
+}
+
+/** A beginner who asks for a test gets one that the tutorials have covered, if there is one. A seed draws the same for all. */
+function drawTest(model: StudyModel, request: TestRequest): TaskOutline | undefined {
+  const syllabus = request.seed === undefined ? findBeginnerSyllabus(model) : undefined;
+  return (syllabus && findRequestedTest(model, request, syllabus)) ?? findRequestedTest(model, request);
 }
 
 /** Without a subject or a seed, it is the first test on today's list. Undefined if nothing tests the subject. */
@@ -68,7 +77,7 @@ export function chooseTest(model: StudyModel, request: TestRequest): TestChoice 
             one.id !== model.progress.opened?.lab,
         )
       : undefined;
-  const task = item ? model.findOutline(item.id) : (named ?? findRequestedTest(model, request));
+  const task = item ? model.findOutline(item.id) : (named ?? drawTest(model, request));
   if (!task) return undefined;
   const isEvidence = !model.history.isRecent(task, model.now) && task.id !== model.progress.opened?.lab;
   return { task, isEvidence, isPractice: !isEvidence && !item && (named ?? seed) !== undefined, ...(item && { item }) };

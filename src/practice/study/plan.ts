@@ -7,8 +7,8 @@ import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
 import {
+  findBeginnerSyllabus,
   isPending,
-  isTaughtTask,
   listNeededTutorials,
   planDrillRound,
   planIncident,
@@ -130,26 +130,27 @@ class DayList {
 
   /**
    * Adds a test for each domain that the estimate lacks, and the first of them even if no time is left. A beginner gets one
-   * a day, and only on skills that they have learned, the main one also in a lab. It is never an incident.
+   * a day, and only on skills that they have learned, the main one also in a lab. It waits until a task fits the syllabus.
    */
-  addLackingTests(isBeginner: boolean, kept: readonly PlanItem[] = []): void {
+  addLackingTests(kept: readonly PlanItem[] = []): void {
     const { model } = this;
     const domains = listLackingDomains(model);
     const planned = kept.filter(({ cause }) => cause.kind === 'missing-domain');
     this.items.push(...planned.filter((item) => domains.some((domain) => domain === item.domain) && !this.has(item)));
     if (planned.length > 0 || domains.length === 0) return;
+    const syllabus = findBeginnerSyllabus(model);
+    const isBeginner = syllabus !== undefined;
     const isLearned = (id: string): boolean =>
       model.tutorialResults.some(({ skills, at }) => skills.includes(id) && at < model.dayStart);
-    const accepts = ({ id, skills = [], faults }: TaskOutline): boolean =>
-      !isBeginner || (!faults && skills.every(isLearned) && isTaughtTask(model, id));
+    const accepts = ({ skills = [] }: TaskOutline): boolean => !isBeginner || skills.every(isLearned);
     const skills = rankSkillsForTest(model).filter(
       (skill) => !isBeginner || (isLearned(skill.id) && explainDueTest(model, skill)),
     );
     let count = 0;
     for (const domain of domains) {
-      const task = findTestInDomain(model, domain, { accepts }, skills);
-      if (!task || model.history.isRecent(task, model.dayStart) || (count > 0 && (isBeginner || !this.fits(task))))
-        continue;
+      if (isBeginner && count > 0) return;
+      const task = findTestInDomain(model, domain, { accepts, syllabus }, skills);
+      if (!task || model.history.isRecent(task, model.dayStart) || (count > 0 && !this.fits(task))) continue;
       this.addTask(task, 'test', explain({ kind: 'missing-domain', domain }));
       count += 1;
     }
@@ -196,8 +197,10 @@ class DayList {
       course.push(tutorial);
     }
     if (!isBeginner || tutorials.length === 0) return;
-    this.course = course;
-    this.picker.keepTo(course.length > 0 ? course : tutorials.slice(0, 1));
+    // The drills and the lab of a tutorial also rely on all earlier ones.
+    const nextOrder = tutorials.find((tutorial) => !course.includes(tutorial))?.order ?? Number.POSITIVE_INFINITY;
+    this.course = course.filter(({ order }) => order < nextOrder);
+    this.picker.keepTo(this.course.length > 0 ? this.course : tutorials.slice(0, 1));
   }
 
   addDrillRound(): void {
@@ -308,7 +311,7 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
   const kept = earlierModel?.progress.exams.length === model.progress.exams.length ? earlier : undefined;
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacement) list.addPlacementTest();
-  else list.addLackingTests(calendar.experience === 'new' && tutorials.length > 0, kept);
+  else list.addLackingTests(kept);
   list.addCopiedLabs();
   if (!mockExam && !needsPlacement && startsWithLab(model)) list.addFirstLab(kept);
   list.addSmallerSteps();

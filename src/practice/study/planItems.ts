@@ -6,9 +6,7 @@ import {
   type DrillGroup,
   type ExamDomain,
   formatIncidentId,
-  generateTask,
   incidentMinutes,
-  parseGeneratedId,
   parseIncidentId,
   Syllabus,
   type Tutorial,
@@ -57,16 +55,13 @@ export function listNeededTutorials(model: StudyModel): Tutorial[] {
   });
 }
 
-/** What the user has typed in the tutorials that they finished before today. */
-const buildSyllabus = ({ sources, tutorialResults, dayStart }: StudyModel): Syllabus =>
-  new Syllabus(
+/** What the tutorials had taught a beginner before today. Undefined for a user who is not taking all tutorials. */
+export function findBeginnerSyllabus(model: StudyModel): Syllabus | undefined {
+  const { progress, sources, tutorialResults, dayStart } = model;
+  if (progress.goal?.experience !== 'new' || listNeededTutorials(model).length === 0) return undefined;
+  return new Syllabus(
     sources.tutorials().filter(({ id }) => tutorialResults.some((one) => one.id === id && one.at < dayStart)),
   );
-
-/** False for a built-in generated task that needs more than the user's tutorials have taught. */
-export function isTaughtTask(model: StudyModel, id: string): boolean {
-  const options = model.sources.generatedTasks ? undefined : parseGeneratedId(id);
-  return !options || buildSyllabus(model).findLabGaps(generateTask(options)).length === 0;
 }
 
 export const planTutorial = ({ id, title, minutes, summary }: Tutorial): PlanItem => ({
@@ -173,9 +168,9 @@ export function planSmallerSteps(model: StudyModel, stuck: StuckSkill): PlanItem
   const readAt = page && model.progress.readPages?.[page.id];
   const isRead = readAt !== undefined && (readAt >= stuck.at || model.daysSince(readAt) === 0);
   const lastRunOf = ({ id }: Drill): number => model.drillResults.findLast((result) => result.id === id)?.at ?? 0;
-  const isBeginner = model.progress.goal?.experience === 'new' && listNeededTutorials(model).length > 0;
+  const syllabus = findBeginnerSyllabus(model);
   const related = rankBySkills(model.sources.drills().filter(worksOffline), skills).filter(
-    (candidate) => !isBeginner || buildSyllabus(model).findDrillGaps(candidate).length === 0,
+    (candidate) => !syllabus || syllabus.findDrillGaps(candidate).length === 0,
   );
   const closest = related.filter((candidate) => candidate.skills[0] === stuck.skill.id);
   const drill = maxBy(closest.length > 0 ? closest : related, (candidate) => -lastRunOf(candidate));

@@ -4,6 +4,7 @@ import {
   type DocsPage,
   type Drill,
   type ExamPlan,
+  generateTask,
   type IncidentCatalog,
   type Lab,
   type LabOutline,
@@ -30,6 +31,8 @@ export interface GeneratedTaskSource {
   families: readonly { id: string; skills: readonly string[] }[];
   /** Undefined if the ID is not that of a generated task. */
   outline(id: string): TaskOutline | undefined;
+  /** The whole task. A source that has only outlines omits it. */
+  build?(id: string): Lab | undefined;
 }
 
 /** A `SessionStore` provides all of these. */
@@ -50,6 +53,7 @@ export interface StudySources {
 
 /** A search for a test draws hundreds of tasks, and the model is rebuilt for every screen. */
 const generatedCache = new Map<string, TaskOutline>();
+const builtCache = new Map<string, Lab>();
 
 const builtInTasks: GeneratedTaskSource = {
   get families() {
@@ -59,6 +63,11 @@ const builtInTasks: GeneratedTaskSource = {
     const options = generatedCache.has(id) ? undefined : parseGeneratedId(id);
     if (options) generatedCache.set(id, outlineGeneratedTask(options));
     return generatedCache.get(id);
+  },
+  build(id) {
+    const options = builtCache.has(id) ? undefined : parseGeneratedId(id);
+    if (options) builtCache.set(id, generateTask(options));
+    return builtCache.get(id);
   },
 };
 

@@ -1,6 +1,12 @@
 // Chooses tests: which skill needs one, and which generated task or incident tests it.
 import { fnv32, seededInt } from '#lib/sim/index.ts';
-import { type ExamDomain, formatGeneratedId, formatIncidentId, type IncidentOptions } from '../labs/index.ts';
+import {
+  type ExamDomain,
+  formatGeneratedId,
+  formatIncidentId,
+  type IncidentOptions,
+  type Syllabus,
+} from '../labs/index.ts';
 import { maxIncidentSeed } from '../labs/incidents/id.ts';
 import { never } from './history.ts';
 import type { StudyModel } from './model.ts';
@@ -15,10 +21,12 @@ interface TestSearch {
   /** Draws the same task for every user. */
   seed?: number | undefined;
   accepts?(task: TaskOutline): boolean;
+  /** Limits the search to generated tasks that need nothing else. */
+  syllabus?: Syllabus | undefined;
 }
 
-/** The number of seeds that a search tries for a test, and for any new incident. */
-const searchLength = { test: 400, incident: 24 };
+/** The number of seeds that a search tries for a test and for any new incident, and of tasks that it builds. */
+const searchLength = { test: 400, incident: 24, built: 8 };
 
 /** The first incident with new faults among a fixed series, so that the choice stays the same until it is done. */
 export function findUnseenIncident(model: StudyModel, { seed, ...options }: IncidentOptions): TaskOutline | undefined {
@@ -30,11 +38,13 @@ export function findUnseenIncident(model: StudyModel, { seed, ...options }: Inci
 }
 
 /** Tasks at exam level. An incident with one fault is at that level, and tests only a troubleshooting skill. */
-function* listCandidates(model: StudyModel, { skill, family, seed, accepts }: TestSearch): Generator<TaskOutline> {
+function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskOutline> {
+  const { skill, family, seed, accepts, syllabus } = search;
   const families = generatedTasksOf(model.sources).families.filter(
     ({ id, skills }) => id === family || skills.some((own) => own === skill),
   );
   const hasIncidents =
+    !syllabus &&
     model.skills.get(skill ?? '')?.domain === 'troubleshooting' &&
     model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
   // The seeds follow the week, so that today's list stays the same and a shape returns with other names.
@@ -51,6 +61,17 @@ function* listCandidates(model: StudyModel, { skill, family, seed, accepts }: Te
   }
 }
 
+/** Building a task takes milliseconds, so only the first few shapes are compared with the syllabus. */
+function* listTaughtCandidates(model: StudyModel, search: TestSearch, syllabus: Syllabus): Generator<TaskOutline> {
+  const shapes = new Set<string | undefined>();
+  for (const task of listCandidates(model, search)) {
+    if (shapes.has(task.shape) || task.skills?.some((id) => model.progressOf(id).state === 'not-started')) continue;
+    const lab = generatedTasksOf(model.sources).build?.(task.id);
+    if (!lab || syllabus.findLabGaps(lab).length === 0) yield task;
+    if (shapes.add(task.shape).size === searchLength.built) return;
+  }
+}
+
 /**
  * Prefers a new task, then one whose main skill it is, and then the goal that the user has met least. If no task is new,
  * it is the one that was met longest ago.
@@ -58,7 +79,8 @@ function* listCandidates(model: StudyModel, { skill, family, seed, accepts }: Te
 export function findTest(model: StudyModel, search: TestSearch): TaskOutline | undefined {
   const { history } = model;
   let best: { task: TaskOutline; ranks: number[] } | undefined;
-  for (const task of listCandidates(model, search)) {
+  const { syllabus } = search;
+  for (const task of syllabus ? listTaughtCandidates(model, search, syllabus) : listCandidates(model, search)) {
     const position = Number(search.skill !== undefined && task.skills?.[0] !== search.skill);
     const ranks =
       search.seed === undefined

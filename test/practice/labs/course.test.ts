@@ -2,30 +2,63 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { commandsOf, findFollowUp, Syllabus } from '#practice/labs/index.ts';
-import { readDrills, readLabs, readSkills, readTutorials } from '#app/content/labs.ts';
+import { readDrills, readIncidentCatalog, readLabs, readSkills, readTutorials } from '#app/content/labs.ts';
 import { loadLanguages } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';
 
 const tutorials = readTutorials();
 
-it('finds the kinds, commands, flags, output formats and selector operators that were not typed', () => {
+describe('the syllabus', () => {
   const [first] = tutorials;
   if (!first) throw new Error('there are no tutorials');
-  const step = {
-    ...first.steps[0],
-    text: '`--now`',
-    solution: 'kubectl get pods -n a -o wide -l a=b\nkubectl logs web',
+  const solution = `kubectl get pods -n a -o wide -l a=b
+kubectl logs web | grep error
+kubectl create deployment web --image=nginx
+kubectl replace --force -f t/applied.yaml
+kubectl drain node01
+kubectl edit pod web
+cat t/shown.yaml`;
+  const files = {
+    't/applied.yaml': 'kind: Pod\nspec:\n  hostNetwork: true\n',
+    't/shown.yaml': 'spec:\n  containers:\n  - ports: [{containerPort: 80}]\n',
   };
-  const syllabus = new Syllabus([{ ...first, steps: [step] }]);
-  const findGaps = (line: string): string[] => syllabus.findDrillGaps({ solution: [line], also: [] });
-  expect(findGaps('k logs web -n b | grep -i error')).toEqual([]);
-  expect(findGaps("k get po -oname -l 'a!=b'")).toEqual(['kubectl -o:name', 'kubectl !=']);
-  expect(findGaps("ssh node01 'sudo journalctl -n 5'")).toEqual(['journalctl', 'journalctl -n']);
-  expect(findGaps('k delete po web --now')).toEqual(['kubectl delete', 'kubectl --now']);
-  expect(findGaps('k get sts; vim a.yaml')).toEqual(['StatefulSet', 'vim']);
-  expect(syllabus.findLabGaps({ solution: 'cat <<EOF\nkind: Job\nEOF\nkubectl wait job a', also: {} })).toEqual([
-    'Job',
-  ]);
+  const step = { ...first.steps[0], text: 'A Pod has `--now`.', explanation: '', solution };
+  const syllabus = new Syllabus([{ ...first, files, steps: [step] }]);
+  const lab = { task: '', solution: '', files: {}, prepare: [] };
+
+  it.each([
+    ['k logs web -n b | grep WARN', []],
+    ['k logs web | grep -i error | tail -n 3', ['grep -i', 'tail']],
+    ["k get po -oname -l 'a!=b'", ['kubectl -o:name', 'selector !=']],
+    ["ssh node01 'sudo journalctl -n 5'", ['journalctl', 'journalctl -n']],
+    ['k delete po web --now', ['kubectl delete', 'kubectl delete --now']],
+    ['k drain node02 --force', ['kubectl drain --force']],
+    ['k get sts; vim a.yaml', ['StatefulSet', 'vim']],
+    ['cat <<EOF\nkind: Job\nEOF\nkubectl wait job a', ['Job']],
+    ['spec:\n  replicas: 2\n  minReadySeconds: 5\n  hostNetwork: true', ['spec.minReadySeconds', 'spec.hostNetwork']],
+    ['metadata:\n  labels:\n    a: b\nspec:\n  containers:\n  - ports:\n    - name: http', ['ports.name']],
+    [`kubectl patch pod web -p '{"spec":{"selector":{"a":"b"},"dnsPolicy":"None"}}'`, ['spec.dnsPolicy']],
+    [`kubectl patch pod web -p '[{"op":"add","path":"/spec/containers/0/tty","value":true}]'`, ['containers.tty']],
+  ])('finds what is untaught in %j', (script, gaps) => {
+    expect(syllabus.findLabGaps({ ...lab, solution: script })).toEqual(gaps);
+  });
+
+  it('finds untaught terms in the task', () => {
+    const task = 'Read the log of the init container. Do not change the Pods or their PodDisruptionBudget.';
+    expect(syllabus.findLabGaps({ ...lab, task })).toEqual(['"init container"', '"PodDisruptionBudget"']);
+  });
+
+  it('accepts a field that the setup has in the same place', () => {
+    const setup = { 'a.yaml': 'spec:\n  paused: true\n  containers:\n  - ports:\n    - name: web\n' };
+    const patch = 'spec:\n  paused: false\n  ports:\n  - name: web';
+    expect(syllabus.findLabGaps({ ...lab, files: setup, solution: patch })).toEqual(['spec.ports', 'ports.name']);
+  });
+
+  it('finds the fields of the file that a drill edits, whichever solution is used', () => {
+    const edited = { 'a.yaml': 'spec:\n  containers:\n  - resources: {limits: {cpu: 1}}' };
+    const drill = { ...lab, goal: '', solution: ['vim a.yaml'], also: [['cp b.yaml a.yaml']], edited };
+    expect(syllabus.findDrillGaps(drill)).toEqual(['containers.resources', 'resources.limits']);
+  });
 });
 
 describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s', (id, tutorial) => {
@@ -52,13 +85,13 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
     expect(JSON.stringify([steps, tutorial.expectations, translated]).match(/Ctrl-G.{0,9}|\bF\d\b/g)).toBeNull();
   });
 
-  it('is followed by drills and a lab that need only what the user has typed so far', () => {
+  it('is followed by drills and an easy lab that need only what has been taught so far', () => {
     const syllabus = new Syllabus(tutorials.filter(({ order }) => order <= tutorial.order));
     const gaps = readDrills()
       .filter((drill) => tutorial.drills.includes(drill.id))
       .flatMap((drill) => syllabus.findDrillGaps(drill).map((gap) => `${drill.id}: ${gap}`));
-    const lab = findFollowUp(tutorial, tutorials, readLabs());
-    expect([gaps, lab && syllabus.findLabGaps(lab)]).toEqual([[], []]);
+    const lab = findFollowUp({ tutorials: readTutorials, labs: readLabs, incidents: readIncidentCatalog }, tutorial);
+    expect([gaps, lab && syllabus.findLabGaps(lab), lab?.difficulty]).toEqual([[], [], 1]);
   });
 
   it('asks for an editor only after the tutorial on it', () => {

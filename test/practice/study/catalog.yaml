@@ -455,7 +455,7 @@ tutorials:
   - {id: configuration, title: ConfigMaps and Secrets, minutes: 12, skills: [configmaps, secrets], drills: [dr-cm-literal, dr-cm-file-key, dr-secret-generic, dr-secret-decode, dr-set-env-from-cm], lab: wl-config-env-and-files}
   - {id: scheduling, title: Scheduling, minutes: 12, skills: [pod-placement, resources, taints], drills: [dr-label-node, dr-node-selector, dr-set-resources, dr-taint-node, dr-untaint-node, dr-edit-toleration]}
   - {id: storage, title: Persistent storage, minutes: 12, skills: [persistent-volumes, storage-classes, volumes, reclaim-policies], drills: [dr-pvc-bind, dr-pv-reclaim, dr-storageclass-default, dr-edit-emptydir]}
-  - {id: rbac, title: Access control with RBAC, minutes: 10, skills: [rbac, service-accounts], drills: [dr-role, dr-rolebinding-sa, dr-can-i, dr-clusterrole, dr-rolebinding-clusterrole]}
+  - {id: rbac, title: Access control with RBAC, minutes: 10, skills: [rbac, service-accounts], drills: [dr-role, dr-rolebinding-sa, dr-can-i, dr-clusterrole, dr-rolebinding-clusterrole], lab: ca-rbac-sa-deployer}
   - {id: node, title: Inside a node, minutes: 12, skills: [kubelet, crictl, static-pods], drills: [dr-crictl-id, dr-journal-lines, dr-unit-enable, dr-ps-flag, dr-log-path], lab: ts-kubelet-stopped}
   - {id: troubleshooting, title: A method for troubleshooting, minutes: 15, skills: [pod-failures, service-failures, container-logs, inspect-resources], drills: [dr-events-warn, dr-logs-previous, dr-set-image, dr-set-env, dr-set-selector]}
 exams:

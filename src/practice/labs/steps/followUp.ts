@@ -1,19 +1,41 @@
-// Finds the lab that follows a tutorial. Where no written lab fits, the tutorial names a goal of a generated task.
+// Finds the lab that follows a tutorial. Where no written lab fits, the tutorial names a goal or a fault to generate one.
 import { findGoal } from '../generated/goalSeeds.ts';
 import { parseGeneratedId } from '../generated/id.ts';
 import { generateTask } from '../generated/index.ts';
+import { generateIncident, outlineIncident } from '../incidents/generate.ts';
+import type { IncidentCatalog } from '../incidents/types.ts';
 import type { Lab } from '../lab.ts';
 import { Syllabus } from './syllabus.ts';
 import type { Tutorial } from './tutorial.ts';
 
+interface FollowUpSources {
+  tutorials(): readonly Tutorial[];
+  labs(): readonly Lab[];
+  incidents(): IncidentCatalog;
+}
+
 const maxSeeds = 300;
 
-/** Returns the first task of level 1 with the goal `FAMILY/GOAL` that needs nothing beyond the syllabus. */
-function findTaughtTask(name: string, syllabus: Syllabus): Lab | undefined {
-  const [family, goal] = name.split('/');
-  for (let seed = 0; seed < maxSeeds; seed++) {
+/** Returns the task of level 1 that the seed draws, if it matches `FAMILY/GOAL` or `incident/FAULT`. */
+function drawNamedTask(sources: FollowUpSources, name: string, seed: number): Lab | undefined {
+  const [family, subject = ''] = name.split('/');
+  if (family !== 'incident') {
     const options = parseGeneratedId(`${family}-1-${seed}`);
-    const task = options && findGoal(options).id === goal ? generateTask(options) : undefined;
+    return options && findGoal(options).id === subject ? generateTask(options) : undefined;
+  }
+  const catalog = sources.incidents();
+  const fault = catalog.faults.find(({ id }) => id === subject);
+  const options = fault && ({ level: 1, layer: fault.layer, seed } as const);
+  return options && outlineIncident(catalog, options)?.faults.includes(subject)
+    ? generateIncident(catalog, options)
+    : undefined;
+}
+
+/** Returns the first task that needs nothing beyond the tutorial and the earlier ones. */
+function findTaughtTask(sources: FollowUpSources, tutorial: Tutorial): Lab | undefined {
+  const syllabus = new Syllabus(sources.tutorials().filter(({ order }) => order <= tutorial.order));
+  for (let seed = 0; seed < maxSeeds; seed++) {
+    const task = drawNamedTask(sources, tutorial.lab, seed);
     if (task && syllabus.findLabGaps(task).length === 0) return task;
   }
   return undefined;
@@ -22,15 +44,8 @@ function findTaughtTask(name: string, syllabus: Syllabus): Lab | undefined {
 /** The study model is rebuilt for every screen. */
 const generatedTasks = new WeakMap<Tutorial, Lab | undefined>();
 
-export function findFollowUp(
-  tutorial: Tutorial,
-  tutorials: readonly Tutorial[],
-  labs: readonly Lab[],
-): Lab | undefined {
-  if (!tutorial.lab.includes('/')) return labs.find(({ id }) => id === tutorial.lab);
-  if (!generatedTasks.has(tutorial)) {
-    const syllabus = new Syllabus(tutorials.filter(({ order }) => order <= tutorial.order));
-    generatedTasks.set(tutorial, findTaughtTask(tutorial.lab, syllabus));
-  }
+export function findFollowUp(sources: FollowUpSources, tutorial: Tutorial): Lab | undefined {
+  if (!tutorial.lab.includes('/')) return sources.labs().find(({ id }) => id === tutorial.lab);
+  if (!generatedTasks.has(tutorial)) generatedTasks.set(tutorial, findTaughtTask(sources, tutorial));
   return generatedTasks.get(tutorial);
 }

@@ -79,7 +79,7 @@ export function tutorialFields(checks: JsonSchema): Record<string, JsonSchema> {
     order: { type: 'integer', minimum: 1, description: 'The position in the list of tutorials' },
     summary: text('One sentence on what the tutorial teaches'),
     drills: list('The IDs of the drills that practice the commands'),
-    lab: text('The ID of the easiest lab on the topic, or FAMILY/GOAL for a generated task of level 1'),
+    lab: text('The ID of the easiest lab on the topic, or FAMILY/GOAL or incident/FAULT for a task of level 1'),
     cleanup: list('Commands that delete the objects of the tutorial when it is finished'),
     reset: list('Commands that run before `cleanup` when a step is restored, to undo what only a step would undo'),
     movedSteps: map('For each step that has left the tutorial, the step at which to resume', 'The ID of a step'),

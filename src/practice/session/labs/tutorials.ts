@@ -104,7 +104,7 @@ export class TutorialRunner {
 
   /** Returns the lab or the generated task that is offered after the tutorial. */
   followUp(tutorial: Tutorial): Lab | undefined {
-    return findFollowUp(tutorial, this.store.tutorials(), this.store.labs());
+    return findFollowUp(this.store, tutorial);
   }
 
   /** The state of the tutorial that was opened last. */

@@ -6,7 +6,8 @@ spec:
     - name: app
       image: nginx:1.27
       volumeMounts:
-        - {name: login, mountPath: /etc/db}
+        - {name: login, mountPath: /etc/db, readOnly: true}
+        - {name: settings, mountPath: /etc/portal}
   volumes:
-    - name: login
-      secret: {secretName: db-login}
+    - {name: login, secret: {secretName: db-login}}
+    - {name: settings, configMap: {name: portal-settings}}

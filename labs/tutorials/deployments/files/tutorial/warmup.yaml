@@ -8,3 +8,5 @@ spec:
       readinessProbe:
         exec: {command: [cat, /tmp/ready]}
         periodSeconds: 2
+      livenessProbe:
+        httpGet: {path: /, port: 80}
