@@ -1435,6 +1435,7 @@ tutorial:
   derivedHint:
     demonstration: 'Type {commands} with the arguments that are shown. Tab completes a name, and ↑ recalls a command so that you can correct it.'
     challenge: 'One solution uses {commands}. Go back through the earlier steps for examples.'
+    edit: 'Add the lines with `+`, and remove those with `-`. In vim, Esc and `u` undo a change, and `:wq` saves and quits.'
     wait: No command is needed. The step completes as time passes, and you can skip the wait.
   notRestored: Other changes to the sandbox cluster prevented a full restore. Use Why to find them, or restart the tutorial on a new cluster.
   list:
@@ -1447,8 +1448,9 @@ tutorial:
   finished:
     cleaned: The objects of this tutorial have been deleted from your sandbox cluster.
   waiting: 'Waiting for: {what}.'
+  stalled: 'Waiting has not helped. See why (Ctrl-G y) or restore the step (Ctrl-G r).'
   broken: 'Something failed. Try again, or see why (Ctrl-G y) or restore (Ctrl-G r).'
-  confirmRestore: 'Reset the tutorial''s objects and files to the start of this step? Your other work is kept.'
+  confirmRestore: 'Restore this step? Your edits to the tutorial''s objects and files are discarded. Your other work is kept.'
   confirmSkip: 'Skip this step? It is completed for you.'
 # The exam screens.
 exam:

@@ -151,7 +151,7 @@ steps:
     title: Read the mounted file
     text: >-
       Create the Pod `db-client` from that manifest, and wait a few seconds for it to start. Then print the password
-      from the file in its container.
+      from the file in its container. The file is `tutorial/db-client.yaml`.
     hints:
       - Apply `tutorial/db-client.yaml`. The file is `/etc/db/password`.
     solution: |-
@@ -172,21 +172,31 @@ steps:
   - id: challenge
     title: 'Your turn: pass a Secret to an application'
     text: >-
-      Create a Secret named `portal-api` with the key `TOKEN` and the value `abc123`. Make the Deployment `portal` get the
-      environment variable `TOKEN` from this Secret.
+      Create a Secret named `portal-api` with the key `TOKEN` and the value `abc123`. Make the Deployment `portal` get
+      the environment variable `TOKEN` from this Secret. Then print the variable in its container.
     challenge: true
     solution: |-
       kubectl create secret generic portal-api --from-literal=TOKEN=abc123
       kubectl set env deployment portal --from=secret/portal-api
+      kubectl exec deploy/portal -- printenv TOKEN
+    output: ['^(TOKEN=)?abc123$']
     remove: kubectl delete secret portal-api
     also:
       env-file: |-
         echo TOKEN=abc123 > api.env && kubectl create secret generic portal-api --from-env-file=api.env
         kubectl patch deployment portal -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","envFrom":[{"secretRef":{"name":"portal-api"}}]}]}}}}'
+        kubectl exec deploy/portal -- env
     wrong:
       literal: |-
         kubectl create secret generic portal-api --from-literal=TOKEN=abc123
         kubectl set env deployment portal TOKEN=abc123
+        kubectl exec deploy/portal -- printenv TOKEN
+      not-restarted: |-
+        kubectl create secret generic portal-api --from-literal=TOKEN=abc
+        kubectl set env deployment portal --from=secret/portal-api
+        kubectl delete secret portal-api
+        kubectl create secret generic portal-api --from-literal=TOKEN=abc123
+        kubectl exec deploy/portal -- printenv TOKEN
     eventually: [available]
     checks:
       - kind: object
@@ -207,8 +217,8 @@ steps:
             expect: reference
           - *available
     explanation: >-
-      Check the result with `kubectl exec deploy/portal -- printenv TOKEN`. If a variable refers to a Secret or key that
-      does not exist, the Pod does not start, and has the status `CreateContainerConfigError`.
+      The new Pod has the value. If you change the Secret later, the Pod must be restarted again. If a variable refers
+      to a Secret or key that does not exist, the Pod does not start, and has the status `CreateContainerConfigError`.
 expectations:
   blue: ConfigMap portal-settings with COLOR=blue
   env: a variable from the ConfigMap in Deployment portal

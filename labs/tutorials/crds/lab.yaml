@@ -32,7 +32,8 @@ steps:
     output: ['^nodes$', '(?<![\s\S])(?![\s\S]*^pods$)']
     explanation: >-
       Each full name has the form `PLURAL.GROUP`. One of them is `customresourcedefinitions`. A CustomResourceDefinition
-      (CRD) adds a type to this list. The Gateway API is installed in this way.
+      (CRD) adds a type to this list. The Gateway API is installed in this way. Scroll up with Shift-↑ to see the whole
+      output.
   - id: unknown
     title: An unknown kind
     text: >-
@@ -61,7 +62,7 @@ steps:
     explanation: >-
       The name of a CRD must be `PLURAL.GROUP`. `scope` is `Namespaced` or `Cluster`. Each version has a schema, which
       lists the fields with their types and rules. Objects are saved in the one version that has `storage: true`.
-      Objects of the new kind are called custom resources.
+      Objects of the new kind are called custom resources. Scroll up with Shift-↑ to see the whole output.
   - id: explain
     title: Read its documentation
     text: kubectl treats the new kind like a built-in one. Print the documentation of the field `spec.keep` of a Backup.
@@ -87,6 +88,7 @@ steps:
     title: Create a custom resource
     text: >-
       Correct the manifest and create the Backup. Then list the Backups. Predict the result: will anything be backed up?
+      The file is `tutorial/backup.yaml`.
     hints:
       - Set `keep` to a number from 1 to 30, apply the file, and run `kubectl get backups`.
     solution: |-

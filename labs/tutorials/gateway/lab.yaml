@@ -76,7 +76,8 @@ steps:
     explanation: >-
       `parentRefs` names the Gateway, and `hostnames` the hosts. In each rule, `matches` selects requests, and
       `backendRefs` names a Service and its port. A path has the type `PathPrefix` or `Exact`, and a match can also test
-      `headers`. A rule without `matches` matches every request, but the most specific rule wins.
+      `headers`. A rule without `matches` matches every request, but the most specific rule wins. Scroll up with Shift-↑
+      to see the whole output.
   - id: request
     title: Test the route
     text: Send a request for the host `app.example` to `172.30.1.200`, with a path that reaches the Service `green`.
@@ -101,7 +102,7 @@ steps:
     output: ['pubilc']
     explanation: >-
       There is no status at all, so no controller has processed this route. Look at `Parent Refs`: the name of the
-      Gateway is misspelled. The API server does not check references.
+      Gateway is misspelled. The API server does not check references. Scroll up with Shift-↑ to see the whole output.
   - id: attach
     title: Fix the parent
     text: Attach `news` to the Gateway `public`, and describe the route again.
@@ -121,7 +122,7 @@ steps:
     explanation: >-
       The status now has two conditions. `Accepted` is `True`, so the route is attached. `ResolvedRefs` is `False`, with
       the reason `BackendNotFound`. To patch a kind from an add-on instead of editing it, add `--type=merge`. Such a
-      patch replaces each list as a whole.
+      patch replaces each list as a whole. Scroll up with Shift-↑ to see the whole output.
   - id: backend
     title: Fix the backend
     text: >-
@@ -139,7 +140,7 @@ steps:
     title: Split the traffic
     text: >-
       A rule can have several `backendRefs`, each with a `weight`. Change the last rule of the route `app`, so that it
-      sends 80% of its requests to `blue` and 20% to `green`.
+      sends 80% of its requests to `blue` and 20% to `green`. The file is `tutorial/app-route.yaml`.
     hints:
       - >-
         In `tutorial/app-route.yaml`, add `weight: 80` to `blue`, and a second entry for `green` with `weight: 20`.

@@ -34,7 +34,7 @@ steps:
       the default namespace.
     hints:
       - List the Services in all namespaces with `-A`.
-    solution: kubectl get services -A
+    solution: kubectl get services -A | grep LoadBalancer
     output: ['172\.30\.1\.200']
     explanation: >-
       The address is `172.30.1.200`. All sites share it, so their own Services, such as `shop` and `cart`, can have the

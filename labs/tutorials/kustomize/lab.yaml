@@ -53,7 +53,7 @@ steps:
     explanation: >-
       The path in `resources` is relative to this file. `namespace`, `namePrefix`, and `labels` apply to all objects,
       and `includeTemplates` also labels the Pods. `replicas` selects a workload by its name in the base. `images`
-      selects by the name of the image, not of the container.
+      selects by the name of the image, not of the container. Scroll up with Shift-↑ to see the whole output.
     diagram: |2
              ┌──> dev ───> dev-wiki in wiki-dev
       base ──┤
@@ -87,6 +87,7 @@ steps:
     title: Change the overlay
     text: >-
       Run 2 replicas in the dev environment. Make the change in the overlay, so that the next apply does not undo it.
+      The file is `tutorial/wiki/dev/kustomization.yaml`.
     hints:
       - Change `count` in `tutorial/wiki/dev/kustomization.yaml`, and apply the directory again.
     solution: |-
@@ -114,7 +115,7 @@ steps:
     title: Change the configuration
     text: >-
       In the base, change `THEME` to `dark`, and apply the dev overlay. Changing a ConfigMap normally restarts nothing.
-      Will the Pods get the new value?
+      Will the Pods get the new value? The file is `tutorial/wiki/base/kustomization.yaml`.
     hints:
       - Edit `literals` in `tutorial/wiki/base/kustomization.yaml`. Apply `tutorial/wiki/dev`, not the base.
     solution: |-
@@ -145,7 +146,8 @@ steps:
       [{path: memory.yaml}]`.
   - id: patched
     title: Use the patch
-    text: Add the patch `memory.yaml` to the dev overlay, and apply it.
+    text: >-
+      Add the patch `memory.yaml` to the dev overlay, and apply it. The file is `tutorial/wiki/dev/kustomization.yaml`.
     hints:
       - >-
         Add the line `patches: [{path: memory.yaml}]` to the overlay's `kustomization.yaml`.
@@ -178,7 +180,7 @@ steps:
     title: Break the overlay
     text: >-
       In the dev overlay, replace `includeTemplates` with `includeSelectors`, which also adds the label to selectors.
-      Apply it. Do you expect it to work?
+      Apply it. Do you expect it to work? The file is `tutorial/wiki/dev/kustomization.yaml`.
     hints:
       - Edit the overlay's `kustomization.yaml`, and run `kubectl apply -k` again.
     solution: |-

@@ -91,7 +91,8 @@ steps:
       name the port on which the Pod listens.
   - id: port
     title: Fix the port
-    text: Correct the port in the policy `api-web`, and connect from `web` again.
+    text: >-
+      Correct the port in the policy `api-web`, and connect from `web` again. The file is `tutorial/api-web.yaml`.
     hints:
       - Edit `tutorial/api-web.yaml` and apply it, or use `kubectl edit netpol api-web -n bazaar`.
     solution: |-
@@ -146,7 +147,9 @@ steps:
       - podSelector:             podSelector:
   - id: both
     title: Require both selectors
-    text: Fix the policy `api-audit`, so that it allows only the `scanner` Pods in `audit`.
+    text: >-
+      Fix the policy `api-audit`, so that it allows only the `scanner` Pods in `audit`. The file is
+      `tutorial/api-audit.yaml`.
     hints:
       - In `tutorial/api-audit.yaml`, replace the dash before `podSelector` with a space, and apply the file.
     solution: |-
@@ -199,7 +202,7 @@ steps:
     title: Allow DNS
     text: >-
       Add a second rule to `web-out` that allows port 53 to any destination, with `protocol: UDP` and `protocol: TCP`.
-      Then test again.
+      Then test again. The file is `tutorial/web-out.yaml`.
     hints:
       - >-
         Add an entry without `to` to `egress`: `- ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]`.

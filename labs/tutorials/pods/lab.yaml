@@ -93,14 +93,14 @@ steps:
       a manifest in the exam. It also works with `kubectl create` and `kubectl expose`.
   - id: read
     title: Read the manifest
-    text: Print the file. In YAML, indentation shows which field belongs to which, and a dash starts a list item.
+    text: >-
+      Print the file. In YAML, indentation shows which field belongs to which, and a dash starts a list item. On one
+      line, fields are written as `{a: 1, b: 2}`, and a list as `[a, b]`.
     solution: cat tutorial/blog.yaml
     output: ['^kind: Pod$', '^  name: blog$']
     explanation: >-
-      `apiVersion` and `kind` (at the top) identify the type. `metadata` has the name and the label `run: blog`. `spec`
-      is the desired state: a list of `containers`, each with an `image` and a `name`. Kubernetes fills in `status`, and
-      uses defaults for the fields that you omit. YAML can also put fields on one line, as `{a: 1, b: 2}`, and a list as
-      `[a, b]`.
+      `kind` is the type, and `metadata` has the name and the label `run: blog`. `spec` is the desired state: a list of
+      `containers`, each with an `image`.
   - id: apply
     title: Apply the manifest
     text: >-
@@ -174,8 +174,9 @@ steps:
       +  restartPolicy: Never
     output: ['pod updates may not change fields']
     explanation: >-
-      The error says that `pod updates may not change fields other than` the image and a few others. The lines with `-`
-      and `+` show the rejected change. Most of a Pod's `spec` is immutable: it cannot change after the Pod is created.
+      The lines with `-` and `+` show the rejected change. Most of a Pod's `spec` is immutable: it cannot change after
+      the Pod is created. The error starts with `pod updates may not change fields other than` the image and a few
+      others. Scroll up with Shift-↑ to see that line.
   - id: replace
     title: Replace the Pod
     text: To change an immutable field, delete the Pod and create it again. `replace --force` does both.

@@ -160,16 +160,18 @@ steps:
     prepare:
       - kubectl apply -f tutorial/photos-pv.yaml -f tutorial/photos-pvc.yaml
     solution: |-
-      cat tutorial/photos-*.yaml
+      cat tutorial/photos-pvc.yaml tutorial/photos-pv.yaml
       kubectl get pvc photos
     output: ['^photos +(Pending|Bound)']
     explanation: >-
-      The PVC is `Pending`. It needs a PV with the same class, enough capacity, and its access mode. This PV, a
-      directory on a node (`hostPath`), offers only `ReadWriteOnce`. `ReadWriteMany` and `ReadOnlyMany` allow several
-      nodes, and `ReadWriteOncePod` allows a single Pod.
+      The PVC is `Pending`. It needs a PV with the same class, enough capacity, and its access mode, which is
+      ReadWriteMany (several nodes). This PV, a directory on a node (`hostPath`), offers only `ReadWriteOnce`.
+      `ReadOnlyMany` also allows several nodes, and `ReadWriteOncePod` allows a single Pod.
   - id: mode
     title: Match the access mode
-    text: Change the PVC `photos` so that it binds to the PV. The access mode of a PVC is immutable.
+    text: >-
+      Change the PVC `photos` in `tutorial/photos-pvc.yaml`, so that it binds to the PV, which offers `ReadWriteOnce`.
+      The access mode of a PVC is immutable.
     hints:
       - Edit `tutorial/photos-pvc.yaml`, and use `kubectl replace --force -f`.
     solution: |-

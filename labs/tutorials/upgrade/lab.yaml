@@ -321,7 +321,7 @@ steps:
           - {that: '!isCordoned(object)', expect: uncordoned}
           - {that: 'hasCondition(object, "Ready")', expect: ready}
     explanation: >-
-      Both nodes run the new version. The `shop` Pods were `Pending` during the drain, because this cluster has only one
+      Both nodes run the new version. The shop's Pods were `Pending` during the drain, because this cluster has only one
       worker node. With more nodes, you upgrade one at a time, and the application stays available.
 expectations:
   repository: the repository of the next minor version in kubernetes.list

@@ -75,7 +75,7 @@ steps:
     title: 마운트된 파일 읽기
     text: >-
       이 매니페스트로 `db-client` 파드를 생성하고 시작될 때까지 몇 초 기다리세요. 그다음 컨테이너의 파일에서 비밀번호를
-      출력하세요.
+      출력하세요. 파일은 `tutorial/db-client.yaml`입니다.
     hints: >-
       `tutorial/db-client.yaml`을 적용하세요. 파일은 `/etc/db/password`입니다.
     explanation: >-
@@ -85,10 +85,10 @@ steps:
   challenge:
     title: '직접 해 보기: 애플리케이션에 시크릿 전달하기'
     text: >-
-      키가 `TOKEN`이고 값이 `abc123`인 `portal-api` 시크릿을 생성하세요. `portal` 디플로이먼트가 이 시크릿에서
-      `TOKEN` 환경 변수를 가져오게 하세요.
+      키가 `TOKEN`이고 값이 `abc123`인 `portal-api` 시크릿을 생성하세요. `portal` 디플로이먼트가 이
+      시크릿에서 `TOKEN` 환경 변수를 가져오게 한 다음, 컨테이너에서 그 변수를 출력하세요.
     explanation: >-
-      `kubectl exec deploy/portal -- printenv TOKEN`으로 결과를 확인하세요. 변수가 존재하지 않는 시크릿이나 키를
+      새 파드에 값이 전달되었습니다. 나중에 시크릿을 변경하면 파드를 다시 재시작해야 합니다. 변수가 존재하지 않는 시크릿이나 키를
       참조하면 파드는 시작되지 않고 `CreateContainerConfigError` 상태가 됩니다.
 expectations:
   blue: COLOR=blue인 portal-settings 컨피그맵

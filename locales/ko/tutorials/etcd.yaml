@@ -38,8 +38,9 @@ steps:
     hints: >-
       `/etc/kubernetes/pki/etcd`에서 이전 명령의 `member list`만 바꾸어 실행하세요.
     explanation: >-
-      IS LEADER 열이 `true`인 멤버가 리더입니다. 표가 줄바꿈되면 각 행의 첫 번째 `true` 또는 `false`를 보세요. 리더는
-      과반수의 멤버가 저장한 뒤에야 쓰기를 확정합니다. 이 과반수를 쿼럼이라고 하며, 멤버가 셋이면 둘입니다.
+      IS LEADER 열이 `true`인 멤버가 리더입니다. 표가 줄바꿈되면 각 행의 첫 번째 `true` 또는 `false`를
+      보세요. 리더는 과반수의 멤버가 저장한 뒤에야 쓰기를 확정합니다. 이 과반수를 쿼럼이라고 하며, 멤버가 셋이면 둘입니다. 출력
+      전체는 Shift-↑로 스크롤해 보세요.
   save:
     title: 스냅샷 저장하기
     text: >-

@@ -24,9 +24,10 @@ steps:
       오버레이를 읽어 보세요.
     hints: 그 디렉터리의 `kustomization.yaml`을 `cat`으로 출력하세요.
     explanation: >-
-      `resources`의 경로는 이 파일 기준의 상대 경로입니다. `namespace`, `namePrefix`, `labels`는 모든 오브젝트에
-      적용되고, `includeTemplates`는 파드에도 레이블을 붙입니다. `replicas`는 베이스에서의 이름으로 워크로드를
-      선택합니다. `images`는 컨테이너 이름이 아니라 이미지 이름으로 선택합니다.
+      `resources`의 경로는 이 파일 기준의 상대 경로입니다. `namespace`, `namePrefix`, `labels`는
+      모든 오브젝트에 적용되고, `includeTemplates`는 파드에도 레이블을 붙입니다. `replicas`는 베이스에서의
+      이름으로 워크로드를 선택합니다. `images`는 컨테이너 이름이 아니라 이미지 이름으로 선택합니다. 출력 전체는 Shift-↑로
+      스크롤해 보세요.
   preview:
     title: 오버레이 미리 보기
     text: 오버레이를 적용하지 말고 빌드만 하세요. 디플로이먼트의 이름과 이미지를 예상해 보세요.
@@ -45,7 +46,9 @@ steps:
       내용을 보여 주고, `kubectl delete -k`는 오브젝트를 삭제합니다.
   replicas:
     title: 오버레이 변경하기
-    text: dev 환경에서 레플리카 2개를 실행하세요. 다음 적용 때 되돌려지지 않도록 오버레이에서 변경하세요.
+    text: >-
+      dev 환경에서 레플리카 2개를 실행하세요. 다음 적용 때 되돌려지지 않도록 오버레이에서 변경하세요. 파일은
+      `tutorial/wiki/dev/kustomization.yaml`입니다.
     hints: >-
       `tutorial/wiki/dev/kustomization.yaml`의 `count`를 바꾸고 디렉터리를 다시 적용하세요.
     explanation: 디플로이먼트만 `configured`로 표시됩니다. 베이스는 그대로이므로 다른 환경에는 영향이 없습니다.
@@ -53,7 +56,7 @@ steps:
     title: 설정 변경하기
     text: >-
       베이스에서 `THEME`을 `dark`로 바꾸고 dev 오버레이를 적용하세요. 보통은 컨피그맵을 바꿔도 아무것도 재시작되지
-      않습니다. 파드는 새 값을 받을까요?
+      않습니다. 파드는 새 값을 받을까요? 파일은 `tutorial/wiki/base/kustomization.yaml`입니다.
     hints: >-
       `tutorial/wiki/base/kustomization.yaml`의 `literals`를 편집하세요. 베이스가 아니라 `tutorial/wiki/dev`를
       적용하세요.
@@ -68,7 +71,9 @@ steps:
       필드는 유지됩니다. 패치는 kustomization에 적어야 효과가 있습니다: `patches: [{path: memory.yaml}]`
   patched:
     title: 패치 사용하기
-    text: dev 오버레이에 `memory.yaml` 패치를 추가하고 적용하세요.
+    text: >-
+      dev 오버레이에 `memory.yaml` 패치를 추가하고 적용하세요. 파일은
+      `tutorial/wiki/dev/kustomization.yaml`입니다.
     hints: >-
       오버레이의 `kustomization.yaml`에 `patches: [{path: memory.yaml}]` 줄을 추가하세요.
     explanation: >-
@@ -77,8 +82,8 @@ steps:
   selectors:
     title: 오버레이 고장 내기
     text: >-
-      dev 오버레이에서 `includeTemplates`를 셀렉터에도 레이블을 추가하는 `includeSelectors`로 바꾸고 적용하세요.
-      성공할까요?
+      dev 오버레이에서 `includeTemplates`를 셀렉터에도 레이블을 추가하는 `includeSelectors`로 바꾸고
+      적용하세요. 성공할까요? 파일은 `tutorial/wiki/dev/kustomization.yaml`입니다.
     hints: 오버레이의 `kustomization.yaml`을 편집하고 `kubectl apply -k`를 다시 실행하세요.
     explanation: >-
       기존 디플로이먼트의 셀렉터는 바꿀 수 없습니다. 예전 필드인 `commonLabels`도 같은 오류를 일으킵니다. 그런데

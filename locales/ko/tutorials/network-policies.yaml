@@ -45,7 +45,7 @@ steps:
   port:
     title: 포트 고치기
     text: >-
-      `api-web` 정책의 포트를 고치고 `web`에서 다시 연결하세요.
+      `api-web` 정책의 포트를 고치고 `web`에서 다시 연결하세요. 파일은 `tutorial/api-web.yaml`입니다.
     hints: >-
       `tutorial/api-web.yaml`을 편집해 적용하거나 `kubectl edit netpol api-web -n bazaar`를 사용하세요.
     explanation: >-
@@ -71,7 +71,8 @@ steps:
   both:
     title: 두 셀렉터 모두 요구하기
     text: >-
-      `audit`의 `scanner` 파드만 허용하도록 `api-audit` 정책을 고치세요.
+      `audit`의 `scanner` 파드만 허용하도록 `api-audit` 정책을 고치세요. 파일은
+      `tutorial/api-audit.yaml`입니다.
     hints: >-
       `tutorial/api-audit.yaml`에서 `podSelector` 앞의 대시를 공백으로 바꾸고 적용하세요.
     explanation: >-
@@ -91,8 +92,8 @@ steps:
   dns:
     title: DNS 허용하기
     text: >-
-      `web-out`에 모든 목적지의 53번 포트를 `protocol: UDP`와 `protocol: TCP`로 허용하는 두 번째 규칙을 추가하고 다시
-      테스트하세요.
+      `web-out`에 모든 목적지의 53번 포트를 `protocol: UDP`와 `protocol: TCP`로 허용하는 두 번째
+      규칙을 추가하고 다시 테스트하세요. 파일은 `tutorial/web-out.yaml`입니다.
     hints: >-
       `egress`에 `to`가 없는 항목을 추가하세요: `- ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]`
     explanation: >-

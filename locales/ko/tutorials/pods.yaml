@@ -46,11 +46,12 @@ steps:
       가장 빠른 방법입니다. `kubectl create`와 `kubectl expose`에도 사용할 수 있습니다.
   read:
     title: 매니페스트 읽기
-    text: 파일을 출력하세요. YAML에서 들여쓰기는 필드의 소속을 나타내고, 대시는 목록의 항목을 시작합니다.
+    text: >-
+      파일을 출력하세요. YAML에서 들여쓰기는 필드의 소속을 나타내고, 대시는 목록의 항목을 시작합니다. 한 줄로 쓸 때는 필드를
+      `{a: 1, b: 2}`로, 목록을 `[a, b]`로 씁니다.
     explanation: >-
-      맨 위의 `apiVersion`과 `kind`는 타입을 나타냅니다. `metadata`에는 이름과 `run: blog` 레이블이 있습니다. `spec`은
-      의도한 상태로, `containers` 목록의 각 항목에 `image`와 `name`이 있습니다. `status`는 쿠버네티스가 채우고, 생략한
-      필드에는 기본값이 적용됩니다. 한 줄로 쓸 때는 필드를 `{a: 1, b: 2}`로, 목록을 `[a, b]`로 씁니다.
+      `kind`는 타입이고 `metadata`에는 이름과 레이블이 있습니다. `spec`은 의도한 상태로, `containers`의
+      각 항목에 `image`가 있습니다.
   apply:
     title: 매니페스트 적용하기
     text: >-
@@ -87,8 +88,9 @@ steps:
     hints: >-
       `vim`으로 파일을 편집하고 `kubectl apply -f`를 다시 실행하세요.
     explanation: >-
-      `pod updates may not change fields` 오류는 이미지 등 몇몇 필드만 변경할 수 있다는 뜻입니다. `-`와 `+`가 붙은
-      줄이 거부된 변경입니다. 파드의 `spec`은 대부분 불변이어서 생성한 뒤에는 바꿀 수 없습니다.
+      `-`와 `+`가 붙은 줄이 거부된 변경입니다. 파드의 `spec`은 대부분 불변이어서 생성한 뒤에는 바꿀 수 없습니다. 오류의
+      첫 줄인 `pod updates may not change fields`는 이미지 등 몇몇 필드만 변경할 수 있다는 뜻입니다. 그
+      줄은 Shift-↑로 스크롤해 보세요.
   replace:
     title: 파드 교체하기
     text: >-

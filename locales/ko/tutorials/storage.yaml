@@ -90,13 +90,14 @@ steps:
       PV를 직접 생성할 수도 있습니다. 이 튜토리얼이 `photos`라는 PV와 PVC를 생성했습니다. 매니페스트를 읽고 둘이
       바인딩될지 예상해 보세요.
     explanation: >-
-      PVC는 `Pending` 상태입니다. 클래스가 같고 용량이 충분하며 요청한 접근 모드를 지원하는 PV가 필요합니다. 노드의
-      디렉터리(`hostPath`)인 이 PV는 `ReadWriteOnce`만 지원합니다. `ReadWriteMany`와 `ReadOnlyMany`는 여러 노드를,
-      `ReadWriteOncePod`는 파드 하나만 허용합니다.
+      PVC는 `Pending` 상태입니다. 클래스가 같고 용량이 충분하며 요청한 접근 모드인 ReadWriteMany(여러 노드)를
+      지원하는 PV가 필요합니다. 노드의 디렉터리(`hostPath`)인 이 PV는 `ReadWriteOnce`만 지원합니다.
+      `ReadOnlyMany`도 여러 노드를, `ReadWriteOncePod`는 파드 하나만 허용합니다.
   mode:
     title: 접근 모드 맞추기
     text: >-
-      `photos` PVC가 PV에 바인딩되도록 변경하세요. PVC의 접근 모드는 불변입니다.
+      `tutorial/photos-pvc.yaml`의 `photos` PVC가 `ReadWriteOnce`인 PV에 바인딩되도록
+      변경하세요. PVC의 접근 모드는 불변입니다.
     hints: >-
       `tutorial/photos-pvc.yaml`을 편집하고 `kubectl replace --force -f`를 사용하세요.
     explanation: >-

@@ -13,7 +13,7 @@ function loadShortTutorial(): Tutorial {
 export class FakeTutorial {
   isPossible = true;
   isOnOwnCluster = false;
-  lastState: TutorialSummary['state'] = 'new';
+  private state: TutorialSummary['state'] = 'new';
   page = 1;
   /** Marks the current step as complete. */
   done: 'here' | undefined;
@@ -28,7 +28,7 @@ export class FakeTutorial {
   }
 
   list(): TutorialSummary[] {
-    return [{ tutorial: this.find(), state: this.lastState }];
+    return [{ tutorial: this.find(), state: this.state }];
   }
 
   following(): undefined {}
@@ -36,7 +36,7 @@ export class FakeTutorial {
   followUp(): undefined {}
 
   enter(): void {
-    this.lastState = 'started';
+    this.state = 'started';
   }
 
   current(): OpenTutorial {
@@ -76,7 +76,7 @@ export class FakeTutorial {
   }
 
   finish(): boolean {
-    this.lastState = 'finished';
+    this.state = 'finished';
     return false;
   }
 }

@@ -94,6 +94,14 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
     expect([gaps, lab && syllabus.findLabGaps(lab), lab?.difficulty]).toEqual([[], [], 1]);
   });
 
+  it('names the file that a goal asks to edit', () => {
+    const unnamed = steps.filter(({ hints, text = '', solution = '' }) => {
+      const file = /^vim (\S+)$/m.exec(solution)?.[1];
+      return hints && file && !text.includes(file);
+    });
+    expect(unnamed.map((step) => step.id)).toEqual([]);
+  });
+
   it('asks for an editor only after the tutorial on it', () => {
     const editorOrder = tutorials.find((one) => one.id === 'editor')?.order ?? Number.POSITIVE_INFINITY;
     expect(tutorial.order >= editorOrder || steps.every(({ edit }) => !edit)).toBe(true);

@@ -122,7 +122,7 @@ const generatedFields: Readonly<Record<string, string>> = {
 const withFragments = (fields: readonly string[]): string[] =>
   fields.flatMap((field) => [field, field.slice(field.indexOf('.'))]);
 
-/** Returns the provided files that the commands name, also with a wildcard. */
+/** Returns the provided files that the commands name, or that are in a directory that they name. */
 function listNamedFiles({ files }: Tutorial, commands: readonly string[]): string[] {
   const names = commands.flatMap((line) => line.match(/[\w-]+\/[\w./-]+/g) ?? []);
   return Object.entries(files).flatMap(([path, text]) => (names.some((name) => path.startsWith(name)) ? text : []));

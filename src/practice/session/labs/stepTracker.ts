@@ -4,6 +4,7 @@ import type { Pod } from '#kubernetes/apis/types.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { isObjectCheck } from '../../labs/checks/object.ts';
 import type { CheckTarget } from '../../labs/checks/target.ts';
+import { usesCommandOf } from '../../labs/drills/commands.ts';
 import {
   commandsOf,
   findUnmetCondition,
@@ -35,11 +36,12 @@ interface StepSubject {
  * - `untouched`: no command has run.
  * - `partial`: the step is not complete, but nothing is wrong so far.
  * - `waiting`: the step completes over time.
+ * - `stalled`: the user has waited or retried for longer than the step can take.
  * - `incomplete`: the last command of a solution has run, with another result, or one has failed that `why` cannot explain.
  * - `broken`: `subject` cannot start. Without a subject, the last command failed. `why` explains both.
  */
 export type StepStatus =
-  | { kind: 'untouched' | 'partial' | 'waiting' | 'incomplete' | 'done' }
+  | { kind: 'untouched' | 'partial' | 'waiting' | 'stalled' | 'incomplete' | 'done' }
   | { kind: 'broken'; subject?: StepSubject };
 
 /** The sandbox has no working directory on the user's computer. */
@@ -47,6 +49,9 @@ export const readUserFile = (): undefined => undefined;
 
 export const checkTutorialStep = (cluster: Cluster, lab: Tutorial, step: TutorialStep): UnmetCondition | undefined =>
   findUnmetCondition(lab, step, createLabWorld(cluster), createAnswerFileReader({}, readUserFile, cluster.state.base));
+
+/** A correct answer completes a step within this time, plus the step's `skip`. */
+const maxWaitSeconds = 60;
 
 /** 128 + SIGINT */
 const interruptedStatus = 130;
@@ -79,6 +84,9 @@ export class StepTracker {
   /** The cluster's time at the first check. Older Pods that cannot start are part of the lesson. */
   private openedAt: number | undefined;
   private subject: StepSubject | undefined;
+  /** The cluster's time when the user was first advised to wait or to try again. */
+  private waitingSince: number | undefined;
+  private isStalled = false;
 
   constructor(
     readonly tutorial: Tutorial,
@@ -90,6 +98,7 @@ export class StepTracker {
   record(command: TypedCommand): void {
     this.commands.push(command);
     this.previousCheck = this.failedCheck;
+    if (this.unmet && usesCommandOf(this.step.solution ?? '', command.line)) this.waitingSince = undefined;
     this.hasOutput ||= matchesStepOutput(this.step, command.output);
   }
 
@@ -98,15 +107,30 @@ export class StepTracker {
     this.openedAt ??= cluster.now;
     this.unmet = checkTutorialStep(cluster, this.tutorial, this.step);
     this.subject = this.findStuckPod(cluster, this.openedAt);
+    this.timeWait(cluster.now);
     return !this.unmet && this.hasOutput;
+  }
+
+  /** Other commands, with which the user looks around, do not interrupt the wait for an output. */
+  private timeWait(now: number): void {
+    const { kind } = this.currentStatus;
+    if (kind === 'waiting' || (kind === 'incomplete' && !this.unmet)) this.waitingSince ??= now;
+    else if (this.unmet) this.waitingSince = undefined;
+    this.isStalled = now - (this.waitingSince ?? now) > (maxWaitSeconds + (this.step.skip ?? 0)) * 1000;
   }
 
   /** The status of a step that is not complete. */
   get status(): StepStatus {
+    const status = this.currentStatus;
+    return this.isStalled && /^(waiting|incomplete)$/.test(status.kind) ? { kind: 'stalled' } : status;
+  }
+
+  /** The status without regard to how long it has lasted. */
+  private get currentStatus(): StepStatus {
     const { subject, unmet } = this;
     const last = this.commands.at(-1);
     if (subject) return { kind: 'broken', subject };
-    if (unmet?.isPending) return { kind: 'waiting' };
+    if (unmet?.isPending && (last || !this.step.solution)) return { kind: 'waiting' };
     if (!last) return { kind: 'untouched' };
     if (hasFailed(last)) return { kind: usesCluster(last.line) ? 'broken' : 'incomplete' };
     const hasAdvanced = this.failedCheck > this.previousCheck && this.previousCheck >= 0;

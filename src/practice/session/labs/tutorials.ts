@@ -107,12 +107,6 @@ export class TutorialRunner {
     return findFollowUp(this.store, tutorial);
   }
 
-  /** The state of the tutorial that was opened last. */
-  get lastState(): TutorialState {
-    const progress = this.store.readProgress();
-    return progress.walk ? tutorialStateOf(progress, progress.walk.walk) : 'new';
-  }
-
   /** Whether the user's cluster has the nodes that the tutorials refer to, and none of them is hollow. */
   get isPossible(): boolean {
     return this.store.withCluster(({ state }) =>

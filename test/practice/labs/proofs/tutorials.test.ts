@@ -1,7 +1,7 @@
 // Proves every tutorial as `cka-lab lab test` does, and tests that its text fits and is translated.
 import { describe, expect, it } from 'vitest';
 import { Translations } from '#practice/i18n/index.ts';
-import { type Lab, loadLab } from '#practice/labs/index.ts';
+import { type Lab, loadLab, type Tutorial } from '#practice/labs/index.ts';
 import { readDrills, readTutorials } from '#app/content/labs.ts';
 import { availableLanguages, loadLanguages, loadTranslations } from '#app/content/translations.ts';
 import { proveLab } from '#app/proofs/lab.ts';
@@ -19,8 +19,32 @@ const lastQuickTutorial = 1;
 
 const tutorials = readTutorials();
 
-function listFailures(lab: Lab): string[][] {
-  const results = [...proveLab(lab, initialClusterState)];
+/** The rows that the task pane and the output share at 80x24, without the next prompt. */
+const sharedRows = 18;
+
+const prove = (lab: Lab) => [...proveLab(lab, initialClusterState)];
+type ProofResults = ReturnType<typeof prove>;
+
+const countRows = (shown: ShownStep, language: string): number =>
+  joinTask(renderStep(shown, { width: 78, theme: createTheme(1), translations: loadTranslations(language) })).length;
+
+/** Returns the code in an explanation that is only in output above the window, unless it says to scroll up. */
+function listScrolledOff(tutorial: Tutorial, results: ProofResults): string[] {
+  return tutorial.steps.flatMap((step, i) => {
+    if (/scroll up/i.test(step.explanation)) return [];
+    const { transcript = [] } = results.find(({ name }) => name === `step ${i + 1}, solution`) ?? {};
+    const rows = transcript
+      .map((line) => (line.startsWith('$ ') ? ' '.repeat(`candidate@base:~${line}`.length) : line))
+      .flatMap((line) => line.match(/.{1,80}/g) ?? ['']);
+    const height = sharedRows - countRows({ tutorial, step, status: { kind: 'done' }, done: 'here' }, 'en');
+    const [above, visible] = [rows.slice(0, -height).join(''), rows.slice(-height).join('')];
+    return [...step.explanation.matchAll(/`([^`]+)`/g)].flatMap(([, code = '']) =>
+      above.includes(code) && !visible.includes(code) ? `${step.id}: ${code}` : [],
+    );
+  });
+}
+
+function listFailures(results: ProofResults): string[][] {
   if (process.env.SHOW_OUTPUT)
     for (const line of results.flatMap(({ transcript = [] }) => transcript)) console.log(line);
   return results.filter(({ passed }) => !passed).map(({ name, details }) => [name, ...details]);
@@ -28,25 +52,24 @@ function listFailures(lab: Lab): string[][] {
 
 describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s', (_, tutorial) => {
   const tier = tutorial.order <= lastQuickTutorial ? quickTier : ciTier;
-  it('can be completed step by step', tier, () => expect(listFailures(tutorial)).toEqual([]));
+  it('can be completed step by step, and explains only output that is still visible', tier, () => {
+    const results = prove(tutorial);
+    expect([listFailures(results), listScrolledOff(tutorial, results)]).toEqual([[], []]);
+  });
 
   it('leads to drills that exist', () => {
     expect(readDrills().map((drill) => drill.id)).toEqual(expect.arrayContaining([...tutorial.drills]));
   });
 
   it.each(availableLanguages())('fits above a terminal at 80x24 (%s)', (language) => {
-    const words = loadTranslations(language);
     const tooLong = tutorial.steps.flatMap((step) => {
       const remoteHost = step.host === 'any' ? undefined : step.host;
       const shown: ShownStep = { tutorial, step, status: { kind: 'untouched' }, remoteHost };
-      const style = { width: 78, theme: createTheme(1), translations: words };
       const states = [
         ['text', shown],
         ['explanation', { ...shown, done: 'here' }],
       ] as const;
-      return states
-        .filter(([, state]) => joinTask(renderStep(state, style)).length > paneRows)
-        .map(([name]) => `${step.id}: ${name}`);
+      return states.filter(([, state]) => countRows(state, language) > paneRows).map(([name]) => `${step.id}: ${name}`);
     });
     expect(tooLong).toEqual([]);
   });
@@ -64,7 +87,7 @@ it('reports steps that complete too early or never, and objects that the cleanup
     step('never', 'output: [Running], solution: echo Pending, wrong: {same: echo Running}'),
     ']}',
   ];
-  expect(listFailures(loadLab('tutorials/broken', { 'lab.yaml': source.join('\n') }))).toEqual([
+  expect(listFailures(prove(loadLab('tutorials/broken', { 'lab.yaml': source.join('\n') })))).toEqual([
     ['step 1, untouched'],
     ['step 2, solution', 'The step is complete or blocked before "kubectl get cm".'],
     ['step 3, solution', 'Expected: the output of the step', '$ echo Pending', 'Pending'],

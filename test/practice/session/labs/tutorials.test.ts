@@ -121,7 +121,7 @@ it('resumes where the user left off, and detects steps already done', () => {
     });
   const first = new TutorialRunner(store);
   const recheck = (): boolean => store.withCluster((cluster) => first.recheck(cluster));
-  expect([first.lastState, first.isPossible]).toEqual(['new', true]);
+  expect([first.list()[0]?.state, first.isPossible]).toEqual(['new', true]);
   first.enter();
   expect([recheck(), first.current().steps.page]).toEqual([false, 1]);
   type('create deployment hello --image=nginx --replicas=2');
@@ -129,13 +129,17 @@ it('resumes where the user left off, and detects steps already done', () => {
   first.move(1);
   const later = new TutorialRunner(store);
   later.enter();
-  expect([later.lastState, later.current().steps.page, later.current().steps.done]).toEqual(['started', 2, undefined]);
+  expect([later.list()[0]?.state, later.current().steps.page, later.current().steps.done]).toEqual([
+    'started',
+    2,
+    undefined,
+  ]);
   later.move(-1);
   expect(later.current().steps.done).toBe('here');
   later.move(1);
   expect([later.current().steps.page, later.current().steps.done]).toEqual([2, undefined]);
   later.finish();
-  expect([later.lastState, later.find().id]).toEqual(['finished', 'second']);
+  expect([later.list()[0]?.state, later.find().id]).toEqual(['finished', 'second']);
 });
 
 const statesOf = (runner: TutorialRunner) => runner.list().map(({ tutorial: _, ...progress }) => progress);
@@ -265,7 +269,7 @@ it('finishes although a cleanup command fails, and runs the remaining ones', () 
   const store = createStore(loadSecond('output: [NAME]', cleanup));
   const runner = new TutorialRunner(store);
   runner.enter('second');
-  expect([runner.finish(), runner.lastState]).toEqual([false, 'finished']);
+  expect([runner.finish(), runner.list()[1]?.state]).toEqual([false, 'finished']);
   const args = ['get', 'node', 'node01', '-o', 'jsonpath={.spec.unschedulable}'];
   expect(store.withCluster((cluster) => createLabWorld(cluster).kubectl(args, {}).stdout)).toBe('true');
 });
@@ -344,6 +348,30 @@ it('tells partial progress from a mistake, and names what is broken', () => {
   expect(type('kubectl get pods')).toEqual({ kind: 'done' });
 });
 
+it('stops advising to wait when waiting has not helped', () => {
+  const store = createStore();
+  const runner = new TutorialRunner(store);
+  const type = (line: string, seconds: number) =>
+    store.withCluster((cluster) => {
+      runner.recordCommand(typeCommand(cluster, createTerminal(cluster), runner.current().lab.steps[0], line));
+      runner.recheck(cluster);
+      cluster.advance(cluster.now + seconds * 1000);
+      runner.recheck(cluster);
+      return runner.current().status.kind;
+    });
+  runner.enter();
+  type('ssh controlplane sudo rm /etc/kubernetes/manifests/kube-scheduler.yaml', 30);
+  expect(type('kubectl create deployment hello --image=nginx --replicas=2', 40)).toBe('waiting');
+  expect(type('kubectl get pods', 30)).toBe('stalled');
+  store.changeProgress((draft) => {
+    draft.walk = { walk: 'first', step: 'list' };
+  });
+  expect([type('kubectl get pods -l app=other', 40), type('kubectl get pods -l app=other', 30)]).toEqual([
+    'incomplete',
+    'stalled',
+  ]);
+});
+
 it('derives a hint for a step that has none', () => {
   const [first] = readTutorials();
   const hints = first?.steps
@@ -355,6 +383,14 @@ it('derives a hint for a step that has none', () => {
     'Use the command that stopped it, with `start` instead of `stop`.',
     'One solution uses `kubectl create deployment`, `kubectl expose`. Go back through the earlier steps for examples.',
   ]);
+});
+
+it('derives a hint on the editor for a demonstration that edits a file', () => {
+  const editor = readTutorials().find(({ id }) => id === 'editor');
+  const step = editor?.steps.find(({ id }) => id === 'paste');
+  expect(editor && step && formatStepHint(loadTranslations('en'), editor, step)).toBe(
+    'Add the lines with `+`, and remove those with `-`. In vim, Esc and `u` undo a change, and `:wq` saves and quits.',
+  );
 });
 
 it('applies the hunks of an edit where they match, and rejects invalid edits', () => {

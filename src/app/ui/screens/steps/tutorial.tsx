@@ -49,7 +49,7 @@ function listRecoveryActions(app: App, shown: ShownStep, panes: Panes, skipTime:
   return [
     { name: 'tutorial.hint', key: 'hint', priority: 8, run: () => panes.showHelp(hintHelp(app, shown)) },
     { name: 'tutorial.answer', key: 'solution', priority: 6, run: () => panes.showHelp(answerHelp(app, shown)) },
-    whyAction(app, panes, isBroken ? 9 : undefined, isBroken ? status.subject : undefined),
+    whyAction(app, panes, isBroken || status.kind === 'stalled' ? 9 : undefined, isBroken ? status.subject : undefined),
     {
       name: 'tutorial.restore',
       key: 'restart',

@@ -40,7 +40,10 @@ const isOnWrongHost = ({ step, unmet, remoteHost }: ShownStep): boolean =>
 /** Returns why the step is incomplete. It is empty as long as nothing is wrong, as between two correct commands. */
 function describeProblem(translations: Translations, shown: ShownStep): string {
   const { tutorial, step, done, unmet, status, remoteHost } = shown;
-  if (done || !step.solution) return '';
+  if (done) return '';
+  if (status.kind === 'stalled' && !(step.solution && isOnWrongHost(shown)))
+    return translations.format('tutorial.stalled');
+  if (!step.solution) return '';
   if (isOnWrongHost(shown) && status.kind !== 'partial')
     return translations.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', {
       host: remoteHost ?? step.host ?? '',
@@ -103,9 +106,16 @@ export const describeStep = (app: App, shown: ShownStep): TaskText => ({
   },
 });
 
+const renderEdit = ({ edit = '' }: ShownStep['step'], { theme }: TextStyle): string[] =>
+  commandsOf(edit).map((line) => renderDiffLine(line, theme));
+
+/** A demonstration already shows its commands, so its hint adds the change to make in the editor. */
 export const hintHelp = (app: App, { tutorial, step }: ShownStep): HelpContent => ({
   title: app.translate('actions.tutorial.hint.label'),
-  render: (style) => [{ lines: renderProse(formatStepHint(style.translations, tutorial, step), style) }],
+  render: (style) => [
+    { lines: renderProse(formatStepHint(style.translations, tutorial, step), style) },
+    { lines: step.hints || step.challenge ? [] : renderEdit(step, style) },
+  ],
 });
 
 export const answerHelp = (app: App, { step, unmet }: ShownStep): HelpContent => ({
@@ -113,12 +123,6 @@ export const answerHelp = (app: App, { step, unmet }: ShownStep): HelpContent =>
   render: (style) => [
     ...renderScript([...commandsOf(unmet?.remove), ...commandsOf(step.solution)], style),
     { lines: step.solution ? [] : renderProse(app.translate('tutorial.wait'), style) },
-    {
-      lines:
-        step.edit
-          ?.trimEnd()
-          .split('\n')
-          .map((line) => renderDiffLine(line, style.theme)) ?? [],
-    },
+    { lines: renderEdit(step, style) },
   ],
 });
