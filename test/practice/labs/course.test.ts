@@ -7,6 +7,7 @@ import { loadLanguages } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';
 
 const tutorials = readTutorials();
+const languages = loadLanguages();
 
 describe('the syllabus', () => {
   const [first] = tutorials;
@@ -79,7 +80,7 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
   });
 
   it('names actions instead of keys', () => {
-    const translated = loadLanguages().flatMap(([, messages]) =>
+    const translated = languages.flatMap(([, messages]) =>
       Object.entries(messages).filter(([key]) => key.startsWith(`tutorialText.${id}.`)),
     );
     expect(JSON.stringify([steps, tutorial.expectations, translated]).match(/Ctrl-G.{0,9}|\bF\d\b/g)).toBeNull();

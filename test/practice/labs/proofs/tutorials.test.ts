@@ -18,6 +18,7 @@ const paneRows = 11;
 const lastQuickTutorial = 1;
 
 const tutorials = readTutorials();
+const english = loadTranslations('en');
 
 /** The rows that the task pane and the output share at 80x24, without the next prompt. */
 const sharedRows = 18;
@@ -25,8 +26,8 @@ const sharedRows = 18;
 const prove = (lab: Lab) => [...proveLab(lab, initialClusterState)];
 type ProofResults = ReturnType<typeof prove>;
 
-const countRows = (shown: ShownStep, language: string): number =>
-  joinTask(renderStep(shown, { width: 78, theme: createTheme(1), translations: loadTranslations(language) })).length;
+const countRows = (shown: ShownStep, translations: Translations): number =>
+  joinTask(renderStep(shown, { width: 78, theme: createTheme(1), translations })).length;
 
 /** Returns the code in an explanation that is only in output above the window, unless it says to scroll up. */
 function listScrolledOff(tutorial: Tutorial, results: ProofResults): string[] {
@@ -36,7 +37,7 @@ function listScrolledOff(tutorial: Tutorial, results: ProofResults): string[] {
     const rows = transcript
       .map((line) => (line.startsWith('$ ') ? ' '.repeat(`candidate@base:~${line}`.length) : line))
       .flatMap((line) => line.match(/.{1,80}/g) ?? ['']);
-    const height = sharedRows - countRows({ tutorial, step, status: { kind: 'done' }, done: 'here' }, 'en');
+    const height = sharedRows - countRows({ tutorial, step, status: { kind: 'done' }, done: 'here' }, english);
     const [above, visible] = [rows.slice(0, -height).join(''), rows.slice(-height).join('')];
     return [...step.explanation.matchAll(/`([^`]+)`/g)].flatMap(([, code = '']) =>
       above.includes(code) && !visible.includes(code) ? `${step.id}: ${code}` : [],
@@ -62,6 +63,7 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
   });
 
   it.each(availableLanguages())('fits above a terminal at 80x24 (%s)', (language) => {
+    const words = loadTranslations(language);
     const tooLong = tutorial.steps.flatMap((step) => {
       const remoteHost = step.host === 'any' ? undefined : step.host;
       const shown: ShownStep = { tutorial, step, status: { kind: 'untouched' }, remoteHost };
@@ -69,7 +71,7 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
         ['text', shown],
         ['explanation', { ...shown, done: 'here' }],
       ] as const;
-      return states.filter(([, state]) => countRows(state, language) > paneRows).map(([name]) => `${step.id}: ${name}`);
+      return states.filter(([, state]) => countRows(state, words) > paneRows).map(([name]) => `${step.id}: ${name}`);
     });
     expect(tooLong).toEqual([]);
   });
