@@ -23,9 +23,9 @@ edit: kubectl rejected your edit, and saved a copy as {file}. Edit the object ag
 renamed: '`kubectl edit` cannot change the apiVersion, the kind or the name of an object. Create a new object instead.'
 rejected: The manifest {file} is not valid.
 tab: This line is indented with a tab, which YAML does not allow. Replace each tab with spaces.
-syntax: 'The file is not valid YAML: {message}. Keys of the same level must start in the same column, and each colon needs a space after it.'
+syntax: 'The YAML has a mistake in or before line {line}: {message}. Keys of the same level must start in the same column, and each colon needs a space after it.'
 misspelled: A {kind} has no field {field}. Replace {name} with {meant}.
-misplaced: 'A {kind} has no field {field}. Move {name} to where it exists: {homes}.'
+elsewhere: 'If the name is right, move it to: {homes}.'
 unknownField: A {kind} has no field {field}. `kubectl explain {path}` lists the fields at this level.
 noKind: The API server does not serve this combination of apiVersion and kind. Both are case-sensitive.
 needs:

@@ -22,9 +22,9 @@ edit: kubectl이 편집 내용을 거부하고 사본을 {file}에 저장했습�
 renamed: '`kubectl edit`으로는 오브젝트의 apiVersion, kind, 이름을 바꿀 수 없습니다. 새 오브젝트를 생성하세요.'
 rejected: '{file} 매니페스트가 유효하지 않습니다.'
 tab: 이 줄은 탭으로 들여쓰여 있는데, YAML은 탭을 허용하지 않습니다. 탭을 모두 공백으로 바꾸세요.
-syntax: '올바른 YAML이 아닙니다: {message}. 같은 수준의 키는 같은 열에서 시작해야 하고, 콜론 뒤에는 공백이 필요합니다.'
+syntax: '{line}번째 줄이나 그 앞에 YAML 오류가 있습니다: {message}. 같은 수준의 키는 같은 열에서 시작해야 하고, 콜론 뒤에는 공백이 필요합니다.'
 misspelled: '{kind}에는 {field} 필드가 없습니다. {name} 대신 {meant}을(를) 쓰세요.'
-misplaced: '{kind}에는 {field} 필드가 없습니다. {name} 필드가 올 수 있는 위치: {homes}.'
+elsewhere: '이름이 맞다면 다음 위치로 옮기세요: {homes}.'
 unknownField: '{kind}에는 {field} 필드가 없습니다. 이 수준의 필드는 `kubectl explain {path}` 명령으로 확인하세요.'
 noKind: API 서버가 이 apiVersion과 kind의 조합을 제공하지 않습니다. 둘 다 대소문자를 구분합니다.
 needs:

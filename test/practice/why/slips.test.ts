@@ -99,6 +99,16 @@ describe('without a failure', () => {
     expect(answers.join('\n\n')).toMatchSnapshot();
   });
 
+  it('finds the slip in the file of a tutorial step', () => {
+    const store = createMemorySessionStore([], initialClusterState, () => 0, { tutorials: readTutorials() });
+    store.enter(newSandbox().state);
+    const { tutorial } = new Session(store);
+    tutorial.enter('editor');
+    tutorial.skipStep();
+    store.withCluster((cluster) => runSetup(cluster, "sed -i 's/name: draft/name:first-draft/' tutorial/insert.yaml"));
+    expect(askWhyIn(store, '')).toMatchSnapshot();
+  });
+
   it('explains the first failing check of the lab, also next to an unhealthy Pod', () => {
     const lab = readLab('ca-rbac-sa-deployer') as Lab;
     const store = createMemorySessionStore([lab], initialClusterState, () => 0);

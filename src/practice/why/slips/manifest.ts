@@ -3,7 +3,7 @@ import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { specialTypeNames } from '#kubernetes/apis/schema.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn } from '#lib/json.ts';
-import { quoteMessage } from '../objects.ts';
+import { joinSentences, quoteMessage } from '../objects.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Location, Sentence, WhyContext } from '../types.ts';
 import { type CheckedDocument, checkDocument, findFieldLine, joinField, listLinePaths, listNodes } from './document.ts';
@@ -49,13 +49,16 @@ const locateLine = ({ file, offset }: ManifestDocument, index: number | undefine
       : sentence('slips.atLine', { file, line: offset + index + 1 }),
 });
 
-function diagnoseSyntax({ lines, error = '', stoppedAt = 0 }: ManifestDocument): Diagnosis {
+function diagnoseSyntax({ lines, offset, error = '', stoppedAt = 0 }: ManifestDocument): Diagnosis {
   const index = Math.min(
     stoppedAt,
     lines.findLastIndex((line) => line.trim()),
   );
   if (/^ *\t/.test(lines[index] ?? '')) return { text: sentence('slips.tab'), index };
-  const text = sentence('slips.syntax', { message: error.replace(/^yaml: (line \d+: )?/, '') });
+  const text = sentence('slips.syntax', {
+    line: offset + index + 1,
+    message: error.replace(/^yaml: (line \d+: )?/, ''),
+  });
   return { text, index, edits: listEditsNear(lines, index) };
 }
 
@@ -65,17 +68,17 @@ function diagnoseUnknownField({ lines, value, schema }: ManifestDocument, field:
   const name = field.slice(parent?.path ? parent.path.length + 1 : 0);
   const params = { kind: value.kind, field, name };
   const index = findFieldLine(lines, field);
-  const homes = nodes.filter((node) => getOwn(node.schema.properties, name)).map(({ path }) => joinField(path, name));
+  const owners = nodes.filter((node) => getOwn(node.schema.properties, name));
+  const homes = owners.filter((node) => node.value[name] === undefined).map(({ path }) => joinField(path, name));
   const meant = findTypo(name, Object.keys(parent?.schema.properties ?? {}));
   if (meant && homes.length === 0) return { text: sentence('slips.misspelled', { ...params, meant }), index };
   // Any field would be valid among labels, so one that the kind has elsewhere may only move there.
   const edits = listEditsNear(lines, index ?? 0).filter(
-    (edit) => edit.cost === 0 || (edit.index === index && (homes.length === 0 || homes.includes(edit.movesTo ?? ''))),
+    (edit) => edit.cost === 0 || (edit.index === index && (owners.length === 0 || homes.includes(edit.movesTo ?? ''))),
   );
-  if (homes.length > 0)
-    return { text: sentence('slips.misplaced', { ...params, homes: homes.slice(0, 3).join(', ') }), index, edits };
-  const path = joinField(value.kind.toLowerCase(), parent?.path.replace(/\[\d+\]/g, '') ?? '').replace(/\.$/, '');
-  return { text: sentence('slips.unknownField', { ...params, path }), index, edits };
+  const path = [value.kind.toLowerCase(), parent?.path.replace(/\[\d+\]/g, '')].filter(Boolean).join('.');
+  const elsewhere = homes.length > 0 ? sentence('slips.elsewhere', { homes: homes.slice(0, 3).join(', ') }) : undefined;
+  return { text: joinSentences(sentence('slips.unknownField', { ...params, path }), elsewhere), index, edits };
 }
 
 const typeNames: Readonly<Record<string, string>> = { integer: 'number', boolean: 'bool' };
