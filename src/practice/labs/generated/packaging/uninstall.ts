@@ -28,11 +28,17 @@ function listUninstallChecks({ releases, keepsHistory }: UninstallSpec): TaskChe
       ...revisions,
       with: { deployments: owned('deployments.apps'), services: owned('services'), accounts: owned('serviceaccounts') },
       conditions: [
-        expectThat(
-          'objects.all(s, s.metadata.labels.status == "uninstalled") && size(deployments + services + accounts) == 0',
-          'the release and its resources removed',
-          'the release or one of its resources still exists',
-        ),
+        {
+          that: 'objects.all(s, s.metadata.labels.status == "uninstalled")',
+          expect: 'the release uninstalled',
+          found: `"the release ${name} in namespace ${namespace} is still installed"`,
+        },
+        {
+          that: 'size(deployments + services + accounts) == 0',
+          expect: 'the resources of the release removed',
+          found: '(deployments + services + accounts).map(o, o.kind + " " + o.metadata.name + " still exists")',
+          why: 'Deleting the Secrets of a release removes it from `helm list`, but its resources keep running.',
+        },
         ...(keepsHistory
           ? [
               expectThat(
