@@ -44,6 +44,9 @@ cniInvalid: "{path}, the first file in {directory}, is not a valid CNI configura
 noCniConfig: containerd on {host} has loaded no CNI configuration from {directory}.
 noNetworkPlugin: No Pod network add-on, such as flannel or Calico, is installed.
 networkPlugin: the Pod network add-on
+calicoDegraded: The Calico operator reports that Calico is degraded.
+calicoRejects: "The Calico operator rejects its configuration: {message}"
+calicoInstallation: Installation default
 cniMissing: The CNI configuration is missing from {directory} on {host}. Pod {pod} writes it only when it starts.
 pullFails: "{host} cannot connect to the image registry."
 proxy: containerd on {host} is configured with a proxy that it cannot reach.

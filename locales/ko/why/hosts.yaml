@@ -44,6 +44,9 @@ cniInvalid: "{directory}의 첫 번째 파일인 {path}이(가) 유효한 CNI �
 noCniConfig: "{host}의 containerd가 {directory}에서 로드한 CNI 설정이 없습니다."
 noNetworkPlugin: flannel이나 Calico 같은 Pod 네트워크 애드온이 설치되어 있지 않습니다.
 networkPlugin: Pod 네트워크 애드온
+calicoDegraded: Calico 오퍼레이터가 Calico의 상태를 Degraded로 보고합니다.
+calicoRejects: "Calico 오퍼레이터가 설정을 거부합니다: {message}"
+calicoInstallation: Installation default
 cniMissing: "{host}의 {directory}에 CNI 설정이 없습니다. Pod {pod}은(는) 시작할 때만 이 파일을 기록합니다."
 pullFails: "{host}이(가) 이미지 레지스트리에 연결하지 못합니다."
 proxy: "{host}의 containerd에 접근할 수 없는 프록시가 설정되어 있습니다."

@@ -1,5 +1,5 @@
 // Explains why a node cannot create a Pod's sandbox or pull its images: the resolver, containerd and the CNI plugins.
-import type { Pod } from '#kubernetes/apis/types.ts';
+import type { Condition, Pod } from '#kubernetes/apis/types.ts';
 import { type HostState, nodeNameOf, readFile } from '#linux/host/index.ts';
 import { lookUpImage } from '#node/containers/registry.ts';
 import { findResolverFileError } from '#node/kubelet/kubeletFiles.ts';
@@ -17,6 +17,28 @@ import { explainBlockedPort } from './firewall.ts';
 import { locateInUnit, locateKubeletSetting } from './locations.ts';
 import { containerdConfigPath, explainMissingFile, explainRestart } from './units.ts';
 
+/** The Calico operator creates no DaemonSet for an Installation that it rejects. */
+function explainMissingPlugin({ client }: WhyContext): Answer {
+  const isRejection = ({ type, status }: Condition): boolean => type === 'Degraded' && status === 'True';
+  const message = client
+    .find('tigerastatuses.operator.tigera.io', 'calico')
+    ?.status?.conditions?.find(isRejection)?.message;
+  if (!message)
+    return {
+      steps: [],
+      cause: { text: sentence('hosts.noNetworkPlugin'), where: [{ text: sentence('hosts.networkPlugin') }] },
+    };
+  return {
+    steps: [
+      step(sentence('hosts.calicoDegraded'), 'kubectl describe tigerastatus calico', 'InvalidConfigurationError'),
+    ],
+    cause: {
+      text: sentence('hosts.calicoRejects', { message }),
+      where: [{ text: sentence('hosts.calicoInstallation') }],
+    },
+  };
+}
+
 /** Returns undefined if containerd has loaded a network configuration. */
 export function explainCniConfig(host: HostState, context: WhyContext): Answer | undefined {
   if (host.runtime === 'hollow' || getActiveCniConfigPath(host, context.cluster.now)) return undefined;
@@ -33,11 +55,7 @@ export function explainCniConfig(host: HostState, context: WhyContext): Answer |
   const daemonSet = context.client
     .list('daemonsets.apps')
     .find(({ spec }) => spec.template.spec?.volumes?.some(({ hostPath }) => hostPath?.path.startsWith('/etc')));
-  if (!daemonSet)
-    return {
-      steps,
-      cause: { text: sentence('hosts.noNetworkPlugin'), where: [{ text: sentence('hosts.networkPlugin') }] },
-    };
+  if (!daemonSet) return withSteps(steps, explainMissingPlugin(context));
   const pod = context.client
     .list('pods')
     .find(
