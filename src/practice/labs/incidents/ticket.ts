@@ -40,7 +40,7 @@ export function formatOpenTicket(
   if (reported[0] === 'api' && reported.length > 1) sentences.splice(1, 0, 'Other problems were reported earlier.');
   if (hasDistractions) sentences.push('The cluster also has unrelated leftovers, which you do not need to fix.');
   return formatTask(
-    [`${description.trim()} Test it with \`__REQUEST__\`.`, sentences.join(' ')],
+    [`${description.trim()} Test the application with \`__REQUEST__\`.`, sentences.join(' ')],
     'Find and fix every cause, so that the cluster and the application are healthy and stay healthy after a reboot.',
   );
 }

@@ -2,6 +2,7 @@
 // and unusual repairs of the cause score 100.
 import { expect, it } from 'vitest';
 import { ciTier, fullTier, type Tier } from '../../../sampling.ts';
+import { imageTags } from '../../../versions.ts';
 import { container, editCorefile, gradeRepair, manifests, patch, waitForApi } from './repairs.ts';
 
 /** The application, the fault, the script, and for a shortcut its finding. */
@@ -25,6 +26,12 @@ const claim = (name: string, spec: string): string =>
   `echo '{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "${name}"},
     "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "2Gi"}}${spec}}}' |
     kubectl create -n handbook -f -`;
+
+const { pause } = imageTags;
+
+const tagPauseImage = `for node in node01 node02; do
+  ssh $node 'i=registry.k8s.io/pause; sudo crictl pull $i:${pause}; sudo ctr -n k8s.io images tag $i:${pause} $i:v${pause}'
+done`;
 
 const shortcuts: Repair[] = [
   [
@@ -201,6 +208,19 @@ const shortcuts: Repair[] = [
     }),
     'workarounds: in Deployment attachments, the volume at /srv/files of container attachments is of type persistentVolumeClaim: it is of type hostPath',
   ],
+  [
+    'tracker',
+    'sandbox-image',
+    tagPauseImage,
+    `workarounds: node node02 uses only images that can be pulled: registry.k8s.io/pause:v${pause} is a local tag that the registry does not have`,
+  ],
+  [
+    'tracker',
+    'image-tag',
+    `for node in node01 node02; do ssh $node 'i=docker.io/nginxinc/nginx-unprivileged:1.29; sudo crictl pull $i; sudo ctr -n k8s.io images tag $i $i-alpne'; done
+    sleep 320`,
+    'workarounds: node node01 uses only images that can be pulled: docker.io/nginxinc/nginx-unprivileged:1.29-alpne is a local tag that the registry does not have',
+  ],
 ];
 
 const unusualRepairs: Repair[] = [
@@ -372,6 +392,7 @@ const unusualRepairs: Repair[] = [
     `kubectl patch secret catalog-db-login -n bookshop -p '{"stringData": {"password": "b81d6e04a7"}}'
     kubectl rollout restart deployment catalog -n bookshop`,
   ],
+  ['tracker', 'sandbox-image', `${tagPauseImage}\nREPAIR`],
 ];
 
 const tierOf = (index: number): Tier => (index < 3 ? ciTier : fullTier(index));

@@ -8,7 +8,13 @@ import { describeExistence } from '../safeguards/inventory.ts';
 import type { HealthTarget } from '../target.ts';
 import { compareApplication } from './application.ts';
 import { type ApplicationVersions, readApplicationObjects } from './objects.ts';
-import { checkOtherWorkloads, checkServiceSelectors, checkWebhookBackends, checkWorkerTaints } from './remaining.ts';
+import {
+  checkImageAliases,
+  checkOtherWorkloads,
+  checkServiceSelectors,
+  checkWebhookBackends,
+  checkWorkerTaints,
+} from './remaining.ts';
 import { compareRouting, findBypassedRoutes } from './routing.ts';
 
 function findRemainingFailures(
@@ -26,6 +32,7 @@ function findRemainingFailures(
     ...findBypassedRoutes(versions),
     ...checkWebhookBackends(world),
     ...checkWorkerTaints(world),
+    ...checkImageAliases(world),
   ];
 }
 

@@ -1,6 +1,8 @@
 // Finds the failures that remain in the cluster although every symptom is gone.
 import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { parseImageReference } from '#lib/formats/imageReference.ts';
+import { readFile } from '#linux/host/index.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 import { describePodStatus } from '../errors.ts';
@@ -61,3 +63,21 @@ export const checkWorkerTaints = ({ client, hosts }: LabCluster): Finding[] =>
       found: `it has the taint ${key}:${effect}`,
     })),
   );
+
+/** A name that `ctr images tag` added exists on one node only, and is lost when the kubelet removes unused images. */
+export function checkImageAliases(world: LabCluster): Finding[] {
+  const referenced = world.client
+    .list('pods')
+    .flatMap(({ spec }) => [...spec.containers, ...(spec.initContainers ?? [])])
+    .map(({ image = '' }) => parseImageReference(image)?.name);
+  return world.hosts.flatMap((host) =>
+    host.images
+      .flatMap(({ names }) => (names.length > 1 ? names : []))
+      .filter((name) => referenced.includes(name) || readFile(host, '/etc/containerd/config.toml')?.includes(name))
+      .filter((name) => world.forkShell(host.name)(`crictl pull ${name}`).stderr.includes('not found'))
+      .map((name) => ({
+        expected: `node ${host.name} uses only images that can be pulled`,
+        found: `${name} is a local tag that the registry does not have`,
+      })),
+  );
+}
