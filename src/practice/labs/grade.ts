@@ -113,6 +113,13 @@ function toCheckResults(found: readonly { spec: CheckSpec; findings: readonly Fi
   return found.map(({ spec, findings }) => resultOf(spec, findings, reached));
 }
 
+/** The zero score of a task that was never opened. It has no findings. */
+export const unopenedScore = ({ checks }: Lab): LabScore => ({
+  points: 0,
+  passed: false,
+  results: checks.map((spec) => ({ ...resultOf(spec, [], false), points: 0, passed: false })),
+});
+
 const protects = (spec: CheckSpec): boolean => getCheckKind(spec.kind).protects?.(spec) ?? false;
 
 const maxFoundLength = 320;

@@ -19,7 +19,14 @@ export type { TaskFamily, TaskLevel } from './generated/family.ts';
 export { listTaskFamilies } from './generated/families.ts';
 export { formatGeneratedId, type GeneratedOptions, parseGeneratedId } from './generated/id.ts';
 export { generateTask, outlineGeneratedTask, pickGeneratedTask } from './generated/index.ts';
-export { gradeLab, gradeOnRealCluster, canGradeOnRealCluster, isQuickCheck, type RealClusterWorld } from './grade.ts';
+export {
+  gradeLab,
+  unopenedScore,
+  gradeOnRealCluster,
+  canGradeOnRealCluster,
+  isQuickCheck,
+  type RealClusterWorld,
+} from './grade.ts';
 export { generateIncident, incidentMinutes, outlineIncident } from './incidents/generate.ts';
 export { matchesOutput } from './incidents/health/observe.ts';
 export { formatIncidentId, maxIncidentSeed, parseIncidentId } from './incidents/id.ts';

@@ -10,6 +10,7 @@ import {
   type RunningTask,
   type LabScore,
   type TaskRecord,
+  unopenedScore,
 } from '../../labs/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { describeSavedTask } from '../generatedLabs.ts';
@@ -32,7 +33,7 @@ import { loadOrPrepareStart } from '../starts/setup.ts';
 import { describeMissingLab } from '../labs/selection.ts';
 import { RecordedAttempt } from '../review/grading.ts';
 import { startRecording } from '../review/start.ts';
-import { scoreLab, unopenedScore } from '../labs/score.ts';
+import { scoreLab } from '../labs/score.ts';
 import { copyClusterState } from '../world.ts';
 
 /** The key under which a task's cluster and files are stored. */

@@ -23,19 +23,3 @@ export function scoreLab(
   );
   return runCancelable(() => gradeLab(lab, createLabWorld(cluster).fork(), before, reader));
 }
-
-/** The zero score of a task that was never opened. It has no findings. */
-export const unopenedScore = ({ checks }: Lab): LabScore => ({
-  points: 0,
-  passed: false,
-  results: checks.map(({ id, kind, title, weight, why }) => ({
-    id,
-    kind,
-    title,
-    weight,
-    ...(why === undefined ? {} : { why }),
-    points: 0,
-    passed: false,
-    findings: [],
-  })),
-});
