@@ -169,7 +169,7 @@ pages:
   taints: 테인트와 톨러레이션
   sidecars: 초기화 컨테이너와 사이드카
   topology-spread: 토폴로지 분산과 안티 어피니티
-  autoscaling: 수평 파드 오토스케일링
+  autoscaling: 수평 및 수직 파드 오토스케일링
   resources: 리소스 요청과 제한
   priority: 파드 우선순위와 선점
   daemonsets: 데몬셋

@@ -22,9 +22,9 @@ export class DocsCatalog {
     return searchPages(this.all(), query);
   }
 
-  /** Returns the pages related to a lab. A generated task cannot list any, and gets those for its main skill. */
+  /** Returns the pages related to a lab. A generated task that lists none gets those for its main skill. */
   for(lab: LabTopics & Pick<Lab, 'id'>): DocsPage[] {
-    const pages = parseGeneratedId(lab.id) ? this.forSkills(lab.skills?.slice(0, 1)) : [];
+    const pages = parseGeneratedId(lab.id) && !lab.pages ? this.forSkills(lab.skills?.slice(0, 1)) : [];
     return pages.length > 0 ? pages : relatedPagesFor(lab, this.all());
   }
 

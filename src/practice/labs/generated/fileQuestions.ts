@@ -45,7 +45,7 @@ function listAnswerConditions({ answer, subject }: FileQuestion): CheckCondition
           {
             that: `value == ${items} || value.sort() != ${items}.sort()`,
             expect: 'the required order',
-            found: '"the order " + value.join(", ")',
+            found: `dyn(${JSON.stringify(answer.lines.map((_, i) => i))}).filter(i, value[i] != ${items}[i]).map(i, "entry " + string(int(i) + 1) + " is out of order: " + value[i])[0]`,
           },
         ]
       : []),

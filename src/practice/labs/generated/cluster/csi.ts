@@ -217,6 +217,7 @@ function buildCsiTask(spec: CsiSpec): TaskContent {
   const files = listDriverFiles(spec);
   return composeTask([installDriver(spec), createClass(spec), isDefault && makeDefault(spec)], {
     namespace,
+    pages: ['extension-interfaces', 'storage-classes'],
     files,
     given: Object.keys(files),
     setup: [namespaceManifest(namespace), claimManifest(claim), mountedApp(spec)],

@@ -1,6 +1,6 @@
 // The goal `static-pod`: create, move or remove a static Pod on a worker node.
 import type { Container } from '#kubernetes/apis/types.ts';
-import { expectNone, expectThat, expectValue, type TaskCheck } from '../checks.ts';
+import { expectNone, expectValue, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Manifest, toYaml } from '../manifests.ts';
@@ -33,21 +33,27 @@ const changedFields =
   `(${container}.map(key, key) + ${originalContainer}.map(key, key)).distinct().filter(key, key != "image" && ` +
   `${container}[?key].orValue("") != ${originalContainer}[?key].orValue("")).map(key, key + " differs")`;
 
-const details: Record<StaticPodSpec['detail'], { text: string; fields: Partial<Container>; that: string }> = {
+const details: Record<
+  StaticPodSpec['detail'],
+  { text: string; fields: Partial<Container>; that: string; found: string }
+> = {
   port: {
     text: 'the container port `80`',
     fields: { ports: [{ containerPort: 80 }] },
     that: `containerPorts(${container}).exists(p, p.containerPort == 80)`,
+    found: `containerPorts(${container}).map(p, p.containerPort)`,
   },
   request: {
     text: 'a CPU request of `50m`',
     fields: { resources: { requests: { cpu: '50m' } } },
     that: `request(${container}, "cpu") == quantity("50m")`,
+    found: `${container}.?resources.?requests.?cpu.orValue("no CPU request")`,
   },
   variable: {
     text: 'the environment variable `MODE=edge`',
     fields: { env: [{ name: 'MODE', value: 'edge' }] },
     that: `env(${container}).filter(e, e.name == "MODE").map(e, e.value).distinct() == ["edge"]`,
+    found: `env(${container}).map(e, e.name + "=" + e.?value.orValue(""))`,
   },
 };
 
@@ -59,7 +65,7 @@ const staticManifest = ({ name, image, detail }: StaticPodSpec): Manifest => ({
 });
 
 function listStaticPodChecks({ action, name, node, otherNode, image, detail }: StaticPodSpec): TaskCheck[] {
-  const { text, that } = details[detail];
+  const { text, that, found } = details[detail];
   const target = {
     kind: 'converge',
     resource: 'pods',
@@ -99,7 +105,7 @@ function listStaticPodChecks({ action, name, node, otherNode, image, detail }: S
           [image],
           `one container with the image ${image}`,
         ),
-        expectThat(that, plainText(text), 'it is missing or different'),
+        { that, expect: plainText(text), found },
         ...(action === 'move' ? [expectNone(changedFields, 'the settings of the original container')] : []),
       ],
     },

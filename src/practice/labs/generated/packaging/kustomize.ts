@@ -165,7 +165,7 @@ const compare = (bind: typeof overLive, { actual, expected, expect }: OverlayFea
 const createAppliedCheck = (namespace: string, name: string, features: readonly OverlayFeature[]): TaskCheck => ({
   id: 'applied',
   kind: 'converge',
-  title: 'The overlay is applied, and its Pods are available',
+  title: 'The cluster has the required settings, and the Pods are available',
   why: 'The cluster has the required settings only after a correct overlay has been applied.',
   weight: 30,
   resource: 'deployments.apps',

@@ -227,7 +227,7 @@ function buildEventsTask(spec: EventsSpec): TaskContent {
       profile: 'solo',
       namespace,
       context: [`Several Pods in namespace ${code(namespace)} do not start.`],
-      constraints: ['Do not modify or delete the Pods or the resources that they depend on.'],
+      constraints: ['Do not modify or delete the Pods or the existing resources that they depend on.'],
       docs: [
         quickReference,
         kubernetesDocs('Field Selectors', 'concepts/overview/working-with-objects/field-selectors', 'field selectors'),

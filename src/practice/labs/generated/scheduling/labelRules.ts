@@ -133,7 +133,7 @@ export function expectOfNodes(
 ): CheckCondition {
   const matches = `dyn(${JSON.stringify(terms)}).exists(term, ${meetsAll('term')})`;
   const failing = `${listSampleNodes(terms)}.filter(node, ${matches} == ${which === 'matching'} && !(${that}))`;
-  const labels = `node.map(key, node[key] == ${missing} ? "no label " + key : key + "=" + node[key]).join(" and ")`;
+  const labels = `node.map(key, node[key] == ${missing} ? "no " + key + " label" : key + "=" + node[key]).join(" and ")`;
   return {
     that: `size(${failing}) == 0`,
     expect,
@@ -142,7 +142,7 @@ export function expectOfNodes(
 }
 
 export const expectNoOtherNodes = (terms: Terms): CheckCondition =>
-  expectOfNodes(terms, 'other', `!${isEligible}`, 'no other node is eligible', 'can be eligible');
+  expectOfNodes(terms, 'other', `!${isEligible}`, 'no other node is eligible', 'is also eligible');
 
 /** The template may also exclude the control plane, because the tasks are about worker nodes. */
 export const expectNoOtherLabels = (terms: Terms): CheckCondition =>

@@ -97,7 +97,7 @@ function listServiceChecks(spec: ServiceCidrSpec): TaskCheck[] {
     {
       id: 'address',
       kind: 'converge',
-      title: `The Service ${name} has the required cluster IP`,
+      title: `The Service ${name} has the required type and ${use === 'fixed' ? 'cluster IP' : 'an IP address from the new range'}`,
       why: 'Unless a Service requests a cluster IP, it can get one from any ServiceCIDR.',
       weight: 30,
       ...serviceTarget(name, namespace),
@@ -229,7 +229,7 @@ function setFlags(spec: ServiceCidrSpec): Subtask {
         id: 'flags',
         kind: 'host',
         title: 'The control plane runs with the new range',
-        why: 'The API server recreates the default ServiceCIDR from its flag, and the controller manager keeps Pod CIDRs out of it.',
+        why: 'The API server recreates the default ServiceCIDR from its flag, and the controller manager assigns no Pod CIDR in that range.',
         weight: 35,
         host: 'controlplane',
         within: 90,

@@ -112,12 +112,11 @@ function createVolumeCheck(spec: StaticSpec): TaskCheck {
           'a volume that can be mounted read-write',
           'it is always mounted read-only',
         ),
-      type === 'local' &&
-        expectThat(
-          `size(${terms}) > 0 && ${terms}.all(t, requiresLabel(t, "kubernetes.io/hostname", "${node}"))`,
-          `a node affinity for ${node} only`,
-          'a missing or different node affinity',
-        ),
+      type === 'local' && {
+        that: `size(${terms}) > 0 && ${terms}.all(t, requiresLabel(t, "kubernetes.io/hostname", "${node}"))`,
+        expect: `a node affinity for ${node} only`,
+        found: `size(${terms}) == 0 ? ["no node affinity"] : ${terms}.map(t, (t.?matchExpressions.orValue([]) + t.?matchFields.orValue([])).map(e, e.key + " " + e.operator + " [" + e.?values.orValue([]).join(", ") + "]").join(" and "))`,
+      },
       expectSize('object.spec.capacity.storage', size, 'capacity'),
       expectMode(mode),
       expectClass(className),

@@ -43,7 +43,7 @@ function createBehaviorCheck(spec: ConfigFileSpec, restarts: boolean): TaskCheck
     title: restarts ? 'New Pods get the required configuration' : 'The running Pods use the required configuration',
     why: restarts
       ? 'Every new Pod reads the ConfigMap, so only a change to the ConfigMap lasts.'
-      : 'NGINX reads its configuration only when it starts or reloads, so editing the ConfigMap is not enough.',
+      : 'Each running NGINX keeps the configuration that it read when it last started or reloaded.',
     weight: restarts ? 40 : 35,
     host: 'controlplane',
     run: {
@@ -116,7 +116,7 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
   return {
     steps: [
       ...changes.map(({ step }) => step),
-      `Ensure that all running Pods use the new configuration. You can verify it with ${code(formatCurl(spec, changes[0]?.verify ?? ['', '']))}${changes[0]?.value === 'TLSv1.3' ? ', which must fail' : ''}.`,
+      `Ensure that all running Pods use the new configuration. One way to test it is ${code(formatCurl(spec, changes[0]?.verify ?? ['', '']))}${changes[0]?.value === 'TLSv1.3' ? ', which must fail' : ''}.`,
     ],
     checks: [createBehaviorCheck(spec, true), createBehaviorCheck(spec, false)],
     run: script(edit, restart),

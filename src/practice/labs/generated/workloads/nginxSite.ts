@@ -52,8 +52,8 @@ export function drawTlsChange(draw: TaskDraw): DirectiveChange {
     value,
     mistake: [mistake, 'You listed only `TLSv1.2`, but `ssl_protocols` is a list of versions and not a minimum.'],
     step,
-    test: 'echo accepts $(for v in 1.0 1.1 1.2 1.3; do curl -sk -m 2 -o /dev/null --tlsv$v --tls-max $v $url && echo TLSv$v; done)',
-    result: `accepts ${value}`,
+    test: 'echo accepts only $(for v in 1.0 1.1 1.2 1.3; do curl -sk -m 2 -o /dev/null --tlsv$v --tls-max $v $url && echo TLSv$v; done)',
+    result: `accepts only ${value}`,
     verify: old.endsWith('1.3') ? ['--tls-max 1.2 ', ''] : ['--tlsv1.3 ', ''],
   };
 }
@@ -80,7 +80,7 @@ export const createBackendChange = (old: Backend, next: Backend): DirectiveChang
   value: `http://${next.name}:${next.port}`,
   mistake: [`http://${next.name}:${old.port}`, 'You changed the name of the Service but not the port.'],
   step: `Forward requests for \`/api\` to the Service ${code(next.name)} instead of ${code(old.name)}.`,
-  test: 'echo answers /api with $(curl -fsSk -m 2 $url/api 2>&1)',
+  test: 'echo answers /api with $(curl -fsk -m 2 $url/api || curl -sk -m 2 -o /dev/null -w "the status %{http_code}" $url/api)',
   result: `answers /api with ${next.name}`,
   verify: ['', '/api'],
 });

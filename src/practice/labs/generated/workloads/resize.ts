@@ -19,7 +19,7 @@ function resizeContainer({ app, namespace }: ResizeSpec, { field, resource, amou
   const patch = { spec: { containers: [{ name: app, resources: { [field]: { [resource]: amount } } }] } };
   const update = `kubectl patch pod ${app} -n ${namespace} -p '${JSON.stringify(patch)}'`;
   const that = `sameQuantity(containerStatuses(object)[0].resources.${field}.${resource}, "${amount}")`;
-  const why = 'A resize takes effect only when the kubelet has applied it to the running container.';
+  const why = 'The container runs with the values in its status, which the kubelet sets after a resize.';
   const check = { id, title: `The container has the new ${name}`, why, weight: 30, resource: 'pods', namespace };
   return {
     id,
@@ -38,6 +38,7 @@ function buildResizeTask(spec: ResizeSpec): TaskContent {
   const pod = { resource: 'pods', namespace, name: app, ignore };
   const recreate = `kubectl get pod ${app} -n ${namespace} -o yaml | kubectl replace --force -f -`;
   const subtasks = changes.map((change) => resizeContainer(spec, change));
+  const why = 'The Pod must keep its state and its other settings.';
   const containers = [{ name: app, image: appImage, resources }];
   return composeTask(subtasks, {
     profile: 'solo',
@@ -46,8 +47,9 @@ function buildResizeTask(spec: ResizeSpec): TaskContent {
     context: [`The only container of the Pod ${code(app)} in namespace ${code(namespace)} keeps its state in memory.`],
     constraints: ['Do not recreate the Pod or change its other settings.'],
     docs: [kubernetesDocs('Resize CPU and Memory Resources assigned to Containers', page, 'resize container')],
+    pages: ['resources'],
     hints: ['The resources of a running Pod can be changed only through a subresource.'],
-    checks: [protectObjects('The Pod is otherwise unchanged', 'A new Pod loses the state.', 40 * changes.length, pod)],
+    checks: [protectObjects('The Pod is otherwise unchanged', why, 40 * changes.length, pod)],
     violations: [taskScript('recreated', 'You recreated the Pod, which discards its state.', recreate)],
   });
 }
