@@ -25,6 +25,8 @@ const minNodeBoxWidth = 22;
 /** Extra width for the controller manager's box, which has more content and a longer name. */
 const managerExtraWidth = 4;
 const bodyHeight = 3;
+/** In a narrower column, a step has no revision and no time, which leaves room for its action. */
+const minDetailWidth = 70;
 
 const toBoxSpec = (each: ComponentBox, chosen: ClusterComponent | undefined): BoxSpec => ({
   ...each,
@@ -67,7 +69,7 @@ function split(width: number, count: number, gap: number): number[] {
 function ComponentBoxes({ scene: { diagram, chosen } }: { scene: ComponentsScene }) {
   const { theme } = useApp();
   const width = useColumnWidth();
-  const [you, etcd] = [Math.max(13, Math.floor(width * 0.14)), Math.floor(width * 0.26)];
+  const [you, etcd] = [Math.max(width < minDetailWidth ? 11 : 13, Math.floor(width * 0.14)), Math.max(16, Math.floor(width * 0.26))];
   const server = width - you - etcd - 2 * arrowWidth;
   const watchers = selectVisibleBoxes(diagram.watchers, chosen, width).map((each) => toBoxSpec(each, chosen));
   const widths = split(width - managerExtraWidth, watchers.length, 1).map((each, i) =>
@@ -101,8 +103,10 @@ export function ComponentsDiagram({ scene, height }: { scene: ComponentsScene; h
   const { theme } = useApp();
   const width = useColumnWidth();
   const explanation = scene.explanation.flatMap((text) => wrapText(text.replaceAll('`', ''), width));
-  const actorWidth = Math.min(28, Math.max(0, ...scene.rows.map(({ actor }) => widthOf(actor))));
+  const isCompact = width < minDetailWidth;
+  const actorWidth = Math.min(isCompact ? 21 : 28, Math.max(0, ...scene.rows.map(({ actor }) => widthOf(actor))));
   const formatStep = ({ number, revision, actor, action, later }: StepRow): string => {
+    if (isCompact) return `${String(number).padStart(2)} ${fitToWidth(actor, actorWidth)} ${action}`;
     const numbers = `${String(number).padStart(3)} ${String(Number.isInteger(revision) ? revision : '×').padStart(6)}`;
     return alignLeftRight(`${numbers}  ${fitToWidth(actor, actorWidth)}  ${action}`, later, width - 1);
   };

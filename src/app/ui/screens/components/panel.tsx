@@ -27,7 +27,7 @@ export function ComponentsPanel() {
     return () => poller.close();
   }, [app]);
   return (
-    <Viewport minHeight={0} marginTop={1}>
+    <Viewport minHeight={0}>
       {({ height }) => scene && <MemoizedDiagram scene={scene} height={height} />}
     </Viewport>
   );

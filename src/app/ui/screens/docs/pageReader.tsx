@@ -32,7 +32,8 @@ interface CodeExample {
 const contextLines = 3;
 
 function renderPage({ page, line, words }: FoundPage, style: TextStyle) {
-  const { width, theme } = style;
+  const { width } = style;
+  const theme = { ...style.theme, hasBoldNames: true };
   const lines: string[] = [...renderMarkdown(`# ${formatPageTitle(style.translations, page)}`, width, theme), ''];
   const examples: CodeExample[] = [];
   for (const part of splitPageParts(page)) {

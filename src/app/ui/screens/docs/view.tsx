@@ -8,6 +8,7 @@ import { List, type ListRow, selectAction } from '../../frame/list.tsx';
 import { SearchField } from '../../frame/searchField.tsx';
 import { Excerpt, Line } from '../../frame/text.tsx';
 import { wrapText } from '../../text/textStyle.ts';
+import { fitToWidth, widthOf } from '../../text/width.ts';
 import { DocsFrame, measureDocs } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
 import { PageReader } from './pageReader.tsx';
@@ -40,6 +41,15 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
       ...Object.keys(pageGroups).flatMap((key) => toSection(key, rowsOf(key))),
     ];
   }, [pages, query, related, translations]);
+}
+
+/** A narrower list has only the titles. */
+const minSummaryWidth = 60;
+
+/** Shortens the summaries to the columns that the titles leave. */
+function fitRows(rows: readonly ListRow<FoundPage>[], width: number): ListRow<FoundPage>[] {
+  const room = width - 4 - Math.max(...rows.map(({ cells: [title = ''], item }) => (item ? widthOf(title) : 0)));
+  return rows.map((row) => ({ ...row, cells: row.cells.map((cell, x) => (x > 0 ? fitToWidth(cell, room) : cell)) }));
 }
 
 /** The app gives it a new key when the task changes, which clears the search. */
@@ -75,6 +85,7 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
     ];
     return <PageReader key={reading.page.id} docs={docs} found={reading} actions={actions} />;
   }
+  const hasSummaries = width >= minSummaryWidth;
   const selected = chosen ?? rows.find(({ item }) => item)?.item;
   const open = enterAction(() => read(selected), 'pages.open');
   const clear: Action = { name: 'pages.all', key: 'showAll', keys: ['ctrl-u'], priority: 5, run: () => search('') };
@@ -83,7 +94,12 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
     <DocsFrame docs={docs} actions={actions}>
       <SearchField prompt={app.translate('docs.search')} query={query} onChange={search} />
       {!selected && <Line marginTop={1}>{app.translate('docs.noMatch', { query: query.trim() })}</Line>}
-      <List columns={width < 60 ? ['fill'] : ['left', 'fill']} rows={rows} selected={selected} onSelect={setChosen} />
+      <List
+        columns={hasSummaries ? ['fill', 'left'] : ['fill']}
+        rows={fitRows(rows, width)}
+        selected={selected}
+        onSelect={setChosen}
+      />
       {selected && height > 12 && (
         <Excerpt lines={wrapText(describePage(app.deps.translations, selected), width)} height={3} />
       )}

@@ -57,7 +57,7 @@ function showVerdict(context: RoundContext, panes: Panes, view: DrillView): void
     title,
     render: (style) => {
       // A long diff scrolls, so that it does not replace the goal. Commands that must be typed are shown whole.
-      const lines = renderVerdict(view, style);
+      const lines = renderVerdict(view, { ...style, theme: { ...style.theme, hasBoldNames: true } });
       const essential = view.result?.solution?.some(({ diff }) => diff) ? 5 : lines.length;
       return lines.map((line, index) => ({ lines: [line], rank: index < essential ? 0 : optionalRank }));
     },
@@ -89,7 +89,12 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
   };
   const giveUp: Action =
     drill.phase === 'practicing' ? { name: 'drill.skip', key: 'skip' } : { name: 'drill.solution', key: 'solution' };
-  return [{ ...giveUp, priority: 9, run }, end, back];
+  // The solution that the user has to type can be opened again.
+  const reopen: Action[] =
+    drill.phase === 'practicing'
+      ? [{ name: 'lab.solution', key: 'solution', priority: panes.help ? undefined : 9, run: () => showVerdict(context, panes, drill) }]
+      : [];
+  return [...reopen, { ...giveUp, priority: 9, run }, end, back];
 }
 
 /** The bar fills up until the target time. */

@@ -34,13 +34,14 @@ function listActions(app: App, { n, flagged, answered }: ExamTask): Action[] {
     if (next) openTask(app, next.n);
     else app.showMessage(app.translate(by > 0 ? 'exam.lastTask' : 'exam.firstTask'));
   };
+  const isLast = n === app.exam.running.tasks.at(-1)?.n;
   return [
-    { name: 'exam.next', key: 'next', isMain: true, priority: 9, run: () => step(1) },
+    { name: 'exam.next', key: 'next', isMain: !isLast, priority: isLast ? undefined : 9, run: () => step(1) },
     { name: 'exam.previous', key: 'previous', priority: 3, run: () => step(-1) },
     ...markActions(app, n, flagged ? 'exam.unflag' : 'exam.flag', answered ? 'exam.unmark' : 'exam.done'),
     { name: 'exam.notes', key: 'notes', priority: 2, run: () => app.navigate('notepad') },
     finishAction(app, 3),
-    { name: 'exam.tasks', key: 'back', priority: 8, run: () => app.navigate('exam') },
+    { name: 'exam.tasks', key: 'back', isMain: isLast, priority: 8, run: () => app.navigate('exam') },
   ];
 }
 

@@ -9,7 +9,7 @@ import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { listReasons, renderCheckResult } from '../pager/checks.ts';
 import { type HelpPart, optionalRank } from '../work/fit.ts';
-import { renderProse, renderScript } from '../work/help.ts';
+import { renderProse, renderScript, wrapPaths } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
 
 export const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
@@ -21,8 +21,8 @@ export const countChecks = ({ results }: LabScore): { passed: number; count: num
 
 function renderLabeled(key: string, text: string, { width, theme, translations }: TextStyle): string[] {
   const name = translations.format(key).replace(/:$/, '');
-  const label = `  ${theme.quiet(fitToWidth(name, Math.max(9, widthOf(name))))} `;
-  return hangIndent(label, wrapText(printable(text), width - widthOf(label)));
+  const label = `  ${theme.quiet(fitToWidth(name, Math.max(9, widthOf(name) + 1)))} `;
+  return hangIndent(label, wrapPaths(printable(text), width - widthOf(label)));
 }
 
 /** Only the first finding is shown. The details list more. */

@@ -10,15 +10,21 @@ import { Lines } from '../../frame/text.tsx';
 import { renderMark } from '../../text/glyphs.ts';
 import { extractTaskNames } from '../../text/markdown.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { alignLeftRight } from '../../text/width.ts';
+import { alignLeftRight, widthOf } from '../../text/width.ts';
 
 function formatStatus({ status }: ObjectNode, { translations }: TextStyle): string {
   return typeof status === 'string' ? printable(status) : translations.format(`objects.${status.key}`, status.params);
 }
 
+/** The detail, such as an address, is left out if it does not fit. */
+function renderRow(name: string, { detail = '' }: ObjectNode, status: string, { theme, width }: TextStyle): string {
+  const fits = widthOf(`${name}  ${detail} ${status}`) <= width;
+  return alignLeftRight(fits ? `${name}  ${theme.quiet(detail)}` : name, status, width);
+}
+
 /** A Pod's name is shortened to what it adds to its owner's. At most `limit` children are listed. */
 function renderChildren(parent: ObjectNode, indent: string, limit: number, style: TextStyle): string[] {
-  const { theme, width, translations } = style;
+  const { theme, translations } = style;
   const shown = parent.children.slice(0, parent.children.length > limit ? limit - 1 : limit);
   const count = parent.children.length - shown.length;
   const rows = shown.flatMap((node, index) => {
@@ -26,9 +32,8 @@ function renderChildren(parent: ObjectNode, indent: string, limit: number, style
     const isGenerated = node.kind === 'Pod' && node.name.startsWith(`${parent.name}-`) && parent.name.length > 8;
     const name = printable(isGenerated ? `…${node.name.slice(parent.name.length)}` : node.name);
     const start = theme.quiet(`${indent}${isLast ? '╰─' : '├─'} ${node.kind && `${node.kind} `}`);
-    const left = `${start}${name}  ${theme.quiet(node.detail ?? '')}`;
     return [
-      alignLeftRight(left, formatStatus(node, style), width),
+      renderRow(start + name, node, formatStatus(node, style), style),
       ...renderChildren(node, indent + (isLast ? '   ' : '│  '), limit, style),
     ];
   });
@@ -37,11 +42,11 @@ function renderChildren(parent: ObjectNode, indent: string, limit: number, style
 
 /** Lists fewer children until the trees fit. Only a root has a mark. */
 export function renderObjects(roots: readonly ObjectNode[], height: number, style: TextStyle): string[] {
-  const { theme, width, translations } = style;
+  const { theme, translations } = style;
   const renderRoot = (root: ObjectNode): string => {
     const mark = root.isHealthy === undefined ? '' : `${renderMark(root.isHealthy ? 'passed' : 'failed', theme)} `;
-    const left = `${theme.quiet(root.kind)} ${theme.strong(printable(root.name))}  ${theme.quiet(root.detail ?? '')}`;
-    return alignLeftRight(left, mark + formatStatus(root, style), width);
+    const left = `${theme.quiet(root.kind)} ${theme.strong(printable(root.name))}`;
+    return renderRow(left, root, mark + formatStatus(root, style), style);
   };
   for (let limit = height; limit > 0; limit--) {
     const lines = roots.flatMap((root) => ['', renderRoot(root), ...renderChildren(root, '', limit, style)]).slice(1);

@@ -13,6 +13,7 @@ import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { describeVerdict, renderWhyNotes, runWhy } from '../../text/why.ts';
 import { stripStyles, widthOf } from '../../text/width.ts';
 import { type HelpPart, optionalRank } from '../work/fit.ts';
+import { wrapPaths } from '../work/help.ts';
 import type { Panes } from '../work/panes.ts';
 
 /** Redirected output is not wrapped. */
@@ -50,7 +51,7 @@ function renderChain(report: WhyReport, style: TextStyle): HelpPart[] {
   if (!cause)
     return [...links, { lines: wrapText(plainText(printable(describeVerdict(report, style))), width) }, notes];
   const label = `    ${theme.quiet(translations.format('why.output.where'))} `;
-  const where = wrapText(printable(formatWhere(cause.where, translations)), width - widthOf(label));
+  const where = wrapPaths(printable(formatWhere(cause.where, translations)), width - widthOf(label));
   const text = `${translations.format('why.output.cause')} ${formatSentence(cause.text, translations)}`;
   const lines = [...hang('cause', text, theme.strong), ...hangIndent(label, where)];
   if (cause.fix === undefined) return [...links, { lines }, notes];
@@ -65,7 +66,7 @@ export function whyAction(app: App, panes: Panes, priority?: number, target?: Wh
     if ('key' in report) throw new Error(printable(formatSentence(report, app.deps.translations)));
     panes.showHelp({ title: app.translate('actions.why.label'), render: (style) => renderChain(report, style) });
     // The newest link is the last one.
-    if (report.isStepwise) panes.change({ helpFirst: Number.MAX_SAFE_INTEGER });
+    if (report.isStepwise) panes.change({ helpFirst: 'end' });
   };
   return { name: 'why', key: 'why', priority, run: () => app.busy('', show) };
 }

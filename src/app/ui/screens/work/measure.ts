@@ -137,13 +137,14 @@ export function measureWork(
       });
   const lowerHeight = 'lowerHeight' in rows ? Number(rows.lowerHeight) : 0;
   const exact = upper === 'menu' ? help?.all : upper === 'result' ? Math.min(rows.help, result?.rows ?? 0) : undefined;
+  const helpFirst = panes.helpFirst === 'end' ? countEssentialRows(parts) - rows.help : panes.helpFirst;
   return {
     ...{ sideWidth, mainWidth, upper, lowerHeight, parts },
     upperRows: exact ?? rows.help,
     hasDocs: isWide(size) ? lower === 'docs' && sideWidth > 0 : upper === 'docs',
     docs: { width: taskWidth, height: isWide(size) ? lowerHeight - panelInset(size).rows : rows.help },
     task: scrollTask(text, rows.task, panes),
-    help: scrollText(joinParts(parts), fitParts(parts, rows.help), rows.help, panes.helpFirst),
+    help: scrollText(joinParts(parts), fitParts(parts, rows.help), rows.help, helpFirst),
   };
 }
 

@@ -29,7 +29,8 @@ export interface PaneState {
   share?: number;
   /** The first visible line, once the user has scrolled. */
   taskFirst?: number | undefined;
-  helpFirst?: number | undefined;
+  /** `end` shows the last of the essential lines. */
+  helpFirst?: number | 'end' | undefined;
   /** Until the user scrolls, the task shows the last line that contains this text. */
   revealed?: string | undefined;
   /** The index of the command or name that was inserted last. */

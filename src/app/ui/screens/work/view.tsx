@@ -113,7 +113,11 @@ function DocsPanel({ layout, panes, search, height }: WorkBodyProps & { height: 
   const { page } = panes;
   const { width, height: rows } = layout.docs;
   const lines = page?.lines(width).slice(page.first) ?? [];
-  const note = joinNotes(lines.length > rows && formatKeyNote(app, 'PgDn', 'more'), formatKeyNote(app, 'F8', 'search'));
+  const note = joinNotes(
+    lines.length > rows && formatKeyNote(app, 'PgDn', 'more'),
+    formatKeyNote(app, 'F8', 'search'),
+    layout.task.rows === 0 && formatKeyNote(app, '^T', 'task'),
+  );
   const scroll = (step: number): void => {
     if (page && (step < 0 || lines.length > rows))
       panes.change({ page: { ...page, first: Math.max(0, page.first + step) } });
@@ -133,7 +137,7 @@ function HelpPanel({ layout: { help, parts, task }, panes, height }: WorkBodyPro
   const app = useApp();
   const keys = [
     parts.some(({ command }) => command) && formatKeyNote(app, 'Shift-Tab', 'insert'),
-    help.next !== undefined && formatKeyNote(app, 'PgDn', 'more'),
+    help.next === undefined ? help.first > 0 && formatKeyNote(app, 'PgUp', 'more') : formatKeyNote(app, 'PgDn', 'more'),
     task.rows === 0 && formatKeyNote(app, '^T', 'task'),
     isWide(app.size) && formatKeyNote(app, 'Esc', 'close'),
   ];
