@@ -66,6 +66,9 @@ it.each(sizes)('runs a round of the announced length without function keys at %d
   expect(frame()).toMatchSnapshot('near miss');
   await type(keys.menu, 's');
   expect(frame()).toMatchSnapshot('practice');
+  const withSolution = frame();
+  await type(keys.escape, `${keys.menu}s`);
+  expect(frame()).toBe(withSolution);
   await enter(5, solution());
   expect(frame()).toContain('1 of 2 solved');
 });

@@ -69,7 +69,10 @@ function split(width: number, count: number, gap: number): number[] {
 function ComponentBoxes({ scene: { diagram, chosen } }: { scene: ComponentsScene }) {
   const { theme } = useApp();
   const width = useColumnWidth();
-  const [you, etcd] = [Math.max(width < minDetailWidth ? 11 : 13, Math.floor(width * 0.14)), Math.max(16, Math.floor(width * 0.26))];
+  const [you, etcd] = [
+    Math.max(width < minDetailWidth ? 11 : 13, Math.floor(width * 0.14)),
+    Math.max(16, Math.floor(width * 0.26)),
+  ];
   const server = width - you - etcd - 2 * arrowWidth;
   const watchers = selectVisibleBoxes(diagram.watchers, chosen, width).map((each) => toBoxSpec(each, chosen));
   const widths = split(width - managerExtraWidth, watchers.length, 1).map((each, i) =>

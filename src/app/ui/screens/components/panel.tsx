@@ -27,8 +27,6 @@ export function ComponentsPanel() {
     return () => poller.close();
   }, [app]);
   return (
-    <Viewport minHeight={0}>
-      {({ height }) => scene && <MemoizedDiagram scene={scene} height={height} />}
-    </Viewport>
+    <Viewport minHeight={0}>{({ height }) => scene && <MemoizedDiagram scene={scene} height={height} />}</Viewport>
   );
 }

@@ -84,7 +84,11 @@ function Tile({ tile, isSelected, onClick }: { tile: DashboardTile; isSelected: 
   const text = styleText(tile, theme, isSelected);
   const nameWidth = note === '' ? Math.max(1, width - (item ? 2 : 1)) : width - 3 - widthOf(note);
   const content = isHeading
-    ? alignLeftRight(text, note.replace(/─+/g, (track) => theme.quiet(track)), width - 1)
+    ? alignLeftRight(
+        text,
+        note.replace(/─+/g, (track) => theme.quiet(track)),
+        width - 1,
+      )
     : `${truncateToWidth(text, nameWidth)} ${note}`.trimEnd();
   return (
     <Region width={width} onClick={item && onClick}>

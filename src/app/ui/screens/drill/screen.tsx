@@ -92,7 +92,14 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
   // The solution that the user has to type can be opened again.
   const reopen: Action[] =
     drill.phase === 'practicing'
-      ? [{ name: 'lab.solution', key: 'solution', priority: panes.help ? undefined : 9, run: () => showVerdict(context, panes, drill) }]
+      ? [
+          {
+            name: 'lab.solution',
+            key: 'solution',
+            priority: panes.help ? undefined : 9,
+            run: () => showVerdict(context, panes, drill),
+          },
+        ]
       : [];
   return [...reopen, { ...giveUp, priority: 9, run }, end, back];
 }

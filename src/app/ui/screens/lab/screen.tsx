@@ -199,7 +199,8 @@ function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTe
   const context = { app, open, panes, outcome, setOutcome, next };
   const task = describeTask(app, lab);
   const clock = (): string => formatClock(app, open, readAt);
-  const domain = isWide(app.size) && !isTest ? `${formatDomainTitle(app.deps.translations, lab.domain)} · ` : '';
+  const domain = (): string =>
+    isWide(app.size) && !isTest ? `${formatDomainTitle(app.deps.translations, lab.domain)} · ` : '';
   const back: Action = { name: 'back', key: 'back', priority: isTest ? undefined : 2, run: () => app.returnToOrigin() };
   return (
     <WorkScreen
@@ -207,7 +208,7 @@ function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTe
       label={app.translate(isTest ? 'work.labels.test' : open.retry ? 'work.labels.retry' : 'work.labels.practice')}
       isGraded={isTest}
       title={lab.title}
-      note={() => app.theme.quiet(domain) + clock()}
+      note={() => app.theme.quiet(domain()) + clock()}
       result={outcome?.score.passed && next ? createLabResult(app, outcome, next) : undefined}
       side={objects.side}
       actions={[...(isTest ? listTestActions(context) : listPracticeActions(context)), ...objects.actions, back]}

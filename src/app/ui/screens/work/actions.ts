@@ -7,7 +7,7 @@ import type { Terminal } from '../../terminal/terminal.ts';
 import { extractTaskNames } from '../../text/markdown.ts';
 import { stripStyles } from '../../text/width.ts';
 import { joinParts } from './fit.ts';
-import type { TextWindow, WorkContent, WorkLayout } from './measure.ts';
+import { pagesHelp, type TextWindow, type WorkContent, type WorkLayout } from './measure.ts';
 import type { Panes } from './panes.ts';
 
 export const componentsAction = (app: App, priority?: number): Action => ({
@@ -93,10 +93,10 @@ function turnPage({ first, next, rows }: TextWindow, direction: -1 | 1): number 
   return first === 0 ? undefined : Math.max(0, first - rows);
 }
 
-function scrollPage(panes: Panes, { upper, help, task, hasDocs, docs }: WorkLayout, direction: -1 | 1): void {
+function scrollPage(panes: Panes, layout: WorkLayout, direction: -1 | 1): void {
+  const { help, task, hasDocs, docs } = layout;
   const { page } = panes;
-  if (upper === 'help' && (help.all.length > help.rows || !hasDocs))
-    panes.change({ helpFirst: turnPage(help, direction) });
+  if (pagesHelp(layout)) panes.change({ helpFirst: turnPage(help, direction) });
   else if (hasDocs && page) {
     const last = page.lines(docs.width).length - docs.height;
     const first = Math.max(0, Math.min(last, page.first + direction * Math.max(1, docs.height - 1)));

@@ -55,6 +55,10 @@ export interface WorkLayout {
   parts: readonly HelpPart[];
 }
 
+/** Whether PgUp and PgDn scroll the help panel instead of the documentation or the task. */
+export const pagesHelp = ({ upper, help, hasDocs }: WorkLayout): boolean =>
+  upper === 'help' && (help.all.length > help.rows || !hasDocs);
+
 function scrollText(all: readonly string[], fitted: readonly string[], rows: number, wanted?: number): TextWindow {
   const first = Math.max(0, Math.min(all.length - rows, wanted ?? 0));
   const lines = wanted === undefined ? fitted : all.slice(first, first + rows);

@@ -12,7 +12,7 @@ import { TerminalPane, useTerminalValue } from '../../frame/terminalPane.tsx';
 import { Lines } from '../../frame/text.tsx';
 import type { TerminalTabs } from '../../terminal/tabs.ts';
 import { alignLeftRight, stripStyles, truncateToWidth, widthOf } from '../../text/width.ts';
-import type { WorkContent, WorkLayout } from './measure.ts';
+import { pagesHelp, type WorkContent, type WorkLayout } from './measure.ts';
 
 export interface WorkBodyProps extends WorkContent {
   tabs: TerminalTabs;
@@ -114,7 +114,7 @@ function DocsPanel({ layout, panes, search, height }: WorkBodyProps & { height: 
   const { width, height: rows } = layout.docs;
   const lines = page?.lines(width).slice(page.first) ?? [];
   const note = joinNotes(
-    lines.length > rows && formatKeyNote(app, 'PgDn', 'more'),
+    lines.length > rows && !pagesHelp(layout) && formatKeyNote(app, 'PgDn', 'more'),
     formatKeyNote(app, 'F8', 'search'),
     layout.task.rows === 0 && formatKeyNote(app, '^T', 'task'),
   );
