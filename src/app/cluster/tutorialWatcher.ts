@@ -4,8 +4,12 @@ import type { LabLease } from './index.ts';
 import { withLease } from './lease.ts';
 import { ClusterPoller } from './clusterPoller.ts';
 
+/** A cluster that is stuck does not change, so a step that waits is also checked at this interval, in milliseconds. */
+const waitCheckInterval = 5000;
+
 export class TutorialWatcher {
   private readonly poller: ClusterPoller;
+  private readonly timer: NodeJS.Timeout;
 
   /** `onChange` is called when the step is completed or its unmet requirement changes. */
   constructor(
@@ -15,6 +19,9 @@ export class TutorialWatcher {
   ) {
     this.poller = new ClusterPoller(lease);
     this.poller.watch(() => this.recheck());
+    this.timer = setInterval(() => {
+      if (session.tutorial.isWaiting) this.recheck();
+    }, waitCheckInterval).unref();
     this.recheck();
   }
 
@@ -35,6 +42,7 @@ export class TutorialWatcher {
   }
 
   close(): void {
+    clearInterval(this.timer);
     this.poller.close();
   }
 }

@@ -111,11 +111,15 @@ export class StepTracker {
     return !this.unmet && this.hasOutput;
   }
 
+  get isWaiting(): boolean {
+    return this.waitingSince !== undefined && !this.isStalled;
+  }
+
   /** Other commands, with which the user looks around, do not interrupt the wait for an output. */
   private timeWait(now: number): void {
     const { kind } = this.currentStatus;
     if (kind === 'waiting' || (kind === 'incomplete' && !this.unmet)) this.waitingSince ??= now;
-    else if (this.unmet) this.waitingSince = undefined;
+    else if (this.unmet || this.hasOutput) this.waitingSince = undefined;
     this.isStalled = now - (this.waitingSince ?? now) > (maxWaitSeconds + (this.step.skip ?? 0)) * 1000;
   }
 

@@ -121,6 +121,11 @@ export class TutorialRunner {
     return this.store.readProgress().tutorialCluster !== undefined;
   }
 
+  /** Whether the step's status can change without a change to the cluster. */
+  get isWaiting(): boolean {
+    return this.tracker?.isWaiting ?? false;
+  }
+
   current(): OpenTutorial {
     const lab = this.entered ?? this.find();
     const steps = viewSteps(lab, tutorialPositionOf(this.store.readProgress(), lab));

@@ -362,7 +362,7 @@ it('stops advising to wait when waiting has not helped', () => {
   runner.enter();
   type('ssh controlplane sudo rm /etc/kubernetes/manifests/kube-scheduler.yaml', 30);
   expect(type('kubectl create deployment hello --image=nginx --replicas=2', 40)).toBe('waiting');
-  expect(type('kubectl get pods', 30)).toBe('stalled');
+  expect([runner.isWaiting, type('kubectl get pods', 30), runner.isWaiting]).toEqual([true, 'stalled', false]);
   store.changeProgress((draft) => {
     draft.walk = { walk: 'first', step: 'list' };
   });
