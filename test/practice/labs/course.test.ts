@@ -34,6 +34,7 @@ cat t/shown.yaml`;
     ["ssh node01 'sudo journalctl -n 5'", ['journalctl', 'journalctl -n']],
     ['k delete po web --now', ['kubectl delete', 'kubectl delete --now']],
     ['k drain node02 --force', ['kubectl drain --force']],
+    ['kubectl patch pod web --subresource=resize --patch-file=a.yaml', ['kubectl edit --subresource']],
     ['k get sts; vim a.yaml', ['StatefulSet', 'vim']],
     ['cat <<EOF\nkind: Job\nEOF\nkubectl wait job a', ['Job']],
     ['spec:\n  replicas: 2\n  minReadySeconds: 5\n  hostNetwork: true', ['spec.minReadySeconds', 'spec.hostNetwork']],

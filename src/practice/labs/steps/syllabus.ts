@@ -100,7 +100,7 @@ function extractTerms(text: string): string[] {
 function withoutScripting(script: string): string {
   return script
     .replace(/\bkubectl (-n \S+ )?(wait|rollout status) .*/g, '')
-    .replace(/\bkubectl (-n \S+ )?patch (-n \S+ )?(\S+).*/g, 'kubectl edit $3');
+    .replace(/\bkubectl (-n \S+ )?patch (-n \S+ )?(\S+)(?:.*( --subresource))?.*/g, 'kubectl edit $3$4');
 }
 
 /** The fields that a command writes with `--dry-run=client -o yaml`, so that the user does not have to know them. */
