@@ -71,7 +71,7 @@ export class AppController implements App {
   /** Whether the app receives mouse events. */
   hasMouse: boolean;
   workShell: Pick<AppShell, 'isReplaced'> | undefined;
-  private readonly typeAhead = new TypeAhead((key) => this.deliver(key));
+  private readonly typeAhead = new TypeAhead(this, (key) => this.deliver(key));
   revision = 0;
   /** The screen with the open terminals, which may be behind another one. */
   working: { name: ScreenName; about: string; screen: AppScreen } | undefined;
@@ -155,6 +155,10 @@ export class AppController implements App {
   resize(size: TerminalSize): void {
     this.windowSize = size;
     this.changed();
+  }
+
+  get ignoresTyping(): boolean {
+    return this.typeAhead.ignoresTyping;
   }
 
   terminalLeft(): void {

@@ -111,6 +111,11 @@ export interface AppDeps {
   setLanguage(language: string): void;
   /** The wall-clock time, in milliseconds. It continues steadily if the computer's clock is set back. */
   now(): number;
+  /**
+   * In milliseconds. `typing` is the longest pause between keys that are still meant for a terminal that has closed.
+   * `enter` is how long Enter still goes to the prompt after a next step is offered.
+   */
+  typeAheadDelays: { typing: number; enter: number };
   /** Saves a report as a new file on the user's computer and resolves to its path. */
   saveReport(report: ExamReport): Promise<string>;
   /** Saves the bug report of a dispute as a new file in the user's home directory, and returns its name. */

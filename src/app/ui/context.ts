@@ -191,6 +191,8 @@ export interface App {
   leaveExam(to: ScreenName, reason: string): void;
   /** Call when a terminal has closed. Keys that the user is still typing were meant for it and are ignored. */
   terminalLeft(): void;
+  /** True after `terminalLeft`, until the user pauses. The footer shows no actions meanwhile. */
+  readonly ignoresTyping: boolean;
   /** Shows a page over the current screen. */
   read(page: PagerPage): void;
   closePage(): void;

@@ -1,9 +1,9 @@
 // Tests full frames of the exam screens: task list, task, notes, warnings and grading.
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppDeps } from '#app/ui/appDeps.ts';
 import { startExam } from '#app/ui/screens/exam/actions.ts';
-import { keys, openTestApp, waitForStableFrame } from './window.tsx';
+import { keys, openTestApp, pauseTyping, waitForStableFrame } from './window.tsx';
 
 const pause = '=';
 const notes = `${keys.menu}e`;
@@ -111,12 +111,11 @@ it('leaves a task when the exam moves on or ends in another window', { tags: 'lo
   };
   app.session.exam.open(2);
   // The rest of the line that the user is typing must not run as shortcuts.
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+  deps.typeAheadDelays.typing = 600_000;
   const seen = await later(1);
   await type('cm two', '\r');
-  clock.mockRestore();
   expect(frame().split('\n')).toEqual(seen);
-  await new Promise((resolve) => setTimeout(resolve, 800));
+  await pauseTyping(app);
   expect([seen[0], seen.at(-1)]).toEqual([
     expect.stringMatching(/^ {2}EXAM +1:59:00 left$/),
     ' The exam was continued in another window.                              ^G Menu',

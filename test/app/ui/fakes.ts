@@ -276,6 +276,7 @@ export function fakeMachine(): AppDeps & {
     openWhy: () => () => ({ steps: [], cause: undefined, state: 'healthy', subject: 'pod/web', base: 'base' }),
     shell,
     clock,
+    typeAheadDelays: { typing: 0, enter: 0 },
     openTabs: () => {
       const saved = [shell];
       return {

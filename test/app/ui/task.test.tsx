@@ -5,7 +5,7 @@ import { startExam } from '#app/ui/screens/exam/actions.ts';
 import { startLab } from '#app/ui/screens/lab/start.ts';
 import type { SkillState } from '#practice/study/index.ts';
 import type { CheckResult, Session } from '#practice/session/index.ts';
-import { keys, openTestApp, sizes } from './window.tsx';
+import { keys, pauseTyping, openTestApp, sizes } from './window.tsx';
 
 async function openLab(columns: number, rows: number, id = 'web') {
   const window = openTestApp(columns, rows);
@@ -36,17 +36,20 @@ function fakeChanges({ progress }: Session, before: SkillState, state: SkillStat
 }
 
 it.each(sizes)('shows the result above the terminal, and Enter goes on after a second, at %dx%d', async (...size) => {
-  const { type, frame, session, deps } = await openLab(...size, 'claim');
+  const { type, frame, session, deps, app } = await openLab(...size, 'claim');
   const results = session.check().results.map((result) => ({ ...result, passed: true }));
   fakeChanges(session, 'learned', 'practiced', false);
   session.check = () => {
     session.opened().solved = true;
     return { points: 100, passed: true, results };
   };
-  await type(keys.f2);
+  deps.typeAheadDelays.enter = 600_000;
+  await type(keys.f2, '\r');
+  expect(frame()).toMatch(/✓ Solved.*\n {2}F7 {2}Next [^\n]*$/s);
+  deps.typeAheadDelays.enter = 1;
+  app.changed();
+  await type('');
   expect(frame()).toMatchSnapshot();
-  await type('\r');
-  deps.clock.now += 1000;
   await type('ls\r');
   expect(frame()).toMatch(/✓ Solved.*said: ls/s);
   await type('\r');
@@ -68,7 +71,7 @@ async function openTest(columns = 80, rows = 24) {
 }
 
 it('a test has no help, asks once before it is submitted, and continues as practice', async () => {
-  const { type, frame } = await openTest();
+  const { type, frame, app } = await openTest();
   const before = frame();
   expect(before).toMatchSnapshot('task');
   await type(keys.f3, keys.f4, `${keys.menu}y`, keys.escape);
@@ -77,10 +80,12 @@ it('a test has no help, asks once before it is submitted, and continues as pract
   expect(frame()).not.toContain('For this task');
   await type(keys.escape, keys.f2);
   expect(frame()).toMatchSnapshot('question');
-  await type('\r');
+  // The app ignores Enter, and does not offer it, until the user has stopped typing.
+  app.deps.typeAheadDelays.typing = 600_000;
+  await type('\r', '\r');
+  expect(frame()).toMatch(/Fix this task from where you stopped.*\n +\^G Menu$/s);
+  await pauseTyping(app);
   expect(frame()).toMatchSnapshot('result');
-  // The app ignores Enter until the user has stopped typing.
-  await new Promise((resolve) => setTimeout(resolve, 750));
   await type('\r');
   expect(frame()).toMatch(/^ PRACTICE .*× It has two replicas\n.*base:~\$/s);
 });

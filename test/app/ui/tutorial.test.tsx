@@ -27,7 +27,6 @@ it('Enter advances after a completed step, and Ctrl-G k skips a wait', async () 
   expect(frame()).toContain('This step is not complete yet');
   deps.tutorial.completeStep();
   await type('');
-  deps.clock.now += 1000;
   await type('\r');
   expect(frame()).toMatch(/\n After 40 seconds\n.*\^G k {2}Skip 40 seconds/s);
   await type(`${keys.menu}k`);

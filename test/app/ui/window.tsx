@@ -23,6 +23,13 @@ export async function waitForStableFrame(): Promise<void> {
   }
 }
 
+/** Ends the time in which the app ignores typing, if a test has set `typeAheadDelays.typing`. */
+export async function pauseTyping(app: AppController): Promise<void> {
+  app.deps.typeAheadDelays.typing = 1;
+  app.terminalLeft();
+  await waitForStableFrame();
+}
+
 /** Opens the app. `more` adds to or overrides the fake backend's members. */
 export function openTestApp(columns: number, rows: number, more: Partial<AppDeps> = {}, theme = createTheme(0)) {
   const deps = Object.assign(fakeMachine(), more);

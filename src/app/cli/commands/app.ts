@@ -121,6 +121,7 @@ export function createAppEnvironment(language?: string): AppDeps {
     },
     openDrillShell: createLazyDrillShellOpener(drillLease),
     now: () => steadyTime(readClock()),
+    typeAheadDelays: { typing: 700, enter: 1000 },
     async saveReport(report) {
       const { reportMarkdown } = await import('../text/reportText.ts');
       return saveAsNewFile(

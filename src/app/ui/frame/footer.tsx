@@ -95,7 +95,8 @@ export function Footer(scope: InputScope) {
   const right = [{ text: formatShortcut('^G', app.translate('app.menu'), theme), run: input.openMenu }];
   const available = size.columns - 2 + gap - totalWidth(right);
   const message = app.message.trim().replace(/\s*\n\s*/g, '; ');
-  if (message === '') return <FooterRow left={listItems(app, scope, available)} right={right} />;
+  if (message === '')
+    return <FooterRow left={app.ignoresTyping ? [] : listItems(app, scope, available)} right={right} />;
   // Only a message that needs the whole row hides the menu key.
   if (widthOf(message) + gap > available) return <Line marginLeft={1}>{theme.strong(message)}</Line>;
   return <FooterRow left={[{ text: theme.strong(message) }]} right={right} />;

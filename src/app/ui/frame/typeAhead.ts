@@ -1,16 +1,21 @@
 // Decides what happens to keys that the user types faster than the screens change.
+import type { App } from '../context.ts';
 import type { KeyPress } from '../tty/keyboard.ts';
 
-/** The longest pause between keys that still counts as continuous typing, in milliseconds. */
-const typeAheadWindow = 700;
-
 export class TypeAhead {
-  /** The time of the last key press that was intended for a terminal that has since closed. */
-  private typedAt: number | undefined;
+  /** Set while the user may still be typing for a terminal that has closed. */
+  private timer: NodeJS.Timeout | undefined;
   private pendingActions = 0;
   private queue: KeyPress[] = [];
 
-  constructor(private readonly deliver: (key: KeyPress) => void) {}
+  constructor(
+    private readonly app: Pick<App, 'deps' | 'changed'>,
+    private readonly deliver: (key: KeyPress) => void,
+  ) {}
+
+  get ignoresTyping(): boolean {
+    return this.timer !== undefined;
+  }
 
   press(key: KeyPress): void {
     if (this.pendingActions > 0) this.queue.push(key);
@@ -28,18 +33,23 @@ export class TypeAhead {
   }
 
   terminalLeft(): void {
-    this.typedAt = performance.now();
+    const { typing } = this.app.deps.typeAheadDelays;
+    const end = (): void => {
+      this.timer = undefined;
+      this.app.changed();
+    };
+    clearTimeout(this.timer);
+    this.timer = typing > 0 ? setTimeout(end, typing) : undefined;
   }
 
   discard(): void {
     this.queue = [];
+    clearTimeout(this.timer);
   }
 
   private isForClosedTerminal({ name }: KeyPress): boolean {
-    if (this.typedAt === undefined) return false;
-    const now = performance.now();
-    const goesOn = now - this.typedAt < typeAheadWindow;
-    this.typedAt = goesOn ? now : undefined;
-    return goesOn && ['text', 'paste', 'enter', 'tab', 'backspace'].includes(name);
+    const isTyped = this.ignoresTyping && ['text', 'paste', 'enter', 'tab', 'backspace'].includes(name);
+    if (isTyped) this.terminalLeft();
+    return isTyped;
   }
 }

@@ -1,5 +1,5 @@
 // The screen on which the user works in a terminal. Keys that belong to no action go to the terminal.
-import { useLayoutEffect, useMemo } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import type { App, DocsTarget } from '../../context.ts';
 import { type Action, directKeys, docsAction, rendersItself } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
@@ -35,8 +35,20 @@ interface WorkScreenProps
   about: readonly string[];
 }
 
-/** Enter is ignored this long after a next step is offered, in milliseconds, because it may be meant for the prompt. */
-const enterDelay = 1000;
+/** A new next step gets Enter only after a delay, because an earlier Enter may be meant for the prompt. */
+function useDelayedEnter({ deps }: App, { actions, isPaused }: WorkScreenProps): readonly Action[] {
+  const next = actions.find(({ keys }) => keys?.includes('enter'));
+  const delay = isPaused ? 0 : deps.typeAheadDelays.enter;
+  const offer = next && delay > 0 ? `${next.name} ${JSON.stringify(next.params)}` : undefined;
+  const [ready, setReady] = useState<string>();
+  useEffect(() => {
+    const timer = setTimeout(() => setReady(offer), offer ? delay : 0);
+    return () => clearTimeout(timer);
+  }, [offer, delay]);
+  if (!offer || offer === ready) return actions;
+  // The footer names its function key until then.
+  return actions.map((action) => (action === next ? { ...action, keys: [] } : action));
+}
 
 /** `cka-lab task` shows the task on the screen, and prints it only if the output is redirected. */
 export const createTaskCommand =
@@ -120,11 +132,10 @@ export function WorkScreen(props: WorkScreenProps) {
   const layout = measureWork(app, props, usedRows, parts);
   useTerminalHandlers(app, props, layout);
   const next = props.actions.find(({ keys }) => keys?.includes('enter'));
-  const nextKey = next && `${next.name} ${JSON.stringify(next.params)}`;
-  const offeredAt = useMemo(() => (nextKey ? app.deps.now() : 0), [app, nextKey]);
+  const own = useDelayedEnter(app, props);
   const claims = ({ name }: KeyPress): boolean => {
     if (isPaused) return false;
-    if (name === 'enter') return !tabs.current.isAtEmptyPrompt || app.deps.now() - offeredAt < enterDelay;
+    if (name === 'enter') return !tabs.current.isAtEmptyPrompt;
     return (name === 'escape' || name.startsWith('ctrl-')) && tabs.current.isAwaitingKey;
   };
   useKeys((key) => {
@@ -137,10 +148,10 @@ export function WorkScreen(props: WorkScreenProps) {
   // The footer names the ways to get help first, then the panes, and then the ways to leave.
   const isLeaving = ({ key }: Action): boolean => key === 'components' || key === 'back';
   const actions: Action[] = [
-    ...props.actions.filter((action) => !isLeaving(action)),
+    ...own.filter((action) => !isLeaving(action)),
     { ...docsAction(() => openDocs(app, props, parts, actions)), priority: next ? undefined : 4 },
     ...paneActions(app, panes, layout).map((action) => (next ? { ...action, priority: undefined } : action)),
-    ...props.actions.filter(isLeaving),
+    ...own.filter(isLeaving),
     ...(hasOwnInsert ? [] : insertActions(app, props, layout, tabs.current)),
     ...tabActions(app, tabs),
   ];
