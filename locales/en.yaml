@@ -611,7 +611,7 @@ alternatives:
   sameChecks: (This matches your attempt.)
 
 review:
-  examTitle: '{exam}, task {task}: {title}'
+  examTitle: 'Task {task}: {title} ({exam})'
   slip:
     namespace: 'Wrong namespace'
     host: 'Wrong host'
@@ -643,11 +643,13 @@ review:
     inProgress: 'in progress'
     retry: 'retry of attempt {attempt} from command {command}'
     noScore: 'No score'
+    share: "{points}% of the task's points"
   columns:
     time: 'time'
     host: 'host'
     command: 'command'
     points: 'points'
+    share: '%'
   note:
     broke: 'Stopped passing: {title}'
     passed: 'Started to pass: {title}'
@@ -657,7 +659,7 @@ review:
     request: 'Afterward, at {time}: {request}.'
     start: 'Host: {host}. Time: {time}.'
     end: 'Duration: {duration}. Exit status: {status}.'
-    score: 'Score afterward: {points} of 100.'
+    score: 'Afterward: {score}.'
     input: 'Standard input'
   request:
     check: 'a check'
@@ -669,9 +671,9 @@ review:
   outcome:
     passed: 'passed'
     passedWith: 'passed with command {command}'
-    intact: 'held throughout'
+    intact: 'passed the whole time'
     broken: 'broken by command {command}'
-    neverReached: 'never reached'
+    neverReached: 'never passed'
     failed: 'failed'
     unknown: 'not graded'
   finding: 'Expected: {expected}. Found: {found}'

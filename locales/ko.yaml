@@ -576,7 +576,7 @@ alternatives:
   sameChecks: (이번 시도와 일치합니다.)
 
 review:
-  examTitle: '{exam}, 문제 {task}: {title}'
+  examTitle: '문제 {task}: {title} ({exam})'
   slip:
     namespace: '잘못된 네임스페이스'
     host: '잘못된 호스트'
@@ -603,12 +603,14 @@ review:
     solution: '풀이 확인'
     inProgress: '진행 중'
     retry: '시도 {attempt}의 명령 {command}부터 다시 풀기'
+    share: '배점의 {points}%'
     noScore: '점수 없음'
   columns:
     time: '시간'
     host: '호스트'
     command: '명령'
     points: '점수'
+    share: '%'
   note:
     broke: '더 이상 통과하지 않음: {title}'
     passed: '통과하기 시작함: {title}'
@@ -618,7 +620,7 @@ review:
     request: '이후 {time}: {request}.'
     start: '호스트: {host}. 시각: {time}.'
     end: '소요 시간: {duration}. 종료 상태: {status}.'
-    score: '실행 후 점수: 100점 중 {points}점.'
+    score: '실행 후: {score}.'
     input: '표준 입력'
   request:
     check: '채점'
@@ -630,9 +632,9 @@ review:
   outcome:
     passed: '통과'
     passedWith: '명령 {command}에서 통과'
-    intact: '끝까지 유지'
+    intact: '처음부터 끝까지 통과'
     broken: '명령 {command} 때문에 실패'
-    neverReached: '도달하지 못함'
+    neverReached: '한 번도 통과하지 못함'
     failed: '실패'
     unknown: '채점하지 못함'
   finding: '기대값: {expected}. 실제값: {found}'

@@ -32,13 +32,17 @@ const hostOf = ({ host }: ReviewedCommand): string => printable(host ?? 'local')
 export const formatReviewTitle = ({ title, exam }: AttemptReview, translations: Translations): string =>
   printable(exam ? translations.format('review.examTitle', { exam: exam.title, task: exam.task, title }) : title);
 
+/** An exam task has its own number of points, so its score is a percentage. */
+const formatScore = ({ exam }: AttemptReview, points: number, translations: Translations): string =>
+  translations.format(exam ? 'review.headline.share' : 'check.total', { points });
+
 export function renderHeadline(review: AttemptReview, { width, theme, translations }: TextStyle): string[] {
   const { points, time, commands, slips, requests, retryOf, inProgress, notices, grading } = review;
   const format = (name: string, params?: MessageParams) => translations.format(`review.headline.${name}`, params);
   const formatIfAny = (name: string, count: number): string[] => (count > 0 ? [format(name, { count })] : []);
   const facts = [
     format('time', { time: formatClockDuration(time.total), target: formatClockDuration(time.target) }),
-    format('commands', { count: commands.filter(({ kind, continued }) => kind === 'command' && !continued).length }),
+    format('commands', { count: commands.length }),
     ...formatIfAny('failed', commands.filter(({ status }) => isFailureStatus(status)).length),
     ...formatIfAny('slips', slips.length),
     ...['check', 'hint', 'solution'].flatMap((name) =>
@@ -47,7 +51,7 @@ export function renderHeadline(review: AttemptReview, { width, theme, translatio
     ...(inProgress && points !== 100 && !grading ? [format('inProgress')] : []),
     ...(retryOf ? [format('retry', retryOf)] : []),
   ];
-  const score = points === null ? format('noScore') : translations.format('check.total', { points });
+  const score = points === null ? format('noScore') : formatScore(review, points, translations);
   const progress = grading ? [translations.format('review.progress', { ...grading })] : [];
   const [first = '', ...others] = grading && points === null ? [...progress, ...facts] : [score, ...facts, ...progress];
   return [
@@ -77,7 +81,7 @@ export function renderCommandRows(review: AttemptReview, { width, theme, transla
       width,
     );
   return [
-    theme.quiet(formatRow('#', head('time'), head('host'), head('command'), head('points'))),
+    theme.quiet(formatRow('#', head('time'), head('host'), head('command'), head(review.exam ? 'share' : 'points'))),
     ...commands.map((command) => {
       const [first, ...more] = toLines(describeStep(command, translations));
       const points = command.changed ? String(command.points ?? '?') : '';
@@ -128,14 +132,27 @@ const describeRequest = ({ kind, at }: AttemptReview['requests'][number], transl
   request: translations.format(`review.request.${kind}`),
 });
 
+/** Renders the first line of a command if its row in a list of this width is cut. */
+export function renderCutCommand(review: AttemptReview, command: ReviewedCommand, style: TextStyle): string[] {
+  const [line = ''] = toLines(describeStep(command, style.translations));
+  const row = renderCommandRows(review, { ...style, width: style.width - 2 })[review.commands.indexOf(command) + 1];
+  return row?.includes(line) ? [] : renderCodeLines([line], style.width, style.theme);
+}
+
 /** Renders where and when a command ran, and its result. */
-export function renderCommandFacts(command: ReviewedCommand, { width, translations }: TextStyle): string[] {
+export function renderCommandFacts(
+  review: AttemptReview,
+  command: ReviewedCommand,
+  { width, translations }: TextStyle,
+): string[] {
   const { at, duration, status, points } = command;
   const end = { duration: formatClockDuration(duration ?? 0), status: String(status) };
   const facts = [
     translations.format('review.note.start', { host: hostOf(command), time: formatClockDuration(at) }),
     ...(duration === null ? [] : [translations.format('review.note.end', end)]),
-    ...(points === null ? [] : [translations.format('review.note.score', { points })]),
+    ...(points === null
+      ? []
+      : [translations.format('review.note.score', { score: formatScore(review, points, translations) })]),
   ];
   return wrapText(facts.join(' '), width);
 }
@@ -146,7 +163,7 @@ export function renderCommandDetails(review: AttemptReview, command: ReviewedCom
   return [
     ...renderCodeLines(toLines(describeStep(command, translations)), width, theme),
     '',
-    ...renderCommandFacts(command, style),
+    ...renderCommandFacts(review, command, style),
     ...renderCommandNotes(review, command, style),
     ...command.inputs.flatMap(({ name, text }) => [
       '',

@@ -9,10 +9,12 @@ import { List } from '../../frame/list.tsx';
 import { isWide, Panel, panelInset } from '../../frame/panel.tsx';
 import { bodyHeight } from '../../frame/screen.tsx';
 import { Line, Lines } from '../../frame/text.tsx';
+import { stripStyles } from '../../text/width.ts';
 import {
   renderCommandFacts,
   renderCommandNotes,
   renderCommandRows,
+  renderCutCommand,
   renderHeadline,
   renderSolution,
   renderSummary,
@@ -38,13 +40,15 @@ function CommandsPanel({ review, selected, onSelect, height }: ReviewProps & { h
   const app = useApp();
   const width = useColumnWidth() - panelInset(app.size).columns;
   const [heading = '', ...rows] = renderCommandRows(review, app.textStyle(width - 2));
+  // The list highlights only a row without styles.
+  const styleRow = (row: string, item: ReviewedCommand): string => (item === selected ? stripStyles(row) : row);
   return (
     <Panel title={app.translate('review.commands')} height={height} isFocused>
       {selected ? (
         <List
           columns={['fill']}
           header={[heading]}
-          rows={review.commands.map((item, i) => ({ cells: rows.slice(i, i + 1), item }))}
+          rows={review.commands.map((item, i) => ({ cells: [styleRow(rows[i] ?? '', item)], item }))}
           selected={selected}
           onSelect={onSelect}
         />
@@ -64,8 +68,10 @@ function useExcerpts({ review, selected }: ReviewProps) {
     rowsAt: (width: number): number => render(width - inset.columns).length + inset.rows,
   });
   const renderNotes = (command: ReviewedCommand, width: number): string[] => {
-    const notes = renderCommandNotes(review, command, app.textStyle(width));
-    return notes.length > 0 ? notes : renderCommandFacts(command, app.textStyle(width));
+    const style = app.textStyle(width);
+    const notes = renderCommandNotes(review, command, style);
+    const text = notes.length > 0 ? notes : renderCommandFacts(review, command, style);
+    return [...renderCutCommand(review, command, style), ...text];
   };
   return {
     notes:
