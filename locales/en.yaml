@@ -175,6 +175,7 @@ progress:
   untested: untested
   states:
     not-started: not started
+    tried: tried
     learned: learned
     practiced: practiced
     proven: proven
@@ -230,7 +231,7 @@ result:
   next: Next
   until: until {date}
   then:
-    lab: solve a lab, then test again
+    lab: solve a lab, then retest
     test: a test proves it
   andMore: '{names} and {count} more'
   finished: Finished
@@ -293,7 +294,8 @@ estimate:
 map:
   title: Skills
   proven: '{count} of {total} proven'
-  started: '{count} of {total} started'
+  started: '{count} of {total} started, 0 proven'
+  share: '{share} proven'
   skills: '{count} skills'
   reached:
     learned: Learned
@@ -305,6 +307,7 @@ map:
     practiced: Solve a lab
     proven: Solve a test
   lostPoints: Your last test lost points.
+  tried: You have tried a lab, but have not solved one on your own.
   drills:
     one: '{count} short, timed task'
     other: '{count} short, timed tasks'
@@ -1232,7 +1235,8 @@ help:
     failed command. The points are the score after the command and before your next change.
   home: >-
     A tutorial makes a skill learned, a lab that you solve without the solution makes it practiced, and full points in a
-    test or an exam make it proven for 14 days. Only tests and exams change the estimate.
+    test or an exam make it proven for 14 days. Only tests and exams change the estimate. A skill is tried if you have
+    only worked on a task without solving it on your own. Drills do not change a skill.
   steps: >-
     A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
     replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.

@@ -162,6 +162,7 @@ progress:
   untested: 미평가
   states:
     not-started: 시작 전
+    tried: 시도함
     learned: 학습함
     practiced: 연습함
     proven: 검증됨
@@ -270,7 +271,8 @@ estimate:
 map:
   title: 역량
   proven: '{total}개 중 {count}개 검증됨'
-  started: '{total}개 중 {count}개 시작함'
+  started: '{total}개 중 {count}개 시작함, 0개 검증됨'
+  share: '{share} 검증됨'
   skills: 역량 {count}개
   reached:
     learned: 학습함
@@ -281,6 +283,7 @@ map:
     learned: 튜토리얼 마치기
     practiced: 랩 풀기
     proven: 테스트 통과하기
+  tried: 랩을 시도했지만 아직 스스로 해결한 랩은 없습니다.
   lostPoints: 최근 테스트에서 감점되었습니다.
   drills:
     other: 짧은 시간제한 과제 {count}개
@@ -1188,7 +1191,8 @@ help:
   menu: 모든 화면에서 Ctrl-G 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
   home: >-
     튜토리얼을 마치면 학습함, 풀이 없이 랩을 해결하면 연습함, 테스트나 시험에서 만점을 받으면 14일 동안 검증됨 상태가 됩니다.
-    예상 점수는 테스트와 시험으로만 바뀝니다.
+    예상 점수는 테스트와 시험으로만 바뀝니다. 문제를 풀어 보았지만 스스로 해결하지 못한 역량은 시도함 상태입니다. 드릴은 역량의 상태를
+    바꾸지 않습니다.
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.

@@ -4,7 +4,7 @@ import { retentionDays } from './history.ts';
 import type { SkillResult } from './practiceLevel.ts';
 import { isFailure } from './results.ts';
 
-export const skillStates = ['not-started', 'learned', 'practiced', 'proven', 'due'] as const;
+export const skillStates = ['not-started', 'tried', 'learned', 'practiced', 'proven', 'due'] as const;
 
 export type SkillState = (typeof skillStates)[number];
 
@@ -29,9 +29,9 @@ export function computeSkillProgress(
   // After lost points, the skill needs practice before it is tested again.
   if (lastSolve)
     return { state: 'practiced', nextStep: lastTest && lastTest.at > lastSolve.at ? 'lab' : 'test', ...known };
-  return results.some(({ kind }) => kind === 'tutorial')
-    ? { state: 'learned', nextStep: 'lab', ...known }
-    : { state: 'not-started', nextStep: 'tutorial', ...known };
+  if (results.some(({ kind }) => kind === 'tutorial')) return { state: 'learned', nextStep: 'lab', ...known };
+  const isTried = results.some(({ kind }) => kind !== 'drill');
+  return { state: isTried ? 'tried' : 'not-started', nextStep: 'tutorial', ...known };
 }
 
 export const isProven = ({ state }: Pick<SkillProgress, 'state'>): boolean => state === 'proven' || state === 'due';

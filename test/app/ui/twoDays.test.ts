@@ -54,17 +54,16 @@ it.skipIf(!pty || process.platform === 'win32')(
 
     await first.press('\r', /TEST .*base:~\$/s);
     await first.press('\x1bOQ', 'Submit?');
-    await first.press('\r', /Fix this task from where you stopped.*Menu/s);
-    await first.press(f6, /× Test .* of 100.* 0 of 60 started.*Menu/s);
+    await first.press('\r', /Fix this task from where you stopped.*Enter {2}Next/s);
+    await first.press(f6, /× Test .* of 100.* [1-9] of 60 started, 0 proven.*Menu/s);
 
-    // For 700 ms after a test, the app ignores letters and digits as typing that was meant for its terminal.
-    await new Promise((resolve) => setTimeout(resolve, 800));
     await first.press('2', 'Search');
     await first.press('wl-rollout-undo-revision', /▌ .*Roll back a Deployment/);
     await first.press('\r', /PRACTICE {2}Roll back.*base:~\$/s);
     await first.press('k -n studio rollout undo deploy leaflet --to-revision=3\r', 'rolled back');
     await first.press('echo 6 > ~/revision.txt; cka-lab check\r', /· {2}→ {2}◧ +Rollouts +practiced/);
-    await first.press(f6, /2 of 60 started.*Menu/s);
+    await first.press(f6, /Search.*Enter {2}Open/s);
+    await first.press('1', /[3-9] of 60 started.*Menu/s);
     expect(first.seen()).toMatch(filledCells);
     await first.press('u', /TODAY {2}Day 1 .*· {2}→ {2}◧ +Deployments, Rollouts +practiced.* Tomorrow ─.*Menu/s);
     const promised = first.listItems('Tomorrow');
@@ -73,7 +72,7 @@ it.skipIf(!pty || process.platform === 'win32')(
     expect(await first.exit()).toBe(0);
 
     const second = startOnDay(home, '2031-03-04');
-    await second.see(/2 of 60 started.*Menu/s);
+    await second.see(/[3-9] of 60 started.*Menu/s);
     expect(second.seen()).toMatch(filledCells);
     expect(second.listItems('Today')).toEqual(promised);
     await second.press('u', /TODAY {2}Day 2 +Exam in 41 days.*No cell has changed today/s);

@@ -23,11 +23,12 @@ it('lists only what the latest attempt has changed', () => {
   expect(listChanged(student, { kind: 'test', id })).toEqual(['helm proven practiced']);
 });
 
-it('reports no change for drills, for a lab that was solved with the solution, or for a task without a result', () => {
+it('reports no change for drills or a task without a result, and only a try for a lab that needed the solution', () => {
   const student = new Student();
   student.drill('rbac');
-  student.attempt('ca-rbac-subresources', { helped: true });
   expect(listChanged(student, { kind: 'day' })).toEqual([]);
+  student.attempt('ca-rbac-subresources', { helped: true });
+  expect(listChanged(student, { kind: 'day' })).toEqual(['rbac not-started tried']);
   expect(listChanged(student, { kind: 'lab', id: 'ts-kubelet-stopped' })).toEqual([]);
 });
 

@@ -1,9 +1,19 @@
 // Tests the states of a skill, its next step, and the choice of a test from the real task families.
 import { describe, expect, it } from 'vitest';
+import { readinessFields } from '#app/cli/text/readinessText.ts';
 import { domainWeights, outlineGeneratedTask, parseGeneratedId } from '#practice/labs/index.ts';
 import { isPending } from '#practice/study/index.ts';
 import { fixedCatalog } from './catalog.ts';
 import { Student } from './student.ts';
+
+it('a skill whose tasks were not solved is tried, which `--json` reports in a field of its own', () => {
+  const student = new Student();
+  student.test('helm', { points: 40 });
+  const readiness = student.progress.readiness();
+  const findHelm = ({ id }: { id: string }): boolean => id === 'helm';
+  expect(readiness.skills.find(findHelm)).toMatchObject({ state: 'tried' });
+  expect(readinessFields(readiness).skills.find(findHelm)).toMatchObject({ state: 'not-started', tried: true });
+});
 
 it('a skill goes from its tutorial to a lab and a test, is due again, and loses its proof with points', () => {
   const student = new Student();

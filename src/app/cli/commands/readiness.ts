@@ -3,7 +3,7 @@ import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { toJson } from '../text/json.ts';
 import { detectTextStyle } from '../text/outputStyle.ts';
-import { formatReadiness } from '../text/readinessText.ts';
+import { formatReadiness, readinessFields } from '../text/readinessText.ts';
 import type { AddCommand } from './types.ts';
 
 export const readiness: AddCommand = (program) => {
@@ -13,6 +13,8 @@ export const readiness: AddCommand = (program) => {
     .option('--json', 'print the estimate as JSON')
     .action(({ json }: { json?: boolean }) => {
       const estimate = openSession().progress.readiness();
-      writeOut(json ? toJson(estimate) : formatReadiness(estimate, detectTextStyle(program.opts().lang)));
+      writeOut(
+        json ? toJson(readinessFields(estimate)) : formatReadiness(estimate, detectTextStyle(program.opts().lang)),
+      );
     });
 };

@@ -2,7 +2,9 @@
 import { dailyMinutesRange } from '#practice/labs/index.ts';
 import { isPending, type PlanItem, type StudyPlan } from '#practice/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
+import { renderMark } from '../../ui/text/glyphs.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
+import { outcomeMarkOf } from '../../ui/text/planItem.ts';
 import { alignLeftRight } from '../../ui/text/width.ts';
 import { wrapSpans } from '../../ui/text/wrap.ts';
 import { toJson } from './json.ts';
@@ -11,7 +13,7 @@ import type { OutputStyle } from './outputStyle.ts';
 const kinds: Readonly<Record<PlanItem['kind'], { label: string; command: string }>> = {
   tutorial: { label: 'Tutorial', command: 'tutorial' },
   drill: { label: 'Drills', command: 'drill' },
-  lab: { label: 'Lab', command: 'start' },
+  lab: { label: 'Practice', command: 'start' },
   incident: { label: 'Incident', command: 'start' },
   test: { label: 'Test', command: 'test' },
   exam: { label: 'Exam', command: 'exam start' },
@@ -56,9 +58,7 @@ function describeTime({ enough, labs, needed, available, minutesPerDay }: NonNul
 const itemIndent = ' '.repeat(14);
 
 function formatItem(item: PlanItem, number: number, { theme, width }: OutputStyle): string[] {
-  const mark = isPending(item)
-    ? `${number}.`.padStart(3)
-    : `  ${item.reason === 'done' ? theme.success('✓') : item.cause.kind === 'in-progress' ? '·' : theme.failure('✗')}`;
+  const mark = isPending(item) ? `${number}.`.padStart(3) : `  ${renderMark(outcomeMarkOf(item) ?? 'none', theme)}`;
   const name = `${mark} ${kinds[item.kind].label.padEnd(10)}${theme.strong(item.title)}`;
   const heading = alignLeftRight(name, ` ${item.minutes} min`, Math.min(width, 80));
   const command = substituteInvocation(`\`${planItemCommand(item)}\``).slice(1, -1);

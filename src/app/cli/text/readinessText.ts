@@ -32,6 +32,14 @@ function describeStates({ skills }: Readiness, style: TextStyle): string {
   return `Skills: ${counts.join(', ')}. Run \`cka-lab progress\` to list them.`;
 }
 
+/** The values of `state` are a public interface (docs/readiness.md), so `tried` is a field of its own. */
+export const readinessFields = (readiness: Readiness) => ({
+  ...readiness,
+  skills: readiness.skills.map((skill) =>
+    skill.state === 'tried' ? { ...skill, state: 'not-started', tried: true } : skill,
+  ),
+});
+
 export function formatReadiness(readiness: Readiness, style: TextStyle): string {
   const { theme, width } = style;
   const wrap = (text: string): string => formatUserMessage(text, width);

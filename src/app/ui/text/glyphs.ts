@@ -1,5 +1,6 @@
 // The app's marks, cells, bars and large digits. Screens always draw these glyphs, and `toAscii` converts a whole frame
 // for terminals that draw them badly.
+import type { SkillState } from '#practice/study/index.ts';
 import type { Theme } from './theme.ts';
 
 type GlyphStyle = (text: string) => string;
@@ -22,12 +23,11 @@ export function renderMark(name: MarkName, theme: Theme): string {
   return style(glyph);
 }
 
-export type CellState = 'new' | 'learned' | 'practiced' | 'proven' | 'due';
-
 /** Renders a cell of the skill map. A `due` cell is two columns wide. */
-export function renderCell(state: CellState, theme: Theme, isDim = false): string {
-  const cells: Record<CellState, [glyph: string, style: GlyphStyle]> = {
-    new: ['·', theme.quiet],
+export function renderCell(state: SkillState, theme: Theme, isDim = false): string {
+  const cells: Record<SkillState, [glyph: string, style: GlyphStyle]> = {
+    'not-started': ['·', theme.quiet],
+    tried: ['~', theme.accent],
     learned: ['□', theme.accent],
     practiced: ['◧', theme.accent],
     proven: ['■', theme.success],
@@ -71,7 +71,7 @@ const glyphsByAscii: Readonly<Record<string, string>> = {
   '+': '◧▸',
   '#': '■█',
   v: '✓↓▼',
-  x: '×✗',
+  x: '×',
   '>': '▌→►▶›»↳',
   '<': '←◀‹«',
   '^': '↑▲',
@@ -89,4 +89,4 @@ const asciiByGlyph = new Map(
 
 /** Replaces marks and lines. Any other corner or junction becomes `+`, and the letters of all languages are kept. */
 export const toAscii = (text: string): string =>
-  text.replace(/[\u00a1-\u25ff✓✗]/g, (glyph) => asciiByGlyph.get(glyph) ?? (/[─-╿]/.test(glyph) ? '+' : glyph));
+  text.replace(/[\u00a1-\u25ff✓]/g, (glyph) => asciiByGlyph.get(glyph) ?? (/[─-╿]/.test(glyph) ? '+' : glyph));

@@ -6,7 +6,7 @@ import { renderCell } from './glyphs.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { formatSkillTitle } from './titles.ts';
-import { alignLeftRight, fitToWidth, stripStyles } from './width.ts';
+import { alignLeftRight, fitToWidth, stripStyles, widthOf } from './width.ts';
 
 /** A skill with `before` is part of a result, which dims the cells that have not changed. */
 export type MapSkill = Pick<SkillChange, 'id' | 'title' | 'domain' | 'state'> & { before?: SkillState };
@@ -22,21 +22,21 @@ export const groupByDomain = <Skill extends MapSkill>(skills: readonly Skill[]):
     skills: skills.filter((skill) => skill.domain === domain),
   }));
 
-export const renderState = (state: SkillState, theme: Theme, isDim = false): string =>
-  renderCell(state === 'not-started' ? 'new' : state, theme, isDim);
-
 export const renderSkillCell = ({ state, before }: MapSkill, theme: Theme): string =>
-  renderState(state, theme, before === state);
+  renderCell(state, theme, before === state);
 
 export const formatShortName = (translations: Translations, skill: Pick<MapSkill, 'id' | 'title'>): string =>
   translations.has(`skillNames.${skill.id}`)
     ? translations.format(`skillNames.${skill.id}`)
     : formatSkillTitle(translations, skill);
 
-export const formatProvenShare = (skills: readonly MapSkill[]): string =>
-  `${skills.filter(isProven).length}/${skills.length}`;
+/** Without a label, the share is explained by the note of the panel, which is right above it. */
+export function formatProvenShare(skills: readonly MapSkill[], translations: Translations, hasLabel = true): string {
+  const share = `${skills.filter(isProven).length}/${skills.length}`;
+  return hasLabel ? translations.format('map.share', { share }) : share;
+}
 
-/** Counts the started skills until the first one is proven. */
+/** Also counts the started skills until the first one is proven. */
 export function describeMap(skills: readonly MapSkill[], translations: Translations): string {
   const proven = skills.filter(isProven).length;
   const count = proven || skills.filter(({ state }) => state !== 'not-started').length;
@@ -59,6 +59,8 @@ export function renderCells(skills: readonly MapSkill[], cellWidth: number, them
   return (position === 0 ? theme.selected('[') : ' ') + cells.join('');
 }
 
+const minLabeledWidth = 86;
+
 export function renderMapRows(skills: readonly MapSkill[], style: TextStyle, selected?: string): string[] {
   const { theme, translations, width } = style;
   const { labelWidth, cellWidth } = measureMap(width);
@@ -66,11 +68,14 @@ export function renderMapRows(skills: readonly MapSkill[], style: TextStyle, sel
     const name = fitToWidth(translations.format(`home.domains.${domain}`), labelWidth - 3);
     const label = own.some(({ id }) => id === selected) ? theme.strong(name) : name;
     const cells = renderCells(own, cellWidth, theme, selected).trimEnd();
-    return alignLeftRight(`  ${label}${cells}`, theme.quiet(formatProvenShare(own)), width);
+    const share = formatProvenShare(own, translations, width >= minLabeledWidth);
+    return alignLeftRight(`  ${label}${cells}`, theme.quiet(share), width);
   });
 }
 
-export const renderMapLegend = ({ theme, translations }: TextStyle): string =>
-  skillStates
-    .map((state) => `${renderState(state, theme)} ${theme.quiet(translations.format(`progress.states.${state}`))}`)
-    .join('   ');
+export function renderMapLegend({ theme, translations, width }: TextStyle): string {
+  const entries = skillStates.map(
+    (state) => `${renderCell(state, theme)} ${theme.quiet(translations.format(`progress.states.${state}`))}`,
+  );
+  return entries.join(widthOf(entries.join('   ')) + 2 <= width ? '   ' : ' ');
+}

@@ -11,7 +11,7 @@ import { renderStanding, renderTrend } from '../../text/estimate.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { renderAdvice, renderDomainScore, renderEstimate, renderEvidence, renderGaps } from '../../text/readiness.ts';
 import { renderDifference } from '../../text/scales.ts';
-import { renderSection, type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { hangIndent, renderSection, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth } from '../../text/width.ts';
 
 interface EstimateProps {
@@ -23,11 +23,10 @@ const chartHeight = 8;
 const daysPerWeek = 7;
 
 /** Empty if the daily time is enough for the remaining labs. */
-export function renderTimeShortage({ time }: StudyPlan, { theme, translations }: TextStyle): string[] {
+export function renderTimeShortage({ time }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
   if (!time || time.enough) return [];
-  return [
-    `${renderMark('partial', theme)} ${translations.format('home.notEnoughTime', { count: time.minutesPerDay })}`,
-  ];
+  const text = translations.format('home.notEnoughTime', { count: time.minutesPerDay });
+  return hangIndent(`${renderMark('partial', theme)} `, wrapText(text, width - 2));
 }
 
 function renderDetails({ snapshot, plan }: EstimateProps, style: TextStyle): string[] {

@@ -10,7 +10,7 @@ import { List, selectAction } from '../../frame/list.tsx';
 import { Panel, panelInset } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Line, Lines, Paragraph, useTextStyle } from '../../frame/text.tsx';
-import { renderState } from '../../text/skillMap.ts';
+import { renderCell } from '../../text/glyphs.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { editText, findFieldError, type SettingsValues } from '../settings/form.ts';
 
@@ -41,7 +41,7 @@ function Logo({ skillCount }: { skillCount: number }) {
   const renderCells = (y: number): string =>
     logoStates
       .slice(y, y + 9)
-      .map((state) => renderState(state, theme))
+      .map((state) => renderCell(state, theme))
       .join(' ');
   const lines = [theme.strong('cka-lab'), first, second, facts];
   return <Lines lines={lines.map((line, y) => (hasCells ? `${renderCells(y)}     ${line}` : line))} marginBottom={2} />;

@@ -30,6 +30,7 @@ interface MapProps {
 }
 
 const columnGap = 3;
+const shareWidth = 13;
 /** The name of a domain, its bar, and a blank row. */
 const headingRows = 3;
 
@@ -59,9 +60,10 @@ function renderColumn(
 ): string[] {
   const { theme, translations, width } = style;
   const title = theme.strong(translations.format(`home.domains.${domain}`));
+  const bar = renderBar(skills.filter(isProven).length / skills.length, width - shareWidth, theme, theme.success);
   return [
-    alignLeftRight(title, theme.quiet(formatProvenShare(skills)), width),
-    renderBar(skills.filter(isProven).length / skills.length, width, theme, theme.success),
+    title,
+    alignLeftRight(bar, theme.quiet(formatProvenShare(skills, translations)), width),
     '',
     ...skills.map((skill) => {
       const [cell, name] = [renderSkillCell(skill, theme), formatShortName(translations, skill)];

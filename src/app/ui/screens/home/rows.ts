@@ -4,8 +4,9 @@ import type { PlanItem, StudyPlan } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { formatMonthDay } from '../../text/dates.ts';
 import { formatClockDuration } from '../../text/duration.ts';
-import { type MarkName, renderMark } from '../../text/glyphs.ts';
-import { formatShortName, renderState } from '../../text/skillMap.ts';
+import { type MarkName, renderCell, renderMark } from '../../text/glyphs.ts';
+import { outcomeMarkOf } from '../../text/planItem.ts';
+import { formatShortName } from '../../text/skillMap.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
 import { fitToWidth } from '../../text/width.ts';
 import { formatLocalDate } from '../../../system/localTime.ts';
@@ -34,16 +35,6 @@ export interface HomeRow {
 
 const formatMinutes = (app: App, count: number): string => app.translate('home.minutes', { count });
 
-const outcomeMarks: Partial<Record<PlanItem['cause']['kind'], MarkName>> = {
-  done: 'passed',
-  copied: 'partial',
-  unsolved: 'failed',
-  'lost-test': 'failed',
-  withdrawn: 'partial',
-  abandoned: 'partial',
-  'in-progress': 'current',
-};
-
 function describeSkills(app: App, item: PlanItem, snapshot: ProgressSnapshot): string {
   const { cause } = item;
   const ids = snapshot.listSkillsOf(item);
@@ -55,12 +46,12 @@ function describeSkills(app: App, item: PlanItem, snapshot: ProgressSnapshot): s
       : item.kind === 'test' && isToDo(item) && 'skill' in cause
         ? app.translate(`progress.states.${skill.state}`)
         : formatShortName(app.deps.translations, skill);
-  return fitToWidth(renderState(skill.state, app.theme), 3) + app.theme.quiet(name);
+  return fitToWidth(renderCell(skill.state, app.theme), 3) + app.theme.quiet(name);
 }
 
 function toItemRow(app: App, item: PlanItem, snapshot: ProgressSnapshot): HomeRow {
   const { cause, kind, target } = item;
-  const mark = outcomeMarks[cause.kind];
+  const mark = outcomeMarkOf(item);
   // Only tasks and exams record the time that was spent.
   const minutes = isToDo(item) || kind === 'exam' ? item.minutes : item.spent;
   const outcome = mark && cause.kind !== 'done' ? app.translate(`home.states.${cause.kind}`, { ...cause }) : '';

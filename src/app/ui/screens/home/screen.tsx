@@ -20,7 +20,7 @@ import { MapPanel, moveInMap } from './mapPanel.tsx';
 import { type HomeRow, listTodayRows } from './rows.ts';
 import { SkillPanel, useSkillChoice } from './skillPanel.tsx';
 import { readToday } from './today.ts';
-import { reasonRows, TodayPanel, type TodayProps } from './todayPanel.tsx';
+import { measureToday, reasonRows, TodayPanel, type TodayProps } from './todayPanel.tsx';
 
 interface HomeContent {
   plan: StudyPlan;
@@ -43,11 +43,17 @@ const minTodayRows = 3;
 /** The Skills panel with the names of the largest domain. */
 const wideMapHeight = 24;
 const maxTopHeight = 26;
+/** Today grows to fit its titles and skills, if that leaves the estimate this width for its scale. */
+const minEstimateWidth = 58;
 
 function WideLayout({ today, map, detail }: LayoutProps) {
   const { size } = useApp();
   const height = Math.min(maxTopHeight, bodyHeight(size) - wideMapHeight);
-  const width = Math.round((size.columns - 2) * 0.54);
+  const wanted = measureToday(today.rows) + panelInset(size).columns;
+  const width = Math.max(
+    Math.round((size.columns - 2) * 0.54),
+    wanted <= size.columns - 3 - minEstimateWidth ? wanted : 0,
+  );
   return (
     <>
       <Box columnGap={1} flexShrink={0}>

@@ -6,8 +6,9 @@ import { List } from '../../frame/list.tsx';
 import { Panel, panelInset } from '../../frame/panel.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';
 import { formatMonthDay } from '../../text/dates.ts';
+import { renderCell } from '../../text/glyphs.ts';
 import { renderListRows } from '../../text/listRows.ts';
-import { type MapSkill, renderState } from '../../text/skillMap.ts';
+import type { MapSkill } from '../../text/skillMap.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { widthOf } from '../../text/width.ts';
@@ -72,12 +73,12 @@ function renderStages({ state, dates, step }: SkillDetail, { theme, translations
         const [date, isNext] = [dates[stage], step?.kind === kind];
         if (date === undefined) {
           const text = translations.format(`map.steps.${stage}`);
-          return `${renderState(stage, theme, true)} ${isNext ? text : theme.quiet(text)}`;
+          return `${renderCell(stage, theme, true)} ${isNext ? text : theme.quiet(text)}`;
         }
         const shown = stage === 'proven' ? state : stage;
         const name = translations.format(`map.reached.${shown}`);
         const when = hasDates && shown !== 'due' ? ` ${theme.quiet(formatMonthDay(date, translations))}` : '';
-        return `${renderState(shown, theme)} ${shown === state ? theme.strong(name) : name}${when}`;
+        return `${renderCell(shown, theme)} ${shown === state ? theme.strong(name) : name}${when}`;
       })
       .join(theme.quiet(hasDates ? '  →  ' : ' → '));
   return `  ${render(widthOf(render(true)) <= width - 2)}`;
@@ -96,7 +97,8 @@ function SkillContent({ choice: { detail, rows, selected, select }, isFocused, h
   const style = useTextStyle();
   const inset = panelInset(app.size);
   const available = height - inset.rows;
-  const lost = detail.hasLostPoints ? [`  ${app.translate('map.lostPoints')}`] : [];
+  const setback = detail.hasLostPoints ? 'lostPoints' : detail.state === 'tried' && 'tried';
+  const lost = setback ? [`  ${app.translate(`map.${setback}`)}`] : [];
   const stagesRow = renderStages(detail, style);
   const forms = [[...(inset.columns > 0 ? [] : ['']), stagesRow, ...lost, ''], [stagesRow, ...lost, ''], [stagesRow]];
   const heading =

@@ -8,6 +8,7 @@ import { Panel, panelInset } from '../../frame/panel.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';
 import { formatMonthDay, formatWeekday, weekdayOf } from '../../text/dates.ts';
 import { renderMark } from '../../text/glyphs.ts';
+import { measureList } from '../../text/listRows.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatExamTitle } from '../../text/titles.ts';
 import { alignLeftRight, truncateToWidth, widthOf } from '../../text/width.ts';
@@ -29,8 +30,20 @@ export interface TodayProps {
 
 export const reasonRows = 2;
 const weekRows = 2;
-/** The width from which a row names its skill. */
+/** The width from which a row names its skill, if that cuts no title. */
 const minSkillWidth = 79;
+const columns = ['kind', 'fill', 'left', 'right'] as const;
+
+const listCells = ({ kind, title, skill = '', right }: HomeRow, hasSkill: boolean): string[] => [
+  kind,
+  title,
+  hasSkill ? skill : '',
+  right,
+];
+
+/** The width at which the list shows all titles and skills in full. */
+export const measureToday = (rows: readonly HomeRow[]): number =>
+  measureList({ columns, rows: rows.map((item) => ({ item, cells: listCells(item, true) })) });
 
 /** The days of this week, and the next mock exam. */
 function renderWeek({ practiceDays, today }: ProgressSnapshot, plan: StudyPlan, style: TextStyle): string[] {
@@ -60,25 +73,20 @@ function TodayContent({ plan, snapshot, rows, selected, onSelect, isFocused, hei
   const available = height - panelInset(app.size).rows - (hasWeek ? weekRows : 0);
   const hasReason = available - reasonRows >= Math.min(3, rows.length);
   const listHeight = available - (hasReason ? reasonRows : 0);
-  const hasSkills = style.width >= minSkillWidth;
+  const hasSkills = style.width >= Math.max(minSkillWidth, measureToday(rows));
   const content = rows.map((item) => ({
     item,
     mark: markOf(app, item),
     isFinished: item.isFinished,
-    cells: [item.kind, item.title, hasSkills ? (item.skill ?? '') : '', item.right],
+    cells: listCells(item, hasSkills),
   }));
   const reason = wrapText((isFocused && selected?.about) || '', style.width - 2).map(app.theme.quiet);
   const rowGap = hasWeek && 2 * rows.length <= listHeight ? 1 : 0;
   const used = Math.min(listHeight, rows.length * (1 + rowGap) - rowGap);
-  const gap = listHeight > used ? 1 : 0;
+  const gap = listHeight + reasonRows - used > Math.max(1, reason.length) ? 1 : 0;
   return (
     <>
-      <List
-        {...{ selected, onSelect, isFocused, rowGap }}
-        rows={content}
-        columns={['kind', 'fill', 'left', 'right']}
-        height={used}
-      />
+      <List {...{ selected, onSelect, isFocused, rowGap }} rows={content} columns={columns} height={used} />
       {hasReason && <Lines lines={reason} marginLeft={2} marginTop={gap} height={available - used - gap} />}
       {hasWeek && <Lines lines={renderWeek(snapshot, plan, style)} />}
     </>

@@ -4,8 +4,9 @@ import { useApp } from '../../frame/hooks.ts';
 import { Panel } from '../../frame/panel.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';
 import { formatMonthDay } from '../../text/dates.ts';
+import { renderCell } from '../../text/glyphs.ts';
 import { renderEstimateScale } from '../../text/scales.ts';
-import { formatShortName, groupByDomain, renderCells, renderState } from '../../text/skillMap.ts';
+import { formatShortName, groupByDomain, renderCells } from '../../text/skillMap.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 
@@ -20,7 +21,7 @@ const joinColumns = (mark: string, name: string, rest: string, width = nameWidth
   `  ${fitToWidth(mark, markWidth - 2)}${fitToWidth(name, width - 1)} ${rest}`;
 
 function renderTransition({ before, state }: SkillChange, { theme }: TextStyle): string {
-  return `${fitToWidth(renderState(before, theme), 3)}${theme.quiet('→')}  ${renderState(state, theme)}`;
+  return `${fitToWidth(renderCell(before, theme), 3)}${theme.quiet('→')}  ${renderCell(state, theme)}`;
 }
 
 function describeState({ state, nextStep, dueOn }: SkillChange, { theme, translations }: TextStyle): string {
@@ -34,7 +35,7 @@ function describeState({ state, nextStep, dueOn }: SkillChange, { theme, transla
 export function renderChangeGroups(changed: readonly SkillChange[], style: TextStyle): string[] {
   const { translations } = style;
   const width = Math.min(70, style.width - markWidth - 14);
-  const states = (['proven', 'due', 'practiced', 'learned', 'not-started'] as const).flatMap((state) =>
+  const states = (['proven', 'due', 'practiced', 'learned', 'tried', 'not-started'] as const).flatMap((state) =>
     changed.filter((skill) => skill.state === state),
   );
   const isLoss = ({ before, state }: SkillChange): boolean => /proven|due/.test(before) && state !== 'proven';
@@ -53,7 +54,7 @@ export function renderChangeGroups(changed: readonly SkillChange[], style: TextS
       const isUniform = group.every(({ before }) => before === first.before);
       const mark = isUniform
         ? renderTransition(first, style)
-        : `   ${style.theme.quiet('→')}  ${renderState(first.state, style.theme)}`;
+        : `   ${style.theme.quiet('→')}  ${renderCell(first.state, style.theme)}`;
       return joinColumns(mark, text, translations.format(`progress.states.${first.state}`), width);
     });
   });
@@ -99,7 +100,8 @@ function renderChanges(changes: ProgressChanges, maxRows: number, style: TextSty
     [...skills, ...estimate],
     [...groups, ...estimate],
   ];
-  return forms.find(({ length }) => length <= maxRows) ?? [...groups, ...estimate].slice(0, maxRows);
+  const shortest = [...groups.slice(0, Math.max(1, maxRows - estimate.length)), ...estimate];
+  return forms.find(({ length }) => length <= maxRows) ?? shortest.slice(0, maxRows);
 }
 
 const ChangedRows = ({ changes, maxRows }: { changes: ProgressChanges; maxRows: number }) => (
