@@ -255,7 +255,7 @@ result:
     minutes: '{time} of {duration} minutes'
     from: '{change} from {before}'
     firstEstimate: Your first estimate
-    moreLines: '{count} more lines. Press d to see them.'
+    seeDetails: Press d to see all checks.
     pointsLost: points lost
     taskCount:
       one: '{count} task'
@@ -287,7 +287,7 @@ estimate:
     other: from {count} results
   thisWeek: in 7 days
   today: today
-  uncalibrated: Not calibrated against the real exam
+  uncalibrated: Not calibrated against real exams
   noTrend: The trend appears after two days with an estimate.
 
 # The map of skills, and the detail of one skill.
@@ -447,6 +447,7 @@ report:
   changes: Changes to this exam
   next: Practice next
   first: This is your first exam.
+  findMistakes: Run `cka-lab report` to also compare your unsolved tasks with common mistakes.
   scoreLevel: 'starting level {score} of 100'
   scorePassed: '{score} of 100, passed'
   scoreNotPassed: '{score} of 100, not passed'

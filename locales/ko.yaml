@@ -237,7 +237,7 @@ result:
     minutes: '{duration}분 중 {time}분'
     from: '{before}점에서 {change}'
     firstEstimate: 첫 예상 점수
-    moreLines: '{count}줄 더 있습니다. d를 눌러 보세요.'
+    seeDetails: d를 누르면 모든 채점 항목을 볼 수 있습니다.
     pointsLost: 잃은 점수
     taskCount: '{count}문제'
     noSolution: 이 문제의 풀이는 보고서에 없습니다. 연습으로 열면 볼 수 있습니다.
@@ -419,6 +419,7 @@ report:
   changes: 이 시험의 변경 사항
   next: 다음에 연습할 것
   first: 첫 번째 시험입니다.
+  findMistakes: 해결하지 못한 문제를 흔한 실수와 비교하려면 `cka-lab report`를 실행하세요.
   scoreLevel: '시작 수준 {score}/100점'
   scorePassed: '{score}/100, 합격'
   scoreNotPassed: '{score}/100, 불합격'

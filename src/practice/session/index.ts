@@ -72,7 +72,7 @@ export type { ExamSelection } from './exams/plan.ts';
 export type { ExamSummary, ExamOptions } from './exams/start.ts';
 export { type ExamTask, type ExamView, examWarnings } from './exams/view.ts';
 export type { PracticeSuggestion } from './exams/suggestions.ts';
-export type { ExamReport, TaskReport } from './exams/report.ts';
+export { addLikelyMistakes, type ExamReport, type TaskReport } from './exams/report.ts';
 export { printable } from '#lib/formats/printable.ts';
 export {
   difficultyNameOf,

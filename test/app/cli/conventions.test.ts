@@ -196,9 +196,7 @@ Run \`cka-lab task\` to show the task, or \`cka-lab check\` to check your work.
       lab: null,
       exam: { id: 'mock-a', state: 'running', practice: false, done: 0, currentTask: null },
     });
-    expect(run('status')).toMatch(
-      /^Exam: {3}mock-a \(.*\)\nTime: {3}[\d:]+ left\nTasks: {2}0 of \d+ marked as done\n\n/,
-    );
+    expect(run('status')).toMatch(/^Exam: {3}mock-a \(.*\)\nTime: {3}[\d:]+ left\nTasks: {2}0 of \d+ answered\n\n/);
     expect(run('sandbox')).toBe(
       '2> cka-lab: The sandbox is not available during an exam. Run `cka-lab open` to continue the exam, or `cka-lab exam finish` to finish it.\n=> 1\n',
     );

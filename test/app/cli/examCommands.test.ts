@@ -69,7 +69,7 @@ describe('an exam', () => {
     type('cka-lab exam task 4');
     type('kubectl create namespace two');
     expect(type('cka-lab exam flag 4')).toBe('Task 4 is flagged.\n');
-    expect(type('cka-lab exam answer 3')).toBe('Task 3 is marked as done.\n');
+    expect(type('cka-lab exam answer 3')).toBe('Task 3 is marked as answered.\n');
     expect(type('kubectl get namespace one')).toContain('NotFound');
 
     // Opens a task that has not been prepared when the user connects to its host.
@@ -104,7 +104,8 @@ describe('an exam', () => {
       /^Mock exam A: migration, packaging, networking\n\d+(\.\d)? of 100 points: not passed \(66 to pass\), time \d:\d\d of 2:00:00\n\nTroubleshooting/,
     );
     expect(screen).toMatch(/\nTask 17: [^\n]* never opened\n.*\n {4}Solution\n/s);
-    expect(type('cka-lab exam report')).toBe(screen);
+    const pointer = '\nRun `cka-lab report` to also compare your unsolved tasks with common mistakes.\n';
+    expect(type('cka-lab exam report') + pointer).toBe(screen);
     expect(type('kubectl get namespace mine -o name')).toBe('namespace/mine\n');
     expect(JSON.parse(type('cka-lab report --json'))).toMatchObject({
       number: 1,

@@ -1,9 +1,12 @@
 // Tests the results of a round, a tutorial and an exam with the real skill model.
 // @module-tag long
 import { expect, it, vi } from 'vitest';
+import { loadTranslations } from '#app/content/translations.ts';
 import { roundResultScreen } from '#app/ui/screens/results/round.tsx';
 import { resultsScreen } from '#app/ui/screens/results/screen.tsx';
 import { finishTutorial } from '#app/ui/screens/results/tutorial.tsx';
+import { renderTaskChecks } from '#app/ui/text/report.ts';
+import { createTheme } from '#app/ui/text/theme.ts';
 import { computeRoundTotals } from '#practice/session/drills/rounds.ts';
 import type { CheckResult, DrillResult, DrillRound } from '#practice/session/index.ts';
 import { isPending } from '#practice/study/index.ts';
@@ -84,6 +87,7 @@ it('shows the cells that a tutorial has filled, but not when it is repeated', as
 const failedCheck: CheckResult = {
   ...{ id: 'bound', kind: 'object', title: 'The PVC is bound', weight: 70, points: 0, passed: false },
   findings: [{ expected: 'status Bound', found: 'Pending' }],
+  why: 'A PVC binds only if `storageClassName` matches.',
 };
 
 async function openReport(columns: number, rows: number, language = 'en') {
@@ -98,9 +102,13 @@ async function openReport(columns: number, rows: number, language = 'en') {
   });
   const window = await openHome(student, columns, rows, language);
   const report = student.session.exam.report();
-  window.app.show(resultsScreen(report));
+  const lost = report.tasks.find(({ points }) => points < 100);
+  const staged = student.session.reviews.openLikelyMistakes(report);
+  const read = () => new Map([[lost?.n ?? 0, 'You left out the storage class.']]);
+  vi.spyOn(student.session.reviews, 'openLikelyMistakes').mockReturnValue({ ...staged, read });
+  window.app.show(resultsScreen(window.app, report));
   await waitForStableFrame();
-  return { ...window, student, lost: report.tasks.find(({ points }) => points < 100) };
+  return { ...window, student, lost };
 }
 
 it.each([
@@ -112,6 +120,16 @@ it.each([
   expect(frame()).toMatchSnapshot();
   await type('l');
   if (language === 'ko') expect(frame()).toContain('시험 시간 120분 중 90분 분량뿐입니다.');
+});
+
+it('styles the code in the reason for a check, but not backticks in what it found', () => {
+  const theme = createTheme(1);
+  const results = [{ ...failedCheck, findings: [{ expected: 'a date', found: '`date`' }] }];
+  const style = { theme, width: 80, translations: loadTranslations('en') };
+  expect(renderTaskChecks({ opened: true, results }, style).slice(2)).toEqual([
+    `  ${theme.quiet('Found    ')} \`date\``,
+    `  ${theme.quiet('Why      ')} A PVC binds only if ${theme.code('storageClassName')} matches.`,
+  ]);
 });
 
 it('opens the first task that lost points: its checks, its solution, its dispute, and as practice', async () => {
@@ -145,7 +163,7 @@ it("gives the placement test no verdict but a first estimate, and continues with
   const next = student.progress.plan().items.find(isPending);
   const start = vi.spyOn(student.session, 'start').mockImplementation(refuse);
   const { app, frame, type } = await openHome(student, 80, 24);
-  app.show(resultsScreen(student.session.exam.report()));
+  app.show(resultsScreen(app, student.session.exam.report()));
   await waitForStableFrame();
   expect(frame()).toMatchSnapshot();
   await type(keys.f7);

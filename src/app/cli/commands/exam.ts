@@ -1,9 +1,11 @@
 // cka-lab exam: takes a mock exam from the command line, with one subcommand per step.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { ExamOptions, Session } from '#practice/session/index.ts';
+import { addLikelyMistakes, type ExamOptions, type ExamReport, type Session } from '#practice/session/index.ts';
+import { completeStagedResult } from '#practice/session/review/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
-import { writeOut } from '../../system/stdio.ts';
+import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
+import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatExamClock, formatExamStatus, formatExamTask, formatExamList } from '../text/examText.ts';
 import { detectOutputStyle, detectTextStyle } from '../text/outputStyle.ts';
 import { formatExamReport } from '../text/reportText.ts';
@@ -13,6 +15,28 @@ import type { AddCommand } from './types.ts';
 export function parseNumber(text: string): number {
   if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Expected a whole number.');
   return Number(text);
+}
+
+/** Also finds the likely mistakes, which takes some seconds the first time. */
+export function readReport(n: number | undefined): ExamReport {
+  const { exam, reviews } = openSession();
+  const report = exam.report(n);
+  const showStatus = (text: string): void => void (isStderrTerminal() && writeError(`\r\x1b[K${text}`));
+  showStatus('Looking for likely mistakes...');
+  try {
+    return addLikelyMistakes(report, completeStagedResult(reviews.openLikelyMistakes(report)));
+  } finally {
+    showStatus('');
+  }
+}
+
+/** Does not wait for the likely mistakes. */
+function finishExam(style: TextStyle): void {
+  const { exam, reviews } = openSession();
+  const report = exam.finish();
+  writeOut(formatExamReport(report, style));
+  if (reviews.openLikelyMistakes(report).nextJob())
+    writeOut(formatUserMessage(`\n${style.translations.format('report.findMistakes')}\n`));
 }
 
 /** Collects the values of a repeatable option. */
@@ -117,7 +141,10 @@ export const exam: AddCommand = (program) => {
       ),
     );
   addMark(command, 'flag', 'flag or unflag a task for review', ['flagged', 'no longer flagged']);
-  addMark(command, 'answer', 'mark or unmark a task as done', ['marked as done', 'no longer marked as done']);
+  addMark(command, 'answer', 'mark or unmark a task as answered', [
+    'marked as answered',
+    'no longer marked as answered',
+  ]);
   for (const name of ['pause', 'resume'] as const) {
     command
       .command(name)
@@ -131,12 +158,10 @@ export const exam: AddCommand = (program) => {
   command
     .command('finish')
     .description('finish the exam and show the report')
-    .action(() => writeOut(formatExamReport(openSession().exam.finish(), detectTextStyle(program.opts().lang))));
+    .action(() => finishExam(detectTextStyle(program.opts().lang)));
   command
     .command('report')
     .description('show the report for a finished exam')
     .argument('[n]', 'exam attempt number, starting at 1 (default: the most recent)', parseNumber)
-    .action((n: number | undefined) =>
-      writeOut(formatExamReport(openSession().exam.report(n), detectTextStyle(program.opts().lang))),
-    );
+    .action((n: number | undefined) => writeOut(formatExamReport(readReport(n), detectTextStyle(program.opts().lang))));
 };

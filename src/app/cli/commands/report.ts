@@ -3,7 +3,7 @@ import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectTextStyle } from '../text/outputStyle.ts';
 import { reportMarkdown, formatExamReport } from '../text/reportText.ts';
-import { parseNumber } from './exam.ts';
+import { parseNumber, readReport } from './exam.ts';
 import type { AddCommand } from './types.ts';
 
 export const report: AddCommand = (program) => {
@@ -14,7 +14,7 @@ export const report: AddCommand = (program) => {
     .option('--json', 'print as JSON')
     .option('--markdown', 'print as Markdown')
     .action((n: number | undefined, { json, markdown }: { json?: boolean; markdown?: boolean }) => {
-      const found = openSession().exam.report(n);
+      const found = json ? openSession().exam.report(n) : readReport(n);
       const style = detectTextStyle(program.opts().lang);
       if (json) writeOut(`${JSON.stringify(found, undefined, 2)}\n`);
       else writeOut(markdown ? reportMarkdown(found, style.translations) : formatExamReport(found, style));

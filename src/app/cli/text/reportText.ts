@@ -30,12 +30,13 @@ import { maxTextLength } from './labList.ts';
 function renderTask(task: TaskReport, style: TextStyle): string[] {
   const { theme, translations, width } = style;
   const title = translations.format('report.task.title', { n: task.n, title: task.title });
-  const solution = task.points < 100 ? renderTaskSolution(task, { ...style, width: width - 4 }) : [];
+  const inner = { ...style, width: width - 4 };
+  const indent = (lines: string[]): string[] => lines.map((line) => (line === '' ? '' : `    ${line}`));
   return [
     '',
     `${theme.strong(title)}  ${describeTaskResult(task, translations)}`,
-    ...renderTaskChecks(task, style),
-    ...solution.map((line) => (line === '' ? '' : `    ${line}`)),
+    ...indent(renderTaskChecks(task, inner)),
+    ...indent(task.points < 100 ? renderTaskSolution(task, inner) : []),
   ];
 }
 
@@ -101,6 +102,9 @@ function formatTaskMarkdown(task: TaskReport, translations: Translations): strin
     '',
     `${formatDomainTitle(translations, task.domain)}. ${describeTaskResult(task, translations)}.`,
     '',
+    ...(task.likelyMistake
+      ? [`**${translations.format('check.likelyMistake')}** ${escapeTags(task.likelyMistake)}`, '']
+      : []),
     ...formatTable(['check', 'result', 'expected', 'found', 'why'], checks, translations),
     ...(task.points < 100 && task.explanation ? ['', task.explanation.trim()] : []),
     ...(task.points < 100 && task.solution ? ['', '```bash', task.solution.trimEnd(), '```'] : []),

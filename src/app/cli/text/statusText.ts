@@ -12,7 +12,7 @@ export type PracticeStatus =
   | { mode: 'lab'; open: OpenLab; isReal: boolean }
   | { mode: 'exam'; exam: ExamView };
 
-const countDoneTasks = ({ tasks }: ExamView): number => tasks.filter(({ answered }) => answered).length;
+const countAnsweredTasks = ({ tasks }: ExamView): number => tasks.filter(({ answered }) => answered).length;
 
 function formatFields(fields: Readonly<Record<string, string>>, nextStep: string): string {
   const width = Math.max(...Object.keys(fields).map((name) => name.length)) + 3;
@@ -66,7 +66,7 @@ function formatExamSummary(exam: ExamView, style: OutputStyle): string {
     {
       Exam: `${style.theme.strong(exam.exam)} (${exam.title})`,
       Time: formatExamClock(exam, style),
-      Tasks: `${countDoneTasks(exam)} of ${exam.tasks.length} marked as done${open}`,
+      Tasks: `${countAnsweredTasks(exam)} of ${exam.tasks.length} answered${open}`,
     },
     'Run `cka-lab exam status` to list the tasks, or `cka-lab open` to continue in the app.',
   );
@@ -103,7 +103,7 @@ const examStatusFields = (exam: ExamView) => ({
   practice: exam.practice,
   remaining: exam.remaining,
   tasks: exam.tasks.length,
-  done: countDoneTasks(exam),
+  done: countAnsweredTasks(exam),
   currentTask: exam.current ?? null,
 });
 

@@ -1,14 +1,21 @@
 // Renders the parts of an exam report, for the results screen and for `cka-lab report`.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { ExamReport, PracticeSuggestion, TaskReport } from '#practice/session/index.ts';
+import {
+  type CheckResult,
+  checkStatusOf,
+  type ExamReport,
+  type PracticeSuggestion,
+  printable,
+  type TaskReport,
+} from '#practice/session/index.ts';
 import { placementTest } from '#practice/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
-import { renderCheckResult } from '../screens/pager/checks.ts';
+import { maxFindings, renderLabeled, renderLikelyMistake } from '../screens/pager/checks.ts';
 import { extractScriptCommands } from './code.ts';
 import { formatClockDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';
-import { renderBar } from './glyphs.ts';
-import { renderSection, type TextStyle, wrapText } from './textStyle.ts';
+import { type MarkName, renderBar, renderMark } from './glyphs.ts';
+import { hangIndent, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import {
   formatDomainTitle,
   formatExamTitle,
@@ -103,8 +110,51 @@ export function describeTaskResult(task: TaskReport, translations: Translations)
   ].join(', ');
 }
 
-export const renderTaskChecks = ({ results }: TaskReport, style: TextStyle): string[] =>
-  results.flatMap((result) => renderCheckResult(result, style)).filter((line) => line !== '');
+function renderFailure(result: CheckResult, isBrief: boolean, style: TextStyle): string[] {
+  const { findings, why, output } = result;
+  const shown = findings.slice(0, isBrief ? 1 : maxFindings);
+  const rows = shown.flatMap(({ expected, found }) => [
+    ...renderLabeled('check.expected', expected, style),
+    ...renderLabeled('check.found', found, style),
+  ]);
+  if (isBrief) return rows;
+  const count = findings.length - shown.length;
+  return [
+    ...rows,
+    ...(count > 0 ? [`  ${style.translations.format('check.more', { count })}`] : []),
+    ...(why ? renderLabeled('report.columns.why', why, style) : []),
+    ...(output ? renderLabeled('check.output', output, style) : []),
+  ];
+}
+
+/**
+ * The likely mistake, the failed checks, and then the others. Checks show no points, because the report counts only
+ * the points of the exam. Those of an unopened task were not graded, so none of them has failed.
+ */
+export function renderTaskChecks(
+  task: Pick<TaskReport, 'opened' | 'results' | 'likelyMistake'>,
+  style: TextStyle,
+  isBrief = false,
+): string[] {
+  const { theme, translations, width } = style;
+  const renderTitle = (mark: MarkName, title: string, color = (line: string): string => line): string[] =>
+    hangIndent(`${renderMark(mark, theme)} `, wrapText(printable(title), width - 2).map(color));
+  if (!task.opened) return task.results.flatMap(({ title }) => renderTitle('none', title));
+  const failed = task.results.filter((result) => checkStatusOf(result) === 'failed');
+  const others = task.results
+    .filter((result) => !failed.includes(result))
+    .flatMap(({ title, notScored }) =>
+      notScored
+        ? renderTitle('none', translations.format('check.deferredTitle', { title }), theme.quiet)
+        : renderTitle('passed', title, theme.quiet),
+    );
+  const blocks = [
+    renderLikelyMistake(task, style),
+    ...failed.map((result) => [...renderTitle('failed', result.title), ...renderFailure(result, isBrief, style)]),
+    others,
+  ];
+  return blocks.filter(({ length }) => length > 0).flatMap((block, i) => (i > 0 ? ['', ...block] : block));
+}
 
 /** `renderCommands` formats the commands of the solution. */
 export function renderTaskSolution(

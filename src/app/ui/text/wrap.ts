@@ -62,6 +62,9 @@ function trimTrailingSpace(line: Word[]): Word[] {
   return line;
 }
 
+/** With these spans, a path that is longer than a row breaks after a dot or a slash. */
+export const splitPaths = (text: string): TextSpan[] => text.split(/(?<=[./])/).map((part) => ({ text: part }));
+
 export function wrapSpans(spans: readonly TextSpan[], width: number): string[] {
   const lines: Word[][] = [];
   let line: Word[] = [];

@@ -152,7 +152,7 @@ const doneButIncorrect: Advice = ({ tasks }) => {
     ? undefined
     : advise(
         { kind: 'done-but-incorrect', tasks: listNumbers(wrong) },
-        `${numbersOf(wrong)} ${were(wrong)} marked as done but lost points. Verify your work with kubectl before you mark a task as done.`,
+        `${numbersOf(wrong)} ${were(wrong)} marked as answered but lost points. Verify your work with kubectl before you mark a task as answered.`,
       );
 };
 

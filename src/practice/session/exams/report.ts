@@ -28,6 +28,8 @@ export interface TaskReport extends Omit<TaskRecord, 'results'> {
   /** `explanation` is Markdown and `solution` is bash. Both are undefined if this version does not include the lab. */
   explanation?: string;
   solution?: string;
+  /** The one known mistake that has the same findings. Finding it is slow, so `addLikelyMistakes` adds it later. */
+  likelyMistake?: string;
 }
 
 interface GroupScore {
@@ -170,6 +172,15 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
     next: suggestPractice(record, sources),
   };
 }
+
+/** `mistakes` are keyed by task number. */
+export const addLikelyMistakes = (report: ExamReport, mistakes: ReadonlyMap<number, string>): ExamReport => ({
+  ...report,
+  tasks: report.tasks.map((task) => {
+    const likelyMistake = mistakes.get(task.n);
+    return likelyMistake === undefined ? task : { ...task, likelyMistake };
+  }),
+});
 
 function explanationAndSolution(task: TaskRecord, labs: readonly Lab[]): Pick<TaskReport, 'explanation' | 'solution'> {
   const template = labs.find(({ id }) => id === task.lab);

@@ -2,19 +2,31 @@
 import type { Instant } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { recordSolution } from '../labs/results.ts';
-import { findReservingExam, type Lab, type LabScore } from '../../labs/index.ts';
+import { type ExamRecord, findReservingExam, type Lab, type LabScore } from '../../labs/index.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
 import { findLikelyMistake } from './knownMistakes.ts';
 import type { AttemptHeader, AttemptStore } from './record.ts';
 import { retryFrom } from './retry.ts';
-import { completeStagedResult, stageAlternatives, type StagedResult, StagedReview } from './staged.ts';
+import {
+  completeStagedResult,
+  stageAlternatives,
+  stageLikelyMistakes,
+  type StagedResult,
+  StagedReview,
+} from './staged.ts';
 import type { AttemptReview, GradingProgress, LabAlternatives } from './types.ts';
 
 export type { DisputedAttempt, DisputeReport } from './disputes.ts';
 export { isFailureStatus } from './slips.ts';
-export { type ReviewJob, type ReviewJobResult, runReviewJob, type StagedResult } from './staged.ts';
+export {
+  completeStagedResult,
+  type ReviewJob,
+  type ReviewJobResult,
+  runReviewJob,
+  type StagedResult,
+} from './staged.ts';
 export type { AttemptReview, LabAlternatives, ReviewedCheck, ReviewedCommand } from './types.ts';
 
 /** `header` is undefined if the record cannot be read. */
@@ -104,6 +116,23 @@ export class AttemptReviews {
     if (id === undefined) return score;
     const likelyMistake = findLikelyMistake(new RecordedAttempt(this.store, this.attemptStore, id), score.results);
     return likelyMistake === undefined ? score : { ...score, likelyMistake };
+  }
+
+  /** Finds the known mistakes that explain the lost points of a finished exam. A damaged record has none. */
+  openLikelyMistakes({
+    startedAt,
+    tasks,
+  }: Pick<ExamRecord, 'startedAt' | 'tasks'>): StagedResult<ReadonlyMap<number, string>> {
+    const { store } = this;
+    return stageLikelyMistakes(store, tasks, (task) => {
+      const id = this.findExamTask(startedAt, task);
+      try {
+        return id === undefined ? undefined : store.attempts && new RecordedAttempt(store, store.attempts, id);
+      } catch (error) {
+        if (error instanceof SessionError) return undefined;
+        throw error;
+      }
+    });
   }
 
   /** Returns the common mistakes and other solutions of the open lab. Call it only after the solution was revealed. */

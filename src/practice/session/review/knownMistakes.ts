@@ -3,10 +3,10 @@ import { WorkBudget } from '#lib/sim/index.ts';
 import { type Finding, isQuickCheck, type Lab } from '../../labs/index.ts';
 import type { RecordedAttempt } from './grading.ts';
 
-type GradedCheck = { id: string; findings: readonly Pick<Finding, 'expected' | 'found'>[] };
+export type GradedCheck = { id: string; findings: readonly Pick<Finding, 'expected' | 'found'>[] };
 
 /** What remains is graded by the next check, because the grades are cached. */
-const maxWork = 1_000_000;
+const maxWorkOfCheck = 1_000_000;
 
 /** From the cheapest to the slowest. Traffic is compared only if the state does not decide. */
 const stages = ['state', 'time', 'traffic'] as const;
@@ -40,7 +40,11 @@ export const summarizeFailures = (checks: readonly GradedCheck[]): string =>
  * Returns the sentence of the only known mistake that has these results. In troubleshooting, it could name the cause, so
  * there is none.
  */
-export function findLikelyMistake(attempt: RecordedAttempt, results: readonly GradedCheck[]): string | undefined {
+export function findLikelyMistake(
+  attempt: RecordedAttempt,
+  results: readonly GradedCheck[],
+  maxWork = maxWorkOfCheck,
+): string | undefined {
   const { lab } = attempt;
   if (lab.domain === 'troubleshooting' || !attempt.hasChanges) return undefined;
   const budget = new WorkBudget(maxWork);

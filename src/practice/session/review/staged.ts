@@ -1,10 +1,11 @@
 // Results that can be shown at once and are completed by slow jobs, which may run in another process.
 import { runCancelable } from '#lib/sim/index.ts';
-import type { Lab } from '../../labs/index.ts';
+import type { Lab, TaskRecord } from '../../labs/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { listAlternatives, listUngradedForMistakes, noAlternatives } from './alternatives.ts';
 import { traceFaults } from './chains.ts';
 import { type AttemptSnapshot, type GradingTarget, RecordedAttempt } from './grading.ts';
+import { findLikelyMistake, type GradedCheck } from './knownMistakes.ts';
 import type { StateGrade } from './record.ts';
 import { buildReview } from './report.ts';
 import { suggestShorterCommands } from './shorter.ts';
@@ -13,8 +14,10 @@ import type { AttemptReview, FaultChain, LabAlternatives, ShorterCommand } from 
 export interface ReviewJob {
   attempt: number;
   snapshot: AttemptSnapshot;
-  /** Finding shorter commands and the chains of faults are jobs too, because they load states. */
-  target: GradingTarget | 'shorter' | 'chains';
+  /** Finding shorter commands, the chains of faults and the likely mistake are jobs too, because they load states. */
+  target: GradingTarget | 'shorter' | 'chains' | 'mistake';
+  /** For `mistake`: the results to compare with those of the known mistakes. */
+  results?: readonly GradedCheck[];
 }
 
 /** Plain JSON. */
@@ -22,6 +25,7 @@ export interface ReviewJobResult {
   grade?: StateGrade | undefined;
   shorter?: readonly ShorterCommand[];
   chains?: readonly (FaultChain | null)[];
+  mistake?: string | undefined;
 }
 
 export interface StagedResult<Result> {
@@ -40,8 +44,9 @@ export function completeStagedResult<Result>(staged: StagedResult<Result>): Resu
   return staged.read();
 }
 
-function runJob(store: SessionStore, attempt: RecordedAttempt, { target }: ReviewJob): ReviewJobResult {
+function runJob(store: SessionStore, attempt: RecordedAttempt, { target, results = [] }: ReviewJob): ReviewJobResult {
   if (typeof target === 'object') return { grade: attempt.computeGrade(target) };
+  if (target === 'mistake') return { mistake: findLikelyMistake(attempt, results, Number.POSITIVE_INFINITY) };
   if (target === 'chains') {
     const [first] = attempt.checkpoints;
     const state = first && attempt.loadState(first);
@@ -72,6 +77,34 @@ export function stageAlternatives(
     nextJob: () => lab && attempt && createJob(attempt, listUngradedForMistakes(lab, attempt)[0]),
     run: (job) => (attempt ? runJob(store, attempt, job) : {}),
     accept: ({ target }, { grade }) => typeof target === 'object' && attempt?.setGrade(target, grade),
+  };
+}
+
+/** One job for each task that the user changed but did not solve. The result has the sentences by task number. */
+export function stageLikelyMistakes(
+  store: SessionStore,
+  tasks: readonly TaskRecord[],
+  openAttempt: (task: number) => RecordedAttempt | undefined,
+): StagedResult<ReadonlyMap<number, string>> {
+  const pending = tasks.filter(({ changed, points }) => changed && points < 100);
+  const found = new Map<number, string>();
+  const nextJob = (): ReviewJob | undefined => {
+    const [task] = pending;
+    if (!task) return undefined;
+    const attempt = openAttempt(task.n);
+    if (attempt) return { attempt: attempt.id, snapshot: attempt.snapshot, target: 'mistake', results: task.results };
+    pending.shift();
+    return nextJob();
+  };
+  return {
+    read: () => found,
+    nextJob,
+    run: (job) => runReviewJob(store, job),
+    accept({ results }, { mistake }) {
+      // A job runs twice if its screen was left and shown again in the meantime.
+      const [task] = pending[0]?.results === results ? pending.splice(0, 1) : [];
+      if (task && mistake !== undefined) found.set(task.n, mistake);
+    },
   };
 }
 
@@ -135,7 +168,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
   accept({ target }: ReviewJob, { grade, shorter = [], chains = [] }: ReviewJobResult): void {
     if (target === 'shorter') this.shorter = shorter;
     else if (target === 'chains') this.chains = chains;
-    else this.attempt.setGrade(target, grade);
+    else if (typeof target === 'object') this.attempt.setGrade(target, grade);
     this.review = undefined;
   }
 }

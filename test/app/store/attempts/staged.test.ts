@@ -5,6 +5,7 @@ import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview } from '#app/cli/text/reviewText.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import type { Lab } from '#practice/labs/index.ts';
+import { addLikelyMistakes } from '#practice/session/index.ts';
 import { type ReviewJob, runReviewJob, type StagedResult } from '#practice/session/review/index.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
@@ -44,6 +45,21 @@ function runJobs({ home, terminal }: AttemptFixture, staged: StagedResult<unknow
   }
   return names;
 }
+
+it('names the likely mistake of each exam task that the user changed and did not solve', async () => {
+  const fixture = new AttemptFixture(reviewLabs.map((one) => ({ ...one, domain: 'storage', wrong: lab.wrong })));
+  const { exam, reviews } = fixture.session;
+  exam.start('mock-x');
+  await fixture.type(`ssh ${exam.open(1).hosts[0]}`, 'kubectl get pods');
+  await fixture.type(`ssh ${exam.open(2).hosts[0]}`, 'kubectl create cm offers -n default', answer);
+  const report = exam.finish();
+  const staged = reviews.openLikelyMistakes(report);
+  expect([staged.read().size, runJobs(fixture, staged)]).toEqual([0, ['mistake']]);
+  expect(addLikelyMistakes(report, staged.read()).tasks.map(({ likelyMistake }) => likelyMistake)).toEqual([
+    undefined,
+    'Uses the default namespace.',
+  ]);
+});
 
 it('shows the commands at once, then the score, and in the end what `cka-lab review` shows', async () => {
   const fixture = await attempt('kubectl create configmap offers', answer);

@@ -303,7 +303,7 @@ it('the report includes points, findings with reasons, times, domain shares, adv
     'Task 1 took 25 minutes (target: 10) and earned 30 of 50 points. When a task reaches its target time, flag it and move on.',
     'Task 3 was never opened (20 points). You finished with 90 minutes remaining. Read every task in the first quarter of the exam, and start with the short tasks that are worth the most points.',
     'You averaged 0:30 per point. To earn 66 points in 120 minutes, you need to average 1:49 or less.',
-    'Task 1 was marked as done but lost points. Verify your work with kubectl before you mark a task as done.',
+    'Task 1 was marked as answered but lost points. Verify your work with kubectl before you mark a task as answered.',
   ]);
   expect(
     session.exam.offers().map(({ id, attempts, best, there, tasks }) => [id, attempts, best, there, tasks]),

@@ -21,7 +21,7 @@ export function finishExam(app: App, notice = ''): void {
   let progress: GradingProgress | undefined;
   const gradeNextTask = (): void => {
     const { done, value } = steps.next();
-    if (done) app.show(resultsScreen(value));
+    if (done) app.show(resultsScreen(app, value));
     else {
       progress = value;
       scheduleNextTask();

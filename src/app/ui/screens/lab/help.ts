@@ -6,10 +6,9 @@ import { extractScriptCommands } from '../../text/code.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { formatHintTitle } from '../../text/task.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { fitToWidth, widthOf } from '../../text/width.ts';
-import { listReasons, renderCheckResult } from '../pager/checks.ts';
+import { listReasons, renderCheckResult, renderLabeled } from '../pager/checks.ts';
 import { type HelpPart, optionalRank } from '../work/fit.ts';
-import { renderProse, renderScript, wrapPaths } from '../work/help.ts';
+import { renderProse, renderScript } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
 
 export const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
@@ -18,12 +17,6 @@ export const countChecks = ({ results }: LabScore): { passed: number; count: num
   passed: results.filter(({ passed }) => passed).length,
   count: results.length,
 });
-
-function renderLabeled(key: string, text: string, { width, theme, translations }: TextStyle): string[] {
-  const name = translations.format(key).replace(/:$/, '');
-  const label = `  ${theme.quiet(fitToWidth(name, Math.max(9, widthOf(name) + 1)))} `;
-  return hangIndent(label, wrapPaths(printable(text), width - widthOf(label)));
-}
 
 /** Only the first finding is shown. The details list more. */
 export function renderFinding({ findings: [finding], output }: CheckResult, style: TextStyle): string[] {

@@ -64,7 +64,8 @@ function Exams({ offers, records }: { offers: readonly ExamSummary[]; records: r
   const [practice, setPractice] = useState(false);
   const open = (selected: Item): void => {
     if (selected === 'draw') app.navigate('draw');
-    else if ('score' in selected) app.show(resultsScreen(app.session.exam.report(records.indexOf(selected) + 1), true));
+    else if ('score' in selected)
+      app.show(resultsScreen(app, app.session.exam.report(records.indexOf(selected) + 1), true));
     else startExam(app, selected.id, selected.minutes, { ...optionsOf(selected), practice });
   };
   const rows: ListRow<Item>[] = [

@@ -2,20 +2,37 @@
 import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/index.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
-import { wrapSpans } from '../../text/wrap.ts';
+import type { Theme } from '../../text/theme.ts';
+import { splitPaths, type TextSpan, wrapSpans } from '../../text/wrap.ts';
 
 /** Maximum number of findings to list; the rest are only counted. */
-const maxFindings = 3;
+export const maxFindings = 3;
 
 const titleIndent = 21;
 const detailIndent = 10;
 const labelWidth = 10;
 
-function renderDetail(text: string, { width, translations }: TextStyle, key?: string): string[] {
+/** These texts are prose, which may have inline code. Findings and output are literal. */
+const proseKeys = ['check.why', 'report.columns.why', 'why.output.cause'];
+
+/** As in Markdown, code keeps its backticks if there are no colors. */
+function splitInlineCode(text: string, theme: Theme, key = ''): TextSpan[] {
+  const parts = theme.hasColor && proseKeys.includes(key) ? printable(text).split(/`([^`]+)`/) : [printable(text)];
+  return parts.flatMap((part, i) => (i % 2 === 1 ? [{ text: part, style: theme.code }] : splitPaths(part)));
+}
+
+/** A row below the title of a check, such as Expected or Found. `key` is that of the label. */
+export function renderLabeled(key: string, text: string, { width, theme, translations }: TextStyle): string[] {
+  const name = translations.format(key).replace(/:$/, '');
+  const label = `  ${theme.quiet(fitToWidth(name, Math.max(9, widthOf(name) + 1)))} `;
+  return hangIndent(label, wrapSpans(splitInlineCode(text, theme, key), width - widthOf(label)));
+}
+
+function renderDetail(text: string, { width, theme, translations }: TextStyle, key?: string): string[] {
   const name = key === undefined ? '' : `${translations.format(key)} `;
   const label = name && fitToWidth(name, Math.max(labelWidth, widthOf(name)));
   const mark = ' '.repeat(detailIndent) + label;
-  return hangIndent(mark, wrapText(printable(text), width - widthOf(mark)));
+  return hangIndent(mark, wrapSpans(splitInlineCode(text, theme, key), width - widthOf(mark)));
 }
 
 /** The key of the label and the text of each line. The fixed text may describe another mistake, so a cause replaces it. */
@@ -68,10 +85,10 @@ export function renderCheckResult(result: CheckResult, style: TextStyle): string
 
 /** The known mistake that matches, and the pointer to `why`. Returns no lines if there is neither. */
 export function renderLikelyMistake(
-  { likelyMistake, suggestsWhy }: LabScore,
+  { likelyMistake, suggestsWhy }: Pick<LabScore, 'likelyMistake' | 'suggestsWhy'>,
   { width, theme, translations }: TextStyle,
 ): string[] {
-  const label = { text: `${translations.format('check.likelyMistake')} `, style: theme.warning };
+  const label = { text: `${translations.format('check.likelyMistake')} `, style: theme.strong };
   return [
     ...(likelyMistake === undefined ? [] : wrapSpans([label, { text: printable(likelyMistake) }], width)),
     ...(suggestsWhy ? wrapText(translations.format('why.output.suggestion'), width) : []),

@@ -4,24 +4,24 @@ import type { ComponentProps } from 'react';
 import type { ExamReport, TaskReport } from '#practice/session/index.ts';
 import type { ProgressChanges } from '#practice/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
+import { Column } from '../../frame/layout.tsx';
 import { List } from '../../frame/list.tsx';
 import { isWide, Panel, panelInset } from '../../frame/panel.tsx';
 import { bodyHeight } from '../../frame/screen.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';
-import { type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { formatTaskTitle } from '../../text/titles.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { ChangedPanel } from './changed.tsx';
 import {
   describeProvenChange,
   listTaskRows,
   renderChangedMap,
-  renderChecks,
   renderDomains,
   renderExamEstimate,
   renderLostTasks,
   renderScoreBar,
   renderScoreFigure,
+  renderTaskDetail,
 } from './examText.ts';
 
 interface ExamLayoutProps {
@@ -53,22 +53,63 @@ const TaskList = ({ report, selected, onSelect }: ExamLayoutProps) => (
 
 const heights = { top: 10, bottom: 9 };
 
-/** If the checks do not fit, the last row names the key that shows them all. */
-function renderTask(task: TaskReport, height: number, style: TextStyle): string[] {
-  const { theme, translations, width } = style;
-  const title = wrapText(formatTaskTitle(translations, { id: task.lab, title: task.title }), width).map(theme.strong);
-  const lines = [...title, '', ...renderChecks(task, style)];
-  const more = translations.format('result.exam.moreLines', { count: lines.length - height + 1 });
-  return lines.length > height ? [...lines.slice(0, height - 1), more] : lines;
+function TaskPanel({ task, width, height }: { task: TaskReport; width: number; height: number }) {
+  const app = useApp();
+  return (
+    <TextPanel
+      title={app.translate('result.exam.task', { n: task.n })}
+      note={app.translate('report.task.points', { earned: task.earned, weight: task.weight })}
+      {...{ width, height }}
+      render={(style) => renderTaskDetail(task, style, height - panelInset(app.size).rows)}
+    />
+  );
+}
+
+/** The tasks and the map on the left, and on the right the selected task, which takes the rows below if it needs them. */
+function TaskColumns(props: ExamLayoutProps) {
+  const app = useApp();
+  const { report, changes, selected } = props;
+  const inset = panelInset(app.size);
+  const side = Math.round(app.size.columns * 0.4);
+  const main = app.size.columns - 3 - side;
+  const height = bodyHeight(app.size) - heights.top;
+  const middle = height - heights.bottom;
+  const sideStyle = app.textStyle(side - inset.columns);
+  const lost = renderLostTasks(report, sideStyle);
+  const hasLost = lost.length > 0 && !(selected && renderTaskDetail(selected, sideStyle).length > middle - inset.rows);
+  return (
+    <Box columnGap={1} flexShrink={0}>
+      <Column width={main}>
+        <Panel title={app.translate('report.tasks')} isFocused height={middle}>
+          <TaskList {...props} />
+        </Panel>
+        <TextPanel
+          title={app.translate('result.changed')}
+          note={describeProvenChange(changes, sideStyle)}
+          {...{ width: main, height: heights.bottom }}
+          render={(style) => renderChangedMap(changes, style)}
+        />
+      </Column>
+      <Column width={side}>
+        {selected && <TaskPanel task={selected} width={side} height={hasLost ? middle : height} />}
+        {hasLost && (
+          <TextPanel
+            title={app.translate('report.next')}
+            note={app.translate('result.exam.pointsLost')}
+            {...{ width: side, height: heights.bottom }}
+            render={() => lost}
+          />
+        )}
+      </Column>
+    </Box>
+  );
 }
 
 export function WideExamLayout(props: ExamLayoutProps) {
   const app = useApp();
-  const { report, changes, selected } = props;
-  const side = Math.floor((app.size.columns - 4) / 3);
-  const main = app.size.columns - 3 - side;
-  const middle = bodyHeight(app.size) - heights.top - heights.bottom;
-  const top = { width: side, height: heights.top };
+  const { report, changes } = props;
+  const third = Math.floor((app.size.columns - 4) / 3);
+  const top = { width: third, height: heights.top };
   const renderScore = (style: TextStyle): string[] => [
     ...renderScoreFigure(report, style),
     '',
@@ -77,7 +118,12 @@ export function WideExamLayout(props: ExamLayoutProps) {
   return (
     <>
       <Box columnGap={1} flexShrink={0}>
-        <TextPanel title={app.translate('result.exam.score')} {...top} width={main - side - 1} render={renderScore} />
+        <TextPanel
+          title={app.translate('result.exam.score')}
+          {...top}
+          width={app.size.columns - 4 - 2 * third}
+          render={renderScore}
+        />
         <TextPanel
           title={app.translate('estimate.title')}
           {...top}
@@ -89,33 +135,7 @@ export function WideExamLayout(props: ExamLayoutProps) {
           render={(style) => renderDomains(report, style)}
         />
       </Box>
-      <Box columnGap={1} flexShrink={0}>
-        <Panel title={app.translate('report.tasks')} isFocused width={main} height={middle}>
-          <TaskList {...props} />
-        </Panel>
-        {selected && (
-          <TextPanel
-            title={app.translate('result.exam.task', { n: selected.n })}
-            note={`${selected.earned}/${selected.weight}`}
-            {...{ width: side, height: middle }}
-            render={(style) => renderTask(selected, middle - panelInset(app.size).rows, style)}
-          />
-        )}
-      </Box>
-      <Box columnGap={1} flexShrink={0}>
-        <TextPanel
-          title={app.translate('result.changed')}
-          note={describeProvenChange(changes, app.textStyle(main))}
-          {...{ width: main, height: heights.bottom }}
-          render={(style) => renderChangedMap(changes, style)}
-        />
-        <TextPanel
-          title={app.translate('report.next')}
-          note={app.translate('result.exam.pointsLost')}
-          {...{ width: side, height: heights.bottom }}
-          render={(style) => renderLostTasks(report, style)}
-        />
-      </Box>
+      <TaskColumns {...props} />
     </>
   );
 }
@@ -123,11 +143,12 @@ export function WideExamLayout(props: ExamLayoutProps) {
 const minTaskRows = 6;
 const maxChangedRows = 5;
 const minBarWidth = 20;
+const minDetailRows = 5;
 
 export function StackedExamLayout(props: ExamLayoutProps) {
   const app = useApp();
   const { size } = app;
-  const { report, changes } = props;
+  const { report, changes, selected } = props;
   const style = useTextStyle(2);
   const figure = renderScoreFigure(report, style);
   const textWidth = Math.max(...figure.map(widthOf)) + 3;
@@ -135,6 +156,9 @@ export function StackedExamLayout(props: ExamLayoutProps) {
   const bar = ['', ...(width < minBarWidth ? [] : renderScoreBar(report, { ...style, width }))];
   const spare = bodyHeight(size) - 4 - 2 * panelInset(size).rows - minTaskRows;
   const extra = spare + minTaskRows - report.tasks.length - 1;
+  // The list of a short exam leaves room for the selected task.
+  const detailHeight = extra - maxChangedRows + 1;
+  const hasDetail = selected && detailHeight - panelInset(size).rows >= minDetailRows;
   return (
     <>
       <Lines
@@ -151,7 +175,11 @@ export function StackedExamLayout(props: ExamLayoutProps) {
       >
         <TaskList {...props} />
       </Panel>
-      <ChangedPanel changes={changes} maxRows={Math.max(extra, Math.min(maxChangedRows, spare))} />
+      {hasDetail && <TaskPanel task={selected} width={size.columns - 2} height={detailHeight} />}
+      <ChangedPanel
+        changes={changes}
+        maxRows={hasDetail ? extra - detailHeight : Math.max(extra, Math.min(maxChangedRows, spare))}
+      />
     </>
   );
 }

@@ -1,9 +1,10 @@
 // Renders the parts of the exam report screen: the score, the estimate, the domains, the tasks and the changed skills.
-import { checkStatusOf, type ExamReport, printable, type TaskReport } from '#practice/session/index.ts';
+import { checkStatusOf, type ExamReport, type TaskReport } from '#practice/session/index.ts';
 import { isProven, placementTest, type ProgressChanges } from '#practice/study/index.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderBar, renderMark } from '../../text/glyphs.ts';
 import type { ListContent } from '../../text/listRows.ts';
+import { renderTaskChecks } from '../../text/report.ts';
 import {
   renderDifference,
   renderEstimateScale,
@@ -13,10 +14,9 @@ import {
   targetColumnOf,
 } from '../../text/scales.ts';
 import { formatShortName, groupByDomain, renderCells, renderSkillCell } from '../../text/skillMap.ts';
-import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
 import { alignLeftRight, alignRight, fitToWidth, widthOf } from '../../text/width.ts';
-import { listReasons } from '../pager/checks.ts';
 
 /** The large figure is rounded down, so that a failed exam never shows the pass mark. The placement test has no verdict. */
 export function renderScoreFigure(report: ExamReport, { theme, translations }: TextStyle): string[] {
@@ -68,21 +68,29 @@ export const renderDomains = ({ domains }: ExamReport, { theme, translations, wi
     );
   });
 
-/** Only lost points and lost time stand out. */
+const barWidths = { min: 8, max: 18 };
+/** The columns of a task row besides its title and its bar. */
+const fixedRowWidth = 29;
+
+/** Only lost points and lost time stand out. The bars take the width that the titles leave. */
 export function listTaskRows(tasks: readonly TaskReport[], style: TextStyle): ListContent<TaskReport> {
   const { theme, translations, width } = style;
-  const barWidth = width >= 95 ? 18 : 0;
+  const titleOf = ({ lab, title }: TaskReport): string => formatTaskTitle(translations, { id: lab, title });
+  const noteOf = ({ seen, withdrawn }: TaskReport): string =>
+    withdrawn || seen ? translations.format(`report.marks.${withdrawn ? 'withdrawn' : 'seen'}`) : '';
+  const widest = (format: typeof titleOf): number => Math.max(0, ...tasks.map((task) => widthOf(format(task))));
+  const spare = width - fixedRowWidth - widest(titleOf) - (widest(noteOf) && widest(noteOf) + 2);
+  const barWidth = spare < barWidths.min ? 0 : Math.min(barWidths.max, spare);
   const rows = tasks.map((task) => {
-    const { n, lab, points, earned, weight, opened, time, minutes, seen, withdrawn } = task;
+    const { n, points, earned, weight, opened, time, minutes } = task;
     const [isFull, share] = [points === 100, time / (minutes * 60_000)];
     const mark = renderMark(isFull ? 'passed' : points === 0 ? 'failed' : 'partial', theme);
-    const note = withdrawn || seen ? translations.format(`report.marks.${withdrawn ? 'withdrawn' : 'seen'}`) : '';
     const spent = opened ? formatClockDuration(time) : translations.format('result.exam.unopened');
     const cells = [
       String(n),
       mark,
-      formatTaskTitle(translations, { id: lab, title: task.title }),
-      note,
+      titleOf(task),
+      noteOf(task),
       isFull ? `${earned}/${weight}` : theme.strong(String(earned)) + theme.quiet(`/${weight}`),
       share > 1 ? theme.strong(spent) : spent,
       barWidth > 0 ? renderTargetBar(share, barWidth, theme, theme.quiet) : '',
@@ -103,37 +111,27 @@ export function listTaskRows(tasks: readonly TaskReport[], style: TextStyle): Li
   return { rows, header, columns: ['right', 'left', 'fill', 'left', 'right', 'right', 'left'] };
 }
 
-/** The failed checks come first, each with its first finding and its cause. */
-export function renderChecks({ results }: TaskReport, { theme, translations, width }: TextStyle): string[] {
-  const renderDetail = (key: string, text: string): string[] =>
-    hangIndent(`  ${theme.quiet(fitToWidth(translations.format(key), 10))}`, wrapText(printable(text), width - 12));
-  return results
-    .toSorted((a, b) => Number(a.passed) - Number(b.passed))
-    .flatMap((result) => {
-      const [status, title] = [checkStatusOf(result), wrapText(result.title, width - 2)];
-      if (status !== 'failed')
-        return hangIndent(`${renderMark(status === 'passed' ? status : 'none', theme)} `, title.map(theme.quiet));
-      const findings = result.findings
-        .slice(0, 1)
-        .flatMap(({ expected, found }) => [
-          ...renderDetail('check.expected', expected),
-          ...renderDetail('check.found', found),
-        ]);
-      const cause = result.cause ? listReasons(result).slice(0, 1) : [];
-      return [
-        ...hangIndent(`${renderMark('failed', theme)} `, title),
-        ...findings,
-        ...cause.flatMap(([key, text]) => renderDetail(key, text)),
-        '',
-      ];
-    });
+/** The title and the checks of a task. If they do not fit, whole checks are left out, and the last row says so. */
+export function renderTaskDetail(task: TaskReport, style: TextStyle, height = Number.POSITIVE_INFINITY): string[] {
+  const { theme, translations, width } = style;
+  const title = wrapText(formatTaskTitle(translations, { id: task.lab, title: task.title }), width).map(theme.strong);
+  const all = [...title, '', ...renderTaskChecks(task, style, true)];
+  if (all.length <= height) return all;
+  const failed = task.results.filter((result) => checkStatusOf(result) === 'failed');
+  const forms = failed.map((_, omitted) => {
+    const results = failed.slice(0, failed.length - omitted);
+    return [...title, ...renderTaskChecks({ ...task, results }, style, true).filter(Boolean)];
+  });
+  const shown = forms.find(({ length }) => length < height) ?? (forms.at(-1) ?? all).slice(0, height - 1);
+  return [...shown, translations.format('result.exam.seeDetails')];
 }
 
 export function describeProvenChange({ skills }: ProgressChanges, { translations }: TextStyle): string {
   const before = skills.filter((skill) => isProven({ state: skill.before })).length;
-  return translations.format('result.exam.proven', {
+  const count = skills.filter(isProven).length;
+  return translations.format(before === count ? 'map.proven' : 'result.exam.proven', {
     before,
-    count: skills.filter(isProven).length,
+    count,
     total: skills.length,
   });
 }

@@ -16,7 +16,8 @@ import {
 import { renderBullets, renderSection, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatPageTitle } from '../../text/titles.ts';
 
-export function taskPage(app: App, task: TaskReport, pages: readonly DocsPage[]): PagerPage {
+export function taskPage(app: App, readTask: () => TaskReport, pages: readonly DocsPage[]): PagerPage {
+  const task = readTask();
   const related = app.translate('report.related', {
     pages: pages.map((page) => formatPageTitle(app.deps.translations, page)).join('; '),
   });
@@ -26,7 +27,7 @@ export function taskPage(app: App, task: TaskReport, pages: readonly DocsPage[])
       '',
       ...wrapText(describeTaskResult(task, app.deps.translations), width),
       '',
-      ...renderTaskChecks(task, app.textStyle(width)),
+      ...renderTaskChecks(readTask(), app.textStyle(width)),
       ...(task.points < 100 && pages.length > 0 ? ['', ...wrapText(related, width)] : []),
     ],
   };

@@ -81,7 +81,7 @@ function renderDetails(round: DrillRound, style: TextStyle): string[] {
     const solution = renderSolution(result, style);
     return [renderRow(result), ...solution, ...(solution.length > 0 ? [''] : [])];
   });
-  return [...renderRoundTotals(round, style), '', heading, ...rows];
+  return ['', ...renderRoundTotals(round, style), '', heading, ...rows];
 }
 
 /** An earlier round is comparable only if it had the same drills and solved them all. */

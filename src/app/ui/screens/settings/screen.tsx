@@ -103,7 +103,7 @@ function SettingsForm({ initial, today, onClose }: FormProps) {
           <Field key={one} field={one} values={values} isSelected={one === field} onClick={() => select(one)} />
         ))}
       </Panel>
-      <Panel title={app.translate(`settings.fields.${field}.label`)} fills>
+      <Panel title={app.translate(`settings.fields.${field}.label`)}>
         <Paragraph>{app.translate(`settings.fields.${field}.about`, { today })}</Paragraph>
       </Panel>
     </Screen>

@@ -5,19 +5,14 @@ import { renderSegments } from '../../text/glyphs.ts';
 import { renderCommand } from '../../text/commands.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
-import { wrapSpans } from '../../text/wrap.ts';
+import { splitPaths, wrapSpans } from '../../text/wrap.ts';
 import type { HelpPart, TaskLines } from './fit.ts';
 
 /** Renders Markdown with its names in bold, because cyan is for commands. */
 export const renderProse = (markdown: string, { width, theme }: TextStyle): readonly string[] =>
   markdown.trim() === '' ? [] : renderMarkdown(markdown, width, { ...theme, hasBoldNames: true });
 
-/** Wraps plain text. A path that is longer than a row breaks after a dot or a slash. */
-export const wrapPaths = (text: string, width: number): string[] =>
-  wrapSpans(
-    text.split(/(?<=[./])/).map((part) => ({ text: part })),
-    width,
-  );
+export const wrapPaths = (text: string, width: number): string[] => wrapSpans(splitPaths(text), width);
 
 /** Splits a task at its heading `Task`, and drops the headings. `lead` is Markdown too. */
 export function renderTaskLines(lead: string, task: string, style: TextStyle): TaskLines {
