@@ -27,6 +27,7 @@ function listAnswerConditions({ answer, subject }: FileQuestion): CheckCondition
     return [{ that: `value == ${JSON.stringify(answer)}`, expect: `only ${subject}`, found: 'value' }];
   const isOrdered = 'lines' in answer;
   const items = JSON.stringify(isOrdered ? answer.lines : answer.names);
+  const entries = 'string(size(value)) + (size(value) == 1 ? " entry: " : " entries: ") + value.join(", ")';
   return [
     {
       that: `value.all(item, item in ${items})`,
@@ -37,7 +38,7 @@ function listAnswerConditions({ answer, subject }: FileQuestion): CheckCondition
     {
       that: `value.sort() == ${items}.sort() || !value.all(item, item in ${items})`,
       expect: `${subject}, with none missing or repeated`,
-      found: 'string(size(value)) + (size(value) == 1 ? " entry: " : " entries: ") + value.join(", ")',
+      found: `(dyn(${items}).filter(item, !(item in value)).map(item, item + " is missing") + [${entries}])[0]`,
       main: true,
     },
     ...(isOrdered
