@@ -1,5 +1,6 @@
 // The first row: the app's sections, or the kind and title of the current work.
 import { Box, Spacer, Text } from 'ink';
+import { useEffect, useReducer } from 'react';
 import type { App } from '../context.ts';
 import { styleIfPlain } from '../text/theme.ts';
 import { alignLeftRight, widthOf } from '../text/width.ts';
@@ -20,6 +21,8 @@ export interface HeaderProps {
   title?: string | undefined;
   /** Shown at the right end, before the clock of an exam in progress. A string without styles is dim. */
   note?: string | undefined;
+  /** Replaces `note`, and is called again every second, without rendering the rest of the screen. */
+  readTimer?: (() => string) | undefined;
 }
 
 const appName = 'cka-lab';
@@ -72,9 +75,18 @@ function SectionTabs({ current, note }: { current: SectionName; note: string }) 
   );
 }
 
-export function Header({ section, label, isGraded, title = '', note = '' }: HeaderProps) {
+function useRenderEverySecond(isOn: boolean): void {
+  const [, render] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => {
+    const timer = isOn ? setInterval(render, 1000) : undefined;
+    return () => clearInterval(timer);
+  }, [isOn]);
+}
+
+export function Header({ section, label, isGraded, title = '', note = '', readTimer }: HeaderProps) {
+  useRenderEverySecond(readTimer !== undefined);
   const { theme, size, exam } = useApp();
-  const styledNote = styleIfPlain(note, theme.quiet);
+  const styledNote = styleIfPlain(readTimer?.() ?? note, theme.quiet);
   if (section) return <SectionTabs current={section} note={styledNote} />;
   const kind = label && (isGraded ? theme.inverse(theme.strong(` ${label} `)) : theme.selected(label));
   const left = [kind, styleIfPlain(title, theme.strong)].filter(Boolean).join('  ');

@@ -28,8 +28,8 @@ import { createLabResult, type LabOutcome, testResultScreen } from './result.tsx
 import { resetAction } from './start.ts';
 import { whyAction } from './why.ts';
 
-/** How often the timer is read, in milliseconds. It stops when the user is away. */
-const timerInterval = 10_000;
+/** How often the timer is read, in seconds. It stops when the user is away. */
+const timerInterval = 10;
 
 interface LabContext {
   app: App;
@@ -184,10 +184,8 @@ function findNextRow(app: App, { solved, isAfterTest, lab }: OpenLab): NextRow |
 
 function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTerminals }) {
   const app = useApp();
-  const [open, readAt] = useSession(
-    initial,
-    (session) => [session.current()].find((one) => one?.lab.id === initial.lab.id),
-    timerInterval,
+  const [open, readAt] = useSession(initial, (session) =>
+    [session.current()].find((one) => one?.lab.id === initial.lab.id),
   );
   const { lab, solved, isAfterTest } = open;
   const isTest = open.mode === 'test';
@@ -208,7 +206,7 @@ function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTe
       label={app.translate(isTest ? 'work.labels.test' : open.retry ? 'work.labels.retry' : 'work.labels.practice')}
       isGraded={isTest}
       title={lab.title}
-      note={() => app.theme.quiet(domain()) + clock()}
+      readTimer={() => app.theme.quiet(domain()) + clock()}
       result={outcome?.score.passed && next ? createLabResult(app, outcome, next) : undefined}
       side={objects.side}
       actions={[...(isTest ? listTestActions(context) : listPracticeActions(context)), ...objects.actions, back]}
@@ -226,8 +224,12 @@ export function labScreen(app: App): AppScreen {
   if (steps) return scenarioScreen(app, { ...open, steps });
   const terminals = openTerminals(app, 'labs');
   const attempt = session.reviews.findCurrent();
+  let seconds = 0;
   return {
-    ticks: true,
+    tick() {
+      seconds += 1;
+      if (seconds % timerInterval === 0) app.sessionChanged();
+    },
     showsCluster: true,
     isOfLab: true,
     view: () => <LabScreen initial={open} terminals={terminals} />,

@@ -28,6 +28,8 @@ interface WorkScreenProps
   title: string;
   /** Returns the right end of the header. */
   note?(): string;
+  /** Replaces `note` with a text that changes every second. */
+  readTimer?(): string;
   /** Returns the timer for the top line of an editor. */
   clock?(): string;
   /** An action with the key `insert` replaces the usual one. Enter runs an action only on an empty prompt. */
@@ -75,7 +77,7 @@ function addWorkActions(own: readonly Action[], work: readonly Action[]): Action
 
 /** F8 opens the task's page next to the terminal. If a page is open or there is none, it opens the search. */
 function openDocs(app: App, props: WorkScreenProps, parts: readonly HelpPart[], workActions: readonly Action[]): void {
-  const { panes, terminals, label, isGraded, title, note } = props;
+  const { panes, terminals, label, isGraded, title, note, readTimer } = props;
   const { tabs } = terminals;
   const show = (page: Panes['page']): void =>
     panes.change({
@@ -94,7 +96,7 @@ function openDocs(app: App, props: WorkScreenProps, parts: readonly HelpPart[], 
     measure: () => measure().docs,
     view: (actions, search) => (
       <Screen
-        {...{ label, isGraded, title }}
+        {...{ label, isGraded, title, readTimer }}
         actions={addWorkActions(actions, workActions)}
         note={note?.()}
         acceptsText
@@ -159,6 +161,7 @@ export function WorkScreen(props: WorkScreenProps) {
     <Screen
       {...{ label, isGraded, title, actions, about, claims }}
       note={props.note?.()}
+      readTimer={props.readTimer}
       acceptsText
       hasPrompt
       placesMenu
