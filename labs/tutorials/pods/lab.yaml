@@ -6,7 +6,7 @@ summary: Run a Pod, generate a manifest, and change the Pod with kubectl apply.
 minutes: 15
 kubernetes: current
 skills: [pods, manifests, api-discovery]
-drills: [dr-run-pod, dr-dryrun-yaml, dr-exec-file, dr-explain-pod-spec]
+drills: [dr-run-pod, dr-dryrun-yaml, dr-exec-file]
 lab: gen-workloads/create-pod
 cleanup:
   - kubectl delete pod homepage blog journal sessions --ignore-not-found --wait=false

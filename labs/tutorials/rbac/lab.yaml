@@ -219,7 +219,7 @@ steps:
       The ServiceAccount has the permission that it needs, and no more. Every RBAC task has the same three steps: define
       the rules in a role, bind the role to a subject, and test with `kubectl auth can-i`.
 expectations:
-  role: Role pod-reader that can get and list Pods
+  role: Role pod-reader in studio that can get and list Pods
   binding: RoleBinding mia-pods in studio
   clusterbinding: ClusterRoleBinding mia-nodes
   bound: mia can get and list Pods in studio

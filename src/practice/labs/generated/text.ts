@@ -27,7 +27,7 @@ export const paragraph = (...sentences: OptionalItems<string>): string => presen
 export interface TaskText {
   /** Sentences that state facts. */
   context?: OptionalItems<string>;
-  /** An imperative that introduces the steps, and usually ends with a colon. */
+  /** An imperative that introduces the steps, and usually ends with a colon. A single step follows in the same paragraph. */
   lead?: string;
   /** Imperatives. They are numbered if there are several. */
   steps: OptionalItems<string>;
@@ -38,7 +38,8 @@ export interface TaskText {
 export function formatTaskText({ context = [], lead, steps, constraints = [] }: TaskText): string {
   const facts = paragraph(...context);
   const items = presentItems(steps);
-  const list = items.length === 1 ? items[0] : items.map((step, i) => `${i + 1}. ${step}`).join('\n');
-  const blocks = [facts && '**Context**', facts, '**Task**', lead, list, paragraph(...constraints)];
+  const body =
+    items.length === 1 ? [paragraph(lead, ...items)] : [lead, items.map((step, i) => `${i + 1}. ${step}`).join('\n')];
+  const blocks = [facts && '**Context**', facts, '**Task**', ...body, paragraph(...constraints)];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }

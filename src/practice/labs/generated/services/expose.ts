@@ -311,7 +311,7 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
       return composeTask([subtask], {
         ...describeEnvironment(spec),
         setup: listObjects(spec),
-        lead: `In namespace ${code(namespace)}, create a Service named ${code(name)} that selects the current and future Pods of the Deployment ${code(name)}, and no others:`,
+        lead: `In namespace ${code(namespace)}, create a Service named ${code(name)} that selects the current and future Pods of the Deployment ${code(name)}, and no others.`,
         constraints: ['Do not modify the Deployment or any existing Pod.'],
         hints: [
           `${code(`kubectl describe deployment ${name} -n ${namespace}`)} shows the selector and the ports. \`kubectl expose\` copies the selector.`,
