@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { cleanProcessEnv } from '../../environment.ts';
 import { getLab } from '../../practice/labs/labText.ts';
@@ -29,6 +29,13 @@ describe('help', () => {
     text.slice(0, text.indexOf('Examples:')).match(/(?<=^ {2})[a-z]+/gm) ?? [];
   const overview = run('help --all');
   const names = listDescribed(overview);
+  const guide = resolve('docs', 'guide.md');
+  const listLongLines = (text: string): string[] =>
+    text.split('\n').filter((line) => line.length > 80 && !line.includes(guide));
+
+  it('prints the path of the installed guide', () => {
+    expect(overview.split('\n\n').at(-2)).toBe(`Manual:\n  ${guide}`);
+  });
 
   it('describes at most 20 commands, and ends with a paragraph that names the others', () => {
     const brief = run('--help');
@@ -38,7 +45,7 @@ describe('help', () => {
     expect(run('help')).toBe(brief);
     expect(listDescribed(brief).length).toBeLessThanOrEqual(20);
     expect([...listDescribed(brief), ...(others?.split(/,? and |, /) ?? [])].sort()).toEqual(names.toSorted());
-    expect(brief.split('\n').filter((line) => line.length > 80)).toEqual([]);
+    expect(listLongLines(brief)).toEqual([]);
   });
 
   it('lists the commands in sections, followed by examples', () => {
@@ -51,8 +58,9 @@ describe('help', () => {
       'Work with the cluster:',
       'Other commands:',
       'Examples:',
+      'Manual:',
     ]);
-    expect(overview.split('\n').filter((line) => line.length > 80)).toEqual([]);
+    expect(listLongLines(overview)).toEqual([]);
   });
 
   // kubectl and helm print their own help for --help.

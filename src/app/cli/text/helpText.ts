@@ -1,7 +1,9 @@
 // The layout of the command list in the help, and the examples below each command's help.
+import { join } from 'node:path';
 import { type AddHelpTextContext, type Command, Help, type HelpConfiguration } from 'commander';
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { getOwn } from '#lib/json.ts';
+import { packageDirectory } from '../../content/packageFolder.ts';
 import { detectInvocation, formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 
 /** Command lines and what they do, by command path. The empty path is the program itself. */
@@ -139,6 +141,8 @@ export function formatHelpFooter({ command }: AddHelpTextContext): string {
   return [
     '\nExamples:',
     ...rows.map(([line, effect]) => `  ${line.padEnd(width)}  # ${effect}`),
-    ...(command.parent ? [] : ['', formatClosingParagraph(command)]),
+    ...(command.parent
+      ? []
+      : ['', 'Manual:', `  ${join(packageDirectory(), 'docs', 'guide.md')}`, '', formatClosingParagraph(command)]),
   ].join('\n');
 }
