@@ -86,8 +86,7 @@ it('ends the round on Ctrl-D', async () => {
 it('waits while the user reads a result, and then shows only the new goal', async () => {
   const { frame, type, enter, runner, deps } = await openRound(80, 24);
   await type('\r');
-  await enter(1, 'k uncordon nowhere');
-  await enter(1, 'k uncordon NAME');
+  await enter(1, 'kubectl uncordon NAME');
   deps.clock.now += 60_000;
   await type('ignored');
   expect(runner.view()).toMatchObject({ id: 'dr-uncordon', phase: 'finished' });

@@ -20,8 +20,11 @@ export function compareWithSolution(
   const shortest = shortestSolution(drill.solution.join('\n'));
   const tip = drill.tip === undefined ? {} : { tip: drill.tip };
   const fewestKeys = countKeystrokes(shortest);
-  if (done && !drill.edited && !typed.some((line) => editorCommand.test(line)))
-    return { fewestKeys, ...(fewestKeys < keys ? { solution: markDifferences(shortest, typed), ...tip } : {}) };
+  if (done && !drill.edited && !typed.some((line) => editorCommand.test(line))) {
+    // A user who typed the solution spent the extra keystrokes on something else, such as a corrected typo.
+    const isShorter = fewestKeys < keys && !shortest.every((text) => typed.some((line) => line.trim() === text));
+    return { fewestKeys, ...(isShorter ? { solution: markDifferences(shortest, typed), ...tip } : {}) };
+  }
   // Keystrokes in an editor are unknown, so the time decides whether there is something to learn.
   if (inPar) return {};
   const solution = shortest.map((text): SolutionLine => {

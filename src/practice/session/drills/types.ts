@@ -31,7 +31,7 @@ export interface DrillResult {
   missed: boolean;
   /** True for a new best time; false if there is no earlier time. */
   isBest: boolean;
-  /** The shortest good solution, if the user gave up, used more keystrokes, or was over target in an editor. */
+  /** The shortest good solution, if the user gave up, typed a longer one, or was over target in an editor. */
   solution?: readonly SolutionLine[];
   /** Markdown to show with the solution. */
   tip?: string;

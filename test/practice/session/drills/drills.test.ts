@@ -67,12 +67,12 @@ it('ends once all checks pass, and reports the time, the keystrokes and personal
   expect(solveUncordon(3).result).toMatchObject({ done: true, inPar: true, isBest: true });
 });
 
-it('shows the shorter command whenever the user needed more keystrokes, and only then', () => {
+it('shows the shorter command if the user typed a longer one, but not after other extra keystrokes', () => {
   session.drills.start('uncordon');
-  const solution = [{ text: `k uncordon ${namesInGoal()[0]}`, marks: [] }];
-  type('kubectl get nodes');
-  expect(solveUncordon(1).result?.solution).toEqual(solution);
+  const command = `k uncordon ${namesInGoal()[0]}`;
+  expect(type(`${command} -n default`).result?.solution).toEqual([{ text: command, marks: [] }]);
   session.drills.start('uncordon');
+  type('k uncordon');
   expect(solveUncordon(1).result).not.toHaveProperty('solution');
 });
 
