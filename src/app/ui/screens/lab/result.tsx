@@ -12,7 +12,7 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { formatDomainTitle } from '../../text/titles.ts';
-import { alignLeftRight } from '../../text/width.ts';
+import { alignLeftRight, widthOf } from '../../text/width.ts';
 import { ChangedPanel, listChangedSkills } from '../results/changed.tsx';
 import { NextPanel, type NextRow, nextPlanRow } from '../results/next.tsx';
 import { ResultSummary } from '../results/summary.tsx';
@@ -117,11 +117,17 @@ function TestResult({ outcome, rows, note, actions }: TestResultProps) {
   const checks = fitParts(parts, Math.max(1, hasChanges(changes) ? room - 3 : room + inset.rows));
   const mark = score.passed ? 'passed' : score.points > 0 ? 'partial' : 'failed';
   const isCut = checks.length < parts.flatMap(({ lines }) => lines).length;
+  const label = app.translate('work.labels.test');
+  // The domain gets the columns that the title leaves.
+  const domain = [
+    formatDomainTitle(app.deps.translations, open.lab.domain),
+    app.translate(`home.domains.${open.lab.domain}`),
+  ].find((name) => widthOf(` ${label}   ${open.lab.title}  ${name}`) <= size.columns - 2);
   return (
     <Screen
-      label={app.translate('work.labels.test')}
+      label={label}
       title={open.lab.title}
-      note={formatDomainTitle(app.deps.translations, open.lab.domain)}
+      note={domain}
       actions={[enterAction(() => rows[selected]?.run(), 'lab.next'), ...actions]}
       width={width}
       isGraded

@@ -1,5 +1,5 @@
 // The Changed panel of a result: the cells that have changed, and the estimate before and after.
-import type { ProgressChanges, SkillChange } from '#practice/study/index.ts';
+import type { ProgressChanges, SkillChange, SkillState } from '#practice/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Panel } from '../../frame/panel.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';
@@ -20,8 +20,11 @@ export const listChangedSkills = ({ skills }: ProgressChanges): SkillChange[] =>
 const joinColumns = (mark: string, name: string, rest: string, width = nameWidth): string =>
   `  ${fitToWidth(mark, markWidth - 2)}${fitToWidth(name, width - 1)} ${rest}`;
 
-function renderTransition({ before, state }: SkillChange, { theme }: TextStyle): string {
-  return `${fitToWidth(renderCell(before, theme), 3)}${theme.quiet('→')}  ${renderCell(state, theme)}`;
+/** Shows each state that the skills come from, and the one that they have all reached. */
+function renderTransition(skills: readonly SkillChange[], state: SkillState, { theme }: TextStyle): string {
+  const cells = [...new Set(skills.map(({ before }) => renderCell(before, theme)))].join('');
+  const [from, gap] = widthOf(cells) < 3 ? [fitToWidth(cells, 2), '  '] : [cells, ' '];
+  return `${from} ${theme.quiet('→')}${gap}${renderCell(state, theme)}`;
 }
 
 function describeState({ state, nextStep, dueOn }: SkillChange, { theme, translations }: TextStyle): string {
@@ -44,18 +47,15 @@ export function renderChangeGroups(changed: readonly SkillChange[], style: TextS
     const group = states.filter((skill) => keyOf(skill) === key);
     const names = group.map((skill) => formatShortName(translations, skill));
     const texts = names.map((_, more) => {
-      const shown = names.slice(0, names.length - more).join(', ');
+      // Some names contain a comma.
+      const shown = names.slice(0, names.length - more).join('; ');
       return more === 0 ? shown : translations.format('result.andMore', { names: shown, count: more });
     });
     const text =
       texts.find((one) => widthOf(one) < width) ?? translations.format('map.skills', { count: names.length });
-    return group.slice(0, 1).map((first) => {
-      // The cells that the skills come from are shown only if they are the same.
-      const isUniform = group.every(({ before }) => before === first.before);
-      const mark = isUniform
-        ? renderTransition(first, style)
-        : `   ${style.theme.quiet('→')}  ${renderCell(first.state, style.theme)}`;
-      return joinColumns(mark, text, translations.format(`progress.states.${first.state}`), width);
+    return group.slice(0, 1).map(({ state }) => {
+      const mark = renderTransition(group, state, style);
+      return joinColumns(mark, text, translations.format(`progress.states.${state}`), width);
     });
   });
 }
@@ -87,7 +87,7 @@ function renderChanges(changes: ProgressChanges, maxRows: number, style: TextSty
   const changed = listChangedSkills(changes);
   const skills = changed.map((skill) =>
     joinColumns(
-      renderTransition(skill, style),
+      renderTransition([skill], skill.state, style),
       formatShortName(style.translations, skill),
       describeState(skill, style),
     ),
