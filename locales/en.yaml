@@ -59,7 +59,10 @@ home:
   minutes: '{count} min'
   target: 'The plan gives you more than the target time of {count} min.'
   incidentLevel: 'Level {level} incident'
-  notEnoughTime: 'Not enough time: the remaining labs need {count} minutes a day.'
+  notEnoughTime: 'The remaining work needs {count} minutes a day. With less, the plan keeps the mock exams and takes unpracticed and weak skills first, so some labs and tests of the other skills are left out.'
+  shortage:
+    minutes: Not all labs fit, so weak skills come first. Press g to set {count} min a day.
+    date: Not all labs fit, so weak skills come first. Press g to change the date.
   kinds:
     extra: Extra
     tutorial: Tutorial
@@ -288,6 +291,7 @@ estimate:
   thisWeek: in 7 days
   today: today
   uncalibrated: Not calibrated against real exams
+  fewResults: With few results, these points are cautious. Untested skills count less, and each domain stays close to your overall level until it has more tests.
   noTrend: The trend appears after two days with an estimate.
 
 # The map of skills, and the detail of one skill.

@@ -50,7 +50,10 @@ home:
   minutes: '{count}분'
   target: '목표 시간({count}분)보다 넉넉하게 계획했습니다.'
   incidentLevel: '레벨 {level} 인시던트'
-  notEnoughTime: '시간 부족: 남은 랩을 모두 풀려면 하루 {count}분이 필요합니다.'
+  notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 연습하지 않았거나 약한 역량부터 계획하므로, 나머지 역량의 랩과 테스트는 일부 빠집니다.'
+  shortage:
+    minutes: '일부 랩은 빼고 약한 역량부터 합니다. 모두 하려면 하루 {count}분(g 키로 변경)'
+    date: 일부 랩은 빼고 약한 역량부터 합니다. 시험 날짜는 g 키로 바꿉니다.
   kinds:
     extra: 추가
     tutorial: 튜토리얼
@@ -266,6 +269,7 @@ estimate:
   thisWeek: 최근 7일
   today: 오늘
   uncalibrated: 실제 시험으로 보정되지 않음
+  fewResults: 결과가 적으면 영역 점수는 전체 수준에 가깝게, 테스트하지 않은 역량은 더 낮게 추정합니다. 테스트를 더 볼수록 정확해집니다.
   noTrend: 예상 점수가 이틀 쌓이면 추이가 나타납니다.
 
 map:

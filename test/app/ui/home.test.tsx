@@ -242,6 +242,14 @@ it('tells a beginner why a lab is planned with more time, and shows the cell tha
   expect(frame()).toMatch(/^ {3}· {2}→ {2}◧ .* practiced$/m);
 });
 
+it.each(['en', 'ko'])('shows a beginner the exam date and the lack of time in %s', async (language) => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'new', examDate: '2026-03-30' });
+  student.study(2);
+  const { frame } = await openHome(student, 80, 24, language);
+  expect(frame()).toMatchSnapshot();
+});
+
 it('starts the placement test after one question, and warns if that discards a lab', async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some' });

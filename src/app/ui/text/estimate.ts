@@ -14,7 +14,7 @@ export const describeDay = ({ practiceDays, today }: ProgressSnapshot, { transla
 export const describeExamDay = ({ daysLeft }: StudyPlan, { translations }: TextStyle): string =>
   daysLeft === null ? '' : translations.format(daysLeft === 0 ? 'home.examToday' : 'home.examIn', { count: daysLeft });
 
-/** Returns three rows. `note` is the last one, unless the text needs it. A title above the rows makes `isTitled` true. */
+/** Returns at most three rows. A title above the rows makes `isTitled` true. */
 export function renderStanding(
   readiness: Readiness,
   plan: StudyPlan,
@@ -29,7 +29,8 @@ export function renderStanding(
     const isUntested = readiness.unseen.tasks === 0;
     const text = translations.format(hasPlacement ? 'estimate.placement' : 'estimate.tests');
     const advice = isUntested ? wrapText(text, width) : renderEstimate(readiness, style);
-    return [theme.strong(translations.format('estimate.none')), ...advice, note].slice(0, 3);
+    const heading = [theme.strong(translations.format('estimate.none')), note].filter(Boolean).join(' · ');
+    return [heading, ...advice].slice(0, 3);
   }
   const isUnconfirmed = verdict === 'borderline' && readiness.missing[0]?.kind.startsWith('exam-');
   const word = translations.format(`estimate.verdicts.${isUnconfirmed ? 'unconfirmed' : verdict}`);

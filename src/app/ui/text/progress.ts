@@ -44,7 +44,7 @@ export function describeStreak({ days, longest }: ProgressOverview['streak'], { 
   return translations.format(days === 0 ? 'progress.lostStreak' : 'progress.streak', { count: days, longest });
 }
 
-function renderTimeWarning({ time }: StudyCalendar, { theme, translations, width }: TextStyle): string[] {
+export function renderTimeWarning({ time }: StudyCalendar, { theme, translations, width }: TextStyle): string[] {
   if (!time || time.enough) return [];
   return wrapText(translations.format('home.notEnoughTime', { count: time.minutesPerDay }), width).map(theme.warning);
 }

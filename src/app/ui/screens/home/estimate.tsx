@@ -1,7 +1,7 @@
 // The estimate on the home screen, and the page with its details.
 import { useEffect, useState } from 'react';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
-import type { StudyPlan } from '#practice/study/index.ts';
+import { dailyMinutesRange, type StudyPlan } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
@@ -9,6 +9,7 @@ import { Panel, panelInset } from '../../frame/panel.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { renderStanding, renderTrend } from '../../text/estimate.ts';
 import { renderMark } from '../../text/glyphs.ts';
+import { renderTimeWarning } from '../../text/progress.ts';
 import { renderAdvice, renderDomainScore, renderEstimate, renderEvidence, renderGaps } from '../../text/readiness.ts';
 import { renderDifference } from '../../text/scales.ts';
 import { hangIndent, renderSection, type TextStyle, wrapText } from '../../text/textStyle.ts';
@@ -22,10 +23,11 @@ interface EstimateProps {
 const chartHeight = 8;
 const daysPerWeek = 7;
 
-/** Empty if the daily time is enough for the remaining labs. */
+/** Empty if the daily time is enough for the remaining labs. It takes one row at 80 columns, and the details say more. */
 export function renderTimeShortage({ time }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
   if (!time || time.enough) return [];
-  const text = translations.format('home.notEnoughTime', { count: time.minutesPerDay });
+  const remedy = time.minutesPerDay > dailyMinutesRange.maximum ? 'date' : 'minutes';
+  const text = translations.format(`home.shortage.${remedy}`, { count: time.minutesPerDay });
   return hangIndent(`${renderMark('partial', theme)} `, wrapText(text, width - 2));
 }
 
@@ -37,18 +39,20 @@ function renderDetails({ snapshot, plan }: EstimateProps, style: TextStyle): str
     .map(
       (one) => `  ${fitToWidth(translations.format(`home.domains.${one.domain}`), 23)}${renderDomainScore(one, style)}`,
     );
+  const hasPoints = readiness.domains.some(({ expected }) => expected !== null);
+  const caution = hasPoints ? wrapText(translations.format('estimate.fewResults'), width).map(theme.quiet) : [];
   return [
     '',
     ...renderEstimate(readiness, { ...style, theme: { ...theme, warning: theme.strong, failure: theme.strong } }),
     ...wrapText(translations.format('progress.uncalibrated'), width),
-    ...renderTimeShortage(plan, style),
+    ...renderTimeWarning(plan, style),
     ...renderGaps(readiness, style),
     ...renderSection(
       translations.format('estimate.basis'),
       [...renderEvidence(readiness, style), ...renderAdvice(readiness, style)],
       style,
     ),
-    ...renderSection(translations.format('result.exam.domains'), domains, style),
+    ...renderSection(translations.format('result.exam.domains'), [...domains, ...caution], style),
     ...renderSection(
       translations.format('estimate.trend'),
       renderTrend(snapshot.listHistory(), chartHeight, style),

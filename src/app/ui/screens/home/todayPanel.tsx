@@ -5,6 +5,7 @@ import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { Panel, panelInset } from '../../frame/panel.tsx';
+import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';
 import { formatMonthDay, formatWeekday, weekdayOf } from '../../text/dates.ts';
 import { renderMark } from '../../text/glyphs.ts';
@@ -67,12 +68,17 @@ function renderWeek({ practiceDays, today }: ProgressSnapshot, plan: StudyPlan, 
   ];
 }
 
-function TodayContent({ plan, snapshot, rows, selected, onSelect, isFocused, height, hasWeek }: TodayProps) {
-  const app = useApp();
-  const style = useTextStyle();
+function divideRows(app: App, { rows, height, hasWeek }: TodayProps) {
   const available = height - panelInset(app.size).rows - (hasWeek ? weekRows : 0);
   const hasReason = available - reasonRows >= Math.min(3, rows.length);
-  const listHeight = available - (hasReason ? reasonRows : 0);
+  return { available, hasReason, listHeight: available - (hasReason ? reasonRows : 0) };
+}
+
+function TodayContent(props: TodayProps) {
+  const { plan, snapshot, rows, selected, onSelect, isFocused, hasWeek } = props;
+  const app = useApp();
+  const style = useTextStyle();
+  const { available, hasReason, listHeight } = divideRows(app, props);
   const hasSkills = style.width >= Math.max(minSkillWidth, measureToday(rows));
   const content = rows.map((item) => ({
     item,
@@ -93,21 +99,32 @@ function TodayContent({ plan, snapshot, rows, selected, onSelect, isFocused, hei
   );
 }
 
+/** Counts the rows above and below the visible ones. Empty if the list does not scroll. */
+function describeHiddenRows(app: App, props: TodayProps): string {
+  const { rows, selected } = props;
+  const { listHeight } = divideRows(app, props);
+  const above = firstVisibleRow(rows.length, listHeight, selected ? rows.indexOf(selected) : 0);
+  return Object.entries({ '↑': above, '↓': rows.length - above - listHeight })
+    .flatMap(([arrow, count]) => (count > 0 ? `${arrow} ${app.translate('summary.more', { count })}` : []))
+    .join('  ');
+}
+
 /** A list that scrolls also counts its items. */
-function describeTimeLeft(app: App, { plan: { items }, rows, height, hasWeek }: TodayProps): string {
+function describeTimeLeft(app: App, { items }: StudyPlan, scrolls: boolean): string {
   const toDo = items.filter(isToDo);
   const count = toDo.reduce((sum, { minutes }) => sum + minutes, 0);
   if (toDo.length === 0) return app.translate('home.allDone');
-  const scrolls = rows.length > height - panelInset(app.size).rows - reasonRows - (hasWeek ? weekRows : 0);
   const done = app.translate('summary.done', { count: items.length - toDo.length, total: items.length });
   return [...(scrolls ? [done] : []), app.translate('home.toGo', { count })].join(' · ');
 }
 
 export function TodayPanel(props: TodayProps) {
   const app = useApp();
-  const { isFocused, width, height } = props;
+  const { plan, isFocused, width, height } = props;
+  const hidden = describeHiddenRows(app, props);
+  const note = [describeTimeLeft(app, plan, hidden !== ''), hidden].filter(Boolean).join(' · ');
   return (
-    <Panel title={app.translate('home.today')} note={describeTimeLeft(app, props)} {...{ isFocused, width, height }}>
+    <Panel title={app.translate('home.today')} {...{ note, isFocused, width, height }}>
       <TodayContent {...props} />
     </Panel>
   );
