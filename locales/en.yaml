@@ -1437,7 +1437,7 @@ tutorial:
   confirmRestart: Delete the sandbox cluster and restart the tutorial?
   repairs: 'A change that you made in the tutorial still affects the cluster. To undo it, run the following in the sandbox terminal:'
   connect: 'This step runs on {host}. Run `ssh {host}` first.'
-  unexpectedOutput: Not complete yet. Check the spelling and the namespace, or try again shortly.
+  unexpectedOutput: 'Not complete yet. Compare your command with the step, see why (Ctrl-G y) or get a hint (F3).'
   challenge: 'Choose the commands yourself. Press F3 for a hint.'
   task: Solve this task on your own.
   confirmRestartOwn: Restart the tutorial on a new cluster? Your sandbox is kept.

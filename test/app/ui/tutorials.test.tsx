@@ -84,7 +84,9 @@ it('names the host of a step, and completes the step with the output of a comman
   await type('something else\r');
   expect(frame()).not.toContain('Not complete');
   await type('systemctl status kubelet\r');
-  expect(frame()).toContain(' Not complete yet. Check the spelling and the namespace, or try again\n   shortly.\n');
+  expect(frame()).toContain(
+    ' Not complete yet. Compare your command with the step, see why (Ctrl-G y) or\n   get a hint (F3).\n',
+  );
   await type('kubelet.service Active: active\r');
   expect(frame()).toContain(' ✓ Check the kubelet\n');
 });
