@@ -9,6 +9,6 @@ hint: Compare this with the text of the step. In the tutorial, F3 gives a hint.
 remove: The object already exists with different settings. Run `{command}`, and create it again.
 instead: Run `{command}`.
 pending: 'The tutorial step "{title}" completes over time, so wait. Expected: {expected}.'
-noOutput: Nothing is unhealthy. The tutorial step "{title}" waits for the output of a command, and no command has printed it yet. Compare the names and flags of your command with the step. In the tutorial, F3 gives a hint.
+noOutput: The tutorial step "{title}" waits for the output of a command, and no command has printed it yet. Compare your command with the step. In the tutorial, F3 gives a hint.
 stepDone: Nothing is unhealthy, and the tutorial step "{title}" is complete.
 allPass: Nothing is unhealthy, and all checks pass. Run `cka-lab check` to record the result.

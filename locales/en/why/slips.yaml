@@ -7,6 +7,7 @@ subcommand: '`{command}` has no command {word}. The closest is {meant}.'
 noSubcommand: '`{command}` needs one of these words before the name: {names}.'
 createPod: '`kubectl create` has no command for a Pod. `kubectl run` creates one.'
 separator: '`kubectl exec` needs `--`, with a space on each side, before the command that runs in the container.'
+bracket: A closing bracket is missing. Each `{` needs a `}`, and each `[` needs a `]`.
 dashes: The flag --{name} needs two dashes.
 flag: This command has no flag {word}. The closest is {meant}.
 required: This command takes its {word} from the flag --{word}, not from an argument.

@@ -6,6 +6,7 @@ subcommand: '`{command}`에는 {word} 명령이 없습니다. 가장 비슷한 �
 noSubcommand: '`{command}` 명령은 이름 앞에 다음 중 하나가 필요합니다: {names}.'
 createPod: '`kubectl create`에는 파드를 생성하는 명령이 없습니다. 파드는 `kubectl run`으로 생성합니다.'
 separator: '`kubectl exec`에서는 컨테이너에서 실행할 명령 앞에 `--`를 쓰고, 그 양쪽을 띄어야 합니다.'
+bracket: 닫는 괄호가 빠졌습니다. `{`에는 `}`가, `[`에는 `]`가 필요합니다.
 dashes: --{name} 플래그에는 대시가 두 개 필요합니다.
 flag: 이 명령에는 {word} 플래그가 없습니다. 가장 비슷한 플래그는 {meant}입니다.
 required: 이 명령은 {word} 값을 인자가 아니라 --{word} 플래그로 받습니다.

@@ -8,6 +8,8 @@ import { ClusterPoller } from './clusterPoller.ts';
 const waitCheckInterval = 5000;
 
 export class TutorialWatcher {
+  /** True as long as the tutorial is on the screen. */
+  isOpen = true;
   private readonly poller: ClusterPoller;
   private readonly timer: NodeJS.Timeout;
 
@@ -42,6 +44,7 @@ export class TutorialWatcher {
   }
 
   close(): void {
+    this.isOpen = false;
     clearInterval(this.timer);
     this.poller.close();
   }

@@ -7,6 +7,7 @@ import { isGeneratedLabId, type SessionStore, Session } from '#practice/session/
 import { playedLabPrefix } from '#practice/session/labs/steps.ts';
 import { hasSandboxBackup } from '../store/sandboxBackup.ts';
 import { DiskAttemptStore } from '../store/attempts/store.ts';
+import { forgetLastFailure } from '../store/lastFailure.ts';
 import { ensureDirectory } from '../system/disk.ts';
 import { syncEditors } from '../editor/recovery.ts';
 import { findSessions } from '../editor/session.ts';
@@ -137,6 +138,7 @@ export function createDiskSessionStore(
     changeExam: (change) => exam.change(change),
     ...createSuspendedClusterStore(lease, suspendedDirectory),
     attempts: new DiskAttemptStore(home),
+    forgetFailure: () => forgetLastFailure(lease),
     drillSlot: createDrillSlot(drills),
     createCluster: (profile, release) => createClusterState(profile, Date.now(), release),
     loadDeployedCluster,

@@ -1,5 +1,5 @@
 // The last command that failed, which `cka-lab why` explains. It is kept outside the cluster, because it has local paths.
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SavedShell } from '#practice/session/terminal/index.ts';
 import { ignoreErrors } from './attempts/journal.ts';
@@ -44,6 +44,10 @@ export function recordOutcome(
     const failure: SavedFailure = { clusterId: owner.clusterId, at: Date.now(), ...describe() };
     writeFileSync(latestPath(owner), JSON.stringify(failure), { mode: 0o600 });
   });
+}
+
+export function forgetLastFailure(owner: FailureOwner): void {
+  for (const path of [latestPath(owner), earlierPath(owner)]) ignoreErrors(() => rmSync(path));
 }
 
 /** Returns undefined if there is none for this cluster, or if its file is damaged. */

@@ -96,6 +96,8 @@ export interface SessionStore {
   clearSuspended(): void;
   /** The records of attempts. Undefined if attempts are not recorded. */
   attempts?: AttemptStore;
+  /** Discards the last failed command, which `why` would explain. */
+  forgetFailure?(): void;
   /** The isolated cluster that drills run in. */
   drillSlot: ClusterSlot;
   /** Returns the working directory of a lab or an exam task. */

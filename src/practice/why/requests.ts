@@ -9,6 +9,7 @@ import { explainRefusal } from './admission.ts';
 import { explainMissingMirrorPod } from './hosts/missingMirror.ts';
 import { explainMissingObject, joinSentences, nameOf, quoteMessage, withSteps } from './objects.ts';
 import { isPodHealthy } from './pods/index.ts';
+import { inCommand } from './slips/command.ts';
 import { locateInManifest } from './slips/manifest.ts';
 import { kubectlCommand, locate, namespaceFlag, sentence, step } from './steps.ts';
 import { askAbout, isObjectHealthy } from './subjects.ts';
@@ -66,7 +67,10 @@ function findAwaitedObject({ requests, output, status }: CommandTrace, context: 
   return undefined;
 }
 
-const theCommand: Location = { text: sentence('requests.command') };
+const locateInput = ({ command }: CommandTrace): Location =>
+  /\b(apply|create|replace|delete)\b.* (-[fk]|--filename|--kustomize)/.test(command)
+    ? { text: sentence('requests.command') }
+    : inCommand;
 
 export const explainRequest: Explainer<'request'> = ({ exchange, trace }, context) => {
   const { request, response } = exchange;
@@ -76,7 +80,14 @@ export const explainRequest: Explainer<'request'> = ({ exchange, trace }, contex
     steps: [],
     cause: { text: sentence(`requests.${key}`, params), where },
   });
-  if (status.reason === 'NotFound' && status.details?.name) return explainNotFound(exchange, context);
+  if (status.reason === 'NotFound' && status.details?.name) {
+    const answer = explainNotFound(exchange, locateInput(trace), context);
+    // An object that does not exist is not a place to look at.
+    return {
+      ...answer,
+      cause: answer.cause && { ...answer.cause, where: answer.cause.where.filter((place) => !('kind' in place)) },
+    };
+  }
   const pod = resource === 'pods' && subresource && name ? context.client.find('pods', name, namespace) : undefined;
   if (pod && subresource === 'eviction') return explainEviction(pod, context);
   if (pod && ['exec', 'attach', 'log', 'portforward'].includes(subresource))
@@ -88,7 +99,7 @@ export const explainRequest: Explainer<'request'> = ({ exchange, trace }, contex
   const refusal = explainRefusal({ status, namespace, isFromTemplate: false, locateField }, context);
   if (refusal) return refusal;
   const params = { kind, name: object.name, message: quoteMessage(status.message.replace(/^.*? is invalid: /, '')) };
-  if (status.reason === 'AlreadyExists') return blame('exists', params, theCommand, object);
+  if (status.reason === 'AlreadyExists') return blame('exists', params, locateInput(trace));
   if (status.reason === 'Invalid') return explainInvalid(status, object, trace, context);
   const unknown = /unknown field "(.+?)"/.exec(status.message)?.[1];
   if (unknown) return blame('unknownField', { ...params, field: unknown }, { ...object, field: unknown });
@@ -125,14 +136,14 @@ function explainInvalid(
   };
 }
 
-function explainNotFound({ request, response }: Exchange, context: WhyContext): Answer {
+function explainNotFound({ request, response }: Exchange, input: Location, context: WhyContext): Answer {
   const { client, cluster } = context;
   const { namespace } = parseRequestInfo(request);
   const { kind: resource, group, name } = response.body.details;
   if (namespace && !client.find('namespaces', namespace))
     return explainMissingObject(
       { kind: 'Namespace', resource: 'namespaces', name: namespace, namespace: undefined },
-      theCommand,
+      input,
       context,
     );
   const definition = cluster.server.resourceNamed(group ? `${resource}.${group}` : resource);
@@ -145,7 +156,7 @@ function explainNotFound({ request, response }: Exchange, context: WhyContext): 
   };
   const namesakes = client.list(missing.resource).filter(({ metadata }) => metadata.name === name);
   if (namesakes.some(({ metadata }) => metadata.namespace === missing.namespace)) return { steps: [] };
-  const answer = explainMissingMirrorPod(missing, context) ?? explainMissingObject(missing, theCommand, context);
+  const answer = explainMissingMirrorPod(missing, context) ?? explainMissingObject(missing, input, context);
   const elsewhere = namesakes[0]?.metadata.namespace;
   if (!answer.cause || !elsewhere) return answer;
   const text = joinSentences(answer.cause.text, sentence('requests.addNamespace', { namespace: elsewhere }));
@@ -160,7 +171,7 @@ function explainPodAccess(pod: Pod, { request, response }: Exchange, context: Wh
   const container = queryValue(request, 'container');
   const blame = (key: string, params: Sentence['params']): Answer => ({
     steps: [],
-    cause: { text: sentence(`requests.${key}`, { name: pod.metadata.name, ...params }), where: [theCommand] },
+    cause: { text: sentence(`requests.${key}`, { name: pod.metadata.name, ...params }), where: [inCommand] },
   });
   if (container && !names.includes(container)) return blame('noContainer', { container, containers: names.join(', ') });
   const program = /exec: "(.+?)": (?:executable file not found|stat )/.exec(message)?.[1];
@@ -217,14 +228,15 @@ const usageErrors =
   /^error: (unknown (shorthand )?(flag|command)|required flag|invalid argument|error parsing|unable to match a printer|container \S+ is not valid|unable to drain .*\(use --|.*already has .*--overwrite is false)/i;
 
 /** Explains a failure that neither a response nor a connection accounts for. */
-export function explainOutput({ output, command, host, status }: CommandTrace): Answer {
+export function explainOutput(trace: CommandTrace): Answer {
+  const { output, command, host, status } = trace;
   for (const [pattern, key, list] of clientErrors) {
     const match = pattern.exec(output);
     if (!match) continue;
     const text = sentence(`requests.${key}`, { ...match.groups });
     return {
       steps: [step(text, list, list === 'ls' ? '' : 'APIVERSION', list === 'ls' ? host : 'base')],
-      cause: { text, where: [theCommand] },
+      cause: { text, where: [locateInput(trace)] },
     };
   }
   const lines = output.split('\n').filter((line) => line.trim() && !line.startsWith('command terminated'));
@@ -233,7 +245,7 @@ export function explainOutput({ output, command, host, status }: CommandTrace): 
   const params = { line: quoteMessage(line) };
   const cause = {
     text: sentence('requests.rejected', { line: params.line.replace(/^error: /, '') }),
-    where: [theCommand],
+    where: [locateInput(trace)],
   };
   const help = /^See '(kubectl [\w -]+)' for (usage|help)/m.exec(output)?.[1];
   if (help) return { steps: [step(sentence('requests.help'), help, 'Usage:', host)], cause };

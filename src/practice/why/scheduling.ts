@@ -75,7 +75,10 @@ function findClosestRejections(plugins: readonly SchedulerPlugin[], cycle: Sched
   const closest = nodes.filter(({ rejections }) => rejections.length === fewest);
   // With only one candidate, all of its rejections have to be removed.
   const rejections = closest.flatMap((node) => node.rejections.slice(0, closest.length === 1 ? 2 : 1));
-  return rejections.filter((one, i) => rejections.findIndex(({ plugin }) => plugin === one.plugin) === i).slice(0, 2);
+  // A cordon is a setting of one node, and any of them may be the unintended one.
+  const isNew = (one: NodeRejection, i: number): boolean =>
+    one.plugin === 'NodeUnschedulable' || rejections.findIndex(({ plugin }) => plugin === one.plugin) === i;
+  return rejections.filter(isNew).slice(0, 2);
 }
 
 /** Nodes can be rejected for different reasons. A node that is broken comes first. */

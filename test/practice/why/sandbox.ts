@@ -29,6 +29,7 @@ export function askWhyIn(store: SessionStore, args: string, failure?: RecordedFa
   const caller = {
     command: (argv: readonly string[]) => commandOnHost('base', argv.join(' ')),
     readFailure: () => failure,
+    isInTutorial: true,
   };
   const translations = loadTranslations(language);
   const render = runWhy(

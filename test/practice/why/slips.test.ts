@@ -3,10 +3,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readLab, readTutorials } from '#app/content/labs.ts';
 import type { Cluster } from '#cluster/index.ts';
-import type { Lab } from '#practice/labs/index.ts';
+import { type Lab, positionAt, saveTutorialPosition } from '#practice/labs/index.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { commandOnHost, copyCluster, traceCommand } from '#practice/session/why/context.ts';
+import type { RecordedFailure } from '#practice/session/why/index.ts';
 import { usesCluster } from '#practice/session/why/usesCluster.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { askWhy, askWhyIn, newSandbox, runSetup } from './sandbox.ts';
@@ -44,6 +45,8 @@ it.each([
   'kubectl run api -image=nginx',
   'kubectl run api nginx',
   'kubectl exec web nginx -v',
+  'kubectl exec web wget -qO- http://orders',
+  `kubectl patch deployment shop -p '{"spec": {"replicas": 2}'`,
   'kubectl logs pod web',
   'kubectl delete web',
   'kubectl label pod web tier: web',
@@ -97,6 +100,33 @@ describe('without a failure', () => {
       return askWhyIn(store, '');
     });
     expect(answers.join('\n\n')).toMatchSnapshot();
+  });
+
+  it.each([
+    ['rbac', 2, 'kubectl get pods -n studio --as=mia'],
+    ['rbac', 3, 'kubectl create role pod-reader --verb=get,list --resource=pods; kubectl run stray --image=nginx:nope'],
+    ['rbac', 12, 'kubectl create rolebinding uploader -n studio --clusterrole=edit --user=uploader'],
+    ['first', 6, 'for node in node02 node01; do kubectl drain $node --ignore-daemonsets --delete-emptydir-data; done'],
+  ])('explains only the present in the tutorial %s, step %i', (id, page, line) => {
+    const store = createMemorySessionStore([], initialClusterState, () => 0, { tutorials: readTutorials() });
+    store.enter(newSandbox().state);
+    const { tutorial } = new Session(store);
+    tutorial.enter(id);
+    let failure: RecordedFailure | undefined = { command: commandOnHost('base', 'kubectl get pdos'), isLatest: true };
+    store.forgetFailure = () => {
+      failure = undefined;
+    };
+    store.changeProgress((draft) => saveTutorialPosition(draft, tutorial.find(id), positionAt(page - 1)));
+    tutorial.skipStep();
+    const command = commandOnHost('base', line);
+    store.withCluster((cluster) => {
+      const { status, output } = traceCommand(cluster, command);
+      if (status) failure = { command: { ...command, recordedOutput: output }, isLatest: true };
+      tutorial.recordCommand({ line, output, status: status ?? 0 });
+      runSetup(cluster, 'sleep 30');
+      tutorial.recheck(cluster);
+    });
+    expect(askWhyIn(store, '', failure)).toMatchSnapshot();
   });
 
   it('finds the slip in the file of a tutorial step', () => {

@@ -94,6 +94,7 @@ export function createAppEnvironment(language?: string): AppDeps {
   };
   const store = { ...createDiskSessionStore(undefined, lease, drillLease), translations: getTranslations };
   const session = new Session(store);
+  let watcher: TutorialWatcher | undefined;
   return {
     session,
     background: new BackgroundRunner(store),
@@ -102,7 +103,10 @@ export function createAppEnvironment(language?: string): AppDeps {
     observeCluster: () => new ClusterPoller(lease),
     openDashboard: (changed) => new Dashboard(lease, changed),
     watchObjects: (query, changed) => watchTaskObjects(lease, query, changed),
-    watchTutorial: (changed) => new TutorialWatcher(lease, session, changed),
+    watchTutorial(changed) {
+      watcher = new TutorialWatcher(lease, session, changed);
+      return watcher;
+    },
     newCluster() {
       lease.transact(() => {
         session.refuseWhenBusy();
@@ -111,7 +115,8 @@ export function createAppEnvironment(language?: string): AppDeps {
       });
     },
     openTabs: createTabsOpener(lease, session),
-    openWhy: (shell) => (target, all) => explainForUser(store, target, createWhyCaller(lease, shell), all),
+    openWhy: (shell) => (target, all) =>
+      explainForUser(store, target, { ...createWhyCaller(lease, shell), isInTutorial: watcher?.isOpen }, all),
     readPreferences,
     savePreferences,
     listLanguages: () => new Map(availableLanguages().map((code) => [code, loadTranslations(code).format('language')])),

@@ -122,8 +122,11 @@ function renderWhy(report: WhyReport, style: TextStyle): string[] {
   return [...heading, ...links, ...end, ...renderWhyNotes(report, style)];
 }
 
-/** Renders how far the explanation has looked ahead, the failing check, and the other unhealthy objects. */
-export function renderWhyNotes({ cause, seconds, unmet, others = [] }: WhyReport, style: TextStyle): string[] {
+/** Renders how far the explanation has looked ahead, the failing check, the other unhealthy objects, and the way back. */
+export function renderWhyNotes(
+  { cause, seconds, unmet, others = [], suggestsRestore }: WhyReport,
+  style: TextStyle,
+): string[] {
   const { theme, width, translations } = style;
   const say = (key: string, params = {}): string[] =>
     wrapWords(translations.format(`why.output.${key}`, params), width);
@@ -135,6 +138,7 @@ export function renderWhyNotes({ cause, seconds, unmet, others = [] }: WhyReport
     ...(unmet ? ['', ...wrapWords(printable(formatSentence(unmet, translations)), width)] : []),
     ...(others.length > 0 ? ['', ...say('others'), ...commands] : []),
     ...(others.length > maxOthers ? say('more', { count: others.length - maxOthers }) : []),
+    ...(suggestsRestore ? say('restore') : []),
   ];
 }
 

@@ -50,8 +50,8 @@ export const readUserFile = (): undefined => undefined;
 export const checkTutorialStep = (cluster: Cluster, lab: Tutorial, step: TutorialStep): UnmetCondition | undefined =>
   findUnmetCondition(lab, step, createLabWorld(cluster), createAnswerFileReader({}, readUserFile, cluster.state.base));
 
-/** A correct answer completes a step within this time, plus the step's `skip`. */
-const maxWaitSeconds = 60;
+/** A correct answer completes a step within this many milliseconds. */
+export const maxWaitOf = ({ skip = 0 }: TutorialStep): number => (60 + skip) * 1000;
 
 /** 128 + SIGINT */
 const interruptedStatus = 130;
@@ -120,7 +120,7 @@ export class StepTracker {
     const { kind } = this.currentStatus;
     if (kind === 'waiting' || (kind === 'incomplete' && !this.unmet)) this.waitingSince ??= now;
     else if (this.unmet || this.hasOutput) this.waitingSince = undefined;
-    this.isStalled = now - (this.waitingSince ?? now) > (maxWaitSeconds + (this.step.skip ?? 0)) * 1000;
+    this.isStalled = now - (this.waitingSince ?? now) > maxWaitOf(this.step);
   }
 
   /** The status of a step that is not complete. */

@@ -92,6 +92,7 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
     // The command line shows the introduction together with the first step.
     setup: page === 0 ? mergeSetupReports(opened.position.setup, setup) : setup,
   };
+  store.forgetFailure?.();
   const timer = readTimer(store, opened);
   store.changeProgress((draft) => {
     if (!draft.opened) return;

@@ -284,6 +284,7 @@ export class TutorialRunner {
       this.save(lab, { ...positionAt(page), ...(isDone && { done: 'before' }) });
     });
     this.tracker = tracker;
+    this.store.forgetFailure?.();
   }
 
   /** Call after each command line, before `recheck`. */

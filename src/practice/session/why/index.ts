@@ -3,7 +3,7 @@ import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import type { Lab } from '../../labs/index.ts';
+import { type Lab, matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
 import type { Sentence } from '../../why/types.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import type { SessionStore } from '../sessionStore.ts';
@@ -16,7 +16,7 @@ import {
   isInInput,
   readDefaultNamespace,
 } from './explain.ts';
-import { explainOpenTask } from './requirement.ts';
+import { explainOpenTask, findOpenTutorialStep, isRelatedToCheck } from './requirement.ts';
 
 export type WhyTarget =
   | { type: string; name: string; namespace: string | undefined }
@@ -34,6 +34,8 @@ export interface WhyCaller {
   command(argv: readonly string[]): UserCommand;
   /** Called while the cluster is held. */
   readFailure(): RecordedFailure | undefined;
+  /** An unfinished tutorial shares its cluster with the sandbox, so only the caller knows which of them is in use. */
+  isInTutorial?: boolean | undefined;
 }
 
 export interface WhyReport extends Explanation {
@@ -41,6 +43,8 @@ export interface WhyReport extends Explanation {
   origin?: 'failure' | 'symptom';
   /** The first failing check, if the chain is about an unhealthy object. */
   unmet?: Sentence | undefined;
+  /** Set in a tutorial step that is not complete, if there is no corrected command to offer. */
+  suggestsRestore?: boolean;
   /** The name of the host that the steps call `base`. */
   base: string;
   /** Set if only this many links are shown, and no cause. */
@@ -75,27 +79,47 @@ function isInTroubleshooting(store: SessionStore): boolean {
 
 type ChosenExplanation = Omit<WhyReport, 'base'>;
 
-function addOpenTask(store: SessionStore, cluster: Cluster, symptoms: Explanation): ChosenExplanation {
+/** Lists the unhealthy objects that `chain` does not explain. */
+function listOthers(chain: Explanation, symptoms: Explanation): string[] {
+  const first = symptoms.subject && !covers(chain, symptoms) ? [symptoms.subject] : [];
+  const isShown = (subject: string): boolean =>
+    chain.steps.some(({ command }) => command.includes(subject.replace('/', ' ')));
+  return symptoms.state === 'failing' ? [...first, ...(symptoms.others ?? [])].filter((one) => !isShown(one)) : [];
+}
+
+/** A task may have unhealthy objects by design, so its check comes first, unless the user has left it for the sandbox. */
+function addOpenTask(
+  store: SessionStore,
+  cluster: Cluster,
+  symptoms: Explanation,
+  isInTask: boolean,
+): ChosenExplanation {
   const isFailing = symptoms.state === 'failing';
-  const task = isFailing && isInTroubleshooting(store) ? undefined : explainOpenTask(store, cluster);
-  if (task && symptoms.state === 'healthy') return task;
-  if (task?.state !== 'failing') return { ...symptoms, origin: 'symptom' };
-  // A lab may have unhealthy objects by design, so they must not hide the check.
-  return isFailing ? { ...symptoms, origin: 'symptom', unmet: task.steps[0]?.text ?? task.verdict } : task;
+  const found = isFailing && isInTroubleshooting(store) ? undefined : explainOpenTask(store, cluster);
+  if (!found) return { ...symptoms, origin: 'symptom' };
+  const { check, ...task } = found;
+  if (symptoms.state === 'healthy' || task.state === 'starting')
+    return isInTask || !isFailing ? task : { ...symptoms, origin: 'symptom' };
+  // An output that a step waits for may come from a Pod that is still starting.
+  if (task.state === 'healthy' || (!isFailing && !check && !task.cause)) return { ...symptoms, origin: 'symptom' };
+  if (isFailing && (!isInTask || (check && isRelatedToCheck(check, symptoms))))
+    return { ...symptoms, origin: 'symptom', unmet: task.steps[0]?.text ?? task.verdict };
+  return { ...task, others: listOthers(task, symptoms) };
 }
 
 function explainWithoutTarget(
   store: SessionStore,
   cluster: Cluster,
   failure: RecordedFailure | undefined,
+  step: TutorialStep | undefined,
 ): ChosenExplanation {
   const { state } = cluster;
   const symptoms = explainSymptoms(state);
-  const failed = failure && explainCommand(state, failure.command);
-  if (!failed || !isStillRelevant(failed, failure.isLatest, symptoms)) return addOpenTask(store, cluster, symptoms);
-  const first = symptoms.subject && !covers(failed, symptoms) ? [symptoms.subject] : [];
-  const others = symptoms.state === 'failing' ? [...first, ...(symptoms.others ?? [])] : [];
-  return { ...failed, others, origin: 'failure' };
+  const isIntended = step?.output && matchesStepOutput(step, failure?.command.recordedOutput ?? '');
+  const failed = failure && !isIntended && explainCommand(state, failure.command);
+  if (failed && isStillRelevant(failed, failure.isLatest, symptoms))
+    return { ...failed, others: listOthers(failed, symptoms), origin: 'failure' };
+  return addOpenTask(store, cluster, symptoms, step !== undefined || store.readProgress().opened !== undefined);
 }
 
 function explainTarget(state: ClusterState, target: NonNullable<WhyTarget>, caller: WhyCaller): Explanation | Sentence {
@@ -114,12 +138,17 @@ export function explainForUser(
   showsAll: boolean,
 ): WhyReport | Sentence {
   refuseHelp(store, 'why');
+  const open = caller.isInTutorial ? findOpenTutorialStep(store) : undefined;
   const report = store.withCluster((cluster) => {
     const { state } = cluster;
     const found = runCancelable(() =>
-      target ? explainTarget(state, target, caller) : explainWithoutTarget(store, cluster, caller.readFailure()),
+      target
+        ? explainTarget(state, target, caller)
+        : explainWithoutTarget(store, cluster, caller.readFailure(), open?.step),
     );
-    return 'key' in found ? found : { ...found, base: workHostOf(state).name };
+    if ('key' in found) return found;
+    const suggestsRestore = open?.isDone === false && found.state === 'failing' && found.cause?.fix === undefined;
+    return { ...found, suggestsRestore, base: workHostOf(state).name };
   });
   const { opened } = store.readProgress();
   if ('key' in report || showsAll || !opened || !isInTroubleshooting(store) || report.state !== 'failing')

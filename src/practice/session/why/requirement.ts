@@ -1,4 +1,4 @@
-// Explains the first failing check of the open lab or tutorial step, for a `why` that has found no failure.
+// Explains the first failing check of the open lab or tutorial step.
 import type { Cluster } from '#cluster/index.ts';
 import { conditionNotMet } from '../../labs/checks/condition.ts';
 import type { FileSpec } from '../../labs/checks/file.ts';
@@ -6,10 +6,12 @@ import type { CheckSpec, Finding } from '../../labs/checks/kind.ts';
 import { type CheckTarget, kindOfResource } from '../../labs/checks/target.ts';
 import {
   checkStatusOf,
+  type CheckResult,
   type Lab,
   labAtPage,
   type Opened,
   type Tutorial,
+  type TutorialStep,
   tutorialPositionOf,
   tutorialStateOf,
   tutorialStepAt,
@@ -17,19 +19,43 @@ import {
 import { explainMissingObject, joinSentences } from '../../why/objects.ts';
 import { findFileSlip } from '../../why/slips/manifest.ts';
 import { namespaceFlag, quoteArgument, resourceArgument, sentence, step } from '../../why/steps.ts';
-import type { Sentence, Step, WhyContext } from '../../why/types.ts';
+import type { Location, Sentence, Step, WhyContext } from '../../why/types.ts';
 import { scoreLab } from '../labs/score.ts';
 import { fillOpenedLab } from '../labs/selection.ts';
-import { checkTutorialStep, readUserFile } from '../labs/stepTracker.ts';
+import { checkTutorialStep, maxWaitOf, readUserFile } from '../labs/stepTracker.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { createAnswerFileReader } from '../userFiles.ts';
 import { mayHaveCause } from './awaited.ts';
 import { createCheckContext, explainCheck } from './checks.ts';
-import { createWhyContext } from './context.ts';
+import { copyCluster, createWhyContext } from './context.ts';
 import type { Explanation } from './explain.ts';
 
 /** The fields that tell what a check of any kind reads. */
 type CheckSubject = CheckSpec & Partial<CheckTarget & Pick<FileSpec, 'path' | 'host' | 'as'>>;
+
+export interface TaskExplanation extends Explanation {
+  /** What the failing check reads. */
+  check?: CheckSubject;
+}
+
+export interface OpenTutorialStep {
+  tutorial: Tutorial;
+  step: TutorialStep;
+  isDone: boolean;
+}
+
+/** Whether an unhealthy object is the one that the check reads, or has its cause in that object or on that host. */
+export function isRelatedToCheck({ resource, name, namespace, host }: CheckSubject, symptom: Explanation): boolean {
+  const kind = resource && kindOfResource(resource);
+  const isRead = (place: Location): boolean =>
+    'host' in place
+      ? place.host === host
+      : 'kind' in place && place.kind === kind && place.name === name && place.namespace === namespace;
+  return (
+    (kind && symptom.subject === `${resourceArgument(kind)}/${name}${namespaceFlag(namespace)}`) ||
+    symptom.cause?.where.some(isRead) === true
+  );
+}
 
 const conclude = (state: Explanation['state'], verdict: Sentence, steps: readonly Step[] = []): Explanation => ({
   steps,
@@ -72,7 +98,22 @@ function explainFinding(
   return conclude('failing', advice, [step(text, command, '', spec.host)]);
 }
 
-function explainLab(store: SessionStore, cluster: Cluster, lab: Lab, opened: Opened): Explanation | undefined {
+/** Continues `first` with the chain of a check that waits for something to work. */
+function followCheck(
+  first: Explanation,
+  heading: Sentence,
+  { spec, result, lab }: { spec: CheckSpec; result: CheckResult; lab: Lab },
+  { state }: Cluster,
+): TaskExplanation {
+  const chain = mayHaveCause(spec, result) && explainCheck(spec, result, lab, createCheckContext(state));
+  if (!chain) return { ...first, check: spec };
+  // The first link of the chain shows the evidence of a check that has no command.
+  const [link, ...rest] = chain.steps;
+  if (first.steps.length > 0 || !link) return { ...chain, steps: [...first.steps, ...chain.steps] };
+  return { ...chain, steps: [{ ...link, text: joinSentences(heading, link.text) }, ...rest] };
+}
+
+function explainLab(store: SessionStore, cluster: Cluster, lab: Lab, opened: Opened): TaskExplanation | undefined {
   if (lab.checks.length === 0) return undefined;
   const { results } = scoreLab(lab, cluster, opened.before, (path) => store.readFile(lab.id, path));
   const result = results.find((each) => checkStatusOf(each) === 'failed');
@@ -82,24 +123,29 @@ function explainLab(store: SessionStore, cluster: Cluster, lab: Lab, opened: Ope
   const [finding = { expected: title, found: conditionNotMet }] = findings;
   const texts = [sentence('checks.fails', { title }), sentence('checks.checkAgain')] as const;
   const first = explainFinding(spec, finding, texts, createWhyContext(cluster.state));
-  const chain = mayHaveCause(spec, result) && explainCheck(spec, result, lab, createCheckContext(cluster.state));
-  if (!chain) return first;
-  // The first link of the chain shows the evidence of a check that has no command.
-  const [link, ...rest] = chain.steps;
-  if (first.steps.length > 0 || !link) return { ...chain, steps: [...first.steps, ...chain.steps] };
-  return { ...chain, steps: [{ ...link, text: joinSentences(texts[0], link.text) }, ...rest] };
+  return followCheck(first, texts[0], { spec, result, lab }, cluster);
 }
 
-function explainTutorial(store: SessionStore, cluster: Cluster, tutorial: Tutorial): Explanation {
-  const { page, done } = tutorialPositionOf(store.readProgress(), tutorial);
-  const current = tutorialStepAt(tutorial, page);
+function completesOverTime({ state }: Cluster, { tutorial, step: current }: OpenTutorialStep): boolean {
+  const future = copyCluster(state);
+  const end = future.now + maxWaitOf(current);
+  // A condition can be true only for a while, such as between two restarts of a container.
+  while (future.now < end) {
+    future.advance(future.now + 15_000);
+    if (!checkTutorialStep(future, tutorial, current)) return true;
+  }
+  return false;
+}
+
+function explainTutorial(store: SessionStore, cluster: Cluster, open: OpenTutorialStep): TaskExplanation {
+  const { tutorial, step: current, isDone } = open;
   const words = store.translations?.();
   const translate = (path: string, english: string): string =>
     words?.has(`tutorialText.${tutorial.id}.${path}`) ? words.format(`tutorialText.${tutorial.id}.${path}`) : english;
   const params = { title: translate(`steps.${current.id}.title`, current.title) };
-  const unmet = done ? undefined : checkTutorialStep(cluster, tutorial, current);
-  if (!unmet)
-    return conclude('healthy', sentence(done || !current.output ? 'checks.stepDone' : 'checks.noOutput', params));
+  const unmet = isDone ? undefined : checkTutorialStep(cluster, tutorial, current);
+  if (!unmet && !isDone && current.output) return conclude('failing', sentence('checks.noOutput', params));
+  if (!unmet) return conclude('healthy', sentence('checks.stepDone', params));
   const { expectation, isPending, remove, instead } = unmet;
   const expected = translate(`expectations.${expectation}`, tutorial.expectations?.[expectation] ?? expectation);
   const { results } = scoreLab(
@@ -110,30 +156,42 @@ function explainTutorial(store: SessionStore, cluster: Cluster, tutorial: Tutori
   );
   const index = results.findIndex(({ passed }) => !passed);
   const spec: CheckSubject | undefined = current.checks[index];
-  if (!spec || isPending) return conclude('starting', sentence('checks.pending', { ...params, expected }));
+  const result = results[index];
+  if (!spec || !result || (isPending && completesOverTime(cluster, open)))
+    return conclude('starting', sentence('checks.pending', { ...params, expected }));
   const context = createWhyContext(cluster.state);
   const command = instead ?? remove;
   const advice = command
     ? sentence(instead ? 'checks.instead' : 'checks.remove', { command })
     : sentence('checks.hint');
-  const finding = { expected, found: results[index]?.findings[0]?.found ?? conditionNotMet };
-  const first = explainFinding(spec, finding, [sentence('checks.stepFails', params), advice], context);
+  const finding = { expected, found: result.findings[0]?.found ?? conditionNotMet };
+  const heading = sentence('checks.stepFails', params);
+  const first = explainFinding(spec, finding, [heading, advice], context);
   const read = createAnswerFileReader({}, readUserFile, cluster.state.base);
   const slip = spec.path && spec.as === 'yaml' && !spec.host && findFileSlip(spec.path, read(spec.path), context);
-  return slip ? { steps: [...first.steps, ...slip.steps], cause: slip.cause, state: 'failing' } : first;
+  if (slip) return { steps: [...first.steps, ...slip.steps], cause: slip.cause, state: 'failing' };
+  return followCheck(first, heading, { spec, result, lab: tutorial }, cluster);
+}
+
+/** Returns undefined unless a tutorial is in progress on this cluster. */
+export function findOpenTutorialStep(store: SessionStore): OpenTutorialStep | undefined {
+  const progress = store.readProgress();
+  const { opened, walk, tutorialCluster } = progress;
+  if (opened || !walk || tutorialStateOf(progress, walk.walk) !== 'started') return undefined;
+  const tutorial = store.tutorials().find(({ id }) => id === walk.walk);
+  if (!tutorial || tutorialCluster?.id !== (tutorial.hasOwnCluster && tutorial.id)) return undefined;
+  const { page, done } = tutorialPositionOf(progress, tutorial);
+  return { tutorial, step: tutorialStepAt(tutorial, page), isDone: done !== undefined };
 }
 
 /** Returns undefined if no lab or tutorial is open on this cluster. */
-export function explainOpenTask(store: SessionStore, cluster: Cluster): Explanation | undefined {
-  const progress = store.readProgress();
-  const { opened, walk, tutorialCluster } = progress;
+export function explainOpenTask(store: SessionStore, cluster: Cluster): TaskExplanation | undefined {
+  const { opened } = store.readProgress();
   if (opened) {
     const template = store.labInUse(opened.lab);
     const lab = template && fillOpenedLab(template, opened);
     return lab && explainLab(store, cluster, opened.position ? labAtPage(lab, opened.position.page) : lab, opened);
   }
-  if (!walk || tutorialStateOf(progress, walk.walk) !== 'started') return undefined;
-  const tutorial = store.tutorials().find(({ id }) => id === walk.walk);
-  if (!tutorial || tutorialCluster?.id !== (tutorial.hasOwnCluster && tutorial.id)) return undefined;
-  return explainTutorial(store, cluster, tutorial);
+  const open = findOpenTutorialStep(store);
+  return open && explainTutorial(store, cluster, open);
 }

@@ -210,13 +210,32 @@ const proposeFormat = (command: TypedCommand): Proposal[] =>
     findTypo(command.word, /formats are: (\S+)/.exec(command.trace.output)?.[1]?.split(',') ?? []),
   );
 
+/** Adds the closing brackets that are missing in a quoted argument, such as a patch or a JSONPath template. */
+const proposeBrackets = ({ args }: TypedCommand): Proposal[] =>
+  args.flatMap((arg, index) => {
+    const open: string[] = [];
+    const closed = arg.replace(/"(?:\\.|[^"\\])*"|[{}[\]]|'$/g, (token) => {
+      if (token === '{' || token === '[') open.unshift(token === '{' ? '}' : ']');
+      else if (token === "'") return open.splice(0).join('') + token;
+      else if (open.includes(token)) return open.splice(0, open.indexOf(token) + 1).join('');
+      return token;
+    });
+    return closed === arg ? [] : [propose(splice(args, index, 1, closed), 'bracket')];
+  });
+
 const rules: readonly SlipRule[] = [
   { error: /unknown command/, propose: proposeSubcommand, isProven: true },
   { error: /unknown flag|Unexpected args|must specify/, propose: proposeSubcommand },
   { error: /pods "(po|pod|deploy|deployment)" not found/, propose: proposeSlash },
   { error: /exec \[POD\] \[COMMAND\] is not supported/, propose: proposeSeparator, isProven: true },
   { error: /^error/im, propose: proposeDashes },
-  { error: /unknown flag: (--\S+)|shorthand flag|flag needs an argument|invalid argument/, propose: proposeSeparator },
+  { error: /^error/im, propose: proposeBrackets },
+  { error: /unknown flag: (--\S+)/, propose: proposeSeparator },
+  {
+    error: /unknown (?:shorthand )?flag|flag needs an argument|invalid argument/,
+    propose: proposeSeparator,
+    isProven: true,
+  },
   { error: /unknown flag: (--[\w-]+)$/m, propose: proposeFlag, isProven: true },
   { error: /required flag\(s\) "([\w-]+)"/, propose: proposeRequiredFlag },
   { error: /Unexpected args|must specify one of -f|have a resource type/, propose: proposeFileFlag, isProven: true },
