@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { listNotices } from '#cluster/notices.ts';
 import { type ConfigurableProgram, settingsDeclarations } from '#lib/settings/index.ts';
-import { ciTier } from '../../sampling.ts';
+import { ciTier, fullTier } from '../../sampling.ts';
 import { configure, openSessionFor } from './configure.ts';
 import { addonEffects } from './effects/addons.ts';
 import { etcdEffects } from './effects/etcd.ts';
@@ -29,14 +29,15 @@ it('every simulated setting has a row', () => {
 });
 
 for (const [program, rows] of effects)
-  describe(program, ciTier, () => {
-    it.each(Object.entries(rows))('%s', async (name, { value, setup = '', flags = {}, probe, shows }) => {
-      const session = await openSessionFor(program);
-      await session.run(setup);
-      for (const [flag, text] of Object.entries(flags)) await configure(session, program, flag, text);
-      expect(await session.run(`N=1; ${probe}`)).not.toMatch(shows);
-      await configure(session, program, name, value);
-      expect(await session.run(`N=2; ${probe}`)).toMatch(shows);
-      expect(listNotices(session.cluster.state)).toEqual([]);
-    });
+  describe(program, () => {
+    for (const [i, [name, { value, setup = '', flags = {}, probe, shows }]] of Object.entries(rows).entries())
+      it(name, i % 4 === 0 ? ciTier : fullTier(name), async () => {
+        const session = await openSessionFor(program);
+        await session.run(setup);
+        for (const [flag, text] of Object.entries(flags)) await configure(session, program, flag, text);
+        expect(await session.run(`N=1; ${probe}`)).not.toMatch(shows);
+        await configure(session, program, name, value);
+        expect(await session.run(`N=2; ${probe}`)).toMatch(shows);
+        expect(listNotices(session.cluster.state)).toEqual([]);
+      });
   });

@@ -171,7 +171,7 @@ describe.each(actions)('%s', (name, arrange, act) => {
   });
 
   for (const [condition, staysFull, tier] of [
-    ['stays full', true, ciTier],
+    ['stays full', true, name === 'resetting a lab' ? ciTier : fullTier(`${name} on a full disk`)],
     ['is full for one operation', false, fullTier(name)],
   ] as const)
     it(`is atomic if the disk ${condition}`, tier, async ({ annotate }) => {

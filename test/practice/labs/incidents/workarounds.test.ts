@@ -395,7 +395,7 @@ const unusualRepairs: Repair[] = [
   ['tracker', 'sandbox-image', `${tagPauseImage}\nREPAIR`],
 ];
 
-const tierOf = (index: number): Tier => (index < 3 ? ciTier : fullTier(index));
+const tierOf = (index: number): Tier => (index === 0 ? ciTier : fullTier(index));
 
 for (const [i, [application, fault, script, finding]] of shortcuts.entries())
   it(`shortcut ${i} for ${fault} scores 60`, tierOf(i), () => {

@@ -55,8 +55,8 @@ function pointsFor(lab: Lab, script: string): number {
 }
 
 for (const [i, plan] of plans.entries())
-  describe(plan.id, i === 0 ? ciTier : fullTier(i), () => {
-    it('scores 100 with the solutions', async () => {
+  describe(plan.id, () => {
+    it('scores 100 with the solutions', i === 0 ? ciTier : fullTier(i), async () => {
       const { report, screens } = await takeExam(plan, ({ solution }) => solution);
       const failed = report.tasks
         .filter(({ points }) => points < 100)
@@ -66,7 +66,7 @@ for (const [i, plan] of plans.entries())
     });
 
     if (exams.includes(plan))
-      it('scores wrong answers the same as the standalone labs', async () => {
+      it('scores wrong answers the same as the standalone labs', fullTier(plans.length + i), async () => {
         const { report } = await takeExam(plan, firstWrong);
         const expected: [number, number][] = [];
         for (const { n, lab: id, values = {} } of report.tasks) {
