@@ -98,7 +98,7 @@ export type { FamilySummary } from './labs/generatedTasks.ts';
 export type { ProgressOverview, ProgressTracker } from './progress.ts';
 export type { DailyEstimate, ProgressSnapshot, SkillDetail } from './progressSnapshot.ts';
 export type { ProgressView } from './progressView.ts';
-export type { OpenTutorial, TutorialRunner, TutorialSummary } from './labs/tutorials.ts';
+export type { OpenTutorial, TutorialSummary } from './labs/tutorials.ts';
 export type { LineCompletions } from './completion/index.ts';
 export { type HistoryExpansionResult, splitHistoryWords } from './terminal/historyExpansion.ts';
 export { newTerminal, UserTerminal, type TerminalState } from './terminal/index.ts';
