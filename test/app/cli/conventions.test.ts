@@ -1,13 +1,13 @@
 // Tests the command-line conventions of the built program: help, version, status, short forms and completion.
 // @module-tag long
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { cleanProcessEnv } from '../../environment.ts';
 import { getLab } from '../../practice/labs/labText.ts';
-import { node, programs } from '../../shipped/package.ts';
+import { node, programs, shippedPackageDir } from '../../shipped/package.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'conventions-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -29,7 +29,7 @@ describe('help', () => {
     text.slice(0, text.indexOf('Examples:')).match(/(?<=^ {2})[a-z]+/gm) ?? [];
   const overview = run('help --all');
   const names = listDescribed(overview);
-  const guide = resolve('docs', 'guide.md');
+  const guide = realpathSync(join(shippedPackageDir, 'docs', 'guide.md'));
   const listLongLines = (text: string): string[] =>
     text.split('\n').filter((line) => line.length > 80 && !line.includes(guide));
 

@@ -1,7 +1,9 @@
 // Tests the results of a round, a tutorial and an exam with the real skill model.
 // @module-tag long
+import { stripVTControlCharacters } from 'node:util';
 import { expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
+import { renderChangeGroups } from '#app/ui/screens/results/changed.tsx';
 import { roundResultScreen } from '#app/ui/screens/results/round.tsx';
 import { resultsScreen } from '#app/ui/screens/results/screen.tsx';
 import { finishTutorial } from '#app/ui/screens/results/tutorial.tsx';
@@ -120,6 +122,18 @@ it.each([
   expect(frame()).toMatchSnapshot();
   await type('l');
   if (language === 'ko') expect(frame()).toContain('시험 시간 120분 중 90분 분량뿐입니다.');
+});
+
+it('shows every state that a group of skills came from, and keeps names with commas apart', () => {
+  const change = { title: '', domain: 'services-networking', state: 'practiced', nextStep: 'test' } as const;
+  const skills = [
+    { ...change, id: 'external-services', before: 'not-started' },
+    { ...change, id: 'extension-interfaces', before: 'learned' },
+  ] as const;
+  const style = { theme: createTheme(0), width: 78, translations: loadTranslations('en') };
+  expect(renderChangeGroups(skills, style).map(stripVTControlCharacters)).toEqual([
+    `  ·□ →  ◧   ${'NodePort, LoadBalancer; CNI, CSI and CRI'.padEnd(52)}practiced`,
+  ]);
 });
 
 it('styles the code in the reason for a check, but not backticks in what it found', () => {

@@ -65,7 +65,7 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.press(f6, /Search.*Enter {2}Open/s);
     await first.press('1', /[3-9] of 60 started.*Menu/s);
     expect(first.seen()).toMatch(filledCells);
-    await first.press('u', /TODAY {2}Day 1 .*· {2}→ {2}◧ +Deployments, Rollouts +practiced.* Tomorrow ─.*Menu/s);
+    await first.press('u', /TODAY {2}Day 1 .*· {2}→ {2}◧ +Deployments; Rollouts +practiced.* Tomorrow ─.*Menu/s);
     const promised = first.listItems('Tomorrow');
     expect(promised).not.toEqual([]);
     first.child.write('q');
