@@ -20,6 +20,15 @@ const summarize = (label, times) => [
   row('the slowest of these', Math.max(...times), aim),
 ];
 
+/** A test shows its solution only after it has been graded, which happens on a copy. */
+function solveOpenTest(build) {
+  const script = build.withCopyOfHome(() => {
+    build.run('cka-lab submit', { status: 1 });
+    return build.run('cka-lab solution --script').stdout;
+  });
+  build.run(['cka-lab', 'ssh', 'base', script]);
+}
+
 /** Finishes the open round of drills or lab, and returns the key that opens the next item. */
 async function finishItem(build, terminal) {
   if (terminal.screen.startsWith(' DRILLS')) {
@@ -29,7 +38,7 @@ async function finishItem(build, terminal) {
     return '\r';
   }
   if (terminal.screen.startsWith('  TEST')) {
-    solveOpenLab(build);
+    solveOpenTest(build);
     await terminal.send(keys.f2, 'Submit?');
     await terminal.send('\r', solved);
     return '\r';
@@ -65,8 +74,14 @@ export function nextItem(build) {
   });
 }
 
-export const nextDrill = (build) =>
-  withApp(build, 'cka-lab', async (terminal) => {
+/** Answers the questions of the first start, and creates the sandbox. */
+function skipFirstStart(build) {
+  for (const command of ['cka-lab plan --experience some', 'kubectl get nodes']) build.run(command);
+}
+
+export function nextDrill(build) {
+  skipFirstStart(build);
+  return withApp(build, 'cka-lab', async (terminal) => {
     await terminal.waitFor('Sandbox');
     await terminal.send('3', 'Mixed round');
     await terminal.send(keys.down, /▌.*Pods/);
@@ -81,10 +96,10 @@ export const nextDrill = (build) =>
     }
     return [row('the first drill of a round', first, aim), ...summarize('the next drill', times)];
   });
+}
 
 export function nextExamTask(build) {
-  // The first use of a lab home also creates the sandbox.
-  build.run('kubectl get nodes');
+  skipFirstStart(build);
   return withApp(build, 'cka-lab', async (terminal) => {
     await terminal.waitFor('Sandbox');
     await terminal.send('5', 'Full exam');
