@@ -70,14 +70,16 @@ export function checkImageAliases(world: LabCluster): Finding[] {
     .list('pods')
     .flatMap(({ spec }) => [...spec.containers, ...(spec.initContainers ?? [])])
     .map(({ image = '' }) => parseImageReference(image)?.name);
-  return world.hosts.flatMap((host) =>
-    host.images
-      .flatMap(({ names }) => (names.length > 1 ? names : []))
-      .filter((name) => referenced.includes(name) || readFile(host, '/etc/containerd/config.toml')?.includes(name))
-      .filter((name) => world.forkShell(host.name)(`crictl pull ${name}`).stderr.includes('not found'))
+  return world.hosts.flatMap((host) => {
+    const shell = world.forkShell(host.name);
+    const runtimeConfig = readFile(host, '/etc/containerd/config.toml');
+    return host.images
+      .flatMap(({ names }) => names)
+      .filter((name) => referenced.includes(name) || runtimeConfig?.includes(name))
+      .filter((name) => shell(`crictl pull ${name}`).stderr.includes('not found'))
       .map((name) => ({
         expected: `node ${host.name} uses only images that can be pulled`,
         found: `${name} is a local tag that the registry does not have`,
-      })),
-  );
+      }));
+  });
 }
