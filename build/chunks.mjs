@@ -3,6 +3,9 @@
 // A module is only deferred if it exports just functions, classes and primitive values. If a file that is listed by name
 // exports anything else, the build fails.
 
+/** Large modules, by path prefix, that only chunks may contain. The build fails if a program loads one at startup. */
+export const absentAtStartup = ['src/linux/shell/tools/', 'src/node/commands/index.ts', 'src/clients/helm/commands/'];
+
 /** Chunks of both programs. */
 export const sharedChunks = {
   /** helm and the built-in charts. */
@@ -175,6 +178,7 @@ export const appChunks = {
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
     'src/practice/session/terminal/commandEnvironment.ts',
+    'src/practice/session/labs/tutorialReplay.ts',
     'src/practice/session/scripts/run.ts',
     'src/practice/session/scripts/setup.ts',
     'src/practice/session/scripts/trace.ts',

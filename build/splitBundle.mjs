@@ -5,6 +5,7 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, posix, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, transform } from 'esbuild';
+import { absentAtStartup } from './chunks.mjs';
 
 /** Whether an entry of chunks.mjs (a file, a directory or a pattern) covers a source file. */
 const covers = (entry, path) =>
@@ -170,6 +171,14 @@ function neededBy(outputs, path, found = new Set()) {
   return found;
 }
 
+/** One import from a module that is not deferred is enough to load a large one in every command. */
+function assertAbsentAtStartup(outputs, first) {
+  const loaded = [...neededBy(outputs, first)].flatMap((script) => Object.keys(outputs[script].inputs));
+  const eager = absentAtStartup.filter((prefix) => loaded.some((path) => path.startsWith(prefix)));
+  if (eager.length > 0)
+    throw new Error(`build/chunks.mjs: ${basename(first)} loads ${eager.join(', ')} at startup. Defer its importer.`);
+}
+
 /**
  * Groups scripts into files, because each file read takes time. Startup dependencies go in the program's file, and a
  * chunk used by only one other script goes in that script's file.
@@ -210,13 +219,12 @@ export async function buildInChunks({ root, out, entry, name, later, exportsByPa
     define: { ...options.define, 'import.meta.url': 'module.url', 'import.meta.dirname': 'module.path' },
     plugins: [standIns(root, modules, fileOf), ...options.plugins],
   });
+  const first = relative(root, join(out, `${name}.cjs`)).replaceAll('\\', '/');
+  assertAbsentAtStartup(metafile.outputs, first);
   const scripts = new Map(
     await Promise.all(outputFiles.map(async ({ path, text }) => [basename(path), await asScript(text)])),
   );
-  for (const [file, paths] of filesOf(
-    metafile.outputs,
-    relative(root, join(out, `${name}.cjs`)).replaceAll('\\', '/'),
-  )) {
+  for (const [file, paths] of filesOf(metafile.outputs, first)) {
     writeFileSync(
       join(root, file),
       `({${paths.map((path) => `"./${basename(path)}":${scripts.get(basename(path))}`).join(',\n')}})`,
