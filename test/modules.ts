@@ -115,7 +115,14 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'practice/i18n': { imports: [] },
   'practice/dashboard': { imports: api },
   'practice/labs': {
-    imports: [...api, 'kubernetes/network', 'kubernetes/scheduler', 'linux/host', 'cluster/profiles'],
+    imports: [
+      ...api,
+      'kubernetes/network',
+      'kubernetes/scheduler',
+      'linux/host',
+      'node/containers',
+      'cluster/profiles',
+    ],
     packages: ['yaml', '@marcbachmann/cel-js', 'node:crypto', 'node:zlib'],
   },
   'practice/study': { imports: ['practice/labs'], packages: ['ts-fsrs'] },

@@ -3,6 +3,7 @@ import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { parseImageReference } from '#lib/formats/imageReference.ts';
 import { readFile } from '#linux/host/index.ts';
+import { lookUpImage } from '#node/containers/index.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 import { describePodStatus } from '../errors.ts';
@@ -64,6 +65,11 @@ export const checkWorkerTaints = ({ client, hosts }: LabCluster): Finding[] =>
     })),
   );
 
+function isMissingFromRegistry(name: string): boolean {
+  const image = lookUpImage(name);
+  return 'error' in image && image.error.endsWith('not found');
+}
+
 /** A name that `ctr images tag` added exists on one node only, and is lost when the kubelet removes unused images. */
 export function checkImageAliases(world: LabCluster): Finding[] {
   const referenced = world.client
@@ -71,12 +77,11 @@ export function checkImageAliases(world: LabCluster): Finding[] {
     .flatMap(({ spec }) => [...spec.containers, ...(spec.initContainers ?? [])])
     .map(({ image = '' }) => parseImageReference(image)?.name);
   return world.hosts.flatMap((host) => {
-    const shell = world.forkShell(host.name);
     const runtimeConfig = readFile(host, '/etc/containerd/config.toml');
     return host.images
       .flatMap(({ names }) => names)
       .filter((name) => referenced.includes(name) || runtimeConfig?.includes(name))
-      .filter((name) => shell(`crictl pull ${name}`).stderr.includes('not found'))
+      .filter(isMissingFromRegistry)
       .map((name) => ({
         expected: `node ${host.name} uses only images that can be pulled`,
         found: `${name} is a local tag that the registry does not have`,
