@@ -48,7 +48,7 @@ function isInstalled() {
 // No dependency needs its install script, and the build tools are required even with NODE_ENV=production.
 const install = 'npm ci --ignore-scripts --include=dev --include=optional --no-audit --no-fund';
 if (!isInstalled()) {
-  reportProgress('installing the build tools (360 MB, only needed once)');
+  reportProgress('installing the build tools (about 300 MB, only needed once)');
   // During `npm install -g`, npm passes its own target to scripts. The build tools belong in this directory.
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^npm_config_(global|location|prefix)$/i.test(name)),
