@@ -3,8 +3,17 @@
 // A module is only deferred if it exports just functions, classes and primitive values. If a file that is listed by name
 // exports anything else, the build fails.
 
-/** Large modules, by path prefix, that only chunks may contain. The build fails if a program loads one at startup. */
-export const absentAtStartup = ['src/linux/shell/tools/', 'src/node/commands/index.ts', 'src/clients/helm/commands/'];
+/** The chunks that an ordinary write, such as `kubectl create`, loads. */
+export const commonChunks = ['verbs', 'writing'];
+
+/** Large modules, by path prefix. The build fails if a program loads one at startup or with one of `commonChunks`. */
+export const largeModules = [
+  'src/linux/shell/tools/',
+  'src/node/commands/index.ts',
+  'src/clients/helm/commands/',
+  // One family represents all, because the bundler drops their registry if it is unused, but keeps the families.
+  'src/practice/labs/generated/workloads/',
+];
 
 /** Chunks of both programs. */
 export const sharedChunks = {
@@ -90,7 +99,6 @@ export const sharedChunks = {
     'src/app/serve/websocket/',
     'src/app/store/attempts/changes.ts',
     'src/app/run/listen.ts',
-    'src/app/store/migrations.ts',
     'src/app/content/prebuiltClusters.ts',
     'src/kubernetes/addons/published.ts',
   ],
@@ -98,6 +106,8 @@ export const sharedChunks = {
   cel: ['src/kubernetes/apimachinery/cel/'],
   /** The states in the record of an attempt. A reset saves one, and needs nothing else of `writing`. */
   states: ['src/app/store/attempts/states.ts'],
+  /** Upgrades of data from another build. They import the grader and the generated tasks, which no write needs. */
+  migrations: ['src/app/store/migrations.ts'],
   /** Switching clusters, which kubectl does only to repair the lab home of an earlier release. */
   switching: ['src/app/cluster/switch.ts'],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */
@@ -171,8 +181,13 @@ export const appChunks = {
     'src/practice/session/why/explain.ts',
     'src/practice/session/why/context.ts',
     'src/practice/session/why/checks.ts',
+    'src/practice/session/why/requirement.ts',
     'src/app/shell/whyCaller.ts',
   ],
+  /** The grader of incidents. */
+  health: ['src/practice/labs/incidents/health/examination.ts'],
+  /** `cka-lab lab test`. */
+  proofs: ['src/app/proofs/lab.ts'],
   /** The importer of Killercoda scenarios. */
   scenarios: ['src/practice/scenarios/index.ts', 'src/practice/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */

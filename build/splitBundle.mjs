@@ -5,7 +5,7 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, posix, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, transform } from 'esbuild';
-import { absentAtStartup } from './chunks.mjs';
+import { commonChunks, largeModules } from './chunks.mjs';
 
 /** Whether an entry of chunks.mjs (a file, a directory or a pattern) covers a source file. */
 const covers = (entry, path) =>
@@ -172,11 +172,11 @@ function neededBy(outputs, path, found = new Set()) {
 }
 
 /** One import from a module that is not deferred is enough to load a large one in every command. */
-function assertAbsentAtStartup(outputs, first) {
-  const loaded = [...neededBy(outputs, first)].flatMap((script) => Object.keys(outputs[script].inputs));
-  const eager = absentAtStartup.filter((prefix) => loaded.some((path) => path.startsWith(prefix)));
+function assertNoLargeModules(outputs, entry) {
+  const loaded = [...neededBy(outputs, entry)].flatMap((script) => Object.keys(outputs[script].inputs));
+  const eager = largeModules.filter((prefix) => loaded.some((path) => path.startsWith(prefix)));
   if (eager.length > 0)
-    throw new Error(`build/chunks.mjs: ${basename(first)} loads ${eager.join(', ')} at startup. Defer its importer.`);
+    throw new Error(`build/chunks.mjs: ${basename(entry)} loads ${eager.join(', ')}. Defer its importer.`);
 }
 
 /**
@@ -219,8 +219,10 @@ export async function buildInChunks({ root, out, entry, name, later, exportsByPa
     define: { ...options.define, 'import.meta.url': 'module.url', 'import.meta.dirname': 'module.path' },
     plugins: [standIns(root, modules, fileOf), ...options.plugins],
   });
-  const first = relative(root, join(out, `${name}.cjs`)).replaceAll('\\', '/');
-  assertAbsentAtStartup(metafile.outputs, first);
+  const outputPathOf = (file) => relative(root, join(out, file)).replaceAll('\\', '/');
+  const first = outputPathOf(`${name}.cjs`);
+  for (const path of [first, ...commonChunks.map(fileOf).map(outputPathOf)])
+    assertNoLargeModules(metafile.outputs, path);
   const scripts = new Map(
     await Promise.all(outputFiles.map(async ({ path, text }) => [basename(path), await asScript(text)])),
   );

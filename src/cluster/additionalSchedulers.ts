@@ -3,7 +3,8 @@ import { createAddonComponent } from '#kubernetes/addons/controllers/addonContro
 import type { Client, ComponentContext, ComponentInstance } from '#kubernetes/client/index.ts';
 import { credentialFromKubeconfig, loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
 import { type LeaderElectionConfig, LeaseRequestError, tryAcquireLease } from '#kubernetes/client/leaderElection.ts';
-import { readSchedulerOptions, scheduleWaitingPods } from '#kubernetes/scheduler/index.ts';
+import { scheduleWaitingPods } from '#kubernetes/scheduler/index.ts';
+import { readSchedulerOptions } from '#kubernetes/scheduler/options.ts';
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import { type Instant, seededUuid } from '#lib/sim/index.ts';
 import { additionalSchedulerName } from '#linux/host/index.ts';

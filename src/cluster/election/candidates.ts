@@ -3,7 +3,7 @@ import { type Json, parseTime } from '#lib/json.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import type { Credential } from '#kubernetes/client/index.ts';
 import { type LeaderElectionConfig, parseLeaderElectionFlags } from '#kubernetes/client/leaderElection.ts';
-import { readSchedulerOptions } from '#kubernetes/scheduler/index.ts';
+import { readSchedulerOptions } from '#kubernetes/scheduler/options.ts';
 import {
   type LeaderElectionCandidate,
   findCommandLine,

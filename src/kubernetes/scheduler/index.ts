@@ -17,7 +17,6 @@ import { createCachingLister, createNodeInfo, priorityOf, takeSnapshot } from '.
 import { findProfileForPod, createSchedulerWatches, waitingPods } from './eventHandlers.ts';
 
 export { findAdmissionFailures } from './admission.ts';
-export { readSchedulerOptions } from './options.ts';
 export { requestsOf } from './amounts.ts';
 export { matchesNodeSelector } from './selectors.ts';
 export type { InsufficientResource } from './plugins/nodeResourcesFit.ts';
