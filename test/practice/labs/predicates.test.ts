@@ -315,8 +315,14 @@ describe('predicates', () => {
   it.each(cases)('%s is %s', (expression, result) => expect(describeCelResult(expression, variables)).toBe(result));
 
   it.each([
-    ['rolloutComplete(stuck, 1)', '1 desired, 1 updated, 1 available, 2 total'],
-    ['true && rolloutComplete(paused)', '0 updated, 2 available, 2 total, and the rollout is paused'],
+    [
+      'rolloutComplete(stuck, 1)',
+      '1 desired, 1 updated, 1 available, 2 total, of which 1 still has an old Pod template',
+    ],
+    [
+      'true && rolloutComplete(paused)',
+      '0 updated, 2 available, 2 total, of which 2 still have an old Pod template, and the rollout is paused',
+    ],
     ['hasCondition(pod, "Ready")', 'Ready=False (ContainersNotReady)'],
     ['requiresLabel(selector, "tier", "a")', 'app In web, tier In a,b'],
     [`sameQuantity(${app}.resources.limits.memory, "64M")`, '64Mi'],

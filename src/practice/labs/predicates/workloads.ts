@@ -44,9 +44,12 @@ export function isRolloutComplete(workload: Workload, replicas?: number): boolea
 
 export function describeRollout(workload: Workload): string {
   const { desired, total, updated, available } = countReplicas(workload);
+  // The totals of other kinds include terminating or misscheduled Pods, whatever their template.
+  const old = workload.kind === 'Deployment' ? total - updated : 0;
   return [
     desired !== total && `${desired} desired`,
     `${updated} updated, ${available} available, ${total} total`,
+    old > 0 && `of which ${old} still ${old === 1 ? 'has' : 'have'} an old Pod template`,
     workload.spec.paused && 'and the rollout is paused',
     !isObserved(workload) && 'and the controller has not processed the latest change',
   ]
