@@ -2,6 +2,7 @@
 import { printable } from '#practice/session/index.ts';
 import type { LabAlternatives } from '#practice/session/review/index.ts';
 import { renderCodeLines } from './code.ts';
+import { splitInlineCode } from './inlineCode.ts';
 import { hangIndent, renderSection, type TextStyle } from './textStyle.ts';
 import { wrapSpans } from './wrap.ts';
 
@@ -9,7 +10,10 @@ import { wrapSpans } from './wrap.ts';
 export function renderAlternatives({ commonMistakes, otherSolutions }: LabAlternatives, style: TextStyle): string[] {
   const { width, theme, translations } = style;
   const renderItem = (text: string, note = ''): string[] =>
-    hangIndent('• ', wrapSpans([{ text: printable(text) }, { text: ` ${note}`, style: theme.warning }], width - 2));
+    hangIndent(
+      '• ',
+      wrapSpans([...splitInlineCode(text, theme), { text: ` ${note}`, style: theme.warning }], width - 2),
+    );
   const mistakes = commonMistakes.flatMap(({ description, failsSameChecks }) =>
     renderItem(description, failsSameChecks ? translations.format('alternatives.sameChecks') : ''),
   );

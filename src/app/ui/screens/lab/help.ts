@@ -4,8 +4,10 @@ import type { App } from '../../context.ts';
 import { renderAlternatives } from '../../text/alternatives.ts';
 import { extractScriptCommands } from '../../text/code.ts';
 import { renderMark } from '../../text/glyphs.ts';
+import { splitInlineCode } from '../../text/inlineCode.ts';
 import { formatHintTitle } from '../../text/task.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { wrapSpans } from '../../text/wrap.ts';
 import { listReasons, renderCheckResult, renderLabeled } from '../pager/checks.ts';
 import { type HelpPart, optionalRank } from '../work/fit.ts';
 import { renderProse, renderScript } from '../work/help.ts';
@@ -49,6 +51,9 @@ const titleOfHint = ({ hintsShown, lab }: OpenLab, number: number, { translation
 const renderHint = (open: OpenLab, number: number, style: TextStyle): readonly string[] =>
   renderProse(`**${titleOfHint(open, number, style)}:** ${open.hintsShown[number - 1] ?? ''}`, style);
 
+const renderMistake = (text: string, { width, theme }: TextStyle): string[] =>
+  wrapSpans(splitInlineCode(text, theme), width).map(theme.strong);
+
 /** Leads with the user's own mistake and the failed checks. The latest hint stays visible below them. */
 export function checkHelp(app: App, score: LabScore, open: OpenLab): HelpContent {
   const { likelyMistake = '', suggestsWhy, results } = score;
@@ -59,7 +64,7 @@ export function checkHelp(app: App, score: LabScore, open: OpenLab): HelpContent
     title: app.translate('actions.lab.check.label'),
     note: `${renderMark(passed > 0 ? 'partial' : 'failed', app.theme)} ${app.translate('check.count', { passed, count })}`,
     render: (style) => [
-      { lines: likelyMistake ? wrapText(printable(likelyMistake), style.width).map(style.theme.strong) : [] },
+      { lines: likelyMistake ? renderMistake(likelyMistake, style) : [] },
       ...ordered.flatMap((result, index) => renderCheck(result, index === 0, style)),
       { lines: suggestsWhy ? wrapText(app.translate('check.suggestWhy'), style.width) : [], rank: optionalRank },
       { lines: hints > 0 ? renderHint(open, hints, style) : [], rank: 2 },

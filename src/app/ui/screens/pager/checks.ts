@@ -1,5 +1,6 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
 import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/index.ts';
+import { splitInlineCode } from '../../text/inlineCode.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import type { Theme } from '../../text/theme.ts';
@@ -15,24 +16,23 @@ const labelWidth = 10;
 /** These texts are prose, which may have inline code. Findings and output are literal. */
 const proseKeys = ['check.why', 'report.columns.why', 'why.output.cause'];
 
-/** As in Markdown, code keeps its backticks if there are no colors. */
-function splitInlineCode(text: string, theme: Theme, key = ''): TextSpan[] {
-  const parts = theme.hasColor && proseKeys.includes(key) ? printable(text).split(/`([^`]+)`/) : [printable(text)];
-  return parts.flatMap((part, i) => (i % 2 === 1 ? [{ text: part, style: theme.code }] : splitPaths(part)));
+function splitDetail(text: string, theme: Theme, key = ''): TextSpan[] {
+  if (!proseKeys.includes(key)) return splitPaths(printable(text));
+  return splitInlineCode(text, theme).flatMap((span) => (span.style ? [span] : splitPaths(span.text)));
 }
 
 /** A row below the title of a check, such as Expected or Found. `key` is that of the label. */
 export function renderLabeled(key: string, text: string, { width, theme, translations }: TextStyle): string[] {
   const name = translations.format(key).replace(/:$/, '');
   const label = `  ${theme.quiet(fitToWidth(name, Math.max(9, widthOf(name) + 1)))} `;
-  return hangIndent(label, wrapSpans(splitInlineCode(text, theme, key), width - widthOf(label)));
+  return hangIndent(label, wrapSpans(splitDetail(text, theme, key), width - widthOf(label)));
 }
 
 function renderDetail(text: string, { width, theme, translations }: TextStyle, key?: string): string[] {
   const name = key === undefined ? '' : `${translations.format(key)} `;
   const label = name && fitToWidth(name, Math.max(labelWidth, widthOf(name)));
   const mark = ' '.repeat(detailIndent) + label;
-  return hangIndent(mark, wrapSpans(splitInlineCode(text, theme, key), width - widthOf(mark)));
+  return hangIndent(mark, wrapSpans(splitDetail(text, theme, key), width - widthOf(mark)));
 }
 
 /** The key of the label and the text of each line. The fixed text may describe another mistake, so a cause replaces it. */
@@ -90,7 +90,7 @@ export function renderLikelyMistake(
 ): string[] {
   const label = { text: `${translations.format('check.likelyMistake')} `, style: theme.strong };
   return [
-    ...(likelyMistake === undefined ? [] : wrapSpans([label, { text: printable(likelyMistake) }], width)),
+    ...(likelyMistake === undefined ? [] : wrapSpans([label, ...splitInlineCode(likelyMistake, theme)], width)),
     ...(suggestsWhy ? wrapText(translations.format('why.output.suggestion'), width) : []),
   ];
 }
