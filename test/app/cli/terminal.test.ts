@@ -177,3 +177,22 @@ describe.runIf(pty)('opening the app', () => {
     await expect.poll(openApp(home, 'open').text, waitOptions).toMatch(/task 2 of 2[\s\S]*candidate@base:~\$/i);
   });
 });
+
+describe.runIf(pty !== undefined)("a user's first `cka-lab drill`", { tags: 'long' }, () => {
+  it('starts a single drill at once, with completion', async () => {
+    const terminal = openTerminal(createHome(), ['cka-lab', 'drill', 'run-pod']);
+    await expectCompletions(terminal, 'candidate@base:~$', { 'kubectl vers': 'ion' });
+  });
+
+  it('waits for Enter before a round', async () => {
+    const terminal = openTerminal(createHome(), ['cka-lab', 'drill', 'pods']);
+    await expect
+      .poll(() => terminal.text().trimEnd(), waitOptions)
+      .toBe(
+        'Run commands to reach the goal. Enter `?` for the solution, or Ctrl-D to quit.\n' +
+          'Press Enter to show the first goal and start the timer.',
+      );
+    terminal.type('\r');
+    await expect.poll(terminal.currentLine, waitOptions).toBe('candidate@base:~$');
+  });
+});

@@ -144,7 +144,8 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
   const first = drills.start(name, seed);
   const shell = new DrillShell(drills, createDrillShellOpener(openLease));
   const isInteractive = isStdoutTerminal() && process.stdin.isTTY;
-  const isWaiting = isInteractive && shell.pauseForStart();
+  // A user who names a single drill has already chosen the goal, so only a round of several waits.
+  const isWaiting = isInteractive && drills.hasNext() && shell.pauseForStart();
   writeOut(
     `${help}${isWaiting ? 'Press Enter to show the first goal and start the timer.' : formatDrillGoal(first, detectOutputStyle())}\n`,
   );
