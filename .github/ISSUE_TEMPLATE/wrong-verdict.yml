@@ -8,7 +8,7 @@ body:
       label: The file from `cka-lab dispute`
       description: >-
         Run `cka-lab dispute`, and attach the file `cka-lab-dispute-ID.md` that it writes. The file contains the commands
-        that you typed, so read it first.
+        that you typed, so read it first. Add any YAML that you wrote in an editor.
     validations:
       required: true
   - type: textarea

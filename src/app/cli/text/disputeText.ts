@@ -5,6 +5,11 @@ import type { DisputeReport } from '#practice/session/review/index.ts';
 import { currentOrigin } from '../../store/format.ts';
 import { saveAsNewFile } from '../../system/newFile.ts';
 
+const introduction = `## What is wrong
+
+Describe why you think that the result is wrong. If you used an editor, add what you wrote: this report contains no files.
+`;
+
 /** Unlike a fenced block, an indented one cannot be ended by its text. */
 const formatBlock = (lines: readonly string[]): string =>
   (lines.length > 0 ? lines : ['None were recorded.'])
@@ -36,7 +41,7 @@ function formatDisputeReport({ lab, kind, points, exam, task, commands, checks }
     ]),
   };
   const parts = Object.entries(sections).map(([title, lines]) => `## ${title}\n\n${formatBlock(lines)}\n`);
-  return ['## What is wrong\n\nDescribe why you think that the result is wrong.\n', ...parts].join('\n');
+  return [introduction, ...parts].join('\n');
 }
 
 /** Returns the path of the new file. The directory defaults to the current one. */
