@@ -24,7 +24,8 @@ const work = mkdtempSync(join(tmpdir(), 'cka-lab machines '));
 /** The only programs on the PATH other than Node and npm: git, and the tools that npm and git require. */
 const tools = ['git', 'sh', 'env', 'basename', 'sed', 'uname', 'dirname'];
 
-const npmVersions = ['latest', '10', '11'];
+/** Without a version, npm selects the newest that supports this Node. `npm@latest` cannot be installed on Node 20. */
+const npmSpecs = ['npm', 'npm@10', 'npm@11'];
 
 /** Every environment has no compiler, no Python, no headers, and an empty HOME. */
 const conditions = {
@@ -146,11 +147,11 @@ function pack(folder, env) {
 function tryReadme(base) {
   const folder = clone('readme');
   const commit = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: folder, encoding: 'utf8' }).stdout.trim();
-  for (const version of npmVersions) {
-    const env = withPackageManager(`npm@${version}`, base);
+  for (const spec of npmSpecs) {
+    const env = withPackageManager(spec, base);
     console.log(` the README with npm ${type('npm --version', { cwd: work, env, shows: /^\d/ }).trim()}`);
     const tarball = pack(folder, env);
-    if (version === 'latest')
+    if (spec === 'npm')
       solveTask(`pnpm dlx ./${basename(tarball)}`, createUser(tarball, withPackageManager('pnpm@latest', env)));
     for (const command of readInstallCommands(folder)) {
       const user = createUser(tarball, env);
