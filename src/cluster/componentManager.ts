@@ -110,6 +110,7 @@ export class ComponentManager {
       this.contexts.set(part, context);
     }
     context.now = this.state.sim.now;
+    context.retriedAt = this.state.sim.retriedAt;
     return context;
   };
 
@@ -167,6 +168,18 @@ export class ComponentManager {
     } finally {
       this.chargeWrite = undefined;
     }
+  }
+
+  /** Ends the backoff of every controller, so that its pending retries are due now. */
+  expediteRetries(): void {
+    const { sim } = this.state;
+    sim.retriedAt = sim.now;
+    this.deps.simulation.agenda.expedite(
+      (event) =>
+        event.failures !== undefined ||
+        (!event.round && this.components().get(event.process)?.component.computesBackoff === true),
+      sim.now,
+    );
   }
 
   /** Call for each request that a component sends. */

@@ -139,6 +139,7 @@ export function createClusterComponents(
       as,
       seed,
       sleeps,
+      isSandbox: () => state.isSandbox === true,
       recorder: new EventRecorder(recorded),
     };
     const watches = groupBy(component.watches, (watch) => watch.resource);
@@ -188,6 +189,10 @@ export function createComponentContext(
     get release() {
       const running = findActiveInstance(program, hosts);
       return running && programReleaseOf(running);
+    },
+    get startedAt() {
+      const host = findActiveInstance(program, hosts)?.host;
+      return host && findRunOfProgram(host, program)?.startedAt;
     },
     get hostname() {
       return findActiveInstance(program, hosts)?.host.name;

@@ -178,7 +178,7 @@ export class Cluster {
 
   /** The transport for external clients, or undefined if no API server is serving. */
   get transport(): Transport | undefined {
-    if (!this.isServing) return undefined;
+    if (!isServing(this.state.hosts)) return undefined;
     return {
       certificate: () => servingCertAndKey(this.state).cert,
       request: (request: ApiRequest): ApiResponse => this.serve(request),
@@ -260,6 +260,12 @@ export class Cluster {
     if (until <= this.now) return;
     const renewed = suspendClusterUntil(this.state, until);
     if (renewed) this.whenRenewed(renewed);
+    this.settle();
+  }
+
+  /** Runs the pending retries of all controllers now. No real cluster does this, so use it only on a copy. */
+  retryNow(): void {
+    this.components.expediteRetries();
     this.settle();
   }
 
@@ -352,21 +358,14 @@ export class Cluster {
 
   /** Returns the API server as seen by simulated components. Throws if it is unreachable. */
   private reach(kubelet?: HostState): ApiServer {
-    if (kubelet?.apiError || !this.isServing) throw new ConnectionRefusedError();
+    if (kubelet?.apiError || !isServing(this.state.hosts)) throw new ConnectionRefusedError();
     return this.bootstrappedServer();
   }
 
-  /**
-   * Returns the API server, first creating its bootstrap objects if etcd is empty. That is rare, so the code for it
-   * loads on demand.
-   */
+  /** Returns the API server, after creating its bootstrap objects if etcd is empty. That code loads on demand. */
   private bootstrappedServer(): ApiServer {
     if (this.etcd.revision === 1) seedEmptyEtcd(this);
     return this.server;
-  }
-
-  private get isServing(): boolean {
-    return isServing(this.state.hosts);
   }
 
   private expireUntil(to: Instant): void {

@@ -23,6 +23,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkClient } from '#lib/wire/index.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 import type { ClusterListeners } from './listeners.ts';
+import { RequestTracer } from './requestTrace/tracer.ts';
 import { recordTraffic } from './trafficLog.ts';
 
 /**
@@ -100,6 +101,7 @@ export function networkIn({ server, state, listening, version }: ClusterNetworkS
         (host) => nodeNameOf(host) === node && policyAgents.some((program) => findCommandLine(host, program)),
       ),
     pages: servePublishedUrl,
+    tracer: new RequestTracer(state, () => allMachines(state)),
     observedSourceIp: (flow) => observedClientIp(allMachines(state), { ...flow, outcome: 'open', exchanges: [] }),
     wires() {
       const machines = allMachines(state);

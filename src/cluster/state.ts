@@ -6,6 +6,7 @@ import type { EtcdState } from '#kubernetes/etcd/index.ts';
 import type { HostState } from '#linux/host/index.ts';
 import type { Hostnames, Pki, ProfileName } from './profiles/index.ts';
 import type { Instant, SimState } from '#lib/sim/index.ts';
+import type { RequestTrace } from './requestTrace/tracer.ts';
 import type { TrafficLog } from './trafficLog.ts';
 import type { HistoryRecording } from './recording.ts';
 import type { RequestBucket } from './requestLimiter.ts';
@@ -103,6 +104,8 @@ export interface ClusterState {
   recording?: HistoryRecording;
   /** Recent network traffic, present while there is an observer. */
   overheard?: TrafficLog;
+  /** The path of the last request that a command made from a host or in a container. The simulation does not read it. */
+  lastRequest?: RequestTrace;
   /** The etcd members that own `etcd`, and the other databases on disk. */
   data?: EtcdDataDirectories;
   attempt?: AttemptTag;
@@ -111,6 +114,8 @@ export interface ClusterState {
   seenNotices?: string[];
   /** Third-party scripts have run on the hosts, so any command there may run their code or print their text. */
   isUntrusted?: true;
+  /** The user is working freely, without a task or a tutorial, so no fault was planted. The lease sets this. */
+  isSandbox?: true;
 }
 
 /**

@@ -37,12 +37,12 @@ it('adds a notice to the error for a file on a real site', async () => {
   ).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl apply -f https://raw.githubusercontent.com/flannel-io/flannel/master/README.md
     error: unable to read URL "https://raw.githubusercontent.com/flannel-io/flannel/master/README.md", server reported 404 Not Found, status code=404
-    cka-lab: this URL is not simulated. This is a limit of the lab. For flannel-io/flannel v0.28.9 and earlier, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, Documentation/kustomization/kube-flannel/.
+    cka-lab: this URL is not simulated. This is a limit of the lab. For flannel-io/flannel v0.28.9, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, Documentation/kustomization/kube-flannel/.
     candidate@base:~$ curl -fsSLO https://raw.githubusercontent.com/flannel-io/flannel/master/README.md
     curl: (22) The requested URL returned error: 404
-    cka-lab: this URL is not simulated. This is a limit of the lab. For flannel-io/flannel v0.28.9 and earlier, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, Documentation/kustomization/kube-flannel/.
+    cka-lab: this URL is not simulated. This is a limit of the lab. For flannel-io/flannel v0.28.9, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, Documentation/kustomization/kube-flannel/.
     candidate@base:~$ wget -qO got https://raw.githubusercontent.com/flannel-io/flannel/master/README.md; echo $? $(wc -c < got)
-    cka-lab: this URL is not simulated. This is a limit of the lab. For flannel-io/flannel v0.28.9 and earlier, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, Documentation/kustomization/kube-flannel/.
+    cka-lab: this URL is not simulated. This is a limit of the lab. For flannel-io/flannel v0.28.9, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, Documentation/kustomization/kube-flannel/.
     8 0
     candidate@base:~$ (curl -sfL https://get.k3s.io | sh -) 2>&1 | cut -c-111
     cka-lab: this URL is not simulated. This is a limit of the lab. The lab is offline, but serves k8s.io/examples 

@@ -14,8 +14,9 @@ import type { IcmpEcho, NetworkFlow, NetworkPath } from '#lib/wire/flow.ts';
 import { transmitConnection } from './transmit.ts';
 import { createServiceCatalog } from './serviceCatalog.ts';
 import { isPublicAddress, findExternalListener, type ExternalPageLookup } from './internet.ts';
-import { type ConnectionPeer, findBlockingDirection } from './policies.ts';
-import { isServiceAddress, type ServiceProxyRule, findProxyRule, buildProxyRules } from './proxyRules.ts';
+import type { ConnectionDecision, ConnectionTracer } from './decision.ts';
+import { type ConnectionPeer, findBlockingDirection, listEnforcedPolicies } from './policies.ts';
+import { findServiceName, type ServiceProxyRule, findProxyRule, buildProxyRules } from './proxyRules.ts';
 import { type NetworkObjectSource, NetworkObjectCache } from './objectCache.ts';
 export { transmitConnection } from './transmit.ts';
 export { withTrafficCapture } from './apiTrafficCapture.ts';
@@ -32,6 +33,7 @@ export interface ClusterNetwork {
   resolveBackends(host: string, port: number, namespace: string, at: number): string[];
   /** The packet filtering and capture layer between hosts, if one is needed. */
   wires(): NetworkPath | undefined;
+  readonly tracer: ConnectionTracer | undefined;
 }
 
 export interface ClusterNetworkDeps extends NetworkObjectSource {
@@ -48,12 +50,16 @@ export interface ClusterNetworkDeps extends NetworkObjectSource {
   pages?: ExternalPageLookup;
   /** The packet filtering and capture layer between hosts, if one is needed. */
   wires?(): NetworkPath | undefined;
+  tracer?: ConnectionTracer;
   /** The client IP that the server sees, after any source NAT along the route. */
   observedSourceIp?(flow: Omit<NetworkFlow, 'outcome' | 'exchanges'>): string | undefined;
 }
 
 /** The outcome of a connection attempt and how far it was routed. */
-type RouteResult = Pick<NetworkFlow, 'server' | 'keepsClient' | 'gate' | 'stoppedBy'> & { found: Connection };
+type RouteResult = Pick<NetworkFlow, 'server' | 'keepsClient' | 'gate' | 'stoppedBy'> & {
+  found: Connection;
+  rule?: ServiceProxyRule;
+};
 
 const hashOf = (text: string): number =>
   [...text].reduce((hash, c) => Math.imul(hash ^ c.charCodeAt(0), 16777619) >>> 0, 2166136261);
@@ -68,16 +74,20 @@ class ClusterNetworkClient implements NetworkClient {
     private readonly deps: ClusterNetworkDeps,
     private readonly own: ConnectionPeer,
     private readonly node: string | undefined,
-    private readonly isSeen = true,
+    private readonly mode: 'seen' | 'unseen' | 'traced' = 'seen',
   ) {}
 
   get unseen(): NetworkClient {
-    return new ClusterNetworkClient(this.view, this.deps, this.own, this.node, false);
+    return new ClusterNetworkClient(this.view, this.deps, this.own, this.node, 'unseen');
+  }
+
+  get traced(): NetworkClient {
+    return new ClusterNetworkClient(this.view, this.deps, this.own, this.node, 'traced');
   }
 
   private get wires(): NetworkPath | undefined {
     const wires = this.deps.wires?.();
-    return wires && !this.isSeen ? { lost: wires.lost, record: () => {} } : wires;
+    return wires && this.mode === 'unseen' ? { lost: wires.lost, record: () => {} } : wires;
   }
 
   catalogue(): ServiceCatalog | undefined {
@@ -85,15 +95,47 @@ class ClusterNetworkClient implements NetworkClient {
   }
 
   connect(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP' = 'TCP', sequence = 0): Connection {
-    const { found, ...route } = this.lead(ip, port, at, protocol, sequence);
+    const { found, rule, ...route } = this.lead(ip, port, at, protocol, sequence);
     const flow = { at, protocol, client: this.own.ip, asked: { ip, port }, ...route };
-    return transmitConnection(
+    const connection = transmitConnection(
       this.wires,
       flow,
       found.outcome === 'open'
         ? { ...found, listener: withSourceAddress(found.listener, () => this.deps.observedSourceIp?.(flow)) }
         : found,
     );
+    return this.tracer?.trace(this.describe({ ...flow, outcome: found.outcome }, rule), connection) ?? connection;
+  }
+
+  /** Undefined unless the connection is the user's, or one that a server makes for it. */
+  private get tracer(): ConnectionTracer | undefined {
+    const { tracer } = this.deps;
+    return this.mode === 'traced' || (this.mode === 'seen' && tracer?.isServing(this.own.ip)) ? tracer : undefined;
+  }
+
+  /** `rule` is the one that the connection has matched. */
+  private describe(flow: ConnectionDecision['flow'], rule?: ServiceProxyRule): ConnectionDecision {
+    const { view, own } = this;
+    const { asked, server = asked, protocol, at } = flow;
+    const name = rule?.name ?? findServiceName(view, asked.ip);
+    const isStale = !rule && findProxyRule(view, undefined, { ...asked, protocol, isNode: false }, at) !== undefined;
+    const serverPod = view.podAt(server.ip);
+    const isLocal = isLoopback(server.ip) || server.ip === own.ip || (name !== undefined && !flow.server);
+    const list = (direction: 'Egress' | 'Ingress', pod: KubeObject | undefined): string[] =>
+      isLocal
+        ? []
+        : listEnforcedPolicies({ view, enforces: this.deps.enforces }, direction, pod).map(
+            ({ metadata }) => metadata.name,
+          );
+    return {
+      flow,
+      clientPod: own.pod,
+      serverPod,
+      service:
+        name === undefined ? undefined : { name: name.replace(/^.*\/|:.*$/g, ''), hasRule: Boolean(rule), isStale },
+      isUnroutable: this.isGuest && this.isInside(asked.ip),
+      policies: { Egress: list('Egress', own.pod), Ingress: list('Ingress', serverPod) },
+    };
   }
 
   private lead(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP', sequence: number): RouteResult {
@@ -101,20 +143,20 @@ class ClusterNetworkClient implements NetworkClient {
     if (this.isGuest && this.isInside(ip)) return { found: { outcome: 'timeout' } };
     const rule = this.findServiceRule(ip, port, protocol, at);
     if (!rule)
-      return isServiceAddress(this.view, ip) ? { found: { outcome: 'timeout' } } : this.direct(ip, port, at, protocol);
-    if (rule.endpoints.length === 0) return { found: { outcome: 'refused' }, stoppedBy: 'Service' };
+      return findServiceName(this.view, ip) ? { found: { outcome: 'timeout' } } : this.direct(ip, port, at, protocol);
+    if (rule.endpoints.length === 0) return { found: { outcome: 'refused' }, stoppedBy: 'Service', rule };
     const isLocal = rule.clusterIP === ip ? rule.internalLocal : rule.externalLocal;
     const gate = this.gate(rule, ip, isLocal);
     // For clients inside the cluster, a load balancer IP behaves like any other Service IP.
     const all = isLocal && gate ? rule.endpoints.filter(({ node }) => node === gate.metadata.name) : rule.endpoints;
     const chosen = all[this.choice(rule, at, sequence, all.length)];
-    if (!chosen) return { found: { outcome: 'timeout' }, stoppedBy: 'Service' };
+    if (!chosen) return { found: { outcome: 'timeout' }, stoppedBy: 'Service', rule };
     const route = {
       server: { ip: chosen.ip, port: chosen.port },
       ...(isLocal ? { keepsClient: true as const } : {}),
       ...(gate ? { gate: nodeAddressOf(gate) } : {}),
     };
-    return { ...route, ...this.direct(chosen.ip, chosen.port, at, protocol) };
+    return { ...route, rule, ...this.direct(chosen.ip, chosen.port, at, protocol) };
   }
 
   /**
@@ -166,7 +208,16 @@ class ClusterNetworkClient implements NetworkClient {
     const found: Connection = this.isAddressInUse(ip, at)
       ? { outcome: 'open', ip, port: 0, listener: {} }
       : { outcome: 'timeout' };
-    return transmitConnection(this.wires, ping, found).outcome === 'open';
+    const connection = transmitConnection(this.wires, ping, found);
+    if (this.tracer) {
+      const isStopped = found.outcome !== 'open' && !findServiceName(this.view, ip);
+      const stoppedBy = isStopped && this.stoppedBy({ ip, pod: this.view.podAt(ip) }, 0, 'ICMP');
+      this.tracer.trace(
+        this.describe({ ...ping, outcome: found.outcome, ...(stoppedBy && { stoppedBy }) }),
+        connection,
+      );
+    }
+    return connection.outcome === 'open';
   }
 
   private isAddressInUse(ip: string, at: number): boolean {
@@ -264,9 +315,10 @@ export function createClusterNetwork(deps: ClusterNetworkDeps): ClusterNetwork {
   return {
     from: (pod, ip, node) => new ClusterNetworkClient(view, deps, { ip, pod }, node),
     routeFrom: (pod, ip, node) =>
-      new ClusterNetworkClient(view, { ...deps, onNode: () => ({}) }, { ip, pod }, node, false),
+      new ClusterNetworkClient(view, { ...deps, onNode: () => ({}) }, { ip, pod }, node, 'unseen'),
     serviceRules: (node, at) => deps.staleRulesOn(node) ?? buildProxyRules(view, at),
     wires: () => deps.wires?.(),
+    tracer: deps.tracer,
     resolveBackends(host, port, namespace, at) {
       const [name = '', serviceNamespace = namespace] = host.split('.');
       const service = isIPv4Address(host) ? undefined : view.service(serviceNamespace, name, at);

@@ -60,12 +60,19 @@ export const findSelectingPolicies = (
       fromLabelSelector(policy.spec.podSelector ?? {}).matches(labels),
   );
 
-/**
- * Evaluates the policies of one end. All traffic is allowed if no policy selects the Pod or its node does not enforce
- * policies.
- */
-function allows(
+/** Returns the NetworkPolicies that select a Pod, if its node enforces them. */
+export const listEnforcedPolicies = (
   { view, enforces }: NetworkPolicyContext,
+  direction: Direction,
+  pod: KubeObject | undefined,
+): KubeObject[] =>
+  !pod || pod.spec.hostNetwork || !enforces(pod.spec.nodeName)
+    ? []
+    : findSelectingPolicies(view.policies(), direction, pod);
+
+/** Evaluates the policies of one end. All traffic is allowed if no enforced policy selects the Pod. */
+function allows(
+  context: NetworkPolicyContext,
   direction: Direction,
   own: ConnectionPeer,
   other: ConnectionPeer,
@@ -73,10 +80,9 @@ function allows(
   port: number,
   protocol: string,
 ): boolean {
-  const { pod } = own;
-  if (!pod || pod.spec.hostNetwork || !enforces(pod.spec.nodeName)) return true;
-  const namespace = pod.metadata.namespace as string;
-  const chosen = findSelectingPolicies(view.policies(), direction, pod);
+  const { view } = context;
+  const namespace = own.pod?.metadata.namespace as string;
+  const chosen = listEnforcedPolicies(context, direction, own.pod);
   if (chosen.length === 0) return true;
   return chosen.some(({ spec }) => {
     const rules: Json[] = (direction === 'Ingress' ? spec.ingress : spec.egress) ?? [];

@@ -118,6 +118,6 @@ export function findProxyRule(
   return found && { ...found.head, endpoints: endpointsOf(view, found, at) };
 }
 
-/** Whether an IP belongs to a Service, on any port. */
-export const isServiceAddress = (view: NetworkObjectCache, ip: string): boolean =>
-  listServicePorts(view).some(({ head }) => isAddressOf(head, ip));
+/** Returns the name of the Service to which an IP belongs, on any port. */
+export const findServiceName = (view: NetworkObjectCache, ip: string): string | undefined =>
+  listServicePorts(view).find(({ head }) => isAddressOf(head, ip))?.service.metadata.name;

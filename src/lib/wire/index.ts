@@ -70,6 +70,8 @@ export interface NetworkClient {
   respondsToPing(ip: string, at: number, echo?: IcmpEcho): boolean;
   /** The same network for dry runs, whose traffic observers do not capture. */
   readonly unseen?: NetworkClient;
+  /** The same network for the user's own requests, whose path is recorded. */
+  readonly traced?: NetworkClient;
   /** The Services in the API. Returns undefined if the client is not in a Pod. */
   catalogue(): ServiceCatalog | undefined;
 }

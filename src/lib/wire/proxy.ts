@@ -97,6 +97,8 @@ export interface IngressControllerState {
   seen: Readonly<Record<string, string>>;
   /** Maps a host and path to the owning Ingress, for the admission webhook: `corn.lab /flour` to `mill/corn`. */
   taken: Readonly<Record<string, string>>;
+  /** The limits of the lab that have been reported. */
+  limits?: readonly string[];
 }
 
 /** The in-memory state of Traefik's Kubernetes provider. */

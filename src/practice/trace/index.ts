@@ -1,5 +1,8 @@
 // Traces the activity of cluster components for display to the user.
 export type { Cluster } from '#cluster/index.ts';
+export type { Hop } from '#cluster/requestTrace/hops.ts';
+export type { RequestTrace } from '#cluster/requestTrace/tracer.ts';
+export { type ClusterActivity, summarizeActivity } from './activity.ts';
 export { diffTraceStep } from './changes.ts';
 export { type ComponentBox, type ClusterDiagram, buildClusterDiagram } from './diagram.ts';
 export { type TracedRequest, listTracedRequests, describeRequestOutcome } from './requests.ts';
