@@ -8,6 +8,12 @@ export function acceptsFlag({ flags }: Release, program: string, name: string, i
   return isRecorded ? !flags.removed[program]?.includes(name) : (flags.added[program]?.includes(name) ?? false);
 }
 
+/** Returns the flags of a program in a release, given those of the recorded release. */
+export const listFlags = (release: Release, program: string, recorded: readonly string[]): string[] => [
+  ...recorded.filter((name) => acceptsFlag(release, program, name, true)),
+  ...(release.flags.added[program] ?? []),
+];
+
 /** The value of --feature-gates, or the featureGates of a configuration file. */
 type FeatureGateSetting = string | Readonly<Record<string, unknown>> | null | undefined;
 
@@ -40,3 +46,7 @@ export function findFeatureGateError(release: Release, gates: FeatureGateSetting
 
 export const listChangedFeatureGates = (release: Release, ...settings: FeatureGateSetting[]): FeatureGate[] =>
   settings.flatMap(parseFeatureGates).filter(([name, value]) => value !== getGateDefault(release, name));
+
+/** A later setting takes precedence. */
+export const isFeatureGateOn = (release: Release, name: string, ...settings: FeatureGateSetting[]): boolean =>
+  settings.flatMap(parseFeatureGates).findLast(([gate]) => gate === name)?.[1] ?? getGateDefault(release, name) ?? true;

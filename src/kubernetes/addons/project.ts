@@ -17,7 +17,7 @@ export interface Project {
   files?: Readonly<Record<string, Manifest>>;
   /** Legacy documentation URLs, each with the tag and file that it serves. */
   elsewhere?: readonly (readonly [address: RegExp, tag: string, path: string])[];
-  /** The notice for downloads whose URL matches, if the controller that they install is not simulated. */
+  /** The notice for downloads whose URL matches, if what they install is not fully simulated. */
   limit?: readonly [address: RegExp, notice: string];
 }
 

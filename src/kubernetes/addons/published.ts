@@ -1,7 +1,8 @@
 // Serves manifests at their commonly used URLs, without any real network access. To support another project, add an
 // entry to `projects`.
 import { getOwn } from '#lib/json.ts';
-import { explainUnresolvedHost, formatLimitNotice, isKnownSite } from '#lib/unsimulated/index.ts';
+import { explainUnresolvedHost, isKnownSite } from '#lib/unsimulated/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import type { Download, WebResponse } from '#lib/wire/index.ts';
 import { argoCdProject } from './argoCd.ts';
 import { certManagerProjects } from './certManager/manifest.ts';
@@ -172,6 +173,13 @@ const projects: readonly Project[] = [
       ...gatewayApiFiles('standard'),
       ...gatewayApiFiles('experimental'),
     },
+    limit: [
+      /\/experimental(-install\.yaml|\/resources\.yaml)/,
+      formatLimitNotice(
+        'the experimental channel of Gateway API',
+        'The file has only the kinds and fields of the standard channel.',
+      ),
+    ],
   },
 ];
 
@@ -194,6 +202,11 @@ const tagOf = ({ tags, newest }: Project, reference: string): string | undefined
 const assetsOf = ({ attached = {} }: Project, tag: string): Readonly<Record<string, Manifest>> =>
   typeof attached === 'function' ? attached(tag) : attached;
 
+const serveManifest = ({ limit }: Project, path: string, text: string | undefined): WebResponse => ({
+  ...file(text),
+  notice: limit?.[0].test(`/${path}`) ? limit[1] : undefined,
+});
+
 function serveReleaseAsset(
   project: Project,
   [release = '', tag = '', name = '']: readonly string[],
@@ -205,15 +218,16 @@ function serveReleaseAsset(
   if (!manifest) return undefined;
   if (isLatest) return redirectTo(`${github}/${repository}/releases/download/${newest}/${name}`);
   if (!tags.test(tag)) return file(undefined);
-  return isStored ? file(manifest(tag)) : redirectTo(`${assets}/${repository}/download/${tag}/${name}`);
+  return isStored
+    ? serveManifest(project, name, manifest(tag))
+    : redirectTo(`${assets}/${repository}/download/${tag}/${name}`);
 }
 
 /** Serves a repository file, given a path such as `main/deploy/x.yaml` or `refs/tags/v1.0.0/deploy/x.yaml`. */
 function serveRepositoryFile(project: Project, refAndPath: string): WebResponse | undefined {
   for (const [path, manifest] of Object.entries(project.files ?? {})) {
     const tag = refAndPath.endsWith(`/${path}`) && tagOf(project, refAndPath.slice(0, -path.length - 1));
-    if (tag)
-      return { ...file(manifest(tag)), notice: project.limit?.[0].test(`/${path}`) ? project.limit[1] : undefined };
+    if (tag) return serveManifest(project, path, manifest(tag));
   }
   return undefined;
 }
@@ -254,15 +268,19 @@ function findPublishedResponse(address: string): WebResponse | undefined {
   return serveHelmRelease(url) ?? serveChartUrl(address.replace(/^https?:\/\//, ''));
 }
 
-/** Names what the lab serves in place of a URL. */
+/** Lists the release assets and the files that a project's newest release has. */
+const listServedPaths = (project: Project): string[] =>
+  Object.keys({ ...assetsOf(project, project.newest), ...project.files })
+    .filter((name) => !name.endsWith('/resources.yaml'))
+    .map((name) => name.replace(/kustomization\.yaml$/, ''));
+
+/** Names what the lab serves in place of a URL. It names only the newest release, because older ones may lack a file. */
 function describeAlternatives(address: string): string {
   const project = projects.find(({ repository }) => address.includes(`/${repository}/`));
   if (project) {
-    const names = Object.keys({ ...assetsOf(project, project.newest), ...project.files })
-      .filter((name) => !name.endsWith('/resources.yaml'))
-      .map((name) => name.replace(/kustomization\.yaml$/, ''));
+    const names = listServedPaths(project);
     const examples = `${names.slice(0, 4).join(', ')}${names.length > 4 ? ' and others' : ''}`;
-    return `For ${project.repository} ${project.newest} and earlier, the lab serves ${examples}.`;
+    return `For ${project.repository} ${project.newest}, the lab serves ${examples}.`;
   }
   if (/\/examples\//.test(address)) return 'Copy the manifest from the documentation page instead.';
   if (/\/index\.yaml$|\.tgz$|\/v2\//.test(address)) return 'Run "helm search hub" to list the simulated charts.';

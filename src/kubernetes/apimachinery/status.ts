@@ -1,5 +1,6 @@
 // API errors (metav1.Status) and their constructors. Reasons, codes and messages mirror
 // k8s.io/apimachinery/pkg/api/errors.
+import type { AdmissionReason } from './admissionReason.ts';
 import { type FieldError, causeOf, formatFieldError, type FieldErrorCause } from './fieldErrors.ts';
 
 /** The reason is empty for unexpected errors, such as those from etcd. */
@@ -51,9 +52,16 @@ const formatGroupResource = (gr: GroupResource): string => (gr.group ? `${gr.res
 
 /** A failed request. `status` is the response body. */
 export class ApiError extends Error {
-  constructor(readonly status: ApiStatus) {
+  constructor(
+    readonly status: ApiStatus,
+    readonly admissionReason?: AdmissionReason,
+  ) {
     super(status.message);
     this.name = 'ApiError';
+  }
+
+  because(reason: AdmissionReason): ApiError {
+    return new ApiError(this.status, reason);
   }
 
   get reason(): StatusReason | undefined {

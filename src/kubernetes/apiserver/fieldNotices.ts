@@ -1,6 +1,7 @@
 // Reports the API fields that are validated and stored, but that no simulated component acts on.
 import { getOwn, type Json } from '#lib/json.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+import { listAnnotationNotices } from '#lib/unsimulated/ingressAnnotations.ts';
 import { podSpecPath } from '../apis/podSpecs.ts';
 import type { ApiServerState } from './context.ts';
 
@@ -33,8 +34,10 @@ function listUnsupportedFields(resource: string, object: Json): string[] {
 
 /** Call with a validated object that is about to be stored. The user's next command prints the notices. */
 export function recordFieldNotices(state: ApiServerState, resource: string, object: Json): void {
-  for (const subject of listUnsupportedFields(resource, object)) {
-    const notice = formatLimitNotice(subject).trimEnd();
+  const notices = [
+    ...listUnsupportedFields(resource, object).map((subject) => formatLimitNotice(subject)),
+    ...(object.kind === 'Ingress' ? listAnnotationNotices(object.metadata.annotations ?? {}) : []),
+  ];
+  for (const notice of notices.map((line) => line.trimEnd()))
     if (!state.notices?.includes(notice)) state.notices = [...(state.notices ?? []), notice];
-  }
 }

@@ -204,9 +204,9 @@ export class ApiServer implements Transport, ApiServerServices {
       const { code, body, watch } = this.dispatch(this.admit(request, warnings, auditInfo));
       return watch ? { code, body, watch, warnings } : { code, body, warnings };
     } catch (error) {
-      const { status } = error instanceof ApiError ? error : internalError(errorMessage(error));
+      const { status, admissionReason } = error instanceof ApiError ? error : internalError(errorMessage(error));
       if (!(error instanceof ApiError) && this.options.onInternalError) this.options.onInternalError(error);
-      return { code: status.code, body: status, warnings };
+      return { code: status.code, body: status, warnings, ...(admissionReason && { admissionReason }) };
     }
   }
 

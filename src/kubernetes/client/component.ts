@@ -59,6 +59,10 @@ export interface ComponentContext {
    * Periods in which the cluster was suspended. They do not count toward deadlines, so compute deadlines with `afterAwakeTime`.
    */
   sleeps?: readonly SleepPeriod[];
+  /** A backoff that the component computes itself is over if it began before this time. See `isBackoffCanceled`. */
+  retriedAt?: Instant | undefined;
+  /** When the program that runs the component started. */
+  startedAt?: Instant | undefined;
   client: Client;
   /** Returns a client with a different credential, such as a kubelet's bootstrap credential before it is registered. */
   as?(credential: Credential): Client;
@@ -75,6 +79,8 @@ export interface ComponentContext {
    * key will be reconciled again.
    */
   shouldYield?(): boolean;
+  /** Whether the user is working without a task or a tutorial. */
+  isSandbox?(): boolean;
   /** The cluster's seed, for deterministic random values. */
   seed: string;
   /** Tracks recorded Events so that repeats increment a count. Without it, every call creates a new Event. */
@@ -82,6 +88,9 @@ export interface ComponentContext {
 }
 
 export const featuresOf = ({ release = baselineRelease }: ComponentContext): Release['features'] => release.features;
+
+/** Timestamps have whole seconds, so a failure in the second of the cancellation keeps its backoff. */
+export const isBackoffCanceled = (failedAt: Instant, canceledAt: Instant = 0): boolean => failedAt + 1000 <= canceledAt;
 
 /**
  * A controller, the scheduler or a kubelet. Components interact only through the API and keep no state between calls.
@@ -97,6 +106,8 @@ export interface Component {
   readonly feature?: keyof Release['features'];
   /** The backoff after consecutive failures, if it differs from the default work queue's. */
   readonly retry?: RetryBackoff;
+  /** Set if a reconcile also computes backoffs itself, and requeues its key for their end. */
+  readonly computesBackoff?: boolean;
   /** Called on start. Returns keys to reconcile in addition to the watched objects (a kubelet returns its Node). */
   start?(context: ComponentContext): Iterable<string>;
   /** Called after the component stops, to persist its last Lease renewal. */

@@ -8,6 +8,7 @@ export {
   type ComponentInstance,
   type ComponentWatch,
   featuresOf,
+  isBackoffCanceled,
   watchResource,
 } from './component.ts';
 export { ApiClient } from './client.ts';

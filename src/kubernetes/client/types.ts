@@ -1,6 +1,7 @@
 // The types shared by all API clients: requests and responses as plain values, and the Client interface for common
 // operations.
 import type { Json } from '#lib/json.ts';
+import type { AdmissionReason } from '../apimachinery/admissionReason.ts';
 import type { KubeList, KubeObject } from '../apimachinery/object.ts';
 import type { CreateBody, ObjectFor, ObjectOf, PatchBody, ResourceName } from '../apis/types.ts';
 import type { Release } from '#releases/index.ts';
@@ -47,6 +48,7 @@ export interface ApiResponse {
   warnings: readonly string[];
   /** Set for a watch request. There is no body; call `poll` to get the events. */
   watch?: WatchCursor;
+  admissionReason?: AdmissionReason;
 }
 
 export interface ClientWatchEvent {

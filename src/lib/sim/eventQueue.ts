@@ -58,6 +58,12 @@ export class EventQueue {
     this.postpone(({ process }) => process === name, until);
   }
 
+  /** Moves the matching entries that are due later to `now`. They keep their count of failures. */
+  expedite(matches: (entry: EventQueueEntry) => boolean, now: Instant): void {
+    for (const entry of this.entries) if (entry.at > now && matches(entry)) entry.at = now;
+    this.entries.sort((a, b) => a.at - b.at || a.seq - b.seq);
+  }
+
   private postpone(matches: (entry: EventQueueEntry) => boolean, until: Instant): void {
     for (const entry of this.entries) if (entry.at < until && matches(entry)) entry.at = until;
     this.entries.sort((a, b) => a.at - b.at || a.seq - b.seq);

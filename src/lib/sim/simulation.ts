@@ -45,6 +45,8 @@ export interface SimState {
   agenda: EventQueueEntry[];
   /** The periods when the hosts were asleep, in order. Absent in older save files. */
   sleeps?: SleepPeriod[];
+  /** When every pending retry was last made due. Only a grader's copy has it. */
+  retriedAt?: Instant;
 }
 
 /** The callbacks through which the composition root connects processes to the simulation. */

@@ -28,11 +28,18 @@ export const explainMissingChart = (name: string): string | undefined =>
     ? formatLimitNotice(`the chart ${name}`, 'Run "helm search hub" to list the simulated charts.')
     : undefined;
 
+/** Returns the repository of an image as users write it, without `docker.io/` and `library/`. */
+export const shortRepositoryOf = (reference: string): string =>
+  reference.replace(/(:[^/@]*)?(@.*)?$/, '').replace(/^(docker\.io\/)?(library\/)?/, '');
+
+export const formatImageNotice = (reference: string): string =>
+  formatLimitNotice(
+    `the image ${shortRepositoryOf(reference)}`,
+    'Use a common image such as nginx, httpd, redis or busybox.',
+  );
+
 export function explainMissingImage(reference: string): string | undefined {
-  const repository = reference.replace(/(:[^/@]*)?(@.*)?$/, '').replace(/^(docker\.io\/)?(library\/)?/, '');
-  return images.includes(repository)
-    ? formatLimitNotice(`the image ${repository}`, 'Use a common image such as nginx, httpd, redis or busybox.')
-    : undefined;
+  return images.includes(shortRepositoryOf(reference)) ? formatImageNotice(reference) : undefined;
 }
 
 /** Whether a hostname belongs to a real site that guides download from. */

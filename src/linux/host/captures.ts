@@ -69,6 +69,17 @@ function routeExchange(hosts: readonly HostState[], exchange: NetworkFlow, count
 export const findPacketDrop = (hosts: readonly HostState[], exchange: NetworkFlow): PacketLoss | undefined =>
   canDropPackets(hosts) ? routeExchange(hosts, { ...exchange }, 0).lost : undefined;
 
+/** Returns the whole path of an exchange, and the part of it that the packet filters allow. */
+export function findPacketPaths(
+  hosts: readonly HostState[],
+  exchange: NetworkFlow,
+): { whole: PacketPath; filtered: PacketPath } {
+  const copy = { ...exchange };
+  const filtered = routeExchange(hosts, copy, 0);
+  const client = { ip: copy.client, port: copy.port ?? 0 };
+  return { whole: filtered.lost ? computePacketPath(hosts, copy, client) : filtered, filtered };
+}
+
 /** Returns how a TCP connection between two addresses fails on the way, or undefined if its packets get through. */
 export function findConnectionFailure(
   hosts: readonly HostState[],

@@ -20,6 +20,7 @@ export {
   isCapturing,
   findConnectionFailure,
   findPacketDrop,
+  findPacketPaths,
   traceExchangesOnHost,
   drainCapture,
 } from './captures.ts';

@@ -43,11 +43,14 @@ function searchPath(shell: Shell, directories: string, name: string): string | u
 }
 
 /** The installed command at a path such as `/usr/bin/kubectl` or `/bin/ls`. */
-function programAt({ machine }: Shell, path: string): ShellCommand | undefined {
+function programAt(shell: Shell, path: string): ShellCommand | undefined {
+  const { machine } = shell;
+  const whole = shell.resolve(path);
   return (
     machine.program(path) ??
-    (/^\/(usr\/)?(local\/)?s?bin\/[^/]+$/.test(path)
-      ? machine.program(path.slice(path.lastIndexOf('/') + 1))
+    (whole === path ? undefined : machine.program(whole)) ??
+    (/^\/(usr\/)?(local\/)?s?bin\/[^/]+$/.test(whole)
+      ? machine.program(whole.slice(whole.lastIndexOf('/') + 1))
       : undefined)
   );
 }

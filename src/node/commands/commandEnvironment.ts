@@ -52,6 +52,8 @@ export interface CommandEnvironment {
    * Returns the error that a host's kubelet would report if started with these arguments; undefined if it would run.
    */
   kubeletFault(host: string, args: readonly string[]): string | undefined;
+  /** Whether the user is working without a task or a tutorial. */
+  isSandbox?(): boolean;
   /** The name of the cluster's profile. */
   profile(): string;
   network(): ClusterNetwork;

@@ -1,4 +1,5 @@
 // The containerd command as run from a shell, mainly to print its configuration.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { machineOf } from './commandEnvironment.ts';
 import { getOwn } from '#lib/json.ts';
 import { renderDefaultContainerdConfig } from '../runtime/index.ts';
@@ -11,7 +12,17 @@ const usage =
 function dumpConfig(call: CommandCall): string {
   const { files } = machineOf(call);
   const path = '/etc/containerd/config.toml';
-  return files.stat(path) ? files.read(path) : renderDefaultContainerdConfig();
+  const defaults = renderDefaultContainerdConfig();
+  const text = files.stat(path) ? files.read(path) : defaults;
+  const listKeys = (toml: string): string => toml.replace(/=.*|["' ]/g, '');
+  if (listKeys(text) !== listKeys(defaults))
+    call.err.push(
+      formatLimitNotice(
+        'merging the defaults in "containerd config dump"',
+        'It prints the file, including keys that containerd ignores. Run "crictl info" to see the settings in effect.',
+      ),
+    );
+  return text;
 }
 
 const configurations: Readonly<Record<string, (call: CommandCall) => string>> = {

@@ -1,4 +1,5 @@
 // Runs a host's program for a container process that has changed its root directory to the host's.
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { CallbackSink, type DriverWait, ShellInterpreter, TextSource } from '#linux/shell/index.ts';
 import type { HostProgramRequest, HostProgramResult } from '../containers/index.ts';
 import type { HostMachine } from './commandEnvironment.ts';
@@ -22,7 +23,10 @@ export function runForContainer(machine: HostMachine, { argv, env, cwd }: HostPr
   if (step.done) result.status = step.value;
   else {
     program.return(1);
-    result.stderr += `cka-lab: ${argv[0]} cannot wait inside a container. Run it with "ssh ${machine.hostname}" instead.\n`;
+    result.stderr += formatLimitNotice(
+      `waiting for ${argv[0]} inside a container`,
+      `Run it with "ssh ${machine.hostname}" instead.`,
+    );
   }
   machine.environment.touch(machine.hostname);
   return result;

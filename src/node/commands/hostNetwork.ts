@@ -112,6 +112,23 @@ const networkClientOf = (machine: HostMachine): NetworkClient =>
     .network()
     .from(undefined, machine.host.facts.address, machine.isNode() ? machine.host.name : undefined);
 
+/** The client for the commands that run on the host. */
+function tracedClientOf(machine: HostMachine): NetworkClient {
+  const client = networkClientOf(machine);
+  return client.traced ?? client;
+}
+
+/** Sends a connection that a host serves without the cluster network. */
+function transmitDirectly(
+  { environment }: HostMachine,
+  flow: Omit<NetworkFlow, 'outcome' | 'exchanges'>,
+  found: Connection,
+): Connection {
+  const network = environment.network();
+  const connection = transmitConnection(network.wires(), flow, found);
+  return network.tracer?.trace({ flow: { ...flow, outcome: found.outcome } }, connection) ?? connection;
+}
+
 /** Whether the destination is the host's systemd-resolved stub, which serves only local clients. */
 const isStubResolver = ({ host }: HostMachine, { address, port }: { address: string; port: number }): boolean =>
   address === nameServer && port === 53 && host.units['systemd-resolved']?.active === 'active';
@@ -178,13 +195,13 @@ function ping(machine: HostMachine, address: string, echo: IcmpEcho | undefined)
   const isOwnLink = linksOf(machine.host).some(({ inet }) => inet?.startsWith(`${address}/`));
   const targetHost = machine.environment.hosts().find(({ facts }) => facts.address === address);
   if (!isOwnLink && !targetHost)
-    return networkClientOf(machine).respondsToPing(address, machine.now(), echo)
+    return tracedClientOf(machine).respondsToPing(address, machine.now(), echo)
       ? { outcome: 'answer', ttl: replyTtlFor(machine, address) }
       : { outcome: 'silence' };
   const isUp = isOwnLink || targetHost?.awayUntil === undefined;
   const found: Connection = isUp ? { outcome: 'open', ip: address, port: 0, listener: {} } : { outcome: 'unreachable' };
-  const { outcome } = transmitConnection(
-    machine.environment.network().wires(),
+  const { outcome } = transmitDirectly(
+    machine,
     { ...describeConnection(machine, address, 0), protocol: 'ICMP', ...(echo ? { echo } : {}) },
     found,
   );
@@ -237,12 +254,8 @@ export function createHostNetworkEnvironment(machine: HostMachine): NetworkEnvir
       const found = connectDirectly(call, machine, to);
       return toConnectResult(
         found
-          ? transmitConnection(
-              environment.network().wires(),
-              { ...describeConnection(machine, ip, port), protocol },
-              found,
-            )
-          : networkClientOf(machine).connect(ip, port, environment.now(), protocol, nextConnectionSequence(machine)),
+          ? transmitDirectly(machine, { ...describeConnection(machine, ip, port), protocol }, found)
+          : tracedClientOf(machine).connect(ip, port, environment.now(), protocol, nextConnectionSequence(machine)),
       );
     },
   };

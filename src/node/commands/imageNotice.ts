@@ -1,14 +1,23 @@
 // Adds the `cka-lab:` notice to a runtime client that fails to pull a real image.
-import { explainMissingImage } from '#lib/unsimulated/index.ts';
-import type { ShellCommand } from '#linux/shell/index.ts';
-import { lookUpImage } from '../containers/index.ts';
+import { deriveCall, CallbackSink, type ShellCommand } from '#linux/shell/index.ts';
+import { parseImageReference } from '#lib/formats/imageReference.ts';
+import { findImageNotice } from '../containers/index.ts';
+import { machineOf } from './commandEnvironment.ts';
 
 export const withImageNotice = (command: ShellCommand): ShellCommand =>
   function* (call) {
-    const status = yield* command(call);
-    if (status === 0 || !call.args.some((arg) => arg === 'pull' || arg === 'run')) return status;
-    const image = call.args.find((arg) => explainMissingImage(arg) && 'error' in lookUpImage(arg));
-    const notice = image && explainMissingImage(image);
+    if (!call.args.some((arg) => arg === 'pull' || arg === 'run')) return yield* command(call);
+    let errors = '';
+    const err = new CallbackSink((text) => {
+      errors += text;
+      call.err.push(text);
+    });
+    const status = yield* command(deriveCall(call, { err }));
+    if (status === 0) return status;
+    // Almost any word is a valid image name, so the image is the argument whose full name is in the error.
+    const isSandbox = machineOf(call).environment.isSandbox?.();
+    const isInError = (arg: string): boolean => errors.includes(parseImageReference(arg)?.name ?? arg);
+    const notice = call.args.map((arg) => findImageNotice(arg, isSandbox && isInError(arg))).find(Boolean);
     if (notice) call.err.push(notice);
     return status;
   };

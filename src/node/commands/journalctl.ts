@@ -99,6 +99,7 @@ function parseArgs(args: readonly string[]): JournalctlArgs {
     if (!/^-./.test(arg)) {
       const [, field, wanted = ''] = /^([A-Z_][A-Z\d_]*)=(.*)$/s.exec(arg) ?? [];
       if (field) match(field, wanted);
+      else if (/^\/(usr\/)?(local\/)?s?bin\/[^/]+$/.test(arg)) match('_COMM', arg.replace(/^.*\//, ''));
       else parsedArgs.fault = `Failed to add match '${arg}': Invalid argument`;
       continue;
     }

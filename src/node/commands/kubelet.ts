@@ -4,15 +4,10 @@ import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
 import { machineOf } from './commandEnvironment.ts';
-import { installedVersionOf } from '#linux/host/index.ts';
-
-const help = `The kubelet is the primary "node agent" that runs on each
-node. It can register the node with the apiserver using one of: the hostname; a flag to
-override the hostname; or specific logic for a cloud provider.
-
-Usage:
-  kubelet [flags]
-`;
+import { installedReleaseOf, installedVersionOf } from '#linux/host/index.ts';
+import { formatComponentHelp, isHelpRequest } from '#lib/settings/help.ts';
+import { kubeletFlagNames } from '#lib/settings/kubeletFlags.ts';
+import { listFlags } from '#releases/commandLine.ts';
 
 // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
 export const kubelet: ShellCommand = function* (call) {
@@ -27,8 +22,9 @@ export const kubelet: ShellCommand = function* (call) {
     out.push(`Kubernetes ${installedVersionOf(machine.host, 'kubelet')}\n`);
     return 0;
   }
-  if (args.includes('--help') || args.includes('-h')) {
-    out.push(help);
+  if (isHelpRequest(args)) {
+    const flags = listFlags(installedReleaseOf(machine.host, 'kubelet'), 'kubelet', kubeletFlagNames);
+    out.push(`${formatComponentHelp('kubelet', flags)}\n`);
     return 0;
   }
   const startupError = machine.environment.kubeletFault(machine.hostname, args);

@@ -127,7 +127,7 @@ function* generate(call: CommandCall, options: ToolOptions): ShellProgram<number
     options.value('N') ??
     (yield* prompt(call, 'Enter passphrase (empty for no passphrase): ')) +
       (yield* prompt(call, 'Enter same passphrase again: '));
-  if (passphrase !== '') err.push(formatLimitNotice('A passphrase', 'The key is saved without one.'));
+  if (passphrase !== '') err.push(formatLimitNotice('a passphrase', 'The key is saved without one.'));
   const comment = options.value('C') ?? `${user}@${hostname}`;
   const key = generateKey(type, digestOf(Buffer.from(`${hostname} ${file} ${shell.machine.now()}`)));
   try {

@@ -66,6 +66,9 @@ const unitMillis: Readonly<Record<string, number>> = {
   day,
   w: 7 * day,
   week: 7 * day,
+  month: 30.4375 * day,
+  y: 365.25 * day,
+  year: 365.25 * day,
 };
 
 /** Parses a duration such as `10min` or `1 hour 5 s` into milliseconds. Returns undefined if it is invalid. */

@@ -36,6 +36,7 @@ export {
   type RegistryImage,
   getPullAuthError,
   registryHostOf,
+  findImageNotice,
 } from './registry.ts';
 
 export const isStartFailure = (started: ContainerProgram | StartFailure): started is StartFailure =>

@@ -38,7 +38,7 @@ const evaluate = ({ out, err }: CommandCall, line: string): boolean =>
     .every((statement) => {
       const result = results.find(([pattern]) => pattern.test(statement))?.[1];
       if (result === undefined)
-        err.push(formatLimitNotice('This mongosh command', 'Use the ping command or "show dbs".'));
+        err.push(formatLimitNotice('this mongosh command', 'Use the ping command or "show dbs".'));
       else out.push(`${result}\n`);
       return result !== undefined;
     });

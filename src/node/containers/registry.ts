@@ -1,5 +1,7 @@
 // The simulated image registries that the nodes can pull from: their repositories, tags and sizes.
 import { textBefore } from '#lib/strings.ts';
+import { editDistance } from '#lib/formats/editDistance.ts';
+import { explainMissingImage, formatImageNotice, shortRepositoryOf } from '#lib/unsimulated/index.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { seededBytes as chance } from '#lib/sim/index.ts';
 import { type Image, type ImageRepository, unknownImage } from './images/image.ts';
@@ -193,4 +195,27 @@ export function lookUpImage(text: string): RegistryImage | { name: string; error
     bytes,
     pullTime: [Math.round(milliseconds * 0.8), Math.round(milliseconds * 1.2)],
   };
+}
+
+/** A near miss has one typing error, or two in a long name, or extra digits or repeated letters at its end. */
+function isNearMiss(typed: string, name: string): boolean {
+  if (typed.startsWith(name) && new RegExp(`^(\\d+|${name.at(-1)}+)$`).test(typed.slice(name.length))) return true;
+  const distance = Math.abs(typed.length - name.length) > 2 ? Number.POSITIVE_INFINITY : editDistance(typed, name);
+  const hasSameLetters = [...typed].sort().join('') === [...name].sort().join('');
+  return distance <= (hasSameLetters || name.length >= 12 ? 2 : 1);
+}
+
+/**
+ * Returns the notice if a limit of the lab is why an image cannot be pulled. The lab is offline, so in the sandbox any
+ * repository may exist, unless it is a near miss of a simulated one. In a task, an unknown name may be the planted fault.
+ */
+export function findImageNotice(text: string, isSandbox = false): string | undefined {
+  const repository = parseImageReference(text)?.repository;
+  if (repository === undefined || !('error' in lookUpImage(text))) return undefined;
+  const notice = explainMissingImage(text);
+  if (notice || !isSandbox) return notice;
+  if (findRepository(repository) || textBefore(repository, '/') in privateRegistries) return undefined;
+  const typed = shortRepositoryOf(repository);
+  const isTypo = [...getCatalog().keys()].some((name) => isNearMiss(typed, shortRepositoryOf(name)));
+  return isTypo ? undefined : formatImageNotice(text);
 }

@@ -171,7 +171,8 @@ export function execProblem(image: Image, name: string, files: ContainerFiles, d
   const problem = (reason: string): string => `exec: "${name}": ${reason}`;
   if (found?.directory) return problem('is a directory');
   if (found) return files.allows(path, 'x') ? undefined : problem('permission denied');
-  if (hasProgram(image, name, (other) => files.peek(other)?.text)) return undefined;
+  const names = name.includes('/') ? [name, path] : [name];
+  if (names.some((each) => hasProgram(image, each, (other) => files.peek(other)?.text))) return undefined;
   return problem(name.includes('/') ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH');
 }
 
@@ -196,7 +197,8 @@ export function resolveLaunch(
   // The memory limit is too low even for the runtime's init process.
   if (start.memoryLimit !== undefined && start.memoryLimit < minMemoryBytes)
     return { startError: `${runcFailurePrefix}container init was OOM-killed (memory limit too low?)` };
-  const own = findImageProgram(image, name);
+  const path = name.includes('/') ? resolveShellPath(start.directory ?? '/', name) : name;
+  const own = findImageProgram(image, name) ?? findImageProgram(image, path);
   if (own)
     return {
       start: withFields(start, { argv }),

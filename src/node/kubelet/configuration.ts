@@ -1,60 +1,9 @@
-// Loads and validates the kubelet's configuration at startup (upstream: pkg/kubelet/kubeletconfig, cmd/kubelet/app).
-import type { Json } from '#lib/json.ts';
+// Loads the kubelet's configuration at startup, and checks its resource settings (upstream: pkg/kubelet/kubeletconfig, cmd/kubelet/app).
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { decodeConfig } from '#kubernetes/componentconfig/decode.ts';
 import { ConfigFileError, parseWith, readRequired, tryLoad, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 import { type KubeletConfig, type KubeletFlags, parsePairs } from './settings.ts';
-
-interface Range {
-  field: string;
-  flag: string;
-  least: number;
-  most?: number;
-  text: string;
-}
-
-const between = (field: string, flag: string, least: number, most: number): Range => ({
-  field,
-  flag,
-  least,
-  most,
-  text: `must be between ${least} and ${most}, inclusive`,
-});
-const notNegative = (field: string, flag: string): Range => ({
-  field,
-  flag,
-  least: 0,
-  text: 'must not be a negative number',
-});
-
-/** In validation order. */
-const ranges: readonly Range[] = [
-  notNegative('eventBurst', 'event-burst'),
-  between('healthzPort', 'healthz-port', 1, 65_535),
-  between('imageGCHighThresholdPercent', 'image-gc-high-threshold', 0, 100),
-  between('imageGCLowThresholdPercent', 'image-gc-low-threshold', 0, 100),
-  notNegative('kubeAPIBurst', 'kube-api-burst'),
-  notNegative('maxPods', 'max-pods'),
-  between('oomScoreAdj', 'oom-score-adj', -1000, 1000),
-  notNegative('podsPerCore', 'pods-per-core'),
-  between('port', 'port', 1, 65_535),
-  between('readOnlyPort', 'read-only-port', 0, 65_535),
-  notNegative('registryBurst', 'registry-burst'),
-];
-
-function validateRanges(config: Json): string | undefined {
-  // Zero means the default.
-  const wrong = ranges.filter(
-    ({ field, least, most = Number.POSITIVE_INFINITY }) =>
-      config[field] && (config[field] < least || config[field] > most),
-  );
-  const texts = wrong.map(
-    ({ field, flag, text }) => `invalid configuration: ${field} (--${flag}) ${config[field]} ${text}`,
-  );
-  if (texts.length === 0) return undefined;
-  return `failed to validate kubelet configuration, error: ${texts.length > 1 ? `[${texts.join(', ')}]` : texts[0]}, path: &TypeMeta{Kind:,APIVersion:,}`;
-}
 
 /** Returns the configuration, or the error that the kubelet logs before it exits. */
 export function loadKubeletConfig(
@@ -74,8 +23,7 @@ export function loadKubeletConfig(
     return {
       message: `failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error ${error}`,
     };
-  const fault = validateRanges(config);
-  return fault === undefined ? { config } : { message: fault };
+  return { config };
 }
 
 const reservable = ['cpu', 'memory', 'ephemeral-storage', 'pid'];

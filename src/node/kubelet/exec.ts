@@ -98,8 +98,8 @@ export function execIn(
   const program = predictProgram(sync, container, run);
   const kernel = getKernelInfo(host, now, createUsageLookup(sync));
   const start = buildProgramStart(sync, container, run);
-  const network =
-    start.network && since?.until !== undefined ? { network: replayNetwork(start.network, since.until) } : {};
+  const traced = start.network?.traced ?? start.network;
+  const network = traced && { network: since?.until === undefined ? traced : replayNetwork(traced, since.until) };
   const runOnHost = hostRunnerOf(sync, since?.until);
   const result = execInContainer({ ...start, ...network, kernel, runOnHost }, program, {
     argv: command,

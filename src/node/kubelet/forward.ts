@@ -4,6 +4,7 @@ import { createApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ContainerResponse, ContainerRequest } from '../containers/index.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { findPodListener, findHostListener } from './listeners.ts';
+import { findPodRecord } from './staticPods.ts';
 import type { KubeletContext } from './podSyncContext.ts';
 
 function findListener(host: HostState, pod: Pod, port: number, context: KubeletContext) {
@@ -71,7 +72,7 @@ export function forwardToPodPort(
   context: KubeletContext,
 ): string {
   const found = findListener(host, pod, port, context);
-  const sandbox = host.pods[pod.metadata.uid]?.sandbox?.id ?? '';
+  const sandbox = findPodRecord(host, pod)?.sandbox?.id ?? '';
   if (!found) {
     const space = `/var/run/netns/cni-${(pod.metadata.uid).replace(/^(.{8}-.{4}-.{4}-.{4}-.{12}).*/, '$1')}`;
     const dial = (version: 4 | 6, address: string): string =>

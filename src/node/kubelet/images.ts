@@ -1,8 +1,7 @@
 // Ensures that container images are present: uses a local copy, pulls the image, or reports a pull error.
-import { explainMissingImage } from '#lib/unsimulated/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
-import { lookUpImage, type RegistryImage, getPullAuthError } from '../containers/index.ts';
+import { findImageNotice, lookUpImage, type RegistryImage, getPullAuthError } from '../containers/index.ts';
 import { type ContainerSlot, kubeletReleaseOf } from '#linux/host/index.ts';
 import { registryCredentialsFor, reportMissingPullSecrets } from './pullSecrets.ts';
 import { resolveImageFromHost } from './registryConnection.ts';
@@ -109,7 +108,7 @@ function reportPullFailure(sync: PodSyncContext, container: Container, slot: Con
     container,
   });
   recordPodEvent(sync, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImagePull', container });
-  const notice = 'error' in lookUpImage(container.image!) && explainMissingImage(container.image!);
+  const notice = findImageNotice(container.image!, sync.context.isSandbox?.());
   if (notice) recordPodEvent(sync, { type: 'Warning', reason: 'NotSimulated', message: notice.trimEnd(), container });
   if (kubeletReleaseOf(sync.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(sync);
   return false;

@@ -17,6 +17,7 @@ import {
 } from './podSyncContext.ts';
 import { lacksServingCertificate, readServingCertificate } from './servingCertificate.ts';
 import { isKubeletOnNodeAddress } from './settings.ts';
+import { findPodRecord } from './staticPods.ts';
 import { updateTask } from '../runtime/task.ts';
 
 /** The IDs of the runs being evaluated. Prevents recursion when a program's network call leads back to itself. */
@@ -79,6 +80,12 @@ function listenerOf(sync: PodSyncContext, port: number, at: number, isLoopback =
   return undefined;
 }
 
+function findSyncContext(host: HostState, pod: Pod, context: KubeletContext): PodSyncContext | undefined {
+  const record = findPodRecord(host, pod);
+  const source = record?.manifest ? podForRecord(host, record, context) : pod;
+  return record && source && createPodSyncContext(host, source, record, context);
+}
+
 export function findPodListener(
   host: HostState,
   pod: Pod,
@@ -86,9 +93,8 @@ export function findPodListener(
   at: number,
   context: KubeletContext,
 ): PortListener | undefined {
-  const record = host.pods[pod.metadata.uid];
-  if (!record) return undefined;
-  const sync = createPodSyncContext(host, pod, record, context);
+  const sync = findSyncContext(host, pod, context);
+  if (!sync) return undefined;
   // Hollow nodes run no programs, so every declared container port counts as listening.
   if (host.runtime === 'hollow')
     return allContainers(pod.spec).some(({ ports = [] }) => ports.some((each) => each.containerPort === port))
@@ -99,8 +105,8 @@ export function findPodListener(
 
 /** The ports on which the containers of a Pod are listening. */
 export function listPodPorts(host: HostState, pod: Pod, context: KubeletContext): number[] {
-  const record = host.pods[pod.metadata.uid];
-  const programs = record ? runningPrograms(createPodSyncContext(host, pod, record, context)) : [];
+  const sync = findSyncContext(host, pod, context);
+  const programs = sync ? runningPrograms(sync) : [];
   return programs.flatMap(({ program }) => program.ports.map(({ port }) => port));
 }
 

@@ -62,6 +62,7 @@ export function buildProgramStart(
   let procPaths: readonly string[] | undefined;
   const mounts = mountPoints(sync, container, run);
   const own = kubeletFiles(sync);
+  const network = context.network?.(pod, record.sandbox?.ip ?? '', nodeNameOf(host));
   return {
     image: run.image,
     argv: run.argv,
@@ -88,7 +89,8 @@ export function buildProgramStart(
     user: containerUserOf(spec, container),
     lowestPort: lowestBindablePort(spec, container),
     readOnly: container.securityContext?.readOnlyRootFilesystem === true,
-    ...(context.network ? { network: context.network(pod, record.sandbox?.ip ?? '', nodeNameOf(host)) } : {}),
+    // A container with stdin runs the user's own commands, as in `kubectl run -i`.
+    ...(network ? { network: (container.stdin && network.traced) || network } : {}),
     ...(container.workingDir ? { directory: container.workingDir } : {}),
     ...(container.stdin ? { stdin: true } : {}),
     ...(container.tty ? { tty: true } : {}),

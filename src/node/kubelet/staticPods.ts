@@ -7,6 +7,7 @@ import {
   exists,
   fileAt,
   followLinks,
+  type HostPod,
   type HostState,
   isDirectory,
   listDirectory,
@@ -107,6 +108,10 @@ export function logInvalidManifests(host: HostState, now: Instant): RequeueAt {
 }
 
 export const isMirror = (pod: Pod): boolean => pod.metadata.annotations?.[mirrorAnnotation] !== undefined;
+
+/** The host's record of a Pod from the API. A static Pod has another UID than its mirror Pod, which names it. */
+export const findPodRecord = (host: HostState, { metadata }: Pod): HostPod | undefined =>
+  host.pods[metadata.annotations?.[mirrorAnnotation] ?? metadata.uid];
 
 /**
  * Returns the mirror Pod, or undefined if the API server is unreachable or rejects it. The static Pod runs either way.

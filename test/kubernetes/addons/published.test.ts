@@ -128,7 +128,7 @@ it('fails for a release that is not simulated and for a defunct host', async () 
   ).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.99.0/manifests/calico.yaml
     error: unable to read URL "https://raw.githubusercontent.com/projectcalico/calico/v3.99.0/manifests/calico.yaml", server reported 404 Not Found, status code=404
-    cka-lab: this URL is not simulated. This is a limit of the lab. For projectcalico/calico v3.32.1 and earlier, the lab serves manifests/calico.yaml, manifests/operator-crds.yaml, manifests/tigera-operator.yaml, manifests/custom-resources.yaml.
+    cka-lab: this URL is not simulated. This is a limit of the lab. For projectcalico/calico v3.32.1, the lab serves manifests/calico.yaml, manifests/operator-crds.yaml, manifests/tigera-operator.yaml, manifests/custom-resources.yaml.
     candidate@base:~$ kubectl apply -f "https://cloud.weave.works/k8s/net?k8s-version=1.36"
     Unable to connect to the server: dial tcp: lookup cloud.weave.works on 127.0.0.53:53: no such host
     "
@@ -144,5 +144,8 @@ it.each([
   'https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.3.0/experimental-install.yaml',
 ])('the API server accepts every object at %s', async (address) => {
   const line = `kubectl apply --server-side --force-conflicts -f ${address} 2>&1 | grep -v serverside-applied`;
-  expect(await driver.type(line)).toBe(`candidate@base:~$ ${line}\n`);
+  const notice = address.includes('experimental')
+    ? 'cka-lab: the experimental channel of Gateway API is not simulated. This is a limit of the lab. The file has only the kinds and fields of the standard channel.\n'
+    : '';
+  expect(await driver.type(line)).toBe(`candidate@base:~$ ${line}\n${notice}`);
 });

@@ -26,7 +26,7 @@ test('each image has the package manager of its distribution', async () => {
 
 test('a program that is installed in a container but not simulated says so', async () => {
   expect(await type("kubectl exec cache -- sh -c 'apt-get install -y git >/dev/null; git status; echo $?'")).toBe(
-    'cka-lab: git is installed, but not simulated in this image.\n1\n',
+    'cka-lab: git in this image is not simulated. This is a limit of the lab.\n1\n',
   );
 });
 

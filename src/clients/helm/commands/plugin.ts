@@ -13,7 +13,10 @@ const install: HelmCommand = {
   path: 'plugin install',
   takes: exactly(1),
   run({ args: [source = ''], environment }) {
-    if (isKnownSite(source.split('/')[2] ?? '')) environment.noteLimit?.(formatLimitNotice('installing a Helm plugin'));
+    if (isKnownSite(source.split('/')[2] ?? ''))
+      environment.noteLimit?.(
+        formatLimitNotice('installing a Helm plugin', 'Run "helm --help" to list the built-in commands.'),
+      );
     throw new Error(
       `cannot get information about plugin source ${JSON.stringify(source)} (if it's a local directory, does it exist?), last error was: Cannot detect VCS`,
     );

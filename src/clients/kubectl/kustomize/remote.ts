@@ -76,7 +76,8 @@ export function cloneRepository<Environment extends KubectlEnvironment>(
     }
     return downloaded.get(path);
   };
-  if (host !== 'github.com' && isKnownSite(host)) environment.noteLimit?.(formatLimitNotice(`cloning from ${host}`));
+  if (host !== 'github.com' && isKnownSite(host))
+    environment.noteLimit?.(formatLimitNotice(`cloning from ${host}`, 'Use a local directory.'));
   if (host !== 'github.com' || read(`${directory}/kustomization.yaml`.replace(/^\//, '')) === undefined) {
     const url = `https://${host}/${repository}`;
     throw new CommandError(

@@ -41,7 +41,7 @@ export const nginxGatewayFabric: ChartSource = {
   name: 'nginx-gateway-fabric',
   description: 'NGINX Gateway Fabric',
   versions: ['2.7.2 2.7.2', '2.6.0 2.6.0', '2.4.0 2.4.0', '2.0.0 2.0.0'],
-  values: { nginx: { replicas: 1, service: { type: 'LoadBalancer' } } },
+  values: { nginx: { replicas: 1, service: { type: 'LoadBalancer', externalTrafficPolicy: 'Local', nodePorts: [] } } },
   edits: {
     Deployment: (text) => text.replace(/^ {2}name: .*$/m, '  name: {{ include "nginx-gateway-fabric.fullname" . }}'),
     NginxProxy: (text) =>
@@ -49,8 +49,15 @@ export const nginxGatewayFabric: ChartSource = {
         .replace('replicas: 1', 'replicas: {{ .Values.nginx.replicas }}')
         .replace('type: LoadBalancer', 'type: {{ .Values.nginx.service.type }}')
         .replace(
-          /^ +externalTrafficPolicy: .*$/m,
-          '{{- if ne .Values.nginx.service.type "ClusterIP" }}\n$&\n{{- end }}',
+          /^( +)externalTrafficPolicy: .*$/m,
+          [
+            '{{- if ne .Values.nginx.service.type "ClusterIP" }}',
+            '$1externalTrafficPolicy: {{ .Values.nginx.service.externalTrafficPolicy }}',
+            '{{- end }}',
+            '{{- with .Values.nginx.service.nodePorts }}',
+            '$1nodePorts: {{ toJson . }}',
+            '{{- end }}',
+          ].join('\n'),
         ),
   },
   manifest: (version) => [...nginxGatewayDefinitions(), ...nginxGateway({ version })],

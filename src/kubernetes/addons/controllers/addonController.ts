@@ -18,6 +18,8 @@ export interface AddonController {
   optionalWatches?: readonly string[];
   /** Components in other Pods that this controller communicates with. */
   notifies?: readonly string[];
+  /** As in `Component`. */
+  computesBackoff?: boolean;
   /** Returns the client of an instance that does not use its Pod's ServiceAccount. */
   connect?(instance: ComponentInstance, context: ComponentContext): Client | undefined;
   /** Reconciles on behalf of one running instance. */
@@ -70,7 +72,7 @@ function syncInstance(instance: ComponentInstance, controller: AddonController, 
 }
 
 export function createAddonComponent(controller: AddonController): Component {
-  const { name, watches, optionalWatches = [], notifies = [] } = controller;
+  const { name, watches, optionalWatches = [], notifies = [], computesBackoff = false } = controller;
   const isOwn = ({ metadata }: KubeObject, { instances }: ComponentContext): boolean =>
     [name, ...notifies].some((each) => instances?.(each, metadata).length);
   return {
@@ -78,6 +80,7 @@ export function createAddonComponent(controller: AddonController): Component {
     credential: { kind: 'none' },
     // The backoff of client-go reflectors.
     retry: { base: 800, longest: 30_000 },
+    computesBackoff,
     watches: [
       ...[...Object.keys(watches), ...optionalWatches].map((resource) => ({ resource, keys: () => [resyncKey] })),
       // A restarted controller has lost its in-memory state, so changes to its Pod trigger a resync.

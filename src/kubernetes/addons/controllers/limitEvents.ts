@@ -1,4 +1,5 @@
 // Lets a controller report, as an Event, that an object asks for something that the lab does not simulate.
+import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { type ComponentContext, type ComponentInstance, recordEvent } from '../../client/index.ts';
 
@@ -29,4 +30,13 @@ export function reportLimits(
     });
     return key;
   });
+}
+
+/**
+ * Returns the notices that still apply to an object, which its Events do not show. A controller keeps the result of
+ * `reportLimits` as its memory, or in the field `limits` of it.
+ */
+export function listReportedLimits(memory: Json, { metadata: { uid } }: KubeObject): string[] {
+  const keys: readonly string[] = Array.isArray(memory) ? memory : (memory?.limits ?? []);
+  return keys.flatMap((key) => (String(key).startsWith(`${uid} `) ? [key.slice(`${uid} `.length)] : []));
 }

@@ -66,24 +66,31 @@ interface TypedResources {
 const quantity = (amounts: Amounts | undefined, name: string): Quantity | undefined =>
   amounts?.[name] === undefined ? undefined : parseQuantity(amounts[name]);
 
-/** Returns the messages for all violations of one limit, in upstream's order: minimum, maximum, ratio. */
-function violations(limit: LimitRangeItem, typedResources: TypedResources): string[] {
-  const out: string[] = [];
-  for (const name of Object.keys(limit.min ?? {}).sort()) out.push(...belowMinimum(limit, typedResources, name));
-  for (const name of Object.keys(limit.max ?? {}).sort()) {
-    const bound = parseQuantity(limit.max![name]!);
-    const [requested, limitValue] = [quantity(typedResources.requests, name), quantity(typedResources.limits, name)];
-    const head = `maximum ${name} usage per ${limit.type} is ${canonicalizeQuantity(limit.max![name]!)}`;
-    const hasLimits = limit.type !== 'PersistentVolumeClaim';
-    if (hasLimits && !limitValue) out.push(`${head}. No limit is specified`);
-    else if (hasLimits && limitValue && limitValue.compare(bound) > 0)
-      out.push(`${head}, but limit is ${canonicalizeQuantity(typedResources.limits[name] as string)}`);
-    else if (requested && requested.compare(bound) > 0)
-      out.push(`${head}, but request is ${canonicalizeQuantity(typedResources.requests[name] as string)}`);
-  }
-  for (const name of Object.keys(limit.maxLimitRequestRatio ?? {}).sort())
-    out.push(...aboveRatio(limit, typedResources, name));
-  return out;
+/** Returns all violations of one limit, in upstream's order: minimum, maximum, ratio. */
+const violations = (limit: LimitRangeItem, typedResources: TypedResources): { resource: string; message: string }[] =>
+  (
+    [
+      [limit.min, belowMinimum],
+      [limit.max, aboveMaximum],
+      [limit.maxLimitRequestRatio, aboveRatio],
+    ] as const
+  ).flatMap(([bounds, check]) =>
+    Object.keys(bounds ?? {})
+      .sort()
+      .flatMap((resource) => check(limit, typedResources, resource).map((message) => ({ resource, message }))),
+  );
+
+function aboveMaximum(limit: LimitRangeItem, typedResources: TypedResources, name: string): string[] {
+  const bound = parseQuantity(limit.max![name]!);
+  const [requested, limitValue] = [quantity(typedResources.requests, name), quantity(typedResources.limits, name)];
+  const head = `maximum ${name} usage per ${limit.type} is ${canonicalizeQuantity(limit.max![name]!)}`;
+  const hasLimits = limit.type !== 'PersistentVolumeClaim';
+  if (hasLimits && !limitValue) return [`${head}. No limit is specified`];
+  if (hasLimits && limitValue && limitValue.compare(bound) > 0)
+    return [`${head}, but limit is ${canonicalizeQuantity(typedResources.limits[name] as string)}`];
+  return requested && requested.compare(bound) > 0
+    ? [`${head}, but request is ${canonicalizeQuantity(typedResources.requests[name] as string)}`]
+    : [];
 }
 
 function belowMinimum(limit: LimitRangeItem, typedResources: TypedResources, name: string): string[] {
@@ -152,11 +159,19 @@ export const limitRanger: AdmissionPlugin = {
   validate(request) {
     if (!applies(request)) return;
     const resourceSets = collectTypedResources(request);
-    const broken = limitsOf(request).flatMap((limit) =>
-      resourceSets
-        .filter((typedResources) => typedResources.type === limit.type)
-        .flatMap((typedResources) => violations(limit, typedResources)),
-    );
-    if (broken.length > 0) throw forbidden(request.resource, request.name, joinErrorMessages(broken));
+    const broken = createAdmissionReader(request)
+      .list('limitranges', request.namespace)
+      .flatMap(({ metadata: { name }, spec }) =>
+        (spec.limits ?? []).flatMap((limit) =>
+          resourceSets
+            .filter((typedResources) => typedResources.type === limit.type)
+            .flatMap((typedResources) => violations(limit, typedResources))
+            .map((violation) => ({ ...violation, name, limitType: limit.type })),
+        ),
+      );
+    const [first] = broken;
+    if (!first) return;
+    const message = joinErrorMessages(broken.map((each) => each.message));
+    throw forbidden(request.resource, request.name, message).because({ type: 'limitRange', ...first });
   },
 };

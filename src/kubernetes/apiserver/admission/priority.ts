@@ -12,7 +12,12 @@ function resolvePriorityClass(request: AdmissionRequest<Pod>): PriorityClass | u
       .sort((a, b) => (a.value ?? 0) - (b.value ?? 0))[0];
   }
   const found = createAdmissionReader(request).find('priorityclasses.scheduling.k8s.io', name);
-  if (!found) throw forbidden(request.resource, request.name, `no PriorityClass with name ${name} was found`);
+  if (!found)
+    throw forbidden(request.resource, request.name, `no PriorityClass with name ${name} was found`).because({
+      type: 'missingReference',
+      kind: 'PriorityClass',
+      name,
+    });
   return found;
 }
 

@@ -58,7 +58,12 @@ function checkQuota(request: AdmissionRequest, quota: ResourceQuota, delta: Quot
       .filter((name) => resourceForQuotaName(name) === 'pods')
       .sort();
     const missing = formatMissingResources(request.object, counted);
-    if (missing) throw refuse(`failed quota: ${quota.metadata.name}: must specify ${missing}`);
+    if (missing)
+      throw refuse(`failed quota: ${quota.metadata.name}: must specify ${missing}`).because({
+        type: 'quota',
+        name: quota.metadata.name,
+        resources: counted.filter((name) => formatMissingResources(request.object, [name])),
+      });
   }
   if (names.length === 0) return undefined;
   const unknown = names.filter((name) => hard[name] === undefined);
@@ -68,10 +73,16 @@ function checkQuota(request: AdmissionRequest, quota: ResourceQuota, delta: Quot
   const limit = (name: string): Quantity => parseQuantity(hard[name] as string);
   const requested = (name: string): Quantity => delta[name] as Quantity;
   const exceeded = names.filter((name) => used(name).add(requested(name)).compare(limit(name)) > 0);
-  if (exceeded.length > 0)
+  if (exceeded.length > 0) {
+    const amounts = {
+      requested: pairs(exceeded, requested),
+      used: pairs(exceeded, used),
+      limited: pairs(exceeded, limit),
+    };
     throw refuse(
-      `exceeded quota: ${quota.metadata.name}, requested: ${pairs(exceeded, requested)}, used: ${pairs(exceeded, used)}, limited: ${pairs(exceeded, limit)}`,
-    );
+      `exceeded quota: ${quota.metadata.name}, requested: ${amounts.requested}, used: ${amounts.used}, limited: ${amounts.limited}`,
+    ).because({ type: 'quota', name: quota.metadata.name, resources: exceeded, amounts });
+  }
   const draft = deepCopy(quota);
   draft.status!.used = {
     ...draft.status!.used,

@@ -9,7 +9,12 @@ function resolveRuntimeClass(request: AdmissionRequest<Pod>): RuntimeClass | und
   const requested = object?.spec?.runtimeClassName;
   if (operation !== 'CREATE' || subresource || !requested) return undefined;
   const found = createAdmissionReader(request).find('runtimeclasses.node.k8s.io', requested);
-  if (!found) throw forbidden(resource, name, `pod rejected: RuntimeClass ${JSON.stringify(requested)} not found`);
+  if (!found)
+    throw forbidden(resource, name, `pod rejected: RuntimeClass ${JSON.stringify(requested)} not found`).because({
+      type: 'missingReference',
+      kind: 'RuntimeClass',
+      name: requested,
+    });
   return found;
 }
 

@@ -55,7 +55,7 @@ export const serviceAccount: AdmissionPlugin = {
         request.resource,
         request.name,
         `error looking up service account ${request.namespace}/${pod.spec.serviceAccountName}: serviceaccount ${JSON.stringify(pod.spec.serviceAccountName)} not found`,
-      );
+      ).because({ type: 'missingReference', kind: 'ServiceAccount', name: pod.spec.serviceAccountName });
     if (!pod.spec.imagePullSecrets?.length && account.imagePullSecrets?.length)
       pod.spec.imagePullSecrets = structuredClone(account.imagePullSecrets);
     if (pod.spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true) mountToken(request, pod);

@@ -1,8 +1,8 @@
 // Exponential backoff for deleting failed DaemonSet Pods, since a kubelet may reject every replacement. The first
 // failed Pod is deleted immediately.
 import { parseTime } from '#lib/json.ts';
-import type { DaemonSet } from '../../apis/types.ts';
-import type { ComponentContext } from '../../client/index.ts';
+import type { DaemonSet, Pod } from '../../apis/types.ts';
+import { type ComponentContext, isBackoffCanceled } from '../../client/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 
 const initialBackoffMs = 1_000;
@@ -10,9 +10,16 @@ const maxBackoffMs = 900_000;
 
 /**
  * Returns the time until which a failed Pod is kept on a node. The backoff state is derived from earlier
- * FailedDaemonPod Events.
+ * FailedDaemonPod Events. Upstream keeps it in memory, so it does not outlast a restart.
  */
-export function getFailedPodBackoffEnd({ metadata }: DaemonSet, node: string, { client }: ComponentContext): Instant {
+export function getFailedPodBackoffEnd(
+  { metadata }: DaemonSet,
+  pod: Pod,
+  node: string,
+  context: ComponentContext,
+): Instant {
+  const { client, startedAt = 0, retriedAt = 0 } = context;
+  if (isBackoffCanceled(parseTime(pod.metadata.creationTimestamp), Math.max(startedAt, retriedAt))) return 0;
   const events = client
     .list('events', { namespace: metadata.namespace })
     .filter(({ reason, involvedObject, message }) => {

@@ -40,6 +40,7 @@ const daemonSets: OwnerKind<'daemonsets.apps'> = {
 export const daemonSet: Component = {
   name: source,
   credential: controllerCredential('daemon-set-controller'),
+  computesBackoff: true,
   watches: [
     { resource: daemonSets.resource },
     watchResource('pods', keysOfOwners(daemonSets)),
@@ -138,7 +139,7 @@ function cleanUpNodePods(
   for (const pod of pods) {
     if (pod.metadata.deletionTimestamp || !isPodTerminal(pod)) continue;
     const failed = pod.status?.phase === 'Failed';
-    const until = failed ? getFailedPodBackoffEnd(set, node, context) : 0;
+    const until = failed ? getFailedPodBackoffEnd(set, pod, node, context) : 0;
     if (until > context.now) {
       requeueTimes.push(until);
       return false;

@@ -44,6 +44,7 @@ const jobs: OwnerKind<'jobs.batch'> = {
 export const job: Component = {
   name: jobControllerName,
   credential: controllerCredential('job-controller'),
+  computesBackoff: true,
   watches: [{ resource: jobs.resource }, watchResource('pods', keysOfOwners(jobs))],
   // Upstream's Job queue starts its backoff at 1 second instead of the default 5 milliseconds.
   retry: { base: 1000, longest: 60_000 },

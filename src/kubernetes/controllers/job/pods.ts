@@ -4,8 +4,8 @@ import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import type { Job, Pod } from '../../apis/types.ts';
-import type { ComponentContext } from '../../client/index.ts';
-import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
+import { type ComponentContext, isBackoffCanceled } from '../../client/index.ts';
+import { afterAwakeTime, type Instant } from '#lib/sim/index.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
 import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
 import { isReady, type NewPod, podFromTemplate } from '../shared/pods.ts';
@@ -78,19 +78,19 @@ export function sortPodsForRemoval(pods: readonly Pod[]): Pod[] {
 }
 
 /** Returns the earliest time to create a Pod after consecutive failures, with exponential backoff. */
-const computeBackoffEnd = (failures: number, last: Pod | undefined, sleeper: SleepHistory): Instant =>
-  failures === 0 || !last
+const computeBackoffEnd = (failures: number, last: Pod | undefined, context: ComponentContext): Instant =>
+  failures === 0 || !last || isBackoffCanceled(finishedAt(last), context.retriedAt)
     ? 0
-    : afterAwakeTime(sleeper, finishedAt(last), Math.min(backoff.base * 2 ** (failures - 1), backoff.longest));
+    : afterAwakeTime(context, finishedAt(last), Math.min(backoff.base * 2 ** (failures - 1), backoff.longest));
 
 /** Returns the end of one index's backoff, for Jobs with backoffLimitPerIndex. */
-export const getIndexBackoffEnd = (last: Pod | undefined, sleeper: SleepHistory): Instant =>
-  computeBackoffEnd(countIndexFailures(last), last, sleeper);
+export const getIndexBackoffEnd = (last: Pod | undefined, context: ComponentContext): Instant =>
+  computeBackoffEnd(countIndexFailures(last), last, context);
 
 /** Returns the end of the Job-wide backoff. */
-export function getJobBackoffEnd(pods: readonly Pod[], sleeper: SleepHistory): Instant {
+export function getJobBackoffEnd(pods: readonly Pod[], context: ComponentContext): Instant {
   const finished = pods.filter(isPodTerminal).sort((a, b) => finishedAt(a) - finishedAt(b));
   let failures = 0;
   for (const pod of finished) failures = pod.status?.phase === 'Failed' ? failures + 1 : 0;
-  return computeBackoffEnd(failures, finished.at(-1), sleeper);
+  return computeBackoffEnd(failures, finished.at(-1), context);
 }

@@ -1,9 +1,9 @@
 // Rancher's local-path provisioner: creates a hostPath PersistentVolume on the selected node for a PVC, and deletes it
 // once released.
-import { splitKey } from '../../apimachinery/object.ts';
+import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreApiError, ignoreNotFound, internalError } from '../../apimachinery/status.ts';
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass, NewObject } from '../../apis/types.ts';
-import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
+import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, NewObject } from '../../apis/types.ts';
+import { type Component, type ComponentContext, type ObjectChange, watchResource } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
 import {
   claimReference,
@@ -18,6 +18,16 @@ const provisioner = 'rancher.io/local-path';
 export { provisioner as localPathProvisionerName };
 const root = '/opt/local-path-provisioner';
 const account = 'system:serviceaccount:local-path-storage:local-path-provisioner-service-account';
+
+const findRunningContainer = (pod: Pod | undefined): string | undefined =>
+  pod?.status?.containerStatuses?.find(
+    ({ image, state }) => state?.running && image?.includes('local-path-provisioner'),
+  )?.containerID;
+
+function hasProvisionerStarted({ type, object, old }: ObjectChange<Pod>): boolean {
+  const container = type === 'MODIFIED' ? findRunningContainer(object) : undefined;
+  return container !== undefined && container !== findRunningContainer(old);
+}
 
 export const localPathProvisioner: Component = {
   name: 'local-path-provisioner',
@@ -34,6 +44,12 @@ export const localPathProvisioner: Component = {
     ),
     watchResource('persistentvolumes', ({ type, object }) =>
       type === 'DELETED' ? [] : [`volume ${object.metadata.name}`],
+    ),
+    // During a rollout, one instance is always running. The new one has no backoffs, and lists the PVCs.
+    watchResource('pods', (change, { client }) =>
+      hasProvisionerStarted(change)
+        ? client.list('persistentvolumeclaims').map((claim) => `claim ${keyOf(claim)}`)
+        : [],
     ),
   ],
   reconcile(key, context) {

@@ -1,5 +1,6 @@
 // The add-ons that every cluster gets: CoreDNS and kube-proxy.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { buildCoreDnsObjects, buildKubeProxyObjects } from './phases/addons.ts';
@@ -11,10 +12,15 @@ import { printLines, getInstalledVersion, getKubeadmRelease } from './host.ts';
 import { createOrUpdate } from './initData.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 
+const listDirectives = (corefile: string): string[] => corefile.match(/(?<=^[ \t]+)[a-z]\w*/gm) ?? [];
+
+const hasOtherPlugins = (corefile: string, original: string): boolean =>
+  listDirectives(corefile).some((name) => !listDirectives(original).includes(name));
+
 /** Preserves the user's changes to CoreDNS: the replica count and the Corefile. */
 function* mergeCoreDnsObjects(
   client: Client,
-  { patches }: KubeadmWriteContext,
+  { call, patches }: KubeadmWriteContext,
   objects: readonly KubeObject[],
 ): Generator<KubeObject> {
   const [deployment] = client.list('deployments.apps', {
@@ -22,6 +28,16 @@ function* mergeCoreDnsObjects(
     labelSelector: 'k8s-app=kube-dns',
   });
   const corefile = client.find('configmaps', 'coredns', kubeSystemNamespace)?.data?.Corefile;
+  const isCustomized = objects.some(
+    ({ kind, data }) => kind === 'ConfigMap' && hasOtherPlugins(corefile ?? '', data.Corefile),
+  );
+  if (isCustomized)
+    call.err.push(
+      formatLimitNotice(
+        'checking and migrating the plugins of a customized Corefile',
+        'It is kept unchanged. The real kubeadm warns about plugins that it cannot migrate.',
+      ),
+    );
   for (const object of objects) {
     if (object.kind === 'Deployment') {
       const { replicas } = deployment?.spec ?? object.spec;

@@ -8,7 +8,7 @@ import { parseWith, tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { strictDecodingError } from '#kubernetes/componentconfig/structs.ts';
 import { CobraError } from '#clients/cobra/index.ts';
 import { apiVersion as current } from './phases/configuration.ts';
-import { unmarshalDocument } from './phases/fields.ts';
+import { unmarshalDocument, unmarshalV1beta3Document } from './phases/fields.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { filesOf, logKlogWarning, getKubeadmRelease } from './host.ts';
@@ -100,7 +100,11 @@ const gvkText = ({ group, version, kind }: ReturnType<typeof parseGroupVersionKi
  */
 function checkFields(call: CommandCall, document: Json, { isStrict, source }: ConfigParseOptions): Json {
   const gvk = parseGroupVersionKind(document);
-  const { value: decoded, error } = tryLoad(() => unmarshalDocument(document, gvk.kind));
+  const isDeprecated = gvk.group === group && gvk.version === getKubeadmRelease(call).tools.kubeadm.deprecatedApi;
+  const unmarshal = isDeprecated ? unmarshalV1beta3Document : unmarshalDocument;
+  const { value: decoded, error } = tryLoad(() => unmarshal(document, gvk.kind));
+  // v1beta3 has a few fields that v1beta4 lacks, so its unknown fields are not reported.
+  if (decoded && isDeprecated) return migrateExtraArgs(decoded.value);
   if (decoded?.unknownFields.length === 0) return decoded.value;
   const text = `error unmarshaling configuration ${gvkText(gvk)}: ${error ?? strictDecodingError(decoded.unknownFields)}`;
   if (isStrict) throw new CobraError(text);
@@ -122,20 +126,12 @@ function parseDocument(text: string): Json {
   return document;
 }
 
-/** v1beta3 has a few fields that v1beta4 lacks, so its unknown fields are not reported. */
-function decodeDeprecated(document: Json): Json {
-  return unmarshalDocument(migrateExtraArgs(document), document.kind).value;
-}
-
 /** Returns undefined for a document of a kind that kubeadm ignores. */
 function decodeDocument(call: CommandCall, document: Json, reading: ConfigParseOptions): Json {
   const gvk = parseGroupVersionKind(document);
   if (gvk.group === group) checkVersion(call, gvk, reading);
   const isKnown = gvk.group === group ? ownKinds.includes(gvk.kind) : getOwn(componentKinds, gvk.group) === gvk.kind;
-  if (isKnown)
-    return gvk.group === group && gvk.version === getKubeadmRelease(call).tools.kubeadm.deprecatedApi
-      ? decodeDeprecated(document)
-      : checkFields(call, document, reading);
+  if (isKnown) return checkFields(call, document, reading);
   if (reading.isStrict) throw new CobraError(`unknown configuration APIs: []schema.GroupVersionKind{${gvkText(gvk)}}`);
   logKlogWarning(
     call,

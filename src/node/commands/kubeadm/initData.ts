@@ -102,7 +102,7 @@ function explainSecondCluster(call: CommandCall): void {
     .find((each) => findCommandLine(each, 'kube-apiserver') && caOf(each) !== caOf(host));
   if (other)
     call.err.push(
-      formatLimitNotice('A second cluster', `Use kubeadm join, or run kubeadm reset on ${other.name} first.`),
+      formatLimitNotice('a second cluster', `Use kubeadm join, or run kubeadm reset on ${other.name} first.`),
     );
 }
 

@@ -38,6 +38,7 @@ import type { InitData } from './initData.ts';
 import {
   loadCertificateAuthority,
   loadPkiCertificate,
+  certificateOrKeyExists,
   checkValidityPeriod,
   generateKeysAndSerial,
   issueKubeadmCertificate,
@@ -54,9 +55,16 @@ import type { KubeadmWriteContext } from './writeContext.ts';
 const nameOfAuthority = (path: string): string => kubeadmCertificates.find((each) => each.path === path)?.name ?? path;
 
 /** Returns whether an existing certificate is reused. Only an invalid signature is an error. */
-function reuseExistingCertificate(call: CommandCall, directory: string, { path, authority }: CertificateSpec): boolean {
-  if (!pathExists(call, `${directory}/${path}.crt`)) return false;
-  const known = loadPkiCertificate(call, directory, path);
+function reuseExistingCertificate(call: CommandCall, directory: string, spec: CertificateSpec): boolean {
+  const { name, path, authority } = spec;
+  // kubeadm never overwrites a key, so one without its certificate is an error.
+  if (!certificateOrKeyExists(call, directory, path)) return false;
+  const known = wrapErrors(
+    authority === undefined
+      ? `failure loading ${path} certificate: failed to load certificate`
+      : `failed to write or validate certificate ${goQuote(name)}: failure loading ${path} certificate`,
+    () => loadPkiCertificate(call, directory, path),
+  );
   checkValidityPeriod(call, path, parseCertificate(known));
   if (authority === undefined) {
     printLines(

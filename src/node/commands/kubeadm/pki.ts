@@ -92,7 +92,7 @@ export function checkValidityPeriod(call: CommandCall, name: string, { notBefore
     );
 }
 
-const certificateOrKeyExists = (call: CommandCall, directory: string, name: string): boolean =>
+export const certificateOrKeyExists = (call: CommandCall, directory: string, name: string): boolean =>
   pathExists(call, `${directory}/${name}.crt`) || pathExists(call, `${directory}/${name}.key`);
 
 export function loadCertificateAuthority(call: CommandCall, directory: string, name: string): CertificateAndKey {

@@ -2,6 +2,7 @@
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { aptListsDirectory, debianList, kubernetesList, makeDirectory, removeFile } from '#linux/host/index.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
+import { releases } from '#releases/index.ts';
 import { type HostMachine, machineOf } from '../commandEnvironment.ts';
 import { type AptSource, hostOfSource, readAptSources, requestRepository, SourceListError } from './sources.ts';
 
@@ -14,6 +15,14 @@ interface FetchResult {
   notice?: string;
 }
 
+function describeRepositories(source: AptSource): string {
+  const versions = releases.map(({ name }) => `v${name}`).sort();
+  const kubernetes = `pkgs.k8s.io/core:/stable: for ${versions.slice(0, -1).join(', ')} and ${versions.at(-1)}`;
+  return hostOfSource(source) === 'pkgs.k8s.io'
+    ? `The lab serves ${kubernetes}.`
+    : `The lab serves Debian bookworm, download.docker.com, and ${kubernetes}.`;
+}
+
 function fetchPackageList({ files }: HostMachine, source: AptSource): FetchResult {
   const { uri, suite, signedBy } = source;
   const { status, minor, keyId, isUnsimulated } = requestRepository(source);
@@ -21,7 +30,7 @@ function fetchPackageList({ files }: HostMachine, source: AptSource): FetchResul
   const item = `${repository} InRelease`;
   const url = `${uri}/${suite.endsWith('/') ? suite.replace(/^\/$/, '') : `dists/${suite}/`}InRelease`;
   const notSigned = `E: The repository '${item}' is not signed.`;
-  const notice = isUnsimulated ? formatLimitNotice(`the repository ${uri}`) : '';
+  const notice = isUnsimulated ? formatLimitNotice(`the repository ${uri}`, describeRepositories(source)) : '';
   if (status === 'unresolved') {
     const failure = `Could not resolve '${hostOfSource(source)}'`;
     return { item, failure, messages: [`W: Failed to fetch ${url}  ${failure}`] };

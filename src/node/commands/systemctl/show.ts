@@ -18,6 +18,7 @@ import {
   unitFileState,
   wantedBy,
 } from '#linux/host/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { signalNumber } from '#linux/shell/index.ts';
 import { formatSystemdTimestamp, formatTimespan } from '../systemdTime.ts';
 import { type SystemctlContext, printPaged, type SystemctlVerb } from './context.ts';
@@ -125,6 +126,10 @@ function properties(context: SystemctlContext, name: string): Record<string, str
   };
 }
 
+/** Real properties that are not simulated. systemctl prints nothing for a name that does not exist. */
+const otherProperty =
+  /^((Memory|CPU|IO|Limit|Tasks|StartLimit|Kill|Standard|Inactive)[A-Z]\w*|Exec(Start(Pre|Post)|Reload|Stop)|After|Before|Requires|RequiredBy|Wants|Conflicts|Delegate|Group|OOMScoreAdjust|WorkingDirectory)$/;
+
 export const show: SystemctlVerb = function* (context) {
   const names = context.options.get('property')?.split(',');
   const blocks = context.units.map((unit) =>
@@ -134,5 +139,9 @@ export const show: SystemctlVerb = function* (context) {
       .join(''),
   );
   yield* printPaged(context, blocks.join('\n'));
+  const known = Object.keys(properties(context, context.units[0] ?? 'kubelet'));
+  const missing = names?.find((name) => otherProperty.test(name) && !known.includes(name));
+  if (missing)
+    context.call.err.push(formatLimitNotice(`the property ${missing}`, 'Use "systemctl cat" or "systemctl status".'));
   return 0;
 };

@@ -1,5 +1,6 @@
 // The Argo CD image, which contains one program per Argo CD component.
-import { releaseTags } from './image.ts';
+import { generateSelfSignedCerts } from './certificates.ts';
+import { type ProgramFactory, releaseTags } from './image.ts';
 import { createServerProgram, defineServerImage } from './server.ts';
 import { formatIsoTime } from './timestamps.ts';
 
@@ -12,13 +13,37 @@ const ports = {
   'argocd-server': 8080,
 };
 
-const createProgram = (name: string, port: number) =>
+const createPlainProgram = (name: string, port: number): ProgramFactory =>
   createServerProgram({
     ports: [port],
     ...(name === 'argocd-application-controller' ? { component: name } : {}),
     log: ({ at }) => [`time="${formatIsoTime(at + 100)}" level=info msg="${name} is listening on :${port}"`],
     answer: () => '<!doctype html><html lang="en"><head><title>Argo CD</title></head></html>',
   });
+
+/** argocd-server accepts both HTTP and TLS on its port, with a self-signed certificate. */
+const withTls =
+  (run: ProgramFactory): ProgramFactory =>
+  (start) => {
+    const program = run(start);
+    const subject = { CN: 'argocd-server', O: ['Argo CD'] };
+    const options = {
+      authority: subject,
+      subject,
+      hosts: ['localhost', 'argocd-server'],
+      at: start.at,
+      key: start.key,
+    };
+    return {
+      ...program,
+      ports: program.ports.map((port) => ({ ...port, tls: true })),
+      converse: (_port, _at, { method }) =>
+        method === 'tls' ? { status: 200, body: generateSelfSignedCerts(options).cert } : { status: 0, body: '' },
+    };
+  };
+
+const createProgram = (name: string, port: number): ProgramFactory =>
+  name === 'argocd-server' ? withTls(createPlainProgram(name, port)) : createPlainProgram(name, port);
 
 const programs = Object.fromEntries(
   Object.entries(ports).flatMap(([name, port]) =>

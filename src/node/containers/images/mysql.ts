@@ -1,6 +1,8 @@
 // The MySQL and MariaDB images. Databases are stored in the data directory, so they outlive the container if it is on a
 // volume.
 import { executableFile } from '#linux/host/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+import { syncCommand } from '#linux/shell/index.ts';
 import type { ContainerStartContext } from '../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../serving.ts';
 import { listDirectoryAt, readFileAt } from '../shell/files.ts';
@@ -34,8 +36,8 @@ const passwords = [
 /** Reads the system variables that the files in conf.d and the command line set. */
 function readVariables(start: ContainerStartContext): SqlServerConfig['variables'] {
   const directory = '/etc/mysql/conf.d/';
-  const files = (listDirectoryAt(start, directory, start.at) ?? []).filter((name) => name.endsWith('.cnf'));
-  const options = [...files.map((name) => readFileAt(start, directory + name, start.at)), ...start.argv].join('\n');
+  const names = (listDirectoryAt(start, directory, start.at) ?? []).filter((name) => name.endsWith('.cnf'));
+  const options = [...names.map((name) => readFileAt(start, directory + name, start.at)), ...start.argv].join('\n');
   return {
     hostname: start.hostname,
     server_id: Number(/^(?:--)?server[-_]id\s*=\s*(\d+)/m.exec(options)?.[1] ?? 1),
@@ -114,6 +116,25 @@ const formatAbortLog = (at: number, ...problems: readonly string[]): string[] =>
     (problem) => `${formatIsoTime(at).replace('Z', '000Z')} 0 [ERROR] ${problem}`,
   );
 
+const microdnf = syncCommand(({ err }) => {
+  err.push(formatLimitNotice('microdnf', 'Use "kubectl debug" with an image that has the tool.'));
+  return 1;
+});
+
+const commands = { mysql: mysqlClient, mysqladmin: mysqlAdmin };
+const files = { '/usr/bin/mysql': executableFile('mysql').text };
+
+/** Since 8.0, the default image is based on Oracle Linux. */
+const oracleLinux: Partial<Image> = {
+  missingTools: [...missingFromDebianSlim, 'apt', 'apt-get'],
+  commands: { ...commands, microdnf },
+  files: {
+    ...files,
+    '/etc/os-release':
+      'NAME="Oracle Linux Server"\nVERSION="9.6"\nID="ol"\nID_LIKE="fedora"\nVERSION_ID="9.6"\nPRETTY_NAME="Oracle Linux Server 9.6"\n',
+  },
+};
+
 export const mysql: Image = {
   repositories: {
     mysql: { tags: /^(latest|lts|innovation|[589](\.\d+){0,2})(-(debian|oracle|oraclelinux9))?$/, megabytes: 242 },
@@ -124,8 +145,9 @@ export const mysql: Image = {
   bash: true,
   missingTools: missingFromDebianSlim,
   programs: { mysqld: run },
-  commands: { mysql: mysqlClient, mysqladmin: mysqlAdmin },
-  files: { '/usr/bin/mysql': executableFile('mysql').text },
+  commands,
+  files,
+  variant: (tag) => (/^5|debian/.test(tag) ? {} : oracleLinux),
   repls: { mysql: createMysqlRepl((image) => resolveImageVersion(image, versions), 'MySQL') },
   env: (image) => ({ MYSQL_VERSION: resolveImageVersion(image, versions) }),
   idle: [6, 410],
@@ -151,6 +173,7 @@ const mariadbDialogue = createMysqlRepl((image) => resolveImageVersion(image, ve
 export const mariadb: Image = {
   ...mysql,
   repositories: { mariadb: { tags: /^(latest|lts|1[012](\.\d+){0,2})(-[a-z0-9]+)?$/, megabytes: 123 } },
+  variant: () => ({}),
   command: ['mariadbd'],
   programs: { mariadbd: run, mysqld: run },
   commands: { mariadb: mysqlClient, mysql: mysqlClient, 'mariadb-admin': mysqlAdmin, mysqladmin: mysqlAdmin },

@@ -1,6 +1,14 @@
 // Images of the Pod network add-ons other than flannel: Calico and Weave Net.
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import type { Client } from '#kubernetes/client/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { type ShellCommand, syncCommand } from '#linux/shell/index.ts';
+import type { ContainerStartContext } from '../program.ts';
+import { createFailingProgram } from '../serving.ts';
 import { failWithMessage, printLines, worldOf } from '../shell/tools/common.ts';
+import type { ContainerWorld } from '../shell/world.ts';
+import { createInClusterClient } from './kubectl/connect.ts';
 import { type Image, type ProgramFactory, releaseTags } from './image.ts';
 import { defineServerImage, createServerProgram } from './server.ts';
 import { formatDateTimeMs } from './timestamps.ts';
@@ -12,6 +20,7 @@ const calicoRepositories = (name: string, megabytes: number) => ({
 
 const noopCommand: ShellCommand = syncCommand(() => 0);
 
+const account = '/var/run/secrets/kubernetes.io/serviceaccount';
 const nodename = '/var/lib/calico/nodename';
 /** Time in ms after start at which the node is registered and has a block of the IP pool. */
 const startsIn = 1_500;
@@ -73,16 +82,47 @@ contexts:
 current-context: calico-context
 `;
 
+/** Returns the error if the Pod's ServiceAccount may not make a request. An unreachable API server is not an error. */
+function findDenial(
+  start: ContainerStartContext,
+  clock: Instant,
+  send: (client: Client) => unknown,
+): string | undefined {
+  const client = createInClusterClient(
+    { start, clock, textOf: start.file, network: () => start.network },
+    start.env,
+    'calico',
+  );
+  try {
+    if (client) send(client);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    return error.code === 403 ? error.message : undefined;
+  }
+}
+
+/** The installer requests a token for the plugin's own ServiceAccount. */
+function findTokenDenial({ start, clock }: ContainerWorld): string | undefined {
+  const metadata = { name: 'calico-cni-plugin', namespace: start.file(`${account}/namespace`) ?? '' };
+  const request = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', metadata, spec: {} };
+  return findDenial(start, clock, (client) => client.create<string>('serviceaccounts', request, 'token'));
+}
+
+function recallTokenDenial(world: ContainerWorld): string | undefined {
+  const ask = (): { denial: string } => ({ denial: findTokenDenial(world) ?? '' });
+  const { denial }: { denial?: string } = (world.replayLog ? world.replayLog.recall(ask) : ask()) ?? {};
+  // An earlier version recorded this run, without the request.
+  if (denial === undefined) world.replayLog?.discardRest();
+  return denial || undefined;
+}
+
 /** Installs the CNI plugin binaries, their configuration and their kubeconfig on the node. */
 const installCalicoCni: ShellCommand = syncCommand((call) => {
   const { env } = call;
   const world = worldOf(call);
   const { files } = world;
-  const [binaries, directory, account] = [
-    '/host/opt/cni/bin',
-    '/host/etc/cni/net.d',
-    '/var/run/secrets/kubernetes.io/serviceaccount',
-  ];
+  const [binaries, directory] = ['/host/opt/cni/bin', '/host/etc/cni/net.d'];
   const config = env.CNI_NETWORK_CONFIG;
   if (!config)
     return failWithMessage(
@@ -92,6 +132,12 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
   for (const name of ['calico', 'calico-ipam', 'bandwidth', 'tuning']) files.write(`${binaries}/${name}`, 'ELF\n');
   const token = world.textOf(`${account}/token`) ?? '';
   const authority = world.textOf(`${account}/ca.crt`) ?? '';
+  const denial = recallTokenDenial(world);
+  if (denial)
+    return failWithMessage(
+      call,
+      `${formatDateTimeMs(world.clock)} [FATAL][1] cni-installer/ install.go 499: Unable to create token for CNI kubeconfig error=${denial}`,
+    );
   const inserted: Readonly<Record<string, string>> = {
     KUBERNETES_NODE_NAME: env.KUBERNETES_NODE_NAME ?? '',
     CNI_MTU: env.CNI_MTU ?? '0',
@@ -136,23 +182,39 @@ const defineCalicoComponent = (name: string, program: string, megabytes: number,
     log: buildCalicoLog,
   });
 
-export const calicoKubeControllers = defineServerImage({
+const kubeControllers = createServerProgram({ ports: [9094], log: buildCalicoLog, answer: () => '' });
+
+const runKubeControllers: ProgramFactory = (start) => {
+  // A process that has already run past startup has read its datastore.
+  const denial =
+    (start.past?.until ?? 0) >= start.at + startsIn
+      ? undefined
+      : findDenial(start, start.at, (client) => client.find('clusterinformations.crd.projectcalico.org', 'default'));
+  if (!denial) return kubeControllers(start);
+  return createFailingProgram(start, 1, [
+    `${formatDateTimeMs(start.at + 60)} [FATAL][1] main.go 151: Failed to initialize Calico datastore error=connection is unauthorized: ${denial}`,
+  ]);
+};
+
+export const calicoKubeControllers: Image = {
   repositories: calicoRepositories('kube-controllers', 35),
   system: 'busybox',
-  program: '/usr/bin/kube-controllers',
+  entrypoint: ['/usr/bin/kube-controllers'],
+  programs: { 'kube-controllers': runKubeControllers },
   commands: { '/usr/bin/check-status': noopCommand },
-  ports: [9094],
   idle: [2, 21],
-  log: buildCalicoLog,
-  answer: () => '',
-});
+};
+
 export const calicoTypha = defineServerImage({
   repositories: calicoRepositories('typha', 32),
   program: 'calico-typha',
   ports: [5473, 9098],
   mute: [5473],
   idle: [3, 25],
-  log: buildCalicoLog,
+  log: (start) => [
+    ...buildCalicoLog(start),
+    formatLimitNotice("Typha's Service", 'calico-node connects directly to the API server.').trimEnd(),
+  ],
   answer: () => ({ status: 200, body: '' }),
 });
 export const calicoApiserver = defineCalicoComponent('apiserver', '/code/apiserver', 42, 40);

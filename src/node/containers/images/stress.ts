@@ -1,4 +1,5 @@
 // Images that generate CPU and memory load.
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import type { ContainerProgram } from '../program.ts';
 import type { Image, ProgramFactory } from './image.ts';
 import { defineServerImage } from './server.ts';
@@ -99,6 +100,6 @@ export const resourceConsumer = defineServerImage({
   ports: [8080],
   answer: ({ request }) =>
     request.method === 'POST'
-      ? { status: 501, body: 'cka-lab: load on request is not simulated. Run "stress" in this container instead.\n' }
+      ? { status: 501, body: formatLimitNotice('load on request', 'Run "stress" in this container instead.') }
       : { status: 400, body: 'HTTP Post required\n' },
 });

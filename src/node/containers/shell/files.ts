@@ -63,6 +63,7 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     const found = this.entry(path);
     if (found?.directory) throw new FileError('EISDIR');
     if (readDevice(path, 0) !== undefined) return;
+    if (found && this.isReadOnlyForOwner(found)) throw this.refusal(path) ?? new FileError('EACCES');
     // Unchanged contents, as when opening for append, only need a permission check.
     if (found?.text !== text) this.change(path, text, modeIn(found));
     else this.demand(path);
@@ -162,7 +163,7 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     const found = this.entry(path);
     if (!found) return false;
     if (access === 'r') return this.mayRead(path, found);
-    if (access === 'w') return this.refusal(path) === undefined;
+    if (access === 'w') return this.refusal(path) === undefined && !this.isReadOnlyForOwner(found);
     // Images do not record modes: their files are executable unless they are configuration or data.
     const isData = found.at !== undefined || /^\/(etc|proc|usr\/share)\//.test(path);
     return found.directory === true || ((found.mode ?? (isData ? 0o644 : 0o755)) & 0o111) !== 0;
@@ -181,18 +182,26 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     if (this.inOtherContainer(path)) return new FileError('EROFS');
     const mount = this.mountOf(path);
     if (mount ? mount.readOnly : this.start.readOnly && !isIn(path, '/dev')) return new FileError('EROFS');
-    if (!this.entry(parentOf(path))?.directory) return new FileError('ENOENT');
-    const uid = this.start.user?.uid ?? 0;
+    const parent = this.entry(parentOf(path));
+    if (!parent?.directory) return new FileError('ENOENT');
     if (hasRootCapability(this.start, 'DAC_OVERRIDE')) return undefined;
+    // Without that capability, root is an ordinary user that owns the files of the image.
+    const uid = this.start.user?.uid ?? 0;
     const found = this.entry(path);
-    const isOthers =
-      found?.at !== undefined && !found.directory && (found.uid ?? 0) !== uid && ((found.mode ?? 0o644) & 0o022) === 0;
-    const free =
-      !isOthers &&
-      ((mount && !mount.isClosed) ||
-        worldWritableDirectories.some((directory) => isIn(path, directory)) ||
-        found?.uid === uid);
-    return free ? undefined : new FileError('EACCES');
+    if (found && (found.uid ?? 0) === uid) return undefined;
+    const { at, mode = 0o644, uid: owner = 0 } = found && !found.directory ? found : parent;
+    // What no program has changed is open if it is in a volume or a temporary directory.
+    const isOpen =
+      at === undefined
+        ? (mount && !mount.isClosed) || worldWritableDirectories.some((directory) => isIn(path, directory))
+        : (mode & 0o022) !== 0;
+    return isOpen || owner === uid ? undefined : new FileError('EACCES');
+  }
+
+  /** An owner may change the mode of a read-only file, or delete it, but not write to it. */
+  private isReadOnlyForOwner({ mode, uid = 0 }: FileEntry): boolean {
+    const isOwner = uid === (this.start.user?.uid ?? 0);
+    return isOwner && mode !== undefined && (mode & 0o200) === 0 && !hasRootCapability(this.start, 'DAC_OVERRIDE');
   }
 
   private demand(path: string): void {

@@ -1,4 +1,5 @@
 // The node's own programs, as seen after chroot to its root file system. They run outside the container's simulation.
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { syncCommand, type ShellCommand } from '#linux/shell/index.ts';
 import { worldOf } from './tools/common.ts';
 
@@ -17,7 +18,10 @@ const runOnHost = syncCommand((call) => {
   const result = replayLog ? replayLog.recall(run) : run();
   if (!result) {
     call.err.push(
-      `cka-lab: the node's ${name} is simulated only in interactive sessions and kubectl exec. Start a shell with "kubectl debug -it" and run it there.\n`,
+      formatLimitNotice(
+        `running the node's ${name} from a container's command`,
+        'Start a shell with "kubectl debug -it" and run it there.',
+      ),
     );
     return 1;
   }

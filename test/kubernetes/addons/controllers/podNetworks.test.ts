@@ -151,3 +151,41 @@ it('the final Weave Net release provides connectivity and enforces NetworkPolici
     "
   `);
 });
+
+it('Calico fails without its permissions, and recovers with them', async () => {
+  const type = createSession();
+  const listPods = "kubectl -n kube-system get pods --no-headers | awk '/^calico/ {print $2}'";
+  const restart = "kubectl -n kube-system delete pods -l 'k8s-app in (calico-node,calico-kube-controllers)'; sleep 60";
+  await type(`kubectl apply -f ${calico}/calico.yaml; sleep 60`);
+  await type('kubectl delete clusterrolebinding calico-kube-controllers', restart);
+  expect(await type('kubectl -n kube-system logs deploy/calico-kube-controllers | grep -o "Failed.*"')).toBe(
+    'Failed to initialize Calico datastore error=connection is unauthorized: clusterinformations.crd.projectcalico.org "default" is forbidden: User "system:serviceaccount:kube-system:calico-kube-controllers" cannot get resource "clusterinformations" in API group "crd.projectcalico.org" at the cluster scope\n',
+  );
+  await type('kubectl delete clusterrolebinding calico-node', restart);
+  expect(await type(listPods)).toBe('0/1\n0/1\n0/1\n');
+  expect(await type('kubectl -n kube-system logs ds/calico-node -c install-cni 2>&1 | grep -o "Unable.*"')).toBe(
+    'Unable to create token for CNI kubeconfig error=serviceaccounts "calico-cni-plugin" is forbidden: User "system:serviceaccount:kube-system:calico-node" cannot create resource "serviceaccounts/token" in API group "" in the namespace "kube-system"\n',
+  );
+  await type(`kubectl apply -f ${calico}/calico.yaml`, restart);
+  expect(await type(listPods)).toBe('1/1\n1/1\n1/1\n');
+});
+
+it("NGINX Gateway Fabric's chart sets the node ports and the traffic policy", async () => {
+  const type = createSession();
+  const gateway =
+    '{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: web}, spec: {gatewayClassName: nginx, listeners: [{name: http, port: 80, protocol: HTTP}]}}';
+  const values = `--set nginx.service.type=NodePort --set nginx.service.externalTrafficPolicy=Cluster --set-json 'nginx.service.nodePorts=[{"port":31437,"listenerPort":80}]'`;
+  await type(
+    `kubectl apply -f ${calico}/calico.yaml; sleep 60`,
+    'kubectl apply -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.6.1/standard-install.yaml',
+  );
+  expect(
+    await type(
+      `helm install ngf oci://ghcr.io/nginx/charts/nginx-gateway-fabric --create-namespace -n nginx-gateway ${values}`,
+    ),
+  ).not.toContain('cka-lab:');
+  await type(`echo '${gateway}' | kubectl apply -f -; sleep 120`);
+  expect(
+    await type("for node in controlplane node01; do curl -so /dev/null -w '%{http_code}\\n' $node:31437; done"),
+  ).toBe('404\n404\n');
+});

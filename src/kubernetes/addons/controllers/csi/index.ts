@@ -11,5 +11,6 @@ export const csiProvisioner: Component = createAddonComponent({
     'storageclasses.storage.k8s.io': '*v1.StorageClass',
     persistentvolumes: '*v1.PersistentVolume',
   },
+  computesBackoff: true,
   sync,
 });

@@ -10,7 +10,12 @@ import {
   provisionerAnnotation,
   selectedNodeAnnotation,
 } from '../../../apis/core/persistentvolumeclaim/binding.ts';
-import { type ComponentContext, type ComponentInstance, recordEvent } from '../../../client/index.ts';
+import {
+  type ComponentContext,
+  type ComponentInstance,
+  isBackoffCanceled,
+  recordEvent,
+} from '../../../client/index.ts';
 import { earliest, type Instant, type RequeueAt, seededUuid } from '#lib/sim/index.ts';
 import type { InformerCache } from '../addonController.ts';
 import { type CsiHostPathDriver, findDriverInPod, checkDriverCapacity, topologyKey } from './driver.ts';
@@ -23,6 +28,8 @@ const finalizer = 'external-provisioner.volume.kubernetes.io/finalizer';
 const connectRetryMs = 10_000;
 const initialBackoffMs = 1_000;
 const maxBackoffMs = 300_000;
+
+const backoffAfter = (failures: number): number => Math.min(initialBackoffMs * 2 ** (failures - 1), maxBackoffMs);
 
 interface ProvisionerState {
   /** When "Still connecting" was last logged. */
@@ -88,7 +95,8 @@ function provision(claim: PersistentVolumeClaim, provisioner: ProvisionerContext
   const { uid = '', namespace, name } = claim.metadata;
   const { failures = {} } = stateOf(instance);
   const failure = failures[uid];
-  if (failure && failure.at > context.now) return failure.at;
+  const isWaiting = failure && failure.at > context.now;
+  if (isWaiting && !isBackoffCanceled(failure.at - backoffAfter(failure.times), context.retriedAt)) return failure.at;
   const storageClass = classFor(claim, cache)!;
   const recordClaimEvent = (type: 'Normal' | 'Warning', reason: string, message: string): void => {
     const object = `object="${namespace}/${name}" fieldPath="" kind="PersistentVolumeClaim" apiVersion="v1"`;
@@ -118,7 +126,7 @@ function provision(claim: PersistentVolumeClaim, provisioner: ProvisionerContext
       `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${cause}`,
     );
     const times = (failure?.times ?? 0) + 1;
-    const at = context.now + Math.min(initialBackoffMs * 2 ** (times - 1), maxBackoffMs);
+    const at = context.now + backoffAfter(times);
     instance.memory = {
       ...stateOf(instance),
       failures: { ...failures, [uid]: { times, at } },

@@ -78,7 +78,7 @@ function locationsOf(host: string, resources: IngressResources): NginxLocation[]
   return main.map(({ ingress, pathRule }) => {
     const { namespace = '' } = ingress.metadata;
     const annotations = readIngressAnnotations(ingress, resources.settings);
-    const isSecure = /^(HTTPS|GRPCS)$/.test(annotations.text('backend-protocol') ?? '');
+    const isSecure = /^HTTPS$/i.test(annotations.text('backend-protocol') ?? '');
     const route: ProxyRoute = {
       fit: {
         path: { type: usesPatterns ? 'Pattern' : (pathMatchTypes[pathRule.pathType] ?? 'Start'), value: pathRule.path },

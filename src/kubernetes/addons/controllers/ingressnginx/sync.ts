@@ -10,8 +10,10 @@ import {
   recordEvent,
 } from '../../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
+import { listAnnotationNotices } from '#lib/unsimulated/ingressAnnotations.ts';
 import type { IngressControllerState } from '#lib/wire/proxy.ts';
 import type { InformerCache } from '../addonController.ts';
+import { type ObjectLimit, reportLimits } from '../limitEvents.ts';
 import { listReadyEndpoints } from '../services.ts';
 import { resolveIngressClass, listIngressPaths } from './classes.ts';
 import { buildIngressProxyConfiguration, type IngressResources } from './configuration.ts';
@@ -129,6 +131,9 @@ function publishStatus(
 const serializeStaticConfig = (proxy: IngressControllerState['proxy']): string =>
   JSON.stringify(proxy, (name, value) => (name === 'endpoints' ? undefined : value));
 
+const listLimits = (involvedObject: Ingress): ObjectLimit[] =>
+  listAnnotationNotices(involvedObject.metadata.annotations).map((notice) => ({ involvedObject, notice }));
+
 export function sync(instance: ComponentInstance, cache: InformerCache, context: ComponentContext): RequeueAt {
   const { flags, pod, since, log } = instance;
   const writeLog: KlogWriter = (source, text, severity = 'I') =>
@@ -176,7 +181,9 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
     ({ metadata }) => metadata.annotations?.['nginx.ingress.kubernetes.io/canary'] !== 'true',
   ))
     for (const { host, path } of listIngressPaths(ingress)) used[`${host} ${path}`] ??= keyOf(ingress);
+  const limits = reportLimits(instance, context, 'nginx-ingress-controller', own.flatMap(listLimits), before?.limits);
   const memory: IngressControllerState = { proxy, fakeCertificate: resources.fakeCertificate, seen, taken: used };
+  if (limits.length > 0) memory.limits = limits;
   if (!deepEqual(before, memory)) instance.memory = memory;
   return publishStatus(instance, own, cache, context, writeLog);
 }

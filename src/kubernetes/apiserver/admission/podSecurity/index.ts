@@ -46,7 +46,7 @@ function validatePod(request: AdmissionRequest<Pod>): void {
       request.resource,
       request.name,
       `violates PodSecurity ${JSON.stringify(formatLevelVersion(enforce))}: ${formatViolationDetails(violations)}`,
-    );
+    ).because({ type: 'podSecurity', level: enforce.level, violations: violations.map(({ reason }) => reason) });
   warnAboutViolations(request, warn, object);
 }
 

@@ -157,7 +157,7 @@ function createDenialError(
     code: codes[reason] ?? 422,
     details: { ...error.status.details, causes: [{ message: text }] },
   });
-  return error;
+  return error.because({ type: 'policy', name: policy.metadata.name, message });
 }
 
 /** Returns policy and binding pairs sorted by policy name, because upstream evaluates one policy at a time. */

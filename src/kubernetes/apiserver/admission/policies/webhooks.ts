@@ -135,7 +135,7 @@ function createDenialError(name: string, { code = 400, reason = '', message }: J
     Math.max(code, 400),
     reason as StatusReason,
     `admission webhook ${JSON.stringify(name)} denied the request${cause ? `: ${cause}` : ' without explanation'}`,
-  );
+  ).because({ type: 'webhook', name, denial: cause });
 }
 
 /** Applies a webhook's JSON Patch to the request's object, in place. */
@@ -166,7 +166,10 @@ function runWebhooks(
     const webhookResult = callWebhook(request, webhook, mutates);
     if (typeof webhookResult === 'string') {
       if (failurePolicy === 'Ignore') continue;
-      throw internalError(`failed calling webhook ${JSON.stringify(name)}: ${webhookResult}`);
+      throw internalError(`failed calling webhook ${JSON.stringify(name)}: ${webhookResult}`).because({
+        type: 'webhook',
+        name,
+      });
     }
     for (const text of webhookResult.warnings ?? []) request.context.warn(text);
     if (!webhookResult.allowed) throw createDenialError(name, webhookResult.status);

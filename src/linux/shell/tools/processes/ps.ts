@@ -1,7 +1,7 @@
 // The `ps` command: process selection, sorting and column layout.
 import { isRealOption, reportUnsimulated } from '../realOptions.ts';
 import { getOwn } from '#lib/json.ts';
-import { uidOf } from '../../accounts.ts';
+import { accountExists, uidOf } from '../../accounts.ts';
 import type { ShellCommand, ShellFileSystem } from '../../machine.ts';
 import { write } from '../../streams.ts';
 import type { VisibleProcess } from '../../systemTypes.ts';
@@ -22,7 +22,7 @@ Usage:
 For more details see ps(1).
 `;
 
-/** The predefined column sets. */
+/** The predefined column sets. The names of a combination are sorted. */
 const formats: Readonly<Record<string, string>> = {
   '': 'pid,tname,time,ucmd',
   bsd: 'pid,tname,stat,bsdtime,args',
@@ -30,8 +30,12 @@ const formats: Readonly<Record<string, string>> = {
   bsdl: 'f,uid,pid,ppid,pri,ni,vsz,rss,wchan,stat,tname,bsdtime,args',
   F: 'uid_hack,pid,ppid,c,sz,rss,psr,stime,tname,time,cmd',
   f: 'uid_hack,pid,ppid,c,stime,tname,time,cmd',
+  fj: 'uid_hack,pid,ppid,pgid,sid,c,stime,tname,time,cmd',
+  fl: 'f,s,uid_hack,pid,ppid,c,pri,ni,addr,sz,wchan,stime,tname,time,cmd',
+  fly: 's,uid_hack,pid,ppid,c,pri,ni,rss,sz,wchan,stime,tname,time,cmd',
   j: 'pid,pgid,sid,tname,time,ucmd',
   l: 'f,s,uid,pid,ppid,c,pri,ni,addr,sz,wchan,tname,time,ucmd',
+  ly: 's,uid,pid,ppid,c,pri,ni,rss,sz,wchan,tname,time,ucmd',
   u: 'user,pid,%cpu,%mem,vsz,rss,tname,stat,start_time,bsdtime,args',
 };
 
@@ -45,17 +49,24 @@ type OutputColumn = PsColumn & { column: PsColumnSpec };
 
 const columnNamed = (name: string): PsColumn | undefined => getOwn(psColumns, getOwn(psColumnAliases, name) ?? name);
 
-function resolveColumns({ columns: asked, format, withoutTerminal }: PsOptions): OutputColumn[] {
-  const isBsd = format === undefined && withoutTerminal;
-  const wanted =
-    asked.length > 0
-      ? asked
-      : (formats[format ?? (isBsd ? 'bsd' : '')] as string).split(',').map((name): PsColumnSpec => ({ name }));
+function listPredefinedColumns({ formats: names, isBsd }: PsOptions): PsColumnSpec[] {
+  const key = [...new Set(names.filter((name) => name !== 'f' || !names.includes('F')))].sort().join('');
+  const list = getOwn(formats, key || (isBsd ? 'bsd' : ''));
+  if (list === undefined && /bsd|u/.test(key)) throw new PsError('conflicting format options');
+  if (list === undefined) throw new PsError('unsupported SysV option', `-${key}`);
+  const withState = isBsd && key === 'f' ? list.replace('time,cmd', 'stat,bsdtime,cmd') : list;
+  return withState.split(',').map((name) => ({ name }));
+}
+
+function resolveColumns(options: PsOptions): OutputColumn[] {
+  const wanted = options.columns.length > 0 ? options.columns : listPredefinedColumns(options);
   return wanted.map((one) => {
     const column = columnNamed(one.name) ?? getOwn(internalColumns, one.name);
     if (!column) throw new PsError(`unknown user-defined format specifier "${one.name}"`);
     const head = one.head ?? column.head;
-    return { ...column, head, width: one.width ?? Math.max(column.width, head.length), column: one };
+    const isName = options.showsNames && /^(args|cmd|command)$/.test(one.name);
+    const value: PsColumn['value'] = isName ? ({ comm }) => comm : column.value;
+    return { ...column, value, head, width: one.width ?? Math.max(column.width, head.length), column: one };
   });
 }
 
@@ -71,14 +82,16 @@ const fits: Readonly<Record<PsSelector['by'], (row: VisibleProcess, word: string
   };
 
 function selectProcesses(
-  { chosen, allUsers, withoutTerminal, inverted }: PsOptions,
+  { chosen, everyProcess, allUsers, withoutTerminal, isBsd, onlyRunning, inverted }: PsOptions,
   { rows, machine, self }: ProcessTable,
 ): VisibleProcess[] {
   const isSelected = (row: VisibleProcess): boolean => {
-    if (allUsers && (withoutTerminal || chosen.length === 0)) return true;
-    if (chosen.length > 0)
+    if (onlyRunning && row !== self) return false;
+    if (everyProcess || (allUsers && (withoutTerminal || row.tty !== undefined))) return true;
+    if (withoutTerminal && row.user === self.user) return true;
+    if (chosen.length > 0 || allUsers)
       return chosen.some(({ by, list }) => list.some((word) => fits[by](row, word, machine.files)));
-    return row.user === self.user && (withoutTerminal || row.tty === self.tty);
+    return row.user === self.user && (isBsd ? row.tty !== undefined : row.tty === self.tty);
   };
   return rows.filter((row) => isSelected(row) !== inverted);
 }
@@ -164,8 +177,11 @@ const gnu: ShellCommand = function* (call) {
   }
   yield* waitForPipelineStart();
   try {
-    const options = parsePsOptions(call.args);
     const table = readProcessTable(call);
+    const options = parsePsOptions(
+      call.args,
+      (name) => accountExists(table.machine.files, '/etc/passwd', name) || table.rows.some(({ user }) => user === name),
+    );
     const rows = selectProcesses(options, table);
     const lines = linesOf(options, table, rows);
     const { columns: width } = table.machine;
@@ -174,7 +190,10 @@ const gnu: ShellCommand = function* (call) {
     return Number(rows.length === 0);
   } catch (error) {
     if (!(error instanceof PsError)) throw error;
-    if (error.option && isRealOption(call, error.option)) return reportUnsimulated(call, error.option);
+    const { option = '' } = error;
+    // A combination of column sets is not listed as an option.
+    if (/^-\w\w/.test(option) || (option && isRealOption(call, option)))
+      return reportUnsimulated(call, option, 'Use "ps aux", "ps -ef" or "ps -eo COLUMNS".');
     call.err.push(`error: ${error.message}\n${help}`);
     return 1;
   }

@@ -16,9 +16,17 @@ export interface PsSelector {
 
 export interface PsOptions {
   columns: PsColumnSpec[];
-  /** The name of a predefined column set. */
-  format?: string;
+  /** The names of the predefined column sets that were selected. */
+  formats: string[];
+  /** An option without a dash was used, which changes the default columns and the selection. */
+  isBsd: boolean;
+  everyProcess: boolean;
+  /** `a`: include the processes of other users. */
   allUsers: boolean;
+  /** BSD `r`. */
+  onlyRunning?: boolean;
+  /** BSD `c`: show the name of a command instead of its arguments. */
+  showsNames?: boolean;
   /** BSD `x`: include processes without a terminal. */
   withoutTerminal: boolean;
   chosen: PsSelector[];
@@ -83,34 +91,31 @@ const parseColumnSpecs = (text: string): PsColumnSpec[] =>
 
 /** UNIX-style flags, which follow a single dash. */
 const flags: Readonly<Record<string, Partial<PsOptions>>> = {
-  A: { allUsers: true },
+  A: { everyProcess: true },
   a: { allUsers: true },
-  d: { allUsers: true },
-  e: { allUsers: true },
-  f: { format: 'f' },
-  F: { format: 'F' },
+  d: { everyProcess: true },
+  e: { everyProcess: true },
+  f: { formats: ['f'] },
+  F: { formats: ['F'] },
   H: { forest: true },
-  j: { format: 'j' },
-  l: { format: 'l' },
-  L: {},
-  M: {},
+  j: { formats: ['j'] },
+  l: { formats: ['l'] },
   N: { inverted: true },
-  T: {},
-  y: {},
+  y: { formats: ['y'] },
 };
 
 /** BSD-style flags, which have no dash. */
 const bsdFlags: Readonly<Record<string, Partial<PsOptions>>> = {
   a: { allUsers: true },
-  c: {},
+  c: { showsNames: true },
   e: {},
   f: { forest: true },
   g: {},
   h: { headless: true },
-  j: { format: 'bsdj' },
-  l: { format: 'bsdl' },
-  r: {},
-  u: { format: 'u' },
+  j: { formats: ['bsdj'] },
+  l: { formats: ['bsdl'] },
+  r: { onlyRunning: true },
+  u: { formats: ['u'] },
   x: { withoutTerminal: true },
 };
 
@@ -128,18 +133,47 @@ const longFlags: Readonly<Record<string, Partial<PsOptions>>> = {
   noheadings: { headless: true },
 };
 
-export function parsePsOptions(args: readonly string[]): PsOptions {
-  const options: PsOptions = {
-    columns: [],
-    allUsers: false,
-    withoutTerminal: false,
-    chosen: [],
-    sort: [],
-    forest: false,
-    headless: false,
-    wide: 0,
-    inverted: false,
+/**
+ * Like procps, parses the arguments again as BSD options if they are invalid as they are, so that `-aux` means `aux`. If
+ * that fails too, the first error counts.
+ */
+export function parsePsOptions(args: readonly string[], userExists: (name: string) => boolean): PsOptions {
+  const parse = (forcesBsd: boolean): PsOptions => {
+    const options = parseArguments(args, forcesBsd);
+    if (options.chosen.some(({ by, list }) => by === 'user' && !list.every(userExists)))
+      throw new PsError('user name does not exist');
+    return options;
   };
+  try {
+    return parse(false);
+  } catch (error) {
+    // `-c` is a UNIX option that is not simulated, so its BSD meaning would be wrong.
+    if (!(error instanceof PsError) || error.option === '-c') throw error;
+    try {
+      return parse(true);
+    } catch {
+      throw error;
+    }
+  }
+}
+
+const createOptions = (): PsOptions => ({
+  columns: [],
+  formats: [],
+  isBsd: false,
+  everyProcess: false,
+  allUsers: false,
+  withoutTerminal: false,
+  chosen: [],
+  sort: [],
+  forest: false,
+  headless: false,
+  wide: 0,
+  inverted: false,
+});
+
+function parseArguments(args: readonly string[], forcesBsd: boolean): PsOptions {
+  const options = createOptions();
   const rest = [...args];
   const valueAfter = (attached: string | undefined, what: string, flag: string): string => {
     const value = attached || rest.shift();
@@ -147,21 +181,23 @@ export function parsePsOptions(args: readonly string[]): PsOptions {
     return value;
   };
   const letters = (word: string, dash: string, known: typeof flags): void => {
+    options.isBsd ||= !dash;
     for (let at = 0; at < word.length; at += 1) {
       const letter = word.charAt(at);
       const after = word.slice(at + 1);
-      if (letter === 'o' || (letter === 'O' && dash))
-        options.columns.push(...parseColumnSpecs(valueAfter(after, 'format specification', `${dash}${letter}`)));
-      else if (letter === 'k' && !dash)
+      if (letter === 'o' || (letter === 'O' && dash)) {
+        const list = valueAfter(after, 'format specification', `${dash}${letter}`);
+        options.columns.push(...parseColumnSpecs(letter === 'O' ? `pid,${list},s,tname,time,args` : list));
+      } else if (letter === 'k' && !dash)
         options.sort.push(...splitList(valueAfter(after, 'long sort specification', "'k'")));
-      else if (listsOf[letter] && (dash || 'pUt'.includes(letter))) {
+      else if (listsOf[letter] && (dash || 'pqUt'.includes(letter))) {
         const by = listsOf[letter];
         options.chosen.push({
           by,
           list: splitList(valueAfter(after, `list of ${nameOfList[by]}`, `${dash}${letter}`)),
         });
       } else if (known[letter]) {
-        Object.assign(options, known[letter]);
+        Object.assign(options, known[letter], { formats: [...options.formats, ...(known[letter].formats ?? [])] });
         continue;
       } else if (letter === 'w') {
         options.wide += 1;
@@ -172,8 +208,9 @@ export function parsePsOptions(args: readonly string[]): PsOptions {
   };
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
     if (arg.startsWith('--')) parseLongOption(arg.slice(2), options, valueAfter);
+    else if (/^-./.test(arg) && forcesBsd) letters(arg.slice(1), '', bsdFlags);
     else if (/^-./.test(arg)) letters(arg.slice(1), '-', flags);
-    else if (/^\d[\d,]*$/.test(arg)) options.chosen.push({ by: 'pid', list: splitList(arg) });
+    else if (/^\d[\d,]*$/.test(arg)) letters(`p${arg}`, '', bsdFlags);
     else letters(arg, '', bsdFlags);
   }
   return options;

@@ -1,7 +1,9 @@
 // Lists a host's sockets with their owning processes, for ss, netstat, lsof and fuser.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import type { CommandCall } from '../../machine.ts';
 import type { OpenSocket, VisibleProcess } from '../../systemTypes.ts';
 import { systemOf } from '../../system.ts';
+import type { ToolOptions } from '../options.ts';
 import { readProcessTable } from '../processes/table.ts';
 
 export interface SocketEntry extends OpenSocket {
@@ -26,6 +28,12 @@ export function listSocketEntries(call: CommandCall): SocketEntry[] {
       };
     });
   return [...all.filter(({ isIPv6 }) => !isIPv6), ...all.filter(({ isIPv6 }) => isIPv6)];
+}
+
+/** Without an option for a protocol or an address family, the real programs also list UNIX domain sockets. */
+export function noteMissingUnixSockets({ err }: CommandCall, options: ToolOptions): void {
+  if (!['t', 'u', '4', '6'].some((name) => options.has(name)))
+    err.push(formatLimitNotice('listing UNIX domain sockets', 'Add -t or -u to list only TCP or UDP sockets.'));
 }
 
 /** Strips the `%lo` interface suffix and unwraps an IPv4-mapped IPv6 address. */

@@ -4,7 +4,13 @@ import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import { toKernelRoute } from '../network/route.ts';
 import type { ToolOptions } from '../options.ts';
 import { gnuOrBusybox, defineSyncTool } from '../tool.ts';
-import { type SocketEntry, listSocketEntries, normalizeSocketAddress, formatServicePort } from './entries.ts';
+import {
+  type SocketEntry,
+  listSocketEntries,
+  normalizeSocketAddress,
+  formatServicePort,
+  noteMissingUnixSockets,
+} from './entries.ts';
 
 const longestName = 19;
 
@@ -67,8 +73,8 @@ const gnu = defineSyncTool(
     'W|wide',
     '4|inet',
     '6|inet6',
-    'x|unix',
-    'w',
+    '!x|unix',
+    '!w',
     '!s',
     '!i',
     '!c',
@@ -87,6 +93,7 @@ const gnu = defineSyncTool(
         .map((entry) => `${formatSocketLine(entry, options.has('n'), options.has('p') ? program(entry) : undefined)}\n`)
         .join(''),
     );
+    noteMissingUnixSockets(call, options);
     return 0;
   },
 );

@@ -2,7 +2,8 @@
 import type { CommandCall, ShellCommand } from '../../machine.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
 import { defineSyncTool } from '../tool.ts';
-import { type SocketEntry, listSocketEntries, formatServicePort, parseServicePort } from './entries.ts';
+import { type SocketEntry, listSocketEntries, formatServicePort, noteMissingUnixSockets } from './entries.ts';
+import { parseSocketFilter, type SocketFilter, stateOf } from './filter.ts';
 import { type SocketTableColumn, formatSocketTable } from './table.ts';
 
 const optionSpec = [
@@ -40,53 +41,24 @@ const columns: readonly SocketTableColumn[] = [
   { head: 'Process', before: '' },
 ];
 
-type SocketFilter = (socket: SocketEntry) => boolean;
-
-/**
- * Parses a filter such as `sport = :6443` or `( sport = :80 or sport = :443 )`. Returns undefined on a syntax error.
- */
-function parseFilter(words: readonly string[]): SocketFilter | undefined {
-  const text = words
-    .join(' ')
-    .replace(/[()]/g, ' ')
-    .replace(/^\s*(state|exclude)\s+\S+/, '')
-    .trim();
-  const rules = text
-    .split(/\s+(?:or|\|\|?)\s+/)
-    .filter(Boolean)
-    .map((part): SocketFilter | undefined => {
-      const [, side, relation = '=', place = ''] =
-        /^(sport|dport|src|dst)\s*(=|==|eq|!=|neq)?\s*(\S+)$/.exec(part.trim()) ?? [];
-      if (side === undefined) return undefined;
-      const isFit: SocketFilter = ({ port, address, peer }) => {
-        const end = side.startsWith('s') ? { port, address } : peer;
-        return side.endsWith('port') ? end?.port === parseServicePort(place.replace(/^:/, '')) : end?.address === place;
-      };
-      return relation.startsWith('!') || relation === 'neq' ? (socket) => !isFit(socket) : isFit;
-    });
-  if (rules.includes(undefined)) return undefined;
-  return (socket) => rules.length === 0 || rules.some((rule) => rule?.(socket));
-}
-
-/**
- * Selects connected sockets by default and listening ones on request. State filters such as `state listening` come from
- * the operands.
- */
-function selectSockets(all: readonly SocketEntry[], options: ToolOptions, fits: SocketFilter): SocketEntry[] {
-  const state = /^state$/i.test(options.words[0] ?? '') ? (options.words[1] ?? '').toLowerCase() : undefined;
-  const listens = options.has('a') || options.has('l') || state?.startsWith('listen');
-  const connected =
-    state === undefined ? options.has('a') || !options.has('l') : /^(estab|connected|synchronized|all)/.test(state);
+/** Without a state clause, selects connected sockets by default and listening ones on request. */
+function selectSockets(
+  all: readonly SocketEntry[],
+  options: ToolOptions,
+  { states, matches }: SocketFilter,
+): SocketEntry[] {
+  const hasState = (socket: SocketEntry): boolean =>
+    states ? states.has(stateOf(socket)) : options.has('a') || (socket.peer === undefined) === options.has('l');
   const both = options.has('t') === options.has('u');
   return ['udp', 'tcp'].flatMap((protocol) =>
     all.filter(
       (socket) =>
         socket.protocol === protocol &&
-        (socket.peer ? connected : listens) &&
+        hasState(socket) &&
         (both || options.has(protocol === 'tcp' ? 't' : 'u')) &&
         (!options.has('4') || options.has('6') || !socket.isIPv6) &&
         (!options.has('6') || options.has('4') || socket.isIPv6) &&
-        fits(socket),
+        matches(socket),
     ),
   );
 }
@@ -142,21 +114,21 @@ function printSummary(call: CommandCall, all: readonly SocketEntry[]): number {
 export const ss: ShellCommand = defineSyncTool(
   optionSpec,
   (call, options) => {
-    const fits = parseFilter(options.words);
-    if (!fits) return printToolError(call, `bison bellows (while parsing filter): "syntax error!"`, 255);
+    const filter = parseSocketFilter(options.words);
+    if (!filter) return printToolError(call, `bison bellows (while parsing filter): "syntax error!"`, 255);
     const sockets = listSocketEntries(call);
     if (options.has('s')) return printSummary(call, sockets);
-    const rows = selectSockets(sockets, options, fits).map((socket) => rowOf(socket, options));
+    const rows = selectSockets(sockets, options, filter).map((socket) => rowOf(socket, options));
     // The Netid column is omitted for a single protocol, and the State column when filtering by a single state.
     const isShown = (_: unknown, i: number): boolean =>
-      !(i === 0 && options.has('t') !== options.has('u')) &&
-      !(i === 1 && /^state (estab|listen)/i.test(options.words.join(' ')));
+      !(i === 0 && options.has('t') !== options.has('u')) && !(i === 1 && filter.states?.size === 1);
     const text = formatSocketTable(
       columns.filter(isShown),
       rows.map((row) => row.filter(isShown)),
       call.out.terminal ? call.shell.machine.columns : undefined,
     );
     call.out.push(options.has('H') ? text.slice(text.indexOf('\n') + 1) : text);
+    if (options.words.length === 0) noteMissingUnixSockets(call, options);
     return 0;
   },
   { usageStatus: 255 },

@@ -21,11 +21,13 @@ import {
   acceptsFlag,
   findFeatureGateError,
   listChangedFeatureGates,
+  listFlags,
   parseFeatureGates,
 } from '#releases/commandLine.ts';
 import { type Release, releaseOf } from '#releases/index.ts';
 import { type ConfigKind, decodeConfig } from '#kubernetes/componentconfig/decode.ts';
 import type { ConfigurableProgram, DeclaredFlag, DeclaredFlags } from '#lib/settings/index.ts';
+import { formatComponentHelp, isHelpRequest } from '#lib/settings/help.ts';
 import { listSettingNotices } from '#lib/settings/notices.ts';
 import { findFlagValueError, isBooleanFlag } from '#lib/settings/flagValues.ts';
 
@@ -41,6 +43,8 @@ export interface ControlPlaneProgramSpec<Program extends ConfigurableProgram> {
   flags: readonly string[];
   /** Returns the flags in `flags` that the version in an image no longer accepts. */
   removedFlags?(image: string): readonly string[];
+  /** Returns the descriptions that its help prints, by flag. */
+  describeFlags?(): Readonly<Record<string, string>>;
   /** The files that it loads at startup, in order. */
   files: readonly FileCheck<DeclaredFlag<Program>>[];
   /** The kind of the file that `--config` names. */
@@ -221,6 +225,16 @@ function serve<Program extends ConfigurableProgram>(
   };
 }
 
+function formatHelp<Program extends ConfigurableProgram>(
+  program: Program,
+  spec: ControlPlaneProgramSpec<Program>,
+  start: ContainerStartContext,
+): string {
+  const removed = spec.removedFlags?.(start.image) ?? [];
+  const flags = listFlags(imageReleaseOf(start), program, spec.flags).filter((flag) => !removed.includes(flag));
+  return formatComponentHelp(program, flags, spec.describeFlags?.());
+}
+
 const run =
   <Program extends ConfigurableProgram>(name: Program, spec: ControlPlaneProgramSpec<Program>): ProgramFactory =>
   (start) => {
@@ -232,6 +246,7 @@ const run =
       return text;
     };
     const flags = parseArgvFlags(start.argv.slice(1));
+    if (isHelpRequest(start.argv)) return createPrintingProgram(start, formatHelp(name, spec, start));
     if (flags.has('version'))
       return createPrintingProgram(
         start,

@@ -3,6 +3,7 @@
 import { buildNginxHeaders } from '../nginx/headers.ts';
 import { inNetwork } from '#lib/formats/ip.ts';
 import type { HeaderChanges, PathRewrite, ProxyConfiguration, ProxyRoute, ProxyUpstream } from '#lib/wire/proxy.ts';
+import type { Connection } from '#lib/wire/index.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { ContainerResponse, ContainerProgram, ContainerRequest, ContainerStartContext } from '../../program.ts';
 import { resolveContainerHostname } from '../../nameResolution.ts';
@@ -127,6 +128,15 @@ const connectErrors = {
   unreachable: 'connect() failed (113: No route to host) while connecting to upstream',
 } as const;
 
+const handshakeError =
+  'SSL_do_handshake() failed (SSL: error:0A00010B:SSL routines::wrong version number) while SSL handshaking to upstream';
+
+/** A server whose certificate is not simulated uses TLS on the conventional ports, such as 443 and 8443. */
+function acceptsTls({ listener, port }: Extract<Connection, { outcome: 'open' }>, client: string): boolean {
+  const hello = listener.converse?.({ method: 'tls', path: '', headers: {}, tls: true, client });
+  return hello ? hello.status !== 0 : port % 1000 === 443;
+}
+
 /** Sends the request to the upstream, failing over to the next endpoint if a connection fails. */
 function sendToUpstream(
   context: ProxyRequestContext,
@@ -147,6 +157,11 @@ function sendToUpstream(
     }
     tried.push(`${ip}:${port}`);
     const connection = start.network?.connect(ip, Number(port), at) ?? { outcome: 'refused' };
+    if (connection.outcome === 'open' && tls && !acceptsTls(connection, start.ip)) {
+      problems.push(handshakeError);
+      status = 502;
+      continue;
+    }
     if (connection.outcome === 'open') {
       const answer = connection.listener.respond?.({ ...request, tls: tls === true });
       if (answer) return answer;

@@ -1,10 +1,11 @@
 // Registry of the utilities available in containers: those shared with hosts, plus container-only ones.
-import { deriveCall, type ShellCommand, syncCommand, tools } from '#linux/shell/index.ts';
+import { deriveCall, type ShellCommand, tools } from '#linux/shell/index.ts';
 import { chroot } from './chroot.ts';
 import { failWithMessage, blockForever, worldOf } from './common.ts';
 import { httpd } from './httpd.ts';
 import { packageTools } from './packages.ts';
 import { dd, stress } from './stress.ts';
+import { su } from './su.ts';
 import { endlessInputTools } from './endlessInput.ts';
 import { withFamilyErrors } from './errorMessages.ts';
 
@@ -21,9 +22,6 @@ const busybox: ShellCommand = function* (call) {
       );
 };
 
-/** Stub for commands that exist but have no observable effect. */
-const noop = syncCommand(() => 0);
-
 const containerTools: Readonly<Record<string, ShellCommand>> = {
   ...tools,
   ...packageTools,
@@ -39,7 +37,7 @@ const containerTools: Readonly<Record<string, ShellCommand>> = {
   more: tools.cat,
   stress,
   'stress-ng': stress,
-  su: noop,
+  su,
   time: tools.nohup,
 };
 

@@ -1,5 +1,6 @@
 // apk and apt in containers. Installing a package adds its programs to /usr/bin.
 import { getOwn } from '#lib/json.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import type { CommandCall, ShellCommand } from '#linux/shell/index.ts';
 import { procps } from '../../images/image.ts';
 import { operandsOf, sleepFor, printLines } from './common.ts';
@@ -22,7 +23,7 @@ const programsByPackage: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The contents of an installed program's file. The shell runs this script only if the program is not simulated. */
-const placeholderScript = `echo "cka-lab: \${0##*/} is installed, but not simulated in this image." >&2; exit 1\n`;
+const placeholderScript = `echo "${formatLimitNotice(`\${0##*/} in this image`).trimEnd()}" >&2; exit 1\n`;
 
 function install({ shell }: CommandCall, packages: readonly string[]): void {
   for (const name of packages)
