@@ -4,7 +4,7 @@ exceeded: ResourceQuota {name} allows {limited}, of which {used} is used, and th
 unspecified: ResourceQuota {name} requires every container to set {resources}, and the Pod does not.
 limitRange: LimitRange {name} applies to {resource} in this namespace.
 outOfRange: 'The resources are outside of LimitRange {name}: {message}.'
-defaultLimit: LimitRange {name} adds a default limit that is below the container's request, which {message}.
+defaultLimit: "LimitRange {name} adds a default {resource} limit of {limit}, which is below the container's request of {request}."
 enforces: Namespace {namespace} enforces the Pod Security level {level}.
 podSecurity: 'The Pod violates the Pod Security level {level} of namespace {namespace}: {violations}.'
 webhook: The request has to pass the admission webhook {name}.

@@ -12,3 +12,5 @@ pending: 'The tutorial step "{title}" completes over time, so wait. Expected: {e
 noOutput: The tutorial step "{title}" waits for the output of a command, and no command has printed it yet. Compare your command with the step. In the tutorial, F3 gives a hint.
 stepDone: Nothing is unhealthy, and the tutorial step "{title}" is complete.
 allPass: Nothing is unhealthy, and all checks pass. Run `cka-lab check` to record the result.
+afterRestart: "This fails after a restart, which the check tries on a copy of the cluster. {cause}"
+afterTest: "This fails after the test that the check runs on a copy of the cluster. {cause}"

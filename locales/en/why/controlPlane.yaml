@@ -97,3 +97,5 @@ probePortWithoutPorts: "The {field} uses port {port}, but {name} does not listen
 contextEntry: The current context {context} names the {field} {name}.
 undefinedEntry: Context {context} names the {field} {name}, but {path} defines only {defined}.
 undefinedEntryWithoutDefined: Context {context} names the {field} {name}, but {path} defines no {field}.
+duplicate: "Both {ignored} and {used} in {directory} define the static Pod {name}."
+overridden: "The kubelet reads files with any extension, and runs {used} instead of {ignored}, so move one of them out of {directory}."

@@ -4,3 +4,6 @@ missing: '{kind} {name} does not exist.'
 missingIn: '{kind} {name} does not exist in namespace {namespace}.'
 elsewhere: There is one with this name in namespace {namespace}.
 similar: There is one named {name}.
+finalizers: "{object} was deleted, but stays until its finalizers are removed: {finalizers}."
+waitsFor: "{object} is being deleted, and waits for the deletion of {dependent}."
+deleting: "{object} is being deleted."

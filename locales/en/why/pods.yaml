@@ -23,3 +23,6 @@ rootUser: runAsNonRoot is true, but runAsUser is 0, which is root.
 rootImage: runAsNonRoot is true, but the image {image} has no numeric non-root user, and runAsUser is not set.
 noProfile: 'The security context names a profile that is not installed on {node}: {message}'
 secretType: The Pod's imagePullSecrets have no registry credentials for {image}. Such a Secret needs the type kubernetes.io/dockerconfigjson.
+variableSource: "The variable {variable} of container {container} comes from the key {key} of {object}."
+oldVariable: "Pod {pod} does not have the present value in {variable}."
+notRestarted: "{object} has changed since container {container} started. A container reads its variables only at startup, so it gets the new {variable} only after a restart."

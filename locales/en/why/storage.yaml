@@ -22,3 +22,4 @@ newVolume: a new PersistentVolume
 provisioner: StorageClass {class} leaves the volume to the provisioner {provisioner}.
 noProvisioner: StorageClass {class} names the provisioner {provisioner}, which is not installed.
 refused: 'The provisioner {provisioner} refuses the PVC: {message}.'
+volumeInUse: "PersistentVolume {name} is being deleted, but stays as long as PVC {claim} is bound to it."

@@ -16,3 +16,6 @@ jobIncomplete: '{object} has not completed.'
 deadline: '{object} was stopped because its Pods did not complete within its activeDeadlineSeconds of {seconds}.'
 lingering: Container {container} keeps running after the others have finished. A sidecar in a Job must be an init container with restartPolicy Always.
 changedTemplate: The template of {object} has changed since its Job {job} was created, so only the next run will show whether it works.
+revisions: "The Pods of revision {previous} of {object} are healthy, and revision {current} has a different template."
+breakingChange: "The Pods fail since revision {current} changed {field} from {before} to {after}, and work without that change."
+breakingChanges: "The Pods work with the template of revision {previous}, but undoing only one of the changes of revision {current} is not enough."

@@ -97,3 +97,5 @@ probePortWithoutPorts: "{field}은(는) 포트 {port}을(를) 사용하지만 {n
 contextEntry: 현재 컨텍스트 {context}의 {field} 값은 {name}입니다.
 undefinedEntry: 컨텍스트 {context}의 {field} 값은 {name}이지만 {path}에는 {defined}만 정의되어 있습니다.
 undefinedEntryWithoutDefined: 컨텍스트 {context}의 {field} 값은 {name}이지만 {path}에는 정의된 {field} 항목이 없습니다.
+duplicate: "{directory}의 {ignored}와(과) {used}이(가) 모두 스태틱 파드 {name}을(를) 정의합니다."
+overridden: "kubelet은 확장자와 관계없이 파일을 읽으며 {ignored} 대신 {used}을(를) 실행하므로, 둘 중 하나를 {directory} 밖으로 옮기세요."

@@ -22,3 +22,6 @@ rootUser: runAsNonRoot가 true인데 runAsUser가 0(root)입니다.
 rootImage: runAsNonRoot가 true인데 {image} 이미지에 숫자로 된 비루트 사용자가 없고 runAsUser도 설정되지 않았습니다.
 noProfile: '보안 컨텍스트가 {node} 노드에 설치되지 않은 프로파일을 지정합니다: {message}'
 secretType: 파드의 imagePullSecrets에 {image} 이미지용 레지스트리 자격 증명이 없습니다. 이 시크릿은 kubernetes.io/dockerconfigjson 타입이어야 합니다.
+variableSource: "컨테이너 {container}의 변수 {variable}은(는) {object}의 키 {key}에서 가져옵니다."
+oldVariable: "{pod} 파드의 {variable}에는 현재 값이 들어 있지 않습니다."
+notRestarted: "컨테이너 {container}이(가) 시작된 뒤에 {object}이(가) 변경되었습니다. 컨테이너는 시작할 때만 변수를 읽으므로 재시작해야 새 {variable} 값을 받습니다."

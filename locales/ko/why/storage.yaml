@@ -21,3 +21,4 @@ newVolume: 새 퍼시스턴트볼륨
 provisioner: 스토리지클래스 {class}의 볼륨은 프로비저너 {provisioner}이(가) 생성합니다.
 noProvisioner: 스토리지클래스 {class}에 지정된 프로비저너 {provisioner}이(가) 설치되어 있지 않습니다.
 refused: '프로비저너 {provisioner}이(가) PVC를 거부합니다: {message}.'
+volumeInUse: "PersistentVolume {name}은(는) 삭제 중이지만 PVC {claim}이(가) 바인딩되어 있는 동안에는 남아 있습니다."

@@ -15,3 +15,6 @@ jobIncomplete: '{object}이(가) 완료되지 않았습니다.'
 deadline: 파드가 activeDeadlineSeconds({seconds}초) 안에 완료되지 않아 {object}이(가) 중지되었습니다.
 lingering: '{container} 컨테이너가 다른 컨테이너가 끝난 뒤에도 계속 실행됩니다. 잡의 사이드카는 restartPolicy가 Always인 초기화 컨테이너여야 합니다.'
 changedTemplate: '{job} 잡이 생성된 뒤 {object}의 템플릿이 변경되었으므로 다음 실행에서야 동작 여부를 알 수 있습니다.'
+revisions: "{object}의 리비전 {previous} 파드는 정상이며, 리비전 {current}은(는) 템플릿이 다릅니다."
+breakingChange: "리비전 {current}에서 {field}을(를) {before}에서 {after}(으)로 바꾼 뒤로 파드가 실패하며, 이 변경이 없으면 정상 동작합니다."
+breakingChanges: "리비전 {previous}의 템플릿으로는 파드가 정상 동작하지만, 리비전 {current}의 변경 중 하나만 되돌려서는 충분하지 않습니다."

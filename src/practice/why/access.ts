@@ -200,8 +200,18 @@ function findRoleDefect(
 /** Beyond this cost, a binding has nothing to do with the request. */
 const maxCost = 5;
 
-export const explainAccess: Explainer<'access'> = (question, context) => {
-  const { attributes } = question;
+/** `kubectl auth can-i` sends the current namespace even for a cluster-scoped resource, but no real request has one. */
+function withRealScope(attributes: AuthorizationAttributes, { cluster }: WhyContext): AuthorizationAttributes {
+  const { isResource, group, resource, name, namespace } = attributes;
+  const definition = isResource ? cluster.server.resourceNamed(group ? `${resource}.${group}` : resource) : undefined;
+  // A request for one Namespace is authorized in that namespace.
+  const isOwnNamespace = resource === 'namespaces' && name === namespace;
+  return definition && !definition.namespaced && !isOwnNamespace ? { ...attributes, namespace: undefined } : attributes;
+}
+
+export const explainAccess: Explainer<'access'> = (given, context) => {
+  const attributes = withRealScope(given.attributes, context);
+  const question = { ...given, attributes };
   const { client, cluster } = context;
   if (cluster.server.authorize(attributes).allowed) return { steps: [], state: 'healthy' };
   const identity = identityOf(attributes);

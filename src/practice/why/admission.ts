@@ -1,121 +1,129 @@
-// Why the API server refuses to store an object: finds the quota, limit, policy or field that its error names.
+// Why the API server refuses to store an object: follows the reason that the admission plugin has attached to its error.
+import type { AdmissionReason } from '#kubernetes/apimachinery/admissionReason.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import type { ApiStatus } from '#kubernetes/apimachinery/status.ts';
+import type { Container } from '#kubernetes/apis/types.ts';
+import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
 import { describeStep, explainMissingObject, quoteMessage, withSteps, yamlStep } from './objects.ts';
 import { locate, sentence, step } from './steps.ts';
 import type { Answer, Location, WhyContext } from './types.ts';
 
 export interface Refusal {
-  status: ApiStatus & { message: string };
+  response: ApiResponse;
+  /** The body of the request. */
+  object: ApiRequest['body'];
   namespace: string | undefined;
-  /** Whether the refused Pod was built from a template that the API server has accepted. */
-  isFromTemplate: boolean;
   /** Locates a field of the refused object's spec. */
   locateField(field: string): Location;
 }
 
-/** The kinds that admission plugins look up, with the field of a Pod that names them. */
-const references = [
-  [/serviceaccount "(.+)" not found/, 'ServiceAccount', 'serviceaccounts', 'serviceAccountName'],
-  [
-    /no PriorityClass with name (\S+) was found/,
-    'PriorityClass',
-    'priorityclasses.scheduling.k8s.io',
-    'priorityClassName',
-  ],
-  [/RuntimeClass "(.+)" not found/, 'RuntimeClass', 'runtimeclasses.node.k8s.io', 'runtimeClassName'],
-] as const;
+type ReasonExplainer<Type extends AdmissionReason['type']> = (
+  reason: Extract<AdmissionReason, { type: Type }>,
+  refusal: Refusal,
+  context: WhyContext,
+) => Answer | undefined;
 
-/** Returns undefined if the error is not one of admission or validation. */
+/** Returns undefined if the error is not caused by an admission plugin. */
 export function explainRefusal(refusal: Refusal, context: WhyContext): Answer | undefined {
-  const { status, namespace, locateField } = refusal;
-  for (const [pattern, kind, resource, field] of references) {
-    const name = pattern.exec(status.message)?.[1];
-    if (name === undefined) continue;
-    // A controller creates the default ServiceAccount of each namespace.
-    if (kind === 'ServiceAccount' && name === 'default')
-      return {
-        steps: [],
-        next: { about: 'component', name: 'kube-controller-manager', controller: 'serviceaccount-controller' },
-      };
-    const missing = { kind, resource, name, namespace: kind === 'ServiceAccount' ? namespace : undefined };
-    return explainMissingObject(missing, locateField(field), context);
+  const reason = refusal.response.admissionReason;
+  switch (reason?.type) {
+    case 'missingReference':
+      return explainReference(reason, refusal, context);
+    case 'quota':
+      return explainQuota(reason, refusal, context);
+    case 'limitRange':
+      return explainLimits(reason, refusal, context);
+    case 'podSecurity':
+      return explainPodSecurity(reason, refusal, context);
+    case 'webhook':
+      return explainWebhook(reason, refusal, context);
+    case 'policy':
+      return explainPolicy(reason, refusal, context);
+    default:
+      return explainDefaultLimit(refusal, context);
   }
-  return (
-    explainQuota(refusal, context) ??
-    explainLimits(refusal, context) ??
-    explainPodSecurity(refusal, context) ??
-    explainWebhook(refusal, context) ??
-    explainPolicy(refusal)
-  );
 }
 
-function explainQuota({ status, namespace, locateField }: Refusal, { client }: WhyContext): Answer | undefined {
-  const [, name = '', requested, used = '', limited = '', missing] =
-    /quota: ([^,: ]+)(?:, requested: (\S+), used: (\S+), limited: (\S+)|: must specify (.*))/.exec(status.message) ??
-    [];
-  const quota = name ? client.find('resourcequotas', name, namespace) : undefined;
+/** The resource of each kind that admission plugins look up, and the field of a Pod that names it. */
+const references = {
+  ServiceAccount: ['serviceaccounts', 'serviceAccountName'],
+  PriorityClass: ['priorityclasses.scheduling.k8s.io', 'priorityClassName'],
+  RuntimeClass: ['runtimeclasses.node.k8s.io', 'runtimeClassName'],
+} as const;
+
+const explainReference: ReasonExplainer<'missingReference'> = ({ kind, name }, { namespace, locateField }, context) => {
+  // A controller creates the default ServiceAccount of each namespace.
+  if (kind === 'ServiceAccount' && name === 'default')
+    return {
+      steps: [],
+      next: { about: 'component', name: 'kube-controller-manager', controller: 'serviceaccount-controller' },
+    };
+  const [resource, field] = references[kind];
+  const missing = { kind, resource, name, namespace: kind === 'ServiceAccount' ? namespace : undefined };
+  return explainMissingObject(missing, locateField(field), context);
+};
+
+const explainQuota: ReasonExplainer<'quota'> = ({ name, resources, amounts }, refusal, { client }) => {
+  const quota = client.find('resourcequotas', name, refusal.namespace);
   if (!quota) return undefined;
-  const resources = (missing ?? limited).match(/[\w./-]+(?= for:|=)/g) ?? [];
   const list = resources.join(', ');
-  const isCompute = status.details?.kind === 'pods' && resources.some((each) => /cpu|memory/.test(each));
-  const field = isCompute ? [locateField('containers[*].resources')] : [];
+  const isCompute = resources.some((each) => /cpu|memory/.test(each));
+  const field = isCompute ? [refusal.locateField('containers[*].resources')] : [];
+  const hard = locate(quota, 'spec.hard');
   return {
     steps: [describeStep(sentence('admission.quota', { name, resources: list }), quota, resources[0] ?? name)],
-    cause: requested
-      ? {
-          text: sentence('admission.exceeded', { name, requested, used, limited }),
-          where: [locate(quota, 'spec.hard'), ...field],
-        }
-      : {
-          text: sentence('admission.unspecified', { name, resources: list }),
-          where: [...field, locate(quota, 'spec.hard')],
-        },
+    cause: amounts
+      ? { text: sentence('admission.exceeded', { name, ...amounts }), where: [hard, ...field] }
+      : { text: sentence('admission.unspecified', { name, resources: list }), where: [...field, hard] },
   };
-}
+};
 
-function explainLimits(
-  { status, namespace, isFromTemplate, locateField }: Refusal,
-  { client }: WhyContext,
-): Answer | undefined {
-  const [violation, resource = '', type] =
-    /(?:m(?:in|ax)imum )?([\w./-]+) (?:usage|max limit to request ratio) per (\w+) is[^\]]*/.exec(status.message) ?? [];
-  const ranges = client.list('limitranges', { namespace });
-  const field = locateField(type === 'PersistentVolumeClaim' ? 'resources' : 'containers[*].resources');
-  const answer = (range: KubeObject | undefined, key: string, message: string, about: string): Answer | undefined =>
+const showLimitRange = (range: KubeObject, resource: string): Answer['steps'] => [
+  describeStep(sentence('admission.limitRange', { name: range.metadata.name, resource }), range, resource),
+];
+
+const explainLimits: ReasonExplainer<'limitRange'> = ({ name, resource, limitType, message }, refusal, { client }) => {
+  const range = client.find('limitranges', name, refusal.namespace);
+  const field = refusal.locateField(limitType === 'PersistentVolumeClaim' ? 'resources' : 'containers[*].resources');
+  return (
     range && {
-      steps: [
-        describeStep(sentence('admission.limitRange', { name: range.metadata.name, resource: about }), range, about),
-      ],
+      steps: showLimitRange(range, resource),
       cause: {
-        text: sentence(`admission.${key}`, { name: range.metadata.name, message: quoteMessage(message) }),
+        text: sentence('admission.outOfRange', { name, message }),
         where: [field, locate(range, 'spec.limits')],
       },
-    };
-  if (violation) {
-    const limits = ranges.find(({ spec }) =>
-      spec.limits?.some(
-        (each) => each.type === type && resource in { ...each.min, ...each.max, ...each.maxLimitRequestRatio },
-      ),
-    );
-    return answer(limits, 'outOfRange', violation, resource);
-  }
-  // A valid template can only yield such a Pod if a default limit was added to it.
-  const [conflict = '', defaulted = ''] =
-    /must be less than or equal to (\S+) limit of [\w.]+/.exec(status.message) ?? [];
-  const defaults = ranges.find(({ spec }) => spec.limits?.some((each) => defaulted in (each.default ?? {})));
-  return isFromTemplate ? answer(defaults, 'defaultLimit', conflict, defaulted) : undefined;
-}
+    }
+  );
+};
 
-function explainPodSecurity(
-  { status, namespace = '', locateField }: Refusal,
+/** Validation rejects a request that exceeds the limit, also if it is a LimitRange that has added that limit. */
+function explainDefaultLimit(
+  { response, object, namespace, locateField }: Refusal,
   { client }: WhyContext,
 ): Answer | undefined {
-  const [, level, details = ''] = /violates PodSecurity "([^:"]+)[^"]*": (.*)/s.exec(status.message) ?? [];
-  const object = level === undefined ? undefined : client.find('namespaces', namespace);
-  if (level === undefined || !object) return undefined;
+  const { details }: ApiStatus = response.body;
+  if (object?.kind !== 'Pod' || !details?.causes?.[0]?.field?.endsWith('.resources.requests')) return undefined;
+  const containers: Container[] = [...(object.spec.initContainers ?? []), ...object.spec.containers];
+  for (const range of client.list('limitranges', { namespace }))
+    for (const [resource, limit] of (range.spec.limits ?? []).flatMap((each) => Object.entries(each.default ?? {}))) {
+      const request = containers
+        .flatMap(({ resources }) => (resources?.limits?.[resource] ? [] : (resources?.requests?.[resource] ?? [])))
+        .find((amount) => parseQuantity(amount).compare(parseQuantity(limit)) > 0);
+      if (request === undefined) continue;
+      const text = sentence('admission.defaultLimit', { name: range.metadata.name, resource, limit, request });
+      const where = [locateField('containers[*].resources'), locate(range, 'spec.limits')];
+      return { steps: showLimitRange(range, resource), cause: { text, where } };
+    }
+  return undefined;
+}
+
+const explainPodSecurity: ReasonExplainer<'podSecurity'> = (reason, { namespace = '', locateField }, { client }) => {
+  const object = client.find('namespaces', namespace);
+  if (!object) return undefined;
   const label = 'pod-security.kubernetes.io/enforce';
-  const violations = details.replace(/ \((?:[^()]|\([^()]*\))*\)/g, '');
+  const { level } = reason;
+  const violations = reason.violations.join(', ');
   const hasLabel = object.metadata.labels?.[label] !== undefined;
   const enforces = sentence('admission.enforces', { namespace, level });
   return {
@@ -128,25 +136,18 @@ function explainPodSecurity(
       ],
     },
   };
-}
+};
 
-function explainWebhook({ status, locateField }: Refusal, context: WhyContext): Answer | undefined {
+const explainWebhook: ReasonExplainer<'webhook'> = ({ name, denial }, { locateField }, context) => {
   const { client } = context;
-  const [, failed, denied] =
-    /failed calling webhook "(.+?)"|admission webhook "(.+?)" denied/.exec(status.message) ?? [];
-  const name = failed ?? denied;
-  if (name === undefined) return undefined;
   const configuration = [
     ...client.list('validatingwebhookconfigurations.admissionregistration.k8s.io'),
     ...client.list('mutatingwebhookconfigurations.admissionregistration.k8s.io'),
   ].find(({ webhooks }) => webhooks?.some((each) => each.name === name));
   if (!configuration) return undefined;
   const first = yamlStep(sentence('admission.webhook', { name }), configuration, name);
-  if (denied) {
-    const text = sentence('admission.denied', {
-      name,
-      message: quoteMessage(status.message.replace(/^.*?the request: /, '')),
-    });
+  if (denial !== undefined) {
+    const text = sentence('admission.denied', { name, message: quoteMessage(denial) });
     return { steps: [first], cause: { text, where: [locateField('*'), locate(configuration)] } };
   }
   const target = configuration.webhooks?.find((each) => each.name === name)?.clientConfig.service;
@@ -158,15 +159,12 @@ function explainWebhook({ status, locateField }: Refusal, context: WhyContext): 
     [first],
     explainMissingObject(missing, locate(configuration, 'webhooks[*].clientConfig.service'), context),
   );
-}
+};
 
-function explainPolicy({ status, locateField }: Refusal): Answer | undefined {
-  const [, name, message = ''] =
-    /ValidatingAdmissionPolicy '(.+?)' .*?denied request: (.*)/s.exec(status.message) ?? [];
-  if (name === undefined) return undefined;
+const explainPolicy: ReasonExplainer<'policy'> = ({ name, message }, { locateField }) => {
   const text = sentence('admission.policy', { name, message: quoteMessage(message) });
   return {
     steps: [step(text, `kubectl get validatingadmissionpolicy ${name} -o yaml`, 'validations:')],
     cause: { text, where: [locateField('*'), { kind: 'ValidatingAdmissionPolicy', name }] },
   };
-}
+};

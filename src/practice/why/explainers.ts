@@ -1,5 +1,6 @@
 // The registries of `why`: an explainer for each kind of question, and the ways to find the first question.
 import { explainAccess } from './access.ts';
+import { explainDeletion, listDeletionSymptoms } from './deletion.ts';
 import { explainApiServer, findApiFailure } from './hosts/apiServer.ts';
 import { explainComponent } from './hosts/components.ts';
 import { explainApiService, explainKubeletApi, findProxyFailure } from './hosts/kubeletApi.ts';
@@ -38,6 +39,7 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
   scheduling: explainScheduling,
   claim: explainClaim,
   access: explainAccess,
+  deletion: explainDeletion,
   // The network
   connection: explainConnection,
   lookup: explainLookup,
@@ -75,6 +77,8 @@ const symptomFinders: readonly ((context: WhyContext) => Symptom[])[] = [
   // Services and routes
   listServiceSymptoms,
   listRouteSymptoms,
+  // Objects that cannot be deleted
+  listDeletionSymptoms,
 ];
 
 export function findCommandFailure(trace: CommandTrace, context: WhyContext): Question | undefined {
@@ -85,4 +89,8 @@ export function findCommandFailure(trace: CommandTrace, context: WhyContext): Qu
   return undefined;
 }
 
-export const listSymptoms = (context: WhyContext): Symptom[] => symptomFinders.flatMap((find) => find(context));
+/** Lists each subject once, with the question of its lowest layer. */
+export const listSymptoms = (context: WhyContext): Symptom[] =>
+  symptomFinders
+    .flatMap((find) => find(context))
+    .filter(({ subject }, i, all) => all.findIndex((each) => each.subject === subject) === i);

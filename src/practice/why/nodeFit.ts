@@ -1,5 +1,5 @@
 // Explains why one of the scheduler's filter plugins rejects a node for a Pod.
-import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
+import { formatLabels, fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import { claimNameOf } from '#kubernetes/apis/core/pod/claims.ts';
 import type { Pod, Taint } from '#kubernetes/apis/types.ts';
 import { parseResourceAmounts, requestsOf } from '#kubernetes/scheduler/amounts.ts';
@@ -153,7 +153,7 @@ const explainVolumes: RejectionExplainer = ({ info }, cycle, context) => {
   const volume = volumes.find((each) => rejects(each, info));
   const claim = volume && lister.find('persistentvolumeclaims', claimNameOf(pod, volume) ?? '', pod.metadata.namespace);
   if (!volume || !claim) return { steps: [] };
-  const persistent = lister.find('persistentvolumes', claim.spec.volumeName ?? '');
+  const persistent = claim.spec.volumeName ? lister.find('persistentvolumes', claim.spec.volumeName) : undefined;
   const possible = nodes.filter((node) => !rejects(volume, node)).map(({ name }) => name);
   if (possible.length === 0 && !persistent) return { steps: [], next: { about: 'claim', claim, pod } };
   const text = sentence(possible.length > 0 ? 'scheduling.volumeElsewhere' : 'scheduling.volumeNowhere', {
@@ -180,15 +180,22 @@ const podRules = [
   [/ReadWriteOncePod/, 'exclusiveClaim', 'volumes'],
 ] as const;
 
-const explainOtherPods: RejectionExplainer = ({ info, reasons }, { pod }, context) => {
+const explainOtherPods: RejectionExplainer = ({ info, reasons }, { pod, nodes }, context) => {
   const [, key, field] = podRules.find(([pattern]) => reasons.some((reason) => pattern.test(reason))) ?? [];
   if (!key) return { steps: [] };
   const text = sentence(`scheduling.${key}`, { node: info.name });
-  const repelling = info.pods.filter(({ spec }) => spec.affinity?.podAntiAffinity).slice(0, 1);
+  const repels = ({ spec }: Pod): boolean =>
+    (spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).some(({ labelSelector }) =>
+      fromLabelSelector(labelSelector).matches(pod.metadata.labels ?? {}),
+    );
+  const repelling = [info, ...nodes].flatMap(({ pods }) => pods.filter(repels)).slice(0, 1);
   const where = field
     ? [locatePodField(pod, field, context)]
     : repelling.map((other) => locatePodField(other, 'affinity.podAntiAffinity', context));
-  const evidence = step(text, `kubectl get pods -n ${pod.metadata.namespace} -o wide --show-labels`, 'NODE');
+  const evidence =
+    key === 'topologyKey'
+      ? step(text, `kubectl get node ${info.name} --show-labels`, 'LABELS')
+      : step(text, `kubectl get pods -n ${pod.metadata.namespace} -o wide --show-labels`, 'NODE');
   return where.length > 0 ? blame(evidence, text, ...where) : { steps: [evidence] };
 };
 

@@ -40,9 +40,9 @@ export const yamlStep = (text: Sentence, object: KubeObject, evidence: RegExp | 
   step(text, kubectlCommand('get', object, '-o yaml'), evidence);
 
 /** Shortens a message of a program to one line of a sentence. */
-export function quoteMessage(text: string): string {
+export function quoteMessage(text: string, maxLength = 240): string {
   const line = text.trim().replace(/\s+/g, ' ');
-  return line.length > 240 ? `${line.slice(0, 240)}…` : line;
+  return line.length > maxLength ? `${line.slice(0, maxLength)}…` : line;
 }
 
 /** Returns the object's outermost controller, or the object itself. */

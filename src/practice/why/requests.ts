@@ -96,7 +96,7 @@ export const explainRequest: Explainer<'request'> = ({ exchange, trace }, contex
   const kind = context.cluster.server.resourceAt(group, version, resource)?.kind ?? resource;
   const object = { kind, name: name ?? request.body?.metadata?.name ?? '', namespace };
   const locateField = (field: string): Location => ({ ...object, field: `spec.${field}` });
-  const refusal = explainRefusal({ status, namespace, isFromTemplate: false, locateField }, context);
+  const refusal = explainRefusal({ response, object: request.body, namespace, locateField }, context);
   if (refusal) return refusal;
   const params = { kind, name: object.name, message: quoteMessage(status.message.replace(/^.*? is invalid: /, '')) };
   if (status.reason === 'AlreadyExists') return blame('exists', params, locateInput(trace));
@@ -240,9 +240,17 @@ export function explainOutput(trace: CommandTrace): Answer {
     };
   }
   const lines = output.split('\n').filter((line) => line.trim() && !line.startsWith('command terminated'));
-  const line = lines.find((each) => /^error\b/i.test(each)) ?? lines.at(-1);
+  const index = lines.findIndex((each) => /^error\b/i.test(each));
+  const line = lines.at(index);
   if (!command || line === undefined || status === undefined) return { steps: [] };
-  const params = { line: quoteMessage(line) };
+  // A line that ends with a colon only introduces the error.
+  const message = /:\s*$/.test(line)
+    ? lines
+        .slice(index)
+        .join(' ')
+        .replace(/To see the stack trace.*/, '')
+    : line;
+  const params = { line: quoteMessage(message, message === line ? undefined : 600) };
   const cause = {
     text: sentence('requests.rejected', { line: params.line.replace(/^error: /, '') }),
     where: [locateInput(trace)],

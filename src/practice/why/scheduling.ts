@@ -31,15 +31,16 @@ export const explainScheduling: Explainer<'scheduling'> = ({ pod }, context) => 
     return isSeen ? { steps: [] } : blame('noScheduler', 'schedulerName', schedulerName);
   const lister = createCachingLister(context.client);
   const cycle = createSchedulingCycle(pod, takeSnapshot(lister), lister);
-  const waitsForVolume = isVolumeBindingPending(pod, lister) || volumeBinding.prepare(cycle)?.reject !== undefined;
-  if (waitsForVolume) return explainClaims(pod, context);
-  const rejections = profile ? findClosestRejections(profile.plugins, cycle) : [];
+  // Whatever else is wrong with a Pod, the scheduler has reported nothing until it has examined it.
+  if (isVolumeBindingPending(pod, lister) || (isSeen && volumeBinding.prepare(cycle)?.reject !== undefined))
+    return explainClaims(pod, context);
+  const rejections = profile && isSeen ? findClosestRejections(profile.plugins, cycle) : [];
   if (rejections.length === 0)
     return {
       steps: isSeen ? [] : [describeStep(sentence('scheduling.unseen', { name }), pod, /Node: +<none>/)],
       next: { about: 'component', name: 'kube-scheduler' },
     };
-  const first = describeStep(sentence('scheduling.noNode', { name }), pod, isSeen ? 'FailedScheduling' : 'Pending');
+  const first = describeStep(sentence('scheduling.noNode', { name }), pod, 'FailedScheduling');
   return withSteps([first], combine(rejections.map((rejection) => explainNodeRejection(rejection, cycle, context))));
 };
 

@@ -1,16 +1,24 @@
 // Builds the sentences, steps and locations of a chain.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import type { Location, Sentence, Step } from './types.ts';
+import type { Demonstration, Location, Sentence, Step } from './types.ts';
 
 export const sentence = (key: string, params: Sentence['params'] = {}): Sentence => ({ key, params });
 
-/** A step whose command runs on `host`. A string as `evidence` must occur literally in the output. */
-export const step = (text: Sentence, command: string, evidence: RegExp | string, host = 'base'): Step => ({
-  text,
+/** A command that runs on `host`. A string as `evidence` must occur literally in the output. */
+export const demonstrate = (command: string, evidence: RegExp | string, host = 'base'): Demonstration => ({
   host,
   command,
   evidence: typeof evidence === 'string' ? new RegExp(evidence.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')) : evidence,
 });
+
+export const step = (text: Sentence, command: string, evidence: RegExp | string, host = 'base'): Step => ({
+  text,
+  ...demonstrate(command, evidence, host),
+});
+
+/** Returns one step that uses the first of these commands that shows its evidence, or no step if there are none. */
+export const stepWithAlternatives = (text: Sentence, [first, ...alternatives]: readonly Demonstration[]): Step[] =>
+  first ? [{ text, ...first, alternatives }] : [];
 
 /** Quotes an argument of a printed command if the shell would interpret it. */
 export const quoteArgument = (text: string): string =>
@@ -41,3 +49,6 @@ export const locate = ({ kind, metadata: { name, namespace } }: KubeObject, fiel
 
 export const logsCommand = ({ metadata }: KubeObject, lines: number): string =>
   `kubectl logs ${metadata.name}${namespaceFlag(metadata.namespace)} --tail=${lines}`;
+
+export const execCommand = ({ metadata }: KubeObject, command: string, container?: string): string =>
+  `kubectl exec ${metadata.name}${namespaceFlag(metadata.namespace)}${container ? ` -c ${container}` : ''} -- ${command}`;

@@ -1,6 +1,7 @@
 // The first question about an object, and the workloads and PVCs that are unhealthy.
 import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { PersistentVolumeClaim, Pod, Service } from '#kubernetes/apis/types.ts';
+import { isStuckInDeletion } from './deletion.ts';
 import { findTopOwner, subjectOf } from './objects.ts';
 import { isMirrorPod, isPodHealthy } from './pods/index.ts';
 import { isClaimHealthy } from './storage.ts';
@@ -17,6 +18,7 @@ const isWorkload = ({ kind }: KubeObject): boolean =>
 /** Returns undefined for a kind that cannot fail by itself, such as a ConfigMap. */
 export function askAbout(object: KubeObject): Question | undefined {
   const { kind, metadata } = object;
+  if (isStuckInDeletion(object)) return { about: 'deletion', object };
   if (isPod(object)) return { about: 'pod', pod: object };
   if (isClaim(object)) return { about: 'claim', claim: object };
   if (isService(object)) return { about: 'service', service: object };
@@ -29,6 +31,7 @@ export function askAbout(object: KubeObject): Question | undefined {
 
 /** Knows only the kinds that `listUnhealthyWorkloads` examines. */
 export function isObjectHealthy(object: KubeObject, context: WhyContext): boolean {
+  if (isStuckInDeletion(object)) return false;
   if (isPod(object)) return isPodHealthy(object, context);
   if (isClaim(object)) return isClaimHealthy(object, context);
   if (isWorkload(object)) return isWorkloadHealthy(object, context);

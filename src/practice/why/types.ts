@@ -12,14 +12,22 @@ export interface Sentence {
   params: Readonly<Record<string, string | number | Sentence>>;
 }
 
-/** One link of a chain. */
-export interface Step {
-  text: Sentence;
+/** A command that shows what a link says. */
+export interface Demonstration {
   /** The host on which the user runs the command. `base` is the host that has the user's kubeconfig. */
   host: string;
   command: string;
-  /** What the command prints, on standard output or standard error. Only the tests read it. */
+  /** What the command prints, on standard output or standard error. If anything matches, it only has to succeed. */
   evidence: RegExp;
+  /** Set if the command prints this file, which may be on the user's own computer. It is a word of a command line. */
+  file?: string;
+}
+
+/** One link of a chain. */
+export interface Step extends Demonstration {
+  text: Sentence;
+  /** Tried in order if the command does not show its evidence, as when an image lacks the program. */
+  alternatives?: readonly Demonstration[];
 }
 
 /** Something that the user edits. `field` is a field path, a flag or a setting. */
@@ -31,7 +39,6 @@ export type Location =
   | { text: Sentence };
 
 export interface Cause {
-  /** At most two sentences. */
   text: Sentence;
   /** Alternatives: if two objects disagree, either one may be wrong. */
   where: readonly Location[];
@@ -82,6 +89,8 @@ interface Subjects {
   scheduling: { pod: Pod };
   /** Why is this PersistentVolumeClaim not bound? `pod` is a Pod that waits for it. */
   claim: { claim: PersistentVolumeClaim; pod?: Pod };
+  /** Why does this object still exist after it was deleted? */
+  deletion: { object: KubeObject };
   /** Why is this request forbidden? `pod` has sent it. */
   access: { attributes: AuthorizationAttributes; pod?: Pod };
   /** Why does the API server respond to this request with an error? */

@@ -19,15 +19,10 @@ export const formatChain = ({ steps, cause, state }: Chain): string =>
       : [`No cause (${state})`]),
   ].join('\n');
 
-/** Lists the steps whose command does not show its evidence. `setup` is the command that the chain explains. */
-export function listMissingEvidence(
-  state: ClusterState,
-  { steps, seconds = 0 }: Explanation,
-  setup?: string,
-): string[] {
+/** Lists the steps whose command does not show its evidence. */
+export function listMissingEvidence(state: ClusterState, { steps, seconds = 0 }: Explanation): string[] {
   const cluster = copyCluster(state);
   cluster.advance(cluster.now + seconds * 1000);
-  if (setup !== undefined) traceCommand(cluster, commandOnHost('base', setup));
   return steps.flatMap(({ host, command, evidence }) => {
     const { output } = traceCommand(copyCluster(cluster.state), commandOnHost(host, command));
     return evidence.test(output) && !/command not found|cka-lab:|^Error from server \(NotFound\): pods /m.test(output)

@@ -1,18 +1,18 @@
 // Mistakes of a learner with Services, DNS, NetworkPolicies, nodes and the control plane, in the sandbox.
 import { quoteArgument } from '#practice/why/steps.ts';
 
-const apply = (manifest: string): string => `kubectl apply -f - <<'EOF'\n${manifest}\nEOF`;
-const policy = (spec: string): string =>
+export const apply = (manifest: string): string => `kubectl apply -f - <<'EOF'\n${manifest}\nEOF`;
+export const policy = (spec: string): string =>
   apply(`{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: guard}, spec: {${spec}}}`);
-const toWeb = (rule: string): string => policy(`podSelector: {matchLabels: {app: web}}, ingress: [${rule}]`);
-const patchService = (spec: string): string => `kubectl patch service web --type=merge -p '{"spec": {${spec}}}'`;
-const onHost = (host: string, script: string): string =>
+export const toWeb = (rule: string): string => policy(`podSelector: {matchLabels: {app: web}}, ingress: [${rule}]`);
+export const patchService = (spec: string): string => `kubectl patch service web --type=merge -p '{"spec": {${spec}}}'`;
+export const onHost = (host: string, script: string): string =>
   `ssh ${host} ${quoteArgument(`sudo bash -c ${quoteArgument(script)}`)}\nsleep 70`;
-const editManifest = (name: string, edit: string): string =>
+export const editManifest = (name: string, edit: string): string =>
   onHost('controlplane', `sed -i '${edit}' /etc/kubernetes/manifests/${name}.yaml`);
-const editKubelet = (edit: string, path = '/var/lib/kubelet/config.yaml'): string =>
+export const editKubelet = (edit: string, path = '/var/lib/kubelet/config.yaml'): string =>
   onHost('node01', `sed -i '${edit}' ${path}\nsystemctl restart kubelet`);
-const get = (url: string): string => `kubectl exec client -- wget -qO- -T 2 ${url}`;
+export const get = (url: string): string => `kubectl exec client -- wget -qO- -T 2 ${url}`;
 
 export const application = `kubectl create deployment web --image=nginx:1.29
 kubectl expose deployment web --port=8080 --target-port=80

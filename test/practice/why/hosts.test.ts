@@ -3,10 +3,12 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import { commandOnHost, copyCluster } from '#practice/session/why/context.ts';
+import { verifyChain } from '#practice/session/why/evidence.ts';
 import { explainCommand, explainSymptoms } from '#practice/session/why/explain.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';
 import { application, hostMistakes } from './hostMistakes.ts';
 import { newSandbox, runSetup } from './sandbox.ts';
+import { expectSentences, rejectObsoleteSentences } from './sentences.ts';
 
 let healthy: ClusterState;
 
@@ -24,7 +26,13 @@ it.each(Object.entries(hostMistakes))('explains %s', (_, [setup, command]) => {
   const cluster = copyCluster(healthy);
   runSetup(cluster, setup);
   const { state } = cluster;
-  const explanation = command ? explainCommand(state, commandOnHost('base', command)) : explainSymptoms(state);
+  const explanation = verifyChain(
+    state,
+    command ? explainCommand(state, commandOnHost('base', command)) : explainSymptoms(state),
+  );
+  expectSentences(explanation);
   expect(listMissingEvidence(state, explanation)).toEqual([]);
   expect(formatChain(explanation).replace(/-[a-z\d]{8,10}-[a-z\d]{5}\b/g, '-xxxxx')).toMatchSnapshot();
 });
+
+rejectObsoleteSentences();

@@ -4,6 +4,7 @@ import { readIncidentCatalog } from '#app/content/labs.ts';
 import { ciTier, fullTier } from '../../sampling.ts';
 import { brokenState, createIncidentWith, healthyState } from '../labs/incidents/proof.ts';
 import { proveWhy } from './incidents.ts';
+import { rejectObsoleteSentences } from './sentences.ts';
 
 const { faults } = readIncidentCatalog();
 
@@ -22,3 +23,5 @@ for (const [index, { id }] of faults.entries())
     const { isNamed, problems, chain } = proveWhy(lab, healthyState(lab), brokenState(lab));
     expect({ isNamed, problems }, chain).toEqual({ isNamed: !unnamed.includes(id), problems: [] });
   });
+
+rejectObsoleteSentences();

@@ -9,6 +9,7 @@ import { formatWhere } from '#practice/why/format.ts';
 import type { Location } from '#practice/why/types.ts';
 import type { Incident } from '../labs/incidents/proof.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';
+import { expectSentences } from './sentences.ts';
 
 /** The workloads that an injection creates only to show its symptom. */
 const bystanders = /^(preview|notebook|scratch)/;
@@ -55,8 +56,9 @@ export function proveWhy({ incident }: Incident, healthy: ClusterState, broken: 
   const { symptom, repair = '' } = incident.faults[0] ?? {};
   const saved = JSON.stringify(broken);
   const explanation = explainReportedSymptom(broken, symptom);
-  const { cause, command } = explanation;
-  const problems = listMissingEvidence(broken, explanation, command);
+  const { cause } = explanation;
+  expectSentences(explanation);
+  const problems = listMissingEvidence(broken, explanation);
   if (JSON.stringify(broken) !== saved) problems.push('the cluster was changed');
   if (cause && !cause.where.some((location) => isChanged(location, [healthy, broken])))
     problems.push('the cause is wrong');

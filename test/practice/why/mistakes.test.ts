@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { commandOnHost, traceCommand } from '#practice/session/why/context.ts';
 import { askWhy, newSandbox, runSetup } from './sandbox.ts';
+import { rejectObsoleteSentences } from './sentences.ts';
 
 const apply = (manifest: string): string => `kubectl apply -f - <<'EOF'\n${manifest}\nEOF\n`;
 const pod = (container: string, spec = '', image = 'nginx:1.29'): string =>
@@ -220,3 +221,5 @@ it('is not misled by the part of a recorded command that succeeded', () => {
   expect(askWhy(cluster, '', failure, 'ko')).toMatchSnapshot();
   expect(askWhy(cluster, '', { ...failure, isLatest: false })).toMatch(/^Nothing is unhealthy/);
 });
+
+rejectObsoleteSentences();

@@ -2,19 +2,23 @@
 import { expect, it } from 'vitest';
 import { generateTask, drawValues, withValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
+import { verifyChain } from '#practice/session/why/evidence.ts';
 import { explainSymptoms } from '#practice/session/why/explain.ts';
 import { fullTier } from '../../sampling.ts';
 import { sharedRunsOf } from '../labs/learner.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';
+import { expectSentences, rejectObsoleteSentences } from './sentences.ts';
 
 it('names the pool that the Calico operator rejects', fullTier('calico pool'), () => {
   const template = generateTask({ family: 'gen-cluster', level: 2, seed: 70 });
   const lab = withValues(template, drawValues(template, 0));
   const { cluster } = sharedRunsOf(lab).fork();
   runScript(cluster, `${lab.wrong['plugin-default-cidr.sh']}\nsleep 60`);
-  // The evidence is read on base, which has no kubeconfig for a new cluster.
-  runScript(cluster, 'mkdir -p ~/.kube; ssh n1 sudo cat /etc/kubernetes/admin.conf > ~/.kube/config');
-  const explanation = explainSymptoms(cluster.state);
+  // The base host has no kubeconfig for a new cluster, so the commands have to run on the control plane node.
+  const explanation = verifyChain(cluster.state, explainSymptoms(cluster.state));
+  expectSentences(explanation);
   expect(listMissingEvidence(cluster.state, explanation)).toEqual([]);
   expect(formatChain(explanation)).toMatchSnapshot();
 });
+
+rejectObsoleteSentences();

@@ -9,6 +9,7 @@ import type { SessionStore } from '#practice/session/sessionStore.ts';
 import { commandOnHost, createWhyContext, traceCommand } from '#practice/session/why/context.ts';
 import { explainForUser, type RecordedFailure, type WhyReport } from '#practice/session/why/index.ts';
 import { initialClusterState } from '../labs/learner.ts';
+import { expectSentences } from './sentences.ts';
 
 export const newSandbox = (): Cluster => new Cluster(initialClusterState('standard'));
 
@@ -38,6 +39,7 @@ export function askWhyIn(store: SessionStore, args: string, failure?: RecordedFa
       const report = explainForUser(store, target, caller, all);
       if (!('key' in report) && report.seconds === undefined)
         store.withCluster((cluster) => expectEvidence(cluster, report));
+      if (!('key' in report)) expectSentences(report);
       return report;
     },
     translations,

@@ -11,6 +11,7 @@ import type { RecordedFailure } from '#practice/session/why/index.ts';
 import { usesCluster } from '#practice/session/why/usesCluster.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { askWhy, askWhyIn, newSandbox, runSetup } from './sandbox.ts';
+import { rejectObsoleteSentences } from './sentences.ts';
 
 let prepared: Cluster;
 
@@ -155,3 +156,5 @@ describe('without a failure', () => {
     expect(answers.join('\n\n')).toMatchSnapshot();
   });
 });
+
+rejectObsoleteSentences();

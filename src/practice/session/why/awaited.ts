@@ -2,7 +2,7 @@
 import type { AuthzSpec } from '../../labs/checks/authz.ts';
 import type { ConvergeSpec } from '../../labs/checks/converge.ts';
 import type { DnsSpec } from '../../labs/checks/dns.ts';
-import type { CheckSpec } from '../../labs/checks/kind.ts';
+import type { AwaitedState, CheckSpec } from '../../labs/checks/kind.ts';
 import type { ProbeSpec } from '../../labs/checks/probe.ts';
 import type { CheckTarget } from '../../labs/checks/target.ts';
 import { type CheckResult, checkStatusOf } from '../../labs/index.ts';
@@ -13,29 +13,25 @@ export const isAuthz = (spec: CheckSpec): spec is AuthzSpec => spec.kind === 'au
 export const isProbe = (spec: CheckSpec): spec is ProbeSpec => spec.kind === 'probe';
 export const isDns = (spec: CheckSpec): spec is DnsSpec => spec.kind === 'dns';
 
-/** What a condition reads if it is about the state of an object, and not about its spec. */
-const readsStatus =
-  /\bstatus\b|\b(hasCondition|conditions|rolloutComplete|containerStatuses|endpoints|parentStatuses)\(|\.(ready|available)\b/;
+export const listAwaited = <Kind extends AwaitedState['kind']>({ awaited = [] }: CheckResult, kind: Kind) =>
+  awaited.filter((each): each is Extract<AwaitedState, { kind: Kind }> => each.kind === kind);
 
 /** Returns the variables of the failed conditions that read a status. */
-export function listAwaitedTargets(spec: ConvergeSpec, { findings }: CheckResult): CheckTarget[] {
-  const failed = spec.conditions.filter(
-    ({ that, expect }) => readsStatus.test(that) && findings.some(({ expected }) => expected.startsWith(expect)),
-  );
-  const isRead = (name: string): boolean => failed.some(({ that }) => new RegExp(`(?<![\\w."'])${name}\\b`).test(that));
+export function listAwaitedTargets(spec: ConvergeSpec, result: CheckResult): CheckTarget[] {
+  const read = listAwaited(result, 'status').flatMap(({ variables }) => variables);
   // Next to the check's own target, the other variables only supply expected values.
-  const targets = isRead('objects?')
-    ? [spec]
-    : Object.entries(spec.with ?? {}).flatMap(([name, target]) => (isRead(name) ? [target] : []));
+  const targets =
+    read.includes('object') || read.includes('objects')
+      ? [spec]
+      : Object.entries(spec.with ?? {}).flatMap(([name, target]) => (read.includes(name) ? [target] : []));
   return targets.filter(({ when }) => !when);
 }
 
 /** Whether the check is of a kind, or has failed in a way, that can have a cause. It does not read the cluster. */
 export function mayHaveCause(spec: CheckSpec, result: CheckResult): boolean {
   if (checkStatusOf(result) !== 'failed') return false;
-  if (result.findings.some(({ found }) => found === 'the API server is not reachable')) return true;
+  if (listAwaited(result, 'apiServer').length > 0) return true;
   if (isOnObjects(spec)) return listAwaitedTargets(spec, result).length > 0;
-  if (isAuthz(spec)) return result.findings.some(({ found }) => found.startsWith('the request is forbidden'));
-  if (isProbe(spec)) return result.findings.some(({ expected }) => expected.includes(' can connect to '));
+  if (isAuthz(spec) || isProbe(spec)) return result.awaited !== undefined;
   return isDns(spec) || spec.kind === 'health';
 }

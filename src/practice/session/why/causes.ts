@@ -4,10 +4,10 @@ import type { Lab, LabScore } from '../../labs/index.ts';
 import { formatSentence, formatWhere } from '../../why/format.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { mayHaveCause } from './awaited.ts';
-import { createCheckContext, explainCheck } from './checks.ts';
-import { isTroubleshooting } from './index.ts';
+import { hidesFault } from '../diagnosis/hidden.ts';
+import { createCheckContext, findCheckCause } from './checks.ts';
 
-/** In troubleshooting, the cause is the solution, so the score only points to `why`. */
+/** Where the task hides a fault, the cause is the solution, so the score only points to `why`. */
 export function addCauses(store: SessionStore, lab: Lab, score: LabScore): LabScore {
   const specs = new Map(lab.checks.map((spec) => [spec.id, spec]));
   const failed = score.results.flatMap((result) => {
@@ -16,11 +16,11 @@ export function addCauses(store: SessionStore, lab: Lab, score: LabScore): LabSc
   });
   const words = failed.length > 0 ? store.translations?.() : undefined;
   if (!words) return score;
-  if (isTroubleshooting(lab)) return { ...score, suggestsWhy: true };
+  if (hidesFault(lab)) return { ...score, suggestsWhy: true };
   const causes = store.withCluster(({ state }) =>
     runCancelable(() => {
       const context = createCheckContext(state);
-      return new Map(failed.map(({ spec, result }) => [result, explainCheck(spec, result, lab, context)?.cause]));
+      return new Map(failed.map(({ spec, result }) => [result, findCheckCause(spec, result, lab, context)]));
     }),
   );
   const results = score.results.map((result) => {

@@ -4,23 +4,27 @@ import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
+import { deepEqual } from '#lib/json.ts';
 import { CanceledError } from '#lib/sim/index.ts';
 import { describeCrash } from '#linux/shell/crash.ts';
 import { listRequiredAccess } from '../../labs/checks/authz.ts';
 import { type CheckClientSpec, CheckClients, checkClientName } from '../../labs/checks/client.ts';
 import { type ConvergeSpec, runTestSteps } from '../../labs/checks/converge.ts';
+import type { DnsSpec } from '../../labs/checks/dns.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import { listRequiredConnections } from '../../labs/checks/probe.ts';
 import type { CheckTarget } from '../../labs/checks/target.ts';
 import type { CheckResult, Lab } from '../../labs/index.ts';
 import { findCommandFailure } from '../../why/explainers.ts';
 import { followChain } from '../../why/index.ts';
+import { sentence } from '../../why/steps.ts';
 import { askAbout } from '../../why/subjects.ts';
-import type { Chain, Location, Question, WhyContext } from '../../why/types.ts';
+import type { Cause, Chain, Location, Question, WhyContext } from '../../why/types.ts';
 import { workloadResources } from '../../why/workloads/index.ts';
 import { createLabWorld } from '../world.ts';
-import { isAuthz, isDns, isOnObjects, isProbe, listAwaitedTargets } from './awaited.ts';
+import { isAuthz, isDns, isOnObjects, isProbe, listAwaited, listAwaitedTargets } from './awaited.ts';
 import { copyCluster, createWhyContext, traceCommand } from './context.ts';
+import { verifySteps } from './evidence.ts';
 
 /** How long a change may take to have its effect, in milliseconds. Most checks wait at least as long. */
 const settleTime = 45_000;
@@ -43,10 +47,7 @@ function listTargetObjects({ resource, namespace, name, selector }: CheckTarget,
   return [...owners, ...objects.filter(({ metadata }) => !metadata.deletionTimestamp)];
 }
 
-function* askAboutObjects(spec: ConvergeSpec, result: CheckResult, lab: Lab, given: WhyContext): Generator<Chain> {
-  const targets = listAwaitedTargets(spec, result);
-  const context = targets.length > 0 ? prepareContext(spec, lab, given) : undefined;
-  if (!context) return;
+function* askAboutObjects(targets: readonly CheckTarget[], context: WhyContext): Generator<Chain> {
   const questions = targets
     .flatMap((target) => listTargetObjects(target, context))
     .flatMap((object) => askAbout(object) ?? []);
@@ -59,7 +60,6 @@ function prepareContext(
   { files }: Lab,
   context: WhyContext,
 ): WhyContext | undefined {
-  if (!spec.first) return context;
   const cluster = copyCluster(context.cluster.state);
   if (runTestSteps(spec, createLabWorld(cluster), files)) return undefined;
   cluster.advance(cluster.now + settleTime);
@@ -93,24 +93,21 @@ function* askAboutClients(
   }
 }
 
-function* askAboutCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: WhyContext): Generator<Chain> {
+function* askAboutCheck(spec: CheckSpec, result: CheckResult, context: WhyContext): Generator<Chain> {
   if (!context.cluster.transport) yield followChain({ about: 'apiServer', host: 'base' }, context);
-  else if (isOnObjects(spec)) yield* askAboutObjects(spec, result, lab, context);
+  else if (isOnObjects(spec)) yield* askAboutObjects(listAwaitedTargets(spec, result), context);
   else if (isAuthz(spec)) {
     const questions = listRequiredAccess(spec).map((attributes): Question => ({ about: 'access', attributes }));
     for (const question of questions) yield followChain(question, context);
-  } else if (isProbe(spec))
-    yield* askAboutClients(listRequiredConnections(spec, createLabWorld(context.cluster), result.findings), context);
-  else if (isDns(spec)) {
-    const prepared = prepareContext(spec, lab, context);
-    const failed = spec.lookups.filter(({ name }) =>
-      result.findings.some(({ expected }) => expected.startsWith(`${name} resolves from`)),
+  } else if (isProbe(spec)) {
+    const failed = listAwaited(result, 'connection').map(({ id }) => id);
+    yield* askAboutClients(listRequiredConnections(spec, createLabWorld(context.cluster), failed), context);
+  } else if (isDns(spec)) {
+    const failed = spec.lookups.filter(({ name }) => listAwaited(result, 'lookup').some((each) => each.name === name));
+    yield* askAboutClients(
+      failed.map(({ from, name }) => ({ from, command: ['nslookup', name] })),
+      context,
     );
-    if (prepared)
-      yield* askAboutClients(
-        failed.map(({ from, name }) => ({ from, command: ['nslookup', name] })),
-        prepared,
-      );
   }
 }
 
@@ -120,30 +117,74 @@ const isInRequest = (location: Location): boolean =>
     ? /^(network\.client|access\.caller)/.test(location.text.key)
     : 'name' in location && location.name.startsWith(checkClientName);
 
-/** Returns the chain to the cause of a failed check, without the steps that only work in the check's own copy. */
-export function explainCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: WhyContext): Chain | undefined {
-  try {
-    for (const { steps, cause, state } of askAboutCheck(spec, result, lab, context)) {
-      const [first] = cause?.where ?? [];
-      if (!cause || !first || isInRequest(first)) continue;
-      return {
-        steps: steps.filter(({ command }) => !command.includes(checkClientName)),
-        cause: { ...cause, where: cause.where.filter((location) => !isInRequest(location)) },
-        state,
-      };
-    }
-  } catch (error) {
-    if (error instanceof CanceledError) throw error;
-    // The cause is optional, so a defect in an explainer must not cost the user the verdict. Tests still fail on it.
-    if (!(error instanceof ApiError || error instanceof ConnectionRefusedError)) describeCrash('why', error);
+function findChain(spec: CheckSpec, result: CheckResult, context: WhyContext): Chain | undefined {
+  for (const { steps, cause, state } of askAboutCheck(spec, result, context)) {
+    const [first] = cause?.where ?? [];
+    if (!cause || !first || isInRequest(first)) continue;
+    return {
+      // The check's client exists only in its copy.
+      steps: steps.filter(({ command }) => !command.includes(checkClientName)),
+      cause: { ...cause, where: cause.where.filter((location) => !isInRequest(location)) },
+      state,
+    };
   }
   return undefined;
 }
 
-/** Returns the context for `explainCheck`, in which the user's latest changes have had their effect. */
-export function createCheckContext(state: ClusterState): WhyContext {
+/** A check with `first` fails on a copy that it has changed. The user's cluster explains that if it has the same fault. */
+function findChainAfterTest(
+  spec: ConvergeSpec | DnsSpec,
+  result: CheckResult,
+  lab: Lab,
+  context: WhyContext,
+): Chain | undefined {
+  const prepared = prepareContext(spec, lab, context);
+  const cause = prepared && findChain(spec, result, prepared)?.cause;
+  if (!cause) return undefined;
+  const present = findChain(spec, result, context);
+  if (deepEqual(present?.cause?.where, cause.where)) return present;
+  const commands = (spec.first ?? []).map((entry) => (typeof entry === 'string' ? entry : entry.run));
+  const restarts = commands.some((command) => /\b(restart|reboot|delete pods?)\b/.test(command));
+  const text = sentence(restarts ? 'checks.afterRestart' : 'checks.afterTest', { cause: cause.text });
+  return { steps: [], cause: { ...cause, text }, state: 'failing' };
+}
+
+function followCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: WhyContext): Chain | undefined {
+  try {
+    return context.cluster.transport && (isOnObjects(spec) || isDns(spec)) && spec.first && result.awaited
+      ? findChainAfterTest(spec, result, lab, context)
+      : findChain(spec, result, context);
+  } catch (error) {
+    if (error instanceof CanceledError) throw error;
+    // The cause is optional, so a defect in an explainer must not cost the user the verdict. Tests still fail on it.
+    if (!(error instanceof ApiError || error instanceof ConnectionRefusedError)) describeCrash('why', error);
+    return undefined;
+  }
+}
+
+/** Faster than `explainCheck`, because it verifies no links. */
+export const findCheckCause = (
+  spec: CheckSpec,
+  result: CheckResult,
+  lab: Lab,
+  context: WhyContext,
+): Cause | undefined => followCheck(spec, result, lab, context)?.cause;
+
+/** Returns the chain to the cause of a failed check, with the links whose evidence the user can see now. */
+export function explainCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: CheckContext): Chain | undefined {
+  const chain = followCheck(spec, result, lab, context);
+  return chain && { ...chain, steps: verifySteps(context.present, chain.steps) };
+}
+
+/** In its cluster, the user's latest changes have had their effect. */
+interface CheckContext extends WhyContext {
+  /** The user's own state, which is not changed. */
+  present: ClusterState;
+}
+
+export function createCheckContext(state: ClusterState): CheckContext {
   const context = createWhyContext(state);
   context.cluster.advance(context.cluster.now + settleTime);
   context.cluster.catchUp();
-  return context;
+  return { ...context, present: state };
 }

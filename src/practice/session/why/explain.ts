@@ -1,15 +1,17 @@
 // Explains an object, a command or a whole cluster. It also looks at the near future, because a Pod that is starting,
-// or that is in backoff after a repair, has no cause.
+// or that is in backoff after a repair, has no cause. The links are not verified yet: see evidence.ts.
 import type { ClusterState } from '#cluster/index.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
 import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { followChain } from '../../why/index.ts';
+import { explainObjectLimit, findCommandLimit, isLimitCause } from '../../why/limits.ts';
 import { findSimilarName, subjectOf } from '../../why/objects.ts';
 import { inCommand } from '../../why/slips/command.ts';
 import { namespaceFlag, quoteArgument, sentence, step } from '../../why/steps.ts';
 import { askAbout } from '../../why/subjects.ts';
+import { explainUnusedChange } from '../../why/unusedChanges.ts';
 import type { Chain, Sentence, WhyContext } from '../../why/types.ts';
 import { copyCluster, createWhyContext, openUserShell, traceCommand, type UserCommand } from './context.ts';
 
@@ -102,7 +104,12 @@ function askAboutObject(state: ClusterState, { type, name, namespace }: ObjectNa
   }
   const question = askAbout(object);
   const subject = subjectOf(object);
-  if (question) return { ...followChain(question, context), subject };
+  const chain = question && followChain(question, context);
+  // An ignored annotation does not explain a failure that has a cause of its own, such as a missing Service.
+  const limit = chain?.cause ? undefined : explainObjectLimit(object, context);
+  const other = limit ?? (chain?.state === 'healthy' ? explainUnusedChange(object, context) : undefined);
+  if (other) return { steps: other.steps, cause: other.cause, state: 'failing', subject };
+  if (chain) return { ...chain, subject };
   return {
     steps: [],
     cause: undefined,
@@ -126,8 +133,10 @@ function askAboutCommand(state: ClusterState, command: UserCommand): Explanation
   const trace = traceCommand(cluster, command);
   // The objects that the command has created may be what fails.
   const context = createWhyContext(cluster.state);
-  const question = findCommandFailure(trace, context);
   const subject = command.line;
+  const limit = findCommandLimit(trace, context);
+  if (limit) return { steps: [], cause: limit, state: 'failing', subject };
+  const question = findCommandFailure(trace, context);
   const isOver = trace.status !== undefined;
   if (!question && !trace.status)
     return {
@@ -151,7 +160,8 @@ function explainRejectedEdit(state: ClusterState, command: UserCommand): Explana
   if (output.includes('kind and name was changed'))
     return { steps: [], cause: { text: sentence('slips.renamed'), where: [inCommand] }, state: 'failing', subject };
   const { steps, cause } = askAboutCommand(state, replace);
-  const first = step(sentence('slips.edit', { file }), `head -20 ${quoteArgument(file)}`, '', host);
+  const word = quoteArgument(file);
+  const first = { ...step(sentence('slips.edit', { file }), `head -20 ${word}`, '', host), file: word };
   return { steps: [first, ...steps], cause, state: 'failing', subject };
 }
 
@@ -164,7 +174,7 @@ export function explainCommand(state: ClusterState, command: UserCommand): Expla
   const edit = explainRejectedEdit(state, command);
   if (edit) return edit;
   const first = askAboutCommand(state, command);
-  return isHealthy(first) || first.cause?.fix
+  return isHealthy(first) || first.cause?.fix || (isLimitCause(first.cause) && first.steps.length === 0)
     ? first
     : explainOverTime(state, first, (later) => askAboutCommand(later, command));
 }

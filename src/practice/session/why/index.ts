@@ -3,11 +3,17 @@ import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import { type Lab, matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
+import { matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
 import type { Sentence } from '../../why/types.ts';
+import { hidesFault } from '../diagnosis/hidden.ts';
+import { summarizeWhy } from '../diagnosis/hints.ts';
+import type { Diagnosis } from '../diagnosis/types.ts';
 import { refuseHelp } from '../labs/enter.ts';
+import { recordForReview } from '../labs/help.ts';
+import { findOpenDiagnosis } from './diagnosis.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { UserCommand } from './context.ts';
+import { verifyChain } from './evidence.ts';
 import {
   type Explanation,
   explainCommand,
@@ -51,11 +57,9 @@ export interface WhyReport extends Explanation {
   shownLinks?: number;
   /** The user is meant to find the cause, so each command comes before its conclusion. */
   isStepwise?: boolean;
+  /** The user's own mistake in the open lab. It has no repair. */
+  diagnosis?: Diagnosis | undefined;
 }
-
-/** Where the cause is the solution. */
-export const isTroubleshooting = ({ domain, incident, source }: Lab): boolean =>
-  incident !== undefined || (domain === 'troubleshooting' && !source);
 
 /** A mistake in an earlier command is history, but a failure of the cluster that it has shown is not. */
 function isStillRelevant(failed: Explanation, isLatest: boolean, symptoms: Explanation): boolean {
@@ -74,7 +78,7 @@ const covers = (chain: Explanation, other: Explanation): boolean =>
 function isInTroubleshooting(store: SessionStore): boolean {
   const { opened } = store.readProgress();
   const lab = opened?.solvedAt === undefined && opened && store.labInUse(opened.lab);
-  return lab ? isTroubleshooting(lab) : false;
+  return lab ? hidesFault(lab) : false;
 }
 
 type ChosenExplanation = Omit<WhyReport, 'base'>;
@@ -95,15 +99,15 @@ function addOpenTask(
   isInTask: boolean,
 ): ChosenExplanation {
   const isFailing = symptoms.state === 'failing';
+  const showSymptoms = (): ChosenExplanation => ({ ...verifyChain(cluster.state, symptoms), origin: 'symptom' });
   const found = isFailing && isInTroubleshooting(store) ? undefined : explainOpenTask(store, cluster);
-  if (!found) return { ...symptoms, origin: 'symptom' };
+  if (!found) return showSymptoms();
   const { check, ...task } = found;
-  if (symptoms.state === 'healthy' || task.state === 'starting')
-    return isInTask || !isFailing ? task : { ...symptoms, origin: 'symptom' };
+  if (symptoms.state === 'healthy' || task.state === 'starting') return isInTask || !isFailing ? task : showSymptoms();
   // An output that a step waits for may come from a Pod that is still starting.
-  if (task.state === 'healthy' || (!isFailing && !check && !task.cause)) return { ...symptoms, origin: 'symptom' };
+  if (task.state === 'healthy' || (!isFailing && !check && !task.cause)) return showSymptoms();
   if (isFailing && (!isInTask || (check && isRelatedToCheck(check, symptoms))))
-    return { ...symptoms, origin: 'symptom', unmet: task.steps[0]?.text ?? task.verdict };
+    return { ...showSymptoms(), unmet: task.steps[0]?.text ?? task.verdict };
   return { ...task, others: listOthers(task, symptoms) };
 }
 
@@ -118,19 +122,37 @@ function explainWithoutTarget(
   const isIntended = step?.output && matchesStepOutput(step, failure?.command.recordedOutput ?? '');
   const failed = failure && !isIntended && explainCommand(state, failure.command);
   if (failed && isStillRelevant(failed, failure.isLatest, symptoms))
-    return { ...failed, others: listOthers(failed, symptoms), origin: 'failure' };
+    return { ...verifyChain(state, failed, failure), others: listOthers(failed, symptoms), origin: 'failure' };
   return addOpenTask(store, cluster, symptoms, step !== undefined || store.readProgress().opened !== undefined);
 }
 
 function explainTarget(state: ClusterState, target: NonNullable<WhyTarget>, caller: WhyCaller): Explanation | Sentence {
-  if ('argv' in target) return explainCommand(state, caller.command(target.argv));
-  return explainObject(state, {
+  if ('argv' in target) {
+    const command = caller.command(target.argv);
+    return verifyChain(state, explainCommand(state, command), { command });
+  }
+  const found = explainObject(state, {
     ...target,
     namespace: target.namespace ?? readDefaultNamespace(state, caller.command),
   });
+  return 'key' in found ? found : verifyChain(state, found);
 }
 
-/** Returns a sentence if the target does not exist. In troubleshooting, each call shows one more link, unless `showsAll`. */
+/** Where the task hides a fault, each call shows one more link. */
+function limitLinks(store: SessionStore, report: WhyReport): WhyReport {
+  const { opened } = store.readProgress();
+  if (!opened || !isInTroubleshooting(store) || report.state !== 'failing') return report;
+  // Names of Pods change, so a chain is recognized by its sentences and its cause.
+  const chain = JSON.stringify([report.steps.map(({ text }) => text.key), report.cause?.where]);
+  const links = (opened.whyShown?.[chain] ?? 0) + 1;
+  store.changeProgress((draft) => {
+    if (draft.opened) draft.opened.whyShown = { ...draft.opened.whyShown, [chain]: links };
+  });
+  const isComplete = links >= report.steps.length + (report.cause ? 1 : 0);
+  return { ...report, isStepwise: true, ...(isComplete ? {} : { shownLinks: links }) };
+}
+
+/** Returns a sentence if the target does not exist. */
 export function explainForUser(
   store: SessionStore,
   target: WhyTarget,
@@ -139,7 +161,7 @@ export function explainForUser(
 ): WhyReport | Sentence {
   refuseHelp(store, 'why');
   const open = caller.isInTutorial ? findOpenTutorialStep(store) : undefined;
-  const report = store.withCluster((cluster) => {
+  const chosen = store.withCluster((cluster): WhyReport | Sentence => {
     const { state } = cluster;
     const found = runCancelable(() =>
       target
@@ -150,15 +172,11 @@ export function explainForUser(
     const suggestsRestore = open?.isDone === false && found.state === 'failing' && found.cause?.fix === undefined;
     return { ...found, suggestsRestore, base: workHostOf(state).name };
   });
-  const { opened } = store.readProgress();
-  if ('key' in report || showsAll || !opened || !isInTroubleshooting(store) || report.state !== 'failing')
-    return report;
-  // Names of Pods change, so a chain is recognized by its sentences and its cause.
-  const chain = JSON.stringify([report.steps.map(({ text }) => text.key), report.cause?.where]);
-  const links = (opened.whyShown?.[chain] ?? 0) + 1;
-  store.changeProgress((draft) => {
-    if (draft.opened) draft.opened.whyShown = { ...draft.opened.whyShown, [chain]: links };
-  });
-  const isComplete = links >= report.steps.length + (report.cause ? 1 : 0);
-  return { ...report, isStepwise: true, ...(isComplete ? {} : { shownLinks: links }) };
+  if ('key' in chosen) return chosen;
+  const isAboutTask = !target && !(chosen.origin === 'failure' && chosen.cause);
+  const report = { ...chosen, diagnosis: isAboutTask ? findOpenDiagnosis(store, chosen) : undefined };
+  const shown = showsAll ? report : limitLinks(store, report);
+  const words = store.translations?.();
+  recordForReview(store, 'why', (words && summarizeWhy(shown, words)) || undefined);
+  return shown;
 }

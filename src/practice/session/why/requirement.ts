@@ -1,6 +1,7 @@
 // Explains the first failing check of the open lab or tutorial step.
-import type { Cluster } from '#cluster/index.ts';
+import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { conditionNotMet } from '../../labs/checks/condition.ts';
+import type { ConvergeSpec } from '../../labs/checks/converge.ts';
 import type { FileSpec } from '../../labs/checks/file.ts';
 import type { CheckSpec, Finding } from '../../labs/checks/kind.ts';
 import { type CheckTarget, kindOfResource } from '../../labs/checks/target.ts';
@@ -18,8 +19,15 @@ import {
 } from '../../labs/index.ts';
 import { explainMissingObject, joinSentences } from '../../why/objects.ts';
 import { findFileSlip } from '../../why/slips/manifest.ts';
-import { namespaceFlag, quoteArgument, resourceArgument, sentence, step } from '../../why/steps.ts';
-import type { Location, Sentence, Step, WhyContext } from '../../why/types.ts';
+import {
+  demonstrate,
+  namespaceFlag,
+  quoteArgument,
+  resourceArgument,
+  sentence,
+  stepWithAlternatives,
+} from '../../why/steps.ts';
+import type { Demonstration, Location, Sentence, Step, WhyContext } from '../../why/types.ts';
 import { scoreLab } from '../labs/score.ts';
 import { fillOpenedLab } from '../labs/selection.ts';
 import { checkTutorialStep, maxWaitOf, readUserFile } from '../labs/stepTracker.ts';
@@ -28,10 +36,12 @@ import { createAnswerFileReader } from '../userFiles.ts';
 import { mayHaveCause } from './awaited.ts';
 import { createCheckContext, explainCheck } from './checks.ts';
 import { copyCluster, createWhyContext } from './context.ts';
+import { verifySteps } from './evidence.ts';
 import type { Explanation } from './explain.ts';
 
 /** The fields that tell what a check of any kind reads. */
-type CheckSubject = CheckSpec & Partial<CheckTarget & Pick<FileSpec, 'path' | 'host' | 'as'>>;
+type CheckSubject = CheckSpec &
+  Partial<CheckTarget & Pick<FileSpec, 'path' | 'host' | 'as'> & Pick<ConvergeSpec, 'first'>>;
 
 export interface TaskExplanation extends Explanation {
   /** What the failing check reads. */
@@ -64,29 +74,59 @@ const conclude = (state: Explanation['state'], verdict: Sentence, steps: readonl
   verdict,
 });
 
-/** Returns the command that shows what the check reads, and what it shows if that is a missing object. */
-function findEvidence(spec: CheckSubject, context: WhyContext): { command: string; absence?: Sentence } | undefined {
-  const { resource, namespace, name, selector, path } = spec;
-  if (path !== undefined) return { command: `cat ${quoteArgument(path)}` };
-  if (!resource || !context.cluster.transport || !context.cluster.server.resourceNamed(resource)) return undefined;
+/** A file may need root, and a relative path may be in the home directory of the task's host. */
+function listFileCommands(path: string, host: string | undefined, taskHost: string | undefined): Demonstration[] {
+  const file = quoteArgument(path);
+  const cat = demonstrate(`cat ${file}`, '', host);
+  return [
+    host ? cat : { ...cat, file: path },
+    demonstrate(`sudo cat ${file}`, '', host),
+    ...(host || !taskHost ? [] : [{ ...cat, host: taskHost }]),
+    demonstrate(cat.command, 'No such file', host),
+    demonstrate(`sudo cat ${file}`, 'No such file', host),
+  ];
+}
+
+/** Returns the commands that show what the check reads, and what they show if that is a missing object. */
+function findEvidence(
+  spec: CheckSubject,
+  lab: Lab,
+  context: WhyContext,
+): { commands: Demonstration[]; absence?: Sentence } {
+  const { resource, namespace, name, selector, path, host } = spec;
+  if (path !== undefined) return { commands: listFileCommands(path, host, lab.host) };
+  if (!resource || !context.cluster.transport || !context.cluster.server.resourceNamed(resource))
+    return { commands: [] };
   const kind = kindOfResource(resource);
   if (name === undefined || context.client.find(resource, name, namespace)) {
     const objects = name ?? (selector && `-l ${quoteArgument(selector)}`);
     const flags = `${namespaceFlag(namespace)}${objects ? ' -o yaml' : ''}`;
-    return { command: `kubectl get ${resourceArgument(kind)}${objects ? ` ${objects}` : ''}${flags}` };
+    const command = `kubectl get ${resourceArgument(kind)}${objects ? ` ${objects}` : ''}${flags}`;
+    return { commands: [demonstrate(command, '', host)] };
   }
   const { steps, cause } = explainMissingObject({ kind, resource, name, namespace }, { kind, name }, context);
-  return steps[0] && cause && { command: steps[0].command, absence: sentence('checks.absent', { found: cause.text }) };
+  return {
+    commands: steps.map(({ command, evidence }) => demonstrate(command, evidence, host)),
+    ...(cause && { absence: sentence('checks.absent', { found: cause.text }) }),
+  };
+}
+
+/** A check, with the state and the files that it has read. */
+interface FailedCheck {
+  spec: CheckSubject;
+  lab: Lab;
+  state: ClusterState;
+  readLocalFile(path: string): string | undefined;
 }
 
 /** `heading` names the check, and `advice` closes the answer. */
 function explainFinding(
-  spec: CheckSubject,
+  { spec, lab, state, readLocalFile }: FailedCheck,
   { expected, found }: Finding,
   [heading, advice]: readonly [Sentence, Sentence],
   context: WhyContext,
 ): Explanation {
-  const { command, absence } = findEvidence(spec, context) ?? {};
+  const { commands, absence } = findEvidence(spec, lab, context);
   const trim = (text: string): string =>
     text
       .trim()
@@ -94,8 +134,9 @@ function explainFinding(
       .replace(/\s*\n\s*/g, '; ');
   const actual = absence ?? (found === conditionNotMet ? undefined : sentence('checks.found', { found: trim(found) }));
   const text = joinSentences(joinSentences(heading, sentence('checks.expected', { expected: trim(expected) })), actual);
-  if (!command) return conclude('failing', joinSentences(text, advice));
-  return conclude('failing', advice, [step(text, command, '', spec.host)]);
+  // What a check has found after it changed its copy is not on the user's cluster.
+  const steps = spec.first ? [] : verifySteps(state, stepWithAlternatives(text, commands), { readLocalFile });
+  return conclude('failing', steps.length > 0 ? advice : joinSentences(text, advice), steps);
 }
 
 /** Continues `first` with the chain of a check that waits for something to work. */
@@ -109,20 +150,24 @@ function followCheck(
   if (!chain) return { ...first, check: spec };
   // The first link of the chain shows the evidence of a check that has no command.
   const [link, ...rest] = chain.steps;
-  if (first.steps.length > 0 || !link) return { ...chain, steps: [...first.steps, ...chain.steps] };
+  if (first.steps.length > 0) return { ...chain, steps: [...first.steps, ...chain.steps] };
+  if (!link)
+    return { ...chain, cause: chain.cause && { ...chain.cause, text: joinSentences(heading, chain.cause.text) } };
   return { ...chain, steps: [{ ...link, text: joinSentences(heading, link.text) }, ...rest] };
 }
 
 function explainLab(store: SessionStore, cluster: Cluster, lab: Lab, opened: Opened): TaskExplanation | undefined {
   if (lab.checks.length === 0) return undefined;
-  const { results } = scoreLab(lab, cluster, opened.before, (path) => store.readFile(lab.id, path));
+  const { state } = cluster;
+  const readLocalFile = (path: string): string | undefined => store.readFile(lab.id, path);
+  const { results } = scoreLab(lab, cluster, opened.before, readLocalFile);
   const result = results.find((each) => checkStatusOf(each) === 'failed');
   const spec = lab.checks.find(({ id }) => id === result?.id);
   if (!result || !spec) return conclude('healthy', sentence('checks.allPass'));
   const { title, findings } = result;
   const [finding = { expected: title, found: conditionNotMet }] = findings;
   const texts = [sentence('checks.fails', { title }), sentence('checks.checkAgain')] as const;
-  const first = explainFinding(spec, finding, texts, createWhyContext(cluster.state));
+  const first = explainFinding({ spec, lab, state, readLocalFile }, finding, texts, createWhyContext(state));
   return followCheck(first, texts[0], { spec, result, lab }, cluster);
 }
 
@@ -166,10 +211,16 @@ function explainTutorial(store: SessionStore, cluster: Cluster, open: OpenTutori
     : sentence('checks.hint');
   const finding = { expected, found: result.findings[0]?.found ?? conditionNotMet };
   const heading = sentence('checks.stepFails', params);
-  const first = explainFinding(spec, finding, [heading, advice], context);
+  const check = { spec, lab: tutorial, state: cluster.state, readLocalFile: readUserFile };
+  const first = explainFinding(check, finding, [heading, advice], context);
   const read = createAnswerFileReader({}, readUserFile, cluster.state.base);
   const slip = spec.path && spec.as === 'yaml' && !spec.host && findFileSlip(spec.path, read(spec.path), context);
-  if (slip) return { steps: [...first.steps, ...slip.steps], cause: slip.cause, state: 'failing' };
+  if (slip)
+    return {
+      steps: [...first.steps, ...verifySteps(cluster.state, slip.steps, check)],
+      cause: slip.cause,
+      state: 'failing',
+    };
   return followCheck(first, heading, { spec, result, lab: tutorial }, cluster);
 }
 

@@ -1,15 +1,19 @@
 // Explains a reported symptom: from its command if that fails, and otherwise from what is unhealthy.
 import type { ClusterState } from '#cluster/index.ts';
 import { commandOnHost } from './context.ts';
+import { verifyChain } from './evidence.ts';
 import { type Explanation, explainCommand, explainSymptoms } from './explain.ts';
 
-/** `command` is set in the result if the chain starts from it. */
-export function explainReportedSymptom(
-  state: ClusterState,
-  command: string | undefined,
-): Explanation & { command?: string } {
+/** `command` is set if the chain starts from it. */
+type SymptomExplanation = Explanation & { command?: string };
+
+/** The links of the result are not verified. */
+export function followSymptom(state: ClusterState, command: string | undefined): SymptomExplanation {
   const failure = command === undefined ? undefined : explainCommand(state, commandOnHost('base', command));
   return command !== undefined && failure && failure.state !== 'healthy'
     ? { ...failure, command }
     : explainSymptoms(state);
 }
+
+export const explainReportedSymptom = (state: ClusterState, command: string | undefined): SymptomExplanation =>
+  verifyChain(state, followSymptom(state, command));

@@ -49,7 +49,7 @@ function explainUndefinedEntry(config: Json, { host, path }: { host: string; pat
     const params = { context: current, field, name, path, defined: formatList(defined) };
     const show = `${sudoFor(path)}grep -v -e -data: ${path}`;
     return {
-      steps: [step(sentence('controlPlane.contextEntry', params), show, name, host)],
+      steps: [{ ...step(sentence('controlPlane.contextEntry', params), show, name, host), file: path }],
       cause: {
         text: sentence('controlPlane.undefinedEntry', params),
         where: [
@@ -91,7 +91,15 @@ function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
   if (invalid)
     return {
       steps: [
-        step(sentence('controlPlane.kubeconfig', params), `${sudoFor(path)}grep -v -e -data: ${path}`, /^/, host.name),
+        {
+          ...step(
+            sentence('controlPlane.kubeconfig', params),
+            `${sudoFor(path)}grep -v -e -data: ${path}`,
+            /^/,
+            host.name,
+          ),
+          file: path,
+        },
       ],
       cause: { text: sentence('hosts.invalidFile', { ...params, error: invalid }), where: [source] },
     };

@@ -66,7 +66,7 @@ export function explainMissingPod(host: HostState, name: string): Answer {
         step(
           sentence('controlPlane.watches', params),
           `sudo grep -e ${where.field} ${where.path}`,
-          directory ?? /^/,
+          directory ?? /^$|: *(""|'')?\n/,
           host.name,
         ),
       ],

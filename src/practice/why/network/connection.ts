@@ -7,7 +7,7 @@ import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { type HostState, findHostOfNode, nodeNameOf } from '#linux/host/index.ts';
 import { explainPacketDrop } from '../hosts/firewall.ts';
 import { withSteps } from '../objects.ts';
-import { kubectlCommand, logsCommand, locate, sentence, step } from '../steps.ts';
+import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Question, Step, WhyContext } from '../types.ts';
 import { findFailedFlow, findHttpExchange } from './flows.ts';
 import {
@@ -22,6 +22,7 @@ import {
 } from './peers.ts';
 import { explainPolicyDenial } from './policy.ts';
 import { explainProxiedRequest } from './proxiedRequest.ts';
+import { showResponse } from './responses.ts';
 import { listRouteSymptoms } from './routes.ts';
 import { explainClosedPort } from './service.ts';
 
@@ -120,7 +121,7 @@ function explainResponse({ flow, flows }: ConnectionQuestion, server: Pod | unde
   if (proxied) return proxied;
   const params = { pod: server.metadata.name, status, path: exchange.request.path };
   const text = sentence(next ? 'network.upstreamFails' : 'network.httpError', params);
-  return { steps: [step(text, logsCommand(server, 5), /^(?!error)/i)], next };
+  return { steps: showResponse(text, server, flow, exchange, context), next };
 }
 
 /** Explains what happens after any Service has selected an endpoint. */

@@ -6,7 +6,16 @@ import { listSearchNames, parseResolvConf } from '#linux/shell/resolver.ts';
 import { getKubeletSetting } from '#node/kubelet/settings.ts';
 import { locateInPod, locateKubeletSetting } from '../hosts/locations.ts';
 import { findProgramQuestion } from '../hosts/program.ts';
-import { kubectlCommand, locate, quoteArgument, sentence, step } from '../steps.ts';
+import {
+  demonstrate,
+  execCommand,
+  kubectlCommand,
+  locate,
+  quoteArgument,
+  sentence,
+  step,
+  stepWithAlternatives,
+} from '../steps.ts';
 import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
 import { isDnsFlow, listDnsQueries } from './flows.ts';
 import { findHostAt, findOnly, findPodAt, formatList, isSimilar, locateInClient, podExists } from './peers.ts';
@@ -237,6 +246,18 @@ function explainHostLookup(name: string, host: HostState, { client }: WhyContext
     : { steps };
 }
 
+/** Few images have nslookup, and a Pod that crashes can run nothing, so a new Pod is the last resort. */
+function showUnansweredLookup({ name: given, pod, flow }: PodLookup): Step[] {
+  const name = quoteArgument(given || 'kubernetes.default');
+  const noAnswer = /timed out|no servers could be reached|connection refused/i;
+  const run = `kubectl run dns-test -n ${pod.metadata.namespace} --rm -i --restart=Never --image=busybox:1.37`;
+  return stepWithAlternatives(sentence('dns.noResponse', { pod: pod.metadata.name, server: flow.asked.ip }), [
+    demonstrate(execCommand(pod, `nslookup ${name}`), noAnswer),
+    demonstrate(execCommand(pod, `curl -sS ${name}`), /Could not resolve|Resolving timed out/),
+    demonstrate(`${run} -- nslookup ${name}`, noAnswer),
+  ]);
+}
+
 export function explainLookup(question: Question<'lookup'>, context: WhyContext): Answer {
   const { name, client, flows } = question;
   const pod = question.pod ?? findPodAt(client, context);
@@ -252,11 +273,13 @@ export function explainLookup(question: Question<'lookup'>, context: WhyContext)
     flow,
     domain: getKubeletSetting(host, 'cluster-domain', 'clusterDomain') ?? 'cluster.local',
   };
-  const params = { name, pod: pod.metadata.name, server: flow.asked.ip };
   const service = context.client.find('services', dnsService.name, dnsService.namespace);
   if (!service)
     return {
-      steps: [step(sentence('dns.noResponse', params), 'kubectl get service kube-dns -n kube-system', 'NotFound')],
+      steps: [
+        ...showUnansweredLookup(lookup),
+        step(sentence('dns.serviceMissing'), 'kubectl get service kube-dns -n kube-system', 'NotFound'),
+      ],
       cause: { text: sentence('dns.serviceMissing'), where: [dnsService] },
     };
   const clusterIP = service.spec.clusterIP ?? '';
@@ -264,8 +287,7 @@ export function explainLookup(question: Question<'lookup'>, context: WhyContext)
     flow.outcome === 'open' &&
     !context.client.list('services').some(({ metadata }) => metadata.name === name.split('.')[0]);
   if (flow.asked.ip !== clusterIP) return isExternal ? { steps: [] } : explainServer(lookup, clusterIP, context);
-  const reached = (key: string): Step[] => [step(sentence(key, params), kubectlCommand('get', service), clusterIP)];
   if (flow.outcome !== 'open')
-    return { steps: reached('dns.noResponse'), next: { about: 'connection', flow, flows, pod } };
+    return { steps: showUnansweredLookup(lookup), next: { about: 'connection', flow, flows, pod } };
   return explainName(lookup, context);
 }

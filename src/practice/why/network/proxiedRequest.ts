@@ -12,11 +12,12 @@ import type { WebRequest } from '#lib/wire/index.ts';
 import type { ProxyConfiguration, ProxyRoute } from '#lib/wire/proxy.ts';
 import { getRequestHost, matchesRoute, selectVirtualServer } from '#node/containers/images/proxy/routeMatching.ts';
 import { withSteps } from '../objects.ts';
-import { kubectlCommand, logsCommand, locate, sentence, step } from '../steps.ts';
+import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Question, WhyContext } from '../types.ts';
 import { buildGraph, explainAttachment, explainRouteBackends, listGatewayObjects } from './gateway.ts';
 import { explainBackend, explainIngressClass, listIngressBackends, listIngressHosts } from './ingress.ts';
 import { findOnly, formatList, isSimilar, locateInClient } from './peers.ts';
+import { showResponse } from './responses.ts';
 
 interface ProxiedRequest {
   request: WebRequest;
@@ -160,7 +161,7 @@ function explainGatewayRequest(proxy: Pod, proxied: ProxiedRequest, context: Why
 export function explainProxiedRequest(
   pod: Pod,
   flow: NetworkFlow,
-  { request, answer }: FlowExchange,
+  exchange: FlowExchange,
   upstream: Question | undefined,
   context: WhyContext,
 ): Answer | undefined {
@@ -169,26 +170,15 @@ export function explainProxiedRequest(
   );
   const isIngress = slots.some(({ run }) => run?.component === 'ingress-nginx');
   if (!isIngress && !pod.metadata.labels?.[gatewayLabel]) return undefined;
+  const { request, answer } = exchange;
   const proxied = { request, upstream, port: (flow.server ?? flow.asked).port };
   const params = {
     pod: pod.metadata.name,
     status: answer?.status ?? 0,
     url: `${getRequestHost(request)}${request.path}`,
   };
-  const { ip, port } = flow.asked;
-  const host = getRequestHost(request);
-  const target = request.tls
-    ? `-k --resolve ${host}:${port}:${ip} https://${host}:${port}`
-    : `-H Host:${host} ${ip}:${port}`;
-  const source = context.cluster.state.hosts.find(({ facts }) => facts.address === flow.client)?.name;
-  const isFromPod = source === undefined && flow.client !== context.cluster.state.base.facts.address;
-  const text = sentence('routes.proxyReturns', params);
-  const first =
-    isFromPod || /[^\w./-]/.test(host + request.path)
-      ? step(text, logsCommand(pod, 5), /^/)
-      : step(text, `curl -si ${target}${request.path}`, String(params.status), source);
   return withSteps(
-    [first],
+    showResponse(sentence('routes.proxyReturns', params), pod, flow, exchange, context),
     isIngress ? explainIngressRequest(proxied, context) : explainGatewayRequest(pod, proxied, context),
   );
 }

@@ -11,6 +11,7 @@ import { containerKindOf, hasExited, isRunning, type PodSyncContext } from '#nod
 import { predictProgram, prepareRun } from '#node/kubelet/programs.ts';
 import { syncVolumes } from '#node/kubelet/volumeSync.ts';
 import { findDeniedRequest } from '../access.ts';
+import { findLimitCause } from '../limits.ts';
 import { containerField, describeStep, locatePodField, quoteMessage, withSteps } from '../objects.ts';
 import { namespaceFlag, quoteArgument, sentence, step } from '../steps.ts';
 import type { Answer, Question, Sentence, Step, WhyContext } from '../types.ts';
@@ -20,7 +21,7 @@ import { hasEnvironmentError } from './start.ts';
 /** How far the program is simulated, in milliseconds. A TCP connection times out sooner. */
 const horizon = 150_000;
 /** A container that exits later than this is not in a crash loop, because the kubelet resets its backoff. */
-const stableRunTime = 600_000;
+export const stableRunTime = 600_000;
 
 /** Returns the latest run that failed, or that ended although the container has to keep running. */
 function findFailedRun(sync: PodSyncContext, container: Container): ContainerRun | undefined {
@@ -115,7 +116,8 @@ export function explainExit(sync: PodSyncContext, container: Container, context:
   if (code === 0 && !next) return blame('completes', 'command', { command: quoteMessage(command) });
   const isLatest = run === getOwn(sync.record.containers, container.name)?.run;
   const steps = [first, ...quoteLog(sync, container, observed.log, isLatest ? '' : ' --previous')];
-  const cause = findCauseInLog(sync, container, { ...observed, exitCode: code }, context);
+  const cause =
+    findLimitCause(observed.log.slice(-2)) ?? findCauseInLog(sync, container, { ...observed, exitCode: code }, context);
   return withSteps(steps, cause ? { steps: [], cause } : { steps: [], next });
 }
 

@@ -16,7 +16,7 @@ export const isMirrorPod = (pod: Pod): boolean =>
   pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
 
 /** Returns the kubelet's view of the Pod, if the kubelet has seen it. */
-function findSyncContext(pod: Pod, { cluster, client }: WhyContext): PodSyncContext | undefined {
+export function findSyncContext(pod: Pod, { cluster, client }: WhyContext): PodSyncContext | undefined {
   const { hosts, seed, sim } = cluster.state;
   const { uid, name, namespace } = pod.metadata;
   const host = findHostOfNode(hosts, pod.spec.nodeName);

@@ -11,7 +11,7 @@ import { findDeniedRequest } from '../access.ts';
 import { containerField, describeStep, locatePodField, quoteMessage, withSteps } from '../objects.ts';
 import { quoteArgument, sentence } from '../steps.ts';
 import type { Answer, Sentence, WhyContext } from '../types.ts';
-import { explainWaitingProgram } from './exits.ts';
+import { explainWaitingProgram, stableRunTime } from './exits.ts';
 
 const probeTypes = ['startup', 'liveness', 'readiness'] as const;
 type ProbeType = (typeof probeTypes)[number];
@@ -35,8 +35,10 @@ export function isFailingProbe(sync: PodSyncContext, container: Container): bool
 export function explainProbes(sync: PodSyncContext, container: Container, context: WhyContext): Answer | undefined {
   const slot = getOwn(sync.record.containers, container.name);
   const run = slot?.run;
+  if (!slot || !run || !isFailingProbe(sync, container)) return undefined;
   // A program that exits by itself fails its probes too.
-  if (!slot || !run || !isFailingProbe(sync, container) || (run.exit && !run.stopping)) return undefined;
+  if (run.exit && !run.stopping && run.exit.at < Math.max(sync.now + 1, run.startedAt + stableRunTime))
+    return undefined;
   const program = predictProgram(sync, container, run);
   if (!program) return undefined;
   for (const type of probeTypes) {

@@ -3,7 +3,7 @@ import type { Container } from '#kubernetes/apis/types.ts';
 import { getOwn } from '#lib/json.ts';
 import { explainMissingImage } from '#lib/unsimulated/index.ts';
 import { nodeNameOf } from '#linux/host/index.ts';
-import { getPullAuthError, lookUpImage } from '#node/containers/index.ts';
+import { findImageNotice, getPullAuthError, lookUpImage } from '#node/containers/index.ts';
 import { buildContainerEnv } from '#node/kubelet/environment.ts';
 import { hasImage } from '#node/kubelet/images.ts';
 import { ContainerConfigError, isRunning, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
@@ -18,6 +18,7 @@ import {
   quoteMessage,
   withSteps,
 } from '../objects.ts';
+import { findLimitCause } from '../limits.ts';
 import { sentence } from '../steps.ts';
 import type { Answer, Location, WhyContext } from '../types.ts';
 import { explainReference } from './references.ts';
@@ -54,6 +55,9 @@ function explainImage(sync: PodSyncContext, container: Container, at: ContainerL
   if ('invalid' in image) return blame('imageInvalid', at('image'));
   if (imagePullPolicy === 'Never')
     return hasImage(sync, image.name) ? { steps: [] } : blame('neverPull', at('imagePullPolicy'), at('image'));
+  const notice = context.cluster.state.isSandbox && findImageNotice(text, true);
+  const limit = notice && findLimitCause([notice]);
+  if (limit) return { steps: [], cause: { ...limit, where: [at('image')] } };
   if ('error' in image) {
     const hasRepository = !('error' in lookUpImage(text.replace(/[:@][^/]*$/, '')));
     return blame(explainMissingImage(text) ? 'imageUnknown' : hasRepository ? 'noTag' : 'noRepository', at('image'));

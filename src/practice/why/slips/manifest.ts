@@ -142,7 +142,9 @@ function explainDiagnosis(document: ManifestDocument, found: Diagnosis, { cluste
   const line = document.lines[index ?? 0] ?? '';
   const summary = edit ? found.text : sentence('slips.rejected', { file: document.file });
   return {
-    steps: [step(summary, `cat -n ${document.file}`, quoteMessage(line).split(' ')[0] ?? '')],
+    steps: [
+      { ...step(summary, `cat -n ${document.file}`, quoteMessage(line).split(' ')[0] ?? ''), file: document.file },
+    ],
     cause: { text: edit?.text ?? found.text, where: [locateLine(document, index)] },
   };
 }

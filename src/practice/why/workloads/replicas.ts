@@ -21,13 +21,14 @@ export function explainMissingPods(owner: KubeObject, context: WhyContext): Answ
       ...(body.spec.volumes ?? []).filter(({ name }) => name !== metadata.name),
       { name: metadata.name, persistentVolumeClaim: { claimName: metadata.name } },
     ];
-  const { code, body: status } = context.cluster.server.request({
+  const response = context.cluster.server.request({
     method: 'POST',
     path: `/api/v1/namespaces/${namespace}/pods`,
     query: { dryRun: 'All' },
     body,
     credential: { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] },
   });
+  const { code, body: status } = response;
   if (code < 400) return undefined;
   const message = quoteMessage(status.message.replace(/^\S+ ".*?" is (forbidden|invalid): /, ''));
   const locateField = (field: string): Location => locatePodField(owner, field, context);
@@ -38,6 +39,6 @@ export function explainMissingPods(owner: KubeObject, context: WhyContext): Answ
   };
   return withSteps(
     [describeStep(sentence('workloads.cannotCreate', { object: nameOf(owner), message }), owner, 'FailedCreate')],
-    explainRefusal({ status, namespace, isFromTemplate: true, locateField }, context) ?? { steps: [], cause },
+    explainRefusal({ response, object: body, namespace, locateField }, context) ?? { steps: [], cause },
   );
 }

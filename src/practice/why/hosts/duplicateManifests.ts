@@ -1,0 +1,49 @@
+// Explains a static Pod that several files define. The kubelet runs only one of them, which may be a backup.
+import { deepEqual } from '#lib/json.ts';
+import { type HostState, listDirectory } from '#linux/host/index.ts';
+import { loadManifest } from '#node/kubelet/manifest.ts';
+import { manifestDirectory, staticPodsOf } from '#node/kubelet/staticPods.ts';
+import { joinSentences } from '../objects.ts';
+import { quoteArgument, sentence, step } from '../steps.ts';
+import type { Answer, Chain, WhyContext } from '../types.ts';
+
+/** Returns undefined unless the kubelet runs `path` instead of a file that defines the same Pod differently. */
+export function explainDuplicateManifest(host: HostState, path: string): Answer | undefined {
+  const directory = manifestDirectory(host);
+  const used = staticPodsOf(host).find((each) => each.path === path)?.pod;
+  if (!directory || !used) return undefined;
+  const { name, namespace } = used.metadata;
+  const ignored = listDirectory(host, directory)?.find((file) => {
+    const pod = file.startsWith('.') ? undefined : loadManifest(host, `${directory}/${file}`)?.pod;
+    return pod?.metadata.name === name && pod.metadata.namespace === namespace && !deepEqual(pod.spec, used.spec);
+  });
+  if (ignored === undefined) return undefined;
+  const params = { name, directory, ignored, used: path.replace(/.*\//, '') };
+  return {
+    steps: [
+      step(
+        sentence('controlPlane.duplicate', params),
+        `sudo ls -l ${quoteArgument(directory)}`,
+        params.used,
+        host.name,
+      ),
+    ],
+    cause: { text: sentence('controlPlane.overridden', params), where: [{ host: host.name, path }] },
+  };
+}
+
+/** If the cause is in such a file, editing the other one has no effect. */
+export function addDuplicateManifest(chain: Chain, { cluster }: WhyContext): Chain {
+  const { steps, cause } = chain;
+  for (const place of cause?.where ?? []) {
+    const host = 'host' in place && cluster.state.hosts.find(({ name }) => name === place.host);
+    const found = host ? explainDuplicateManifest(host, place.path) : undefined;
+    if (cause && found)
+      return {
+        ...chain,
+        steps: [...steps, ...found.steps],
+        cause: { ...cause, text: joinSentences(cause.text, found.cause?.text) },
+      };
+  }
+  return chain;
+}
