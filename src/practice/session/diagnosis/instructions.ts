@@ -1,0 +1,155 @@
+// Turns a repair into what the user would do: commands, and the changes to make in an editor.
+import type { ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
+import { groupBy } from '#lib/groupBy.ts';
+import type { Json } from '#lib/json.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
+import { fileAt } from '#linux/host/index.ts';
+import { namespaceFlag, quoteArgument, resourceArgument } from '../../why/steps.ts';
+import { diffEdit } from '../walkthrough/editDiff.ts';
+import { findHost, isRestart, objectsOf, readObject, signatureOf } from './differences.ts';
+import { parseObjectId, toManifest } from './objects.ts';
+import { findWriter } from './origins.ts';
+import { phrase } from './phrases.ts';
+import { namePlace, nameSubject, shortenPath } from './places.ts';
+import type { Repair } from './repair.ts';
+import type { ScriptStep } from './scripts.ts';
+import { applyDifferences, formatUninstall } from './trial.ts';
+import { listTypedSteps } from './typed.ts';
+import type { DiagnosedTask, Difference, RepairStep, TracedDifference } from './types.ts';
+import { applyLines, applyValues } from './values.ts';
+
+function formatTarget(state: ClusterState, id: string): string {
+  const { kind, name, namespace } = parseObjectId(id);
+  return `${resourceArgument(kind)} ${quoteArgument(objectsOf(state).get(id)?.metadata.name ?? name)}${namespaceFlag(namespace)}`;
+}
+
+const onHost = (state: ClusterState, host: string | undefined, command: string, ssh = 'ssh'): string =>
+  host === workHostOf(state).name ? command : `${ssh} ${host} ${command}`;
+
+/** The API server does not print empty maps and lists. */
+const formatManifest = (object: Json): string =>
+  toYaml(toManifest(object)).replace(/^ *(labels|annotations|taints): (\{\}|\[\])\n/gm, '');
+
+function editObject(
+  state: ClusterState,
+  group: readonly Difference[],
+  first: Difference,
+  isRecreated: boolean,
+): RepairStep[] {
+  const object = readObject(state, first);
+  const edit = diffEdit(formatManifest(object), formatManifest(applyValues(object, group)));
+  const target = formatTarget(state, first.subject);
+  if (!isRecreated) return [{ command: `kubectl edit ${target}`, edit }];
+  return [
+    { text: phrase('repair.immutable'), command: `kubectl get ${target} -o yaml > fixed.yaml` },
+    { command: 'vim fixed.yaml', edit },
+    { command: 'kubectl replace --force -f fixed.yaml' },
+  ];
+}
+
+/** For an object that the solution does not create, because the task has given it. */
+function createObject({ type, reference }: Difference): RepairStep[] {
+  if (type !== 'object' || !reference) return [];
+  return [
+    { command: 'vim restored.yaml', edit: diffEdit('', formatManifest(reference)) },
+    { command: 'kubectl apply -f restored.yaml' },
+  ];
+}
+
+/** Returns undefined if the solution's command is the way to make the change. */
+function instruct(
+  state: ClusterState,
+  group: readonly Difference[],
+  recreated: readonly string[],
+): RepairStep[] | undefined {
+  const [first] = group;
+  if (!first) return [];
+  const { type, host, subject, reference } = first;
+  const path = quoteArgument(shortenPath(state, first));
+  const sudo = subject.startsWith('/home/') ? '' : 'sudo ';
+  if (type === 'field' && host === undefined) return editObject(state, group, first, recreated.includes(subject));
+  if (type === 'field' || type === 'lines') {
+    const [machine, document] = [findHost(state, host), readObject(state, first)];
+    const text = type === 'field' ? toYaml(document) : ((machine && fileAt(machine, subject)?.text) ?? '');
+    const edit = diffEdit(text, type === 'field' ? toYaml(applyValues(document, group)) : applyLines(text, group));
+    return [{ command: onHost(state, host, `${sudo}vim ${path}`, 'ssh -t'), edit }];
+  }
+  if (type === 'unit') {
+    const action = `sudo systemctl ${reference === 'active' ? 'restart' : 'stop'} ${subject}`;
+    return [{ command: onHost(state, host, 'sudo systemctl daemon-reload') }, { command: onHost(state, host, action) }];
+  }
+  if (type === 'pods') {
+    const target = formatTarget(state, subject);
+    const isBare = /^(Pod|Job)\//.test(subject);
+    if (subject.startsWith('Deployment/')) return [{ command: `kubectl rollout restart ${target}` }];
+    return [
+      isBare
+        ? { command: `kubectl get ${target} -o yaml | kubectl replace --force -f -` }
+        : { text: phrase('repair.deletePods', { subject: nameSubject(state, first) }) },
+    ];
+  }
+  if (reference !== undefined) return undefined;
+  if (type === 'release') return [{ command: formatUninstall(subject) }];
+  if (type === 'file') return [{ command: onHost(state, host, `${sudo}mv ${path} /tmp/`) }];
+  return type === 'object' ? [{ command: `kubectl delete ${formatTarget(state, subject)}` }] : undefined;
+}
+
+/** `shown` are the differences of the first mistake. The others are left for later hints. */
+export function listInstructions(
+  task: DiagnosedTask,
+  state: ClusterState,
+  repair: Repair,
+  shown: readonly TracedDifference[],
+): RepairStep[] {
+  const { reference } = repair.comparison;
+  const listCommands = (steps: readonly ScriptStep[], applied: readonly Difference[]): RepairStep[] => {
+    const loadState = (): ClusterState =>
+      applied.length > 0 ? applyDifferences(state, reference.state, applied).cluster.state : state;
+    const typed = listTypedSteps(task, loadState, reference, steps);
+    return typed.length > 0 ? [{ text: phrase('repair.solution') }, ...typed] : [];
+  };
+  const restarts = repair.differences.filter(
+    (each) => isRestart(each) && !shown.some(({ subject, type }) => subject === each.subject && type === each.type),
+  );
+  // Removing the user's attempt is no repair without what replaces it.
+  const isRemoval = shown.every((each) => each.reference === undefined || each.reference.length === 0);
+  const replacements = repair.differences.filter(
+    (each) =>
+      isRemoval &&
+      each.subject === shown[0]?.subject &&
+      !isRestart(each) &&
+      !shown.some((other) => signatureOf(other) === signatureOf(each)),
+  );
+  const edits = repair.steps.length > 0 ? repair.undone : [...shown, ...replacements, ...restarts];
+  const writers = new Set<number | undefined>();
+  const groups = [...groupBy(edits, ({ type, host, subject }) => `${type} ${host} ${subject}`).values()];
+  const instructions = groups.flatMap((group) => {
+    const { type, subject = '' } = group[0] ?? {};
+    // The values of a Secret are encoded, so one that the user has created is easier to create again.
+    const isOwnSecret = type === 'field' && subject.startsWith('Secret/') && !objectsOf(task.start).has(subject);
+    const creation = reference.steps.filter(
+      ({ line }) =>
+        line.includes(' secret ') && line.includes(` ${parseObjectId(subject).name} `) && line.includes(' create '),
+    );
+    if (isOwnSecret && creation.length === 1)
+      return [{ command: `kubectl delete ${formatTarget(state, subject)}` }, ...listCommands(creation, [])];
+    const own = instruct(state, group, repair.recreated);
+    const numbers = own
+      ? []
+      : group.map((each) => findWriter(reference, each)).filter((number) => !writers.has(number));
+    for (const number of numbers) writers.add(number);
+    if (own) return own;
+    const commands = listCommands(
+      reference.steps.filter((_, i) => numbers.includes(i + 1)),
+      [],
+    );
+    return commands.length > 0 || numbers.length === 0 ? commands : group.flatMap(createObject);
+  });
+  const [first] = shown;
+  const move: RepairStep[] =
+    first?.origin.kind === 'misplaced' && first.host !== undefined
+      ? [{ text: phrase('repair.move', { place: namePlace(state, first) }) }]
+      : [];
+  return [...move, ...instructions, ...listCommands(repair.steps, repair.undone)];
+}

@@ -1,0 +1,43 @@
+// Classifies the command lines of a user or a script by their text.
+import { isReadOnlyLine } from '../review/commandText.ts';
+import { isInspection } from '../walkthrough/inspection.ts';
+
+/** Whether a line changes nothing that is graded. It may wait, set a variable or run a temporary Pod. */
+export const isReadOnly = (line: string): boolean =>
+  isReadOnlyLine(line) ||
+  (!/(^|[\s;])([})]|done|fi) *>/.test(line) && isInspection(line.replace(/(^|[|;&] *)k /g, '$1kubectl ')));
+
+export const isWait = (line: string): boolean =>
+  /^(ssh \S+ ["']?)?(sleep|until|while|kubectl( -n \S+)? (wait|rollout status)|cka-lab clock)\b/.test(line);
+
+/** Whether later commands may depend on a command that changes nothing. */
+export const isShellSetup = (line: string): boolean =>
+  /^(cd|export|alias|set|exit|helm repo)\b|^\w+=(\S*|"?\$\(.*\)"?|".*"|'.*')(;|$)|^\w+ ?\(\)|^ssh \S+$|^sudo -i$/s.test(
+    line,
+  );
+
+/** Solutions give these names to the objects with which they test their result. */
+const listTestObjects = (line: string): string[] => line.match(/(?<![\w-])(test-\w+|trial)\b/g) ?? [];
+
+/** Returns the lines on which the result of a script depends, without its investigation and its tests. */
+export function selectEffectiveLines(lines: readonly string[]): Set<string> {
+  const needed = lines.filter((line) => isShellSetup(line) || !isReadOnly(line));
+  const created = lines.filter((line) => / (run|create job) /.test(line)).flatMap(listTestObjects);
+  const used = needed.flatMap(listTestObjects);
+  const isEffective = (line: string): boolean => {
+    const names = listTestObjects(line).filter((name) => created.includes(name));
+    return names.length > 0 ? names.some((name) => used.includes(name)) : isWait(line);
+  };
+  return new Set([...needed, ...lines.filter(isEffective)]);
+}
+
+/** Reduces a command to the start of its program, its verb and its type, as in `kubectl delete pod`. */
+export const summarizeCommand = (line: string): string =>
+  line
+    .replace(/^(ssh \S+ ["']?|sudo )+/, '')
+    .replace(/^k /, 'kubectl ')
+    .replace(/ (-n|--namespace)[ =]\S+| -\S+/g, '')
+    .split(/[\s/]+/)
+    .slice(0, 3)
+    .map((word) => word.slice(0, 3))
+    .join();

@@ -1,0 +1,233 @@
+// Chooses the experiments that find a repair: differences first, and the solution's commands where those fail.
+import type { ClusterState } from '#cluster/index.ts';
+import { isObject } from '#lib/json.ts';
+import type { WorkBudget } from '#lib/sim/index.ts';
+import type { CheckResult } from '../../labs/index.ts';
+import { listCorrections } from './corrections.ts';
+import { isRestart, listStateDifferences, objectsOf, signatureOf } from './differences.ts';
+import { isAnswerFile } from './files.ts';
+import { summarizeRelease } from './objects.ts';
+import { baseNameOf, findActingStep, findWriter, isSubstitute } from './origins.ts';
+import { forkCluster, recordScript, type ScriptRun, type ScriptStep } from './scripts.ts';
+import {
+  BudgetSpent,
+  type Comparison,
+  compareWith,
+  type EditRepair,
+  type SearchGoal,
+  searchEdits,
+  tryEdits,
+  tryWithinBudget,
+} from './search.ts';
+import { searchSteps } from './steps.ts';
+import { applyDifferences, passesChecks } from './trial.ts';
+import type { DiagnosedTask, Difference, Work } from './types.ts';
+
+export interface Repair {
+  /** `partial` repairs only the first failed check, and `none` has only a difference that the checks read. */
+  proof: 'edit' | 'steps' | 'partial' | 'none';
+  comparison: Comparison;
+  differences: readonly Difference[];
+  recreated: readonly string[];
+  /** The commands that make the repair, after the differences in `undone`. Empty if the user edits the places. */
+  steps: readonly ScriptStep[];
+  undone: readonly Difference[];
+  /** The repair with the solution's values, if `differences` correct the user's own instead. */
+  replaced?: readonly Difference[] | undefined;
+}
+
+/** What these programs write must not be edited by hand, even if that passes the checks. */
+const tools =
+  /\b(helm (install|upgrade|rollback|uninstall|template)|kubeadm|apt(-get|-mark)?|dpkg|etcd[uc]tl|openssl|apply -k|kustomize|rollout undo)\b/;
+
+function isWrittenByTool(task: DiagnosedTask, reference: ScriptRun, difference: Difference): boolean {
+  const { type, host, subject } = difference;
+  if (type === 'release' || type === 'package') return true;
+  if (type === 'pods') return reference.steps.some((step) => step.loadBefore() && /\bkubectl drain\b/.test(step.line));
+  if (isRestart(difference) || isAnswerFile(task, host, subject)) return false;
+  const { line = '' } = reference.steps[(findWriter(reference, difference) ?? 0) - 1] ?? {};
+  return tools.test(line.split('\n')[0] ?? '') && !(type !== 'file' && line.includes(subject));
+}
+
+/** Whether a repair replaces the user's approach, so that a smaller one may exist on the user's own route. */
+function isCoarse({ differences }: EditRepair, { isPending }: Comparison): boolean {
+  const hasTwin = ({ subject }: Difference): boolean =>
+    differences.some(
+      (other) => other.type === 'object' && !other.mine && baseNameOf(other.subject) === baseNameOf(subject),
+    );
+  const own = differences.filter(
+    (each) => !isPending(each) && (each.type === 'field' || (each.type === 'object' && !hasTwin(each))),
+  );
+  const removesPart = ({ mine, line }: Difference): boolean => line === undefined && [mine].flat().some(isObject);
+  const isPaired = own.some(({ counterpart, path }) => counterpart !== undefined && path[0] === 'roleRef');
+  return (
+    differences.filter((each) => !isRestart(each)).length > 1 && (own.length > 2 || isPaired || own.some(removesPart))
+  );
+}
+
+const measureRepair = ({ differences }: EditRepair): number =>
+  differences.reduce((size, each) => size + JSON.stringify([each.mine, each.reference]).length, 0);
+
+const maxOtherRoutes = 3;
+
+/** Tries to correct what the user wrote, instead of replacing it with the solution's way. */
+function correctOwnWork(goal: SearchGoal, comparison: Comparison, edits: EditRepair | undefined): Repair | undefined {
+  const written = [...new Set([...(edits?.differences ?? []), ...comparison.read])].filter(
+    (each) => !comparison.isPending(each),
+  );
+  const restarts = edits?.differences.filter(isRestart) ?? [];
+  const found = tryWithinBudget(() => tryEdits(goal, listCorrections(goal.task, goal.state, written), restarts));
+  return found && { proof: 'edit', comparison, ...found, steps: [], undone: [], replaced: edits?.differences };
+}
+
+/** Adds the removal of a field with which the user tried to do the same as the repair, if the task passes without it. */
+function addSubstitute(goal: SearchGoal, { differences, isPending }: Comparison, edits: EditRepair): EditRepair {
+  const missing = edits.differences.filter(isPending);
+  const substitutes = differences.filter(
+    (extra) =>
+      !isPending(extra) && !edits.differences.includes(extra) && missing.some((each) => isSubstitute(each, extra)),
+  );
+  return tryWithinBudget(() => tryEdits(goal, substitutes.slice(0, 1), edits.differences, true)) ?? edits;
+}
+
+/** Looks for a smaller repair in the differences from the other correct scripts. */
+function searchOtherRoutes(
+  goal: SearchGoal,
+  first: Comparison,
+  edits: EditRepair | undefined,
+): [Comparison, EditRepair | undefined] {
+  let best: [Comparison, EditRepair | undefined] = [first, edits];
+  for (const script of Object.values(goal.task.lab.also)
+    .filter((text) => !text.includes('# Proof only:'))
+    .slice(0, maxOtherRoutes)) {
+    if (goal.budget.isSpent || (best[1] && !isCoarse(best[1], best[0]))) break;
+    const comparison = compareWith(goal, recordScript(goal.task, script));
+    if (edits && comparison.differences.length >= first.differences.length) continue;
+    const found = tryWithinBudget(() => searchEdits(goal, comparison));
+    if (found && (!best[1] || measureRepair(found) < measureRepair(best[1]))) best = [comparison, found];
+  }
+  return best;
+}
+
+/** Commands never undo extra work, so that is removed first if they fail alone. */
+function repairWithSteps(goal: SearchGoal, comparison: Comparison, edits: EditRepair | undefined): Repair | undefined {
+  const { task } = goal;
+  const { reference, isPending } = comparison;
+  const manual = (edits?.differences ?? comparison.differences).filter(
+    (each) => !isPending(each) && !isWrittenByTool(task, reference, each),
+  );
+  // `helm install` fails if the release exists.
+  const installed = comparison.differences
+    .filter((each) => each.type === 'release' && each.mine && !summarizeRelease(objectsOf(task.start), each.subject))
+    .map((each) => ({ ...each, reference: undefined }));
+  const search = (undone: readonly Difference[]) =>
+    undone.length > 0 ? searchSteps(goal, comparison, undone) : undefined;
+  const found = search(installed) ?? searchSteps(goal, comparison) ?? search(manual);
+  if (!found) return undefined;
+  const { steps, undone } = found;
+  const remaining = new Set(listStateDifferences(task, found.state, reference.state).map(signatureOf));
+  const removed = comparison.differences.filter((each) => !remaining.has(signatureOf(each)));
+  const releases = removed.filter(({ type }) => type === 'release');
+  // An answer can depend on the time, so it is compared with the one that has passed.
+  const answers = listStateDifferences(task, goal.state, found.state).filter(({ host, subject }) =>
+    isAnswerFile(task, host, subject),
+  );
+  // A mistake comes first, and then the work that is next.
+  const rankOf = (each: Difference): number => (isPending(each) ? (findWriter(reference, each) ?? 0) : -1);
+  const read = removed.filter((each) => comparison.read.includes(each) && !isAnswerFile(task, each.host, each.subject));
+  const candidates = [
+    ...read.filter((each) => !isRestart(each)).sort((a, b) => rankOf(a) - rankOf(b)),
+    ...answers,
+    ...read,
+    ...removed.filter((each) => !isRestart(each)),
+  ];
+  const differences = [
+    ...releases,
+    ...(edits?.differences.filter(({ type }) => type !== 'pods') ?? candidates.slice(0, 1)),
+  ];
+  return { proof: 'steps', comparison, differences, recreated: [], steps, undone };
+}
+
+const maxProbableDifferences = 5;
+
+/** Without a repair for all checks, one for the first of them still shows a mistake. */
+function repairPartly(goal: SearchGoal, comparison: Comparison): Repair | undefined {
+  const base = { comparison, steps: [], undone: [] };
+  const partial =
+    goal.failed.length > 1 || goal.passing.length > 0
+      ? searchEdits({ ...goal, failed: goal.failed.slice(0, 1), passing: [] }, comparison)
+      : undefined;
+  if (partial?.differences.length) return { proof: 'partial', ...base, ...partial };
+  const [first] = comparison.read;
+  if (!first || comparison.read.length > maxProbableDifferences || comparison.isPending(first)) return undefined;
+  // An object can be missing for many reasons, such as the restore of another snapshot.
+  if (first.type === 'object' && !first.mine) return undefined;
+  // The solution of a user's own lab may be wrong.
+  if (!passesChecks(goal.task, forkCluster(comparison.reference.state), goal.failed, true)) return undefined;
+  return { proof: 'none', ...base, differences: [first], recreated: [] };
+}
+
+/** Throws `BudgetSpent`. The repair has no differences and no steps if the checks pass after a short wait. */
+export function findRepair(goal: SearchGoal, solution: ScriptRun): Repair | undefined {
+  const first = compareWith(goal, solution);
+  // Trials with the many files and objects of a release or a package are slow, and no repair for the user.
+  const isToolWork = first.differences.some(
+    (each) => each.type === 'release' || (each.type === 'package' && first.isPending(each)),
+  );
+  const withTools = isToolWork ? repairWithSteps(goal, first, undefined) : undefined;
+  if (withTools) return withTools;
+  const smallest = searchEdits(goal, first);
+  const direct = smallest && addSubstitute(goal, first, smallest);
+  const needsTool = (comparison: Comparison, edits: EditRepair | undefined): boolean =>
+    edits?.differences.some((each) => isWrittenByTool(goal.task, comparison.reference, each)) ?? true;
+  const mayBeSmaller = direct !== undefined && !needsTool(first, direct) && isCoarse(direct, first);
+  const corrected = (mayBeSmaller || !direct) && correctOwnWork(goal, first, direct);
+  if (corrected) return corrected;
+  const [comparison, edits] = mayBeSmaller ? searchOtherRoutes(goal, first, direct) : [first, direct];
+  if (edits && !needsTool(comparison, edits)) return { proof: 'edit', comparison, ...edits, steps: [], undone: [] };
+  const withSteps = direct
+    ? tryWithinBudget(() => repairWithSteps(goal, first, direct))
+    : !isToolWork && repairWithSteps(goal, first, direct);
+  if (withSteps) return withSteps;
+  const [other, found] = direct ? [first, direct] : searchOtherRoutes(goal, first, undefined);
+  if (!found) return repairPartly(goal, first);
+  const writers = new Set(found.differences.map((each) => findWriter(other.reference, each)));
+  const steps = needsTool(other, found) ? other.reference.steps.filter((_, i) => writers.has(i + 1)) : [];
+  return { proof: steps.length > 0 ? 'partial' : 'edit', comparison: other, ...found, steps, undone: [] };
+}
+
+/** Returns the failed checks that no repair can restore, because they are about the past. */
+export function listLostChecks(
+  task: DiagnosedTask,
+  state: ClusterState,
+  results: readonly CheckResult[],
+): CheckResult[] {
+  return results.filter(({ id, kind, findings }) => {
+    if (kind === 'history') return findings.some(({ expected }) => expected.endsWith(' at all times'));
+    if (findings.some(({ slip }) => slip === 'anew')) return true;
+    if (!findings.some(({ found }) => found.startsWith('it was deleted'))) return false;
+    const deleted = listStateDifferences(task, state, task.start).filter(
+      ({ type, mine }) => type === 'object' && !mine,
+    );
+    const checks = task.lab.checks.filter((spec) => spec.id === id);
+    return !passesChecks(task, applyDifferences(state, task.start, deleted).cluster, checks);
+  });
+}
+
+/** Returns the number of the step after which a check failed for the first time. */
+export function findBreakingStep(
+  task: DiagnosedTask,
+  { steps }: Work,
+  { id }: CheckResult,
+  budget: WorkBudget,
+): number | undefined {
+  const checks = task.lab.checks.filter((spec) => spec.id === id);
+  let last: number | undefined;
+  for (const [index, step] of steps.entries()) {
+    if (budget.isSpent) throw new BudgetSpent();
+    const before = step.loadBefore();
+    if (before && last !== undefined && !passesChecks(task, forkCluster(before), checks)) break;
+    if (before) last = index + 1;
+  }
+  return findActingStep(steps, (last ?? 0) - 1);
+}

@@ -1,0 +1,19 @@
+// A diagnosis for the tests of screens.
+import { phrase } from '#practice/session/diagnosis/phrases.ts';
+import type { Diagnosis } from '#practice/session/diagnosis/types.ts';
+
+const subject = phrase('subject.object', { kind: 'PVC', name: 'data' });
+
+export const sampleDiagnosis: Diagnosis = {
+  kind: 'mistake',
+  key: 'sample',
+  checks: ['bound'],
+  isHidden: false,
+  where: subject,
+  what: [phrase('field.missing', { subject, field: '`spec.storageClassName`' })],
+  command: 1,
+  others: 0,
+  concept: 'You left out the storage class.',
+  repair: [{ command: 'kubectl edit pvc data', edit: [' spec:', '+  storageClassName: fast'] }],
+  evidence: undefined,
+};
