@@ -15,10 +15,11 @@ import { type GeneratedProof, generatedProofs } from './generated.ts';
 import { ProofRuns } from './runs.ts';
 import { type LabProofResult, type ProofOptions, type ProofScript, proveScript, scriptsOf } from './scriptProof.ts';
 import { proveSteps } from './stepProof.ts';
+import { nameWalkthroughProof, proveWalkthrough, typingSpeeds } from './walkthrough/index.ts';
 
 /** A proof that can run alone, but is faster if it shares `runs` with the proofs before it. */
 export interface LabProof {
-  kind: ProofScript['kind'] | GeneratedProof['kind'] | 'steps';
+  kind: ProofScript['kind'] | GeneratedProof['kind'] | 'steps' | 'walkthrough';
   name: string;
   run(runs: ProofRuns, options: ProofOptions): Iterable<LabProofResult>;
 }
@@ -39,7 +40,14 @@ export function listProofs(lab: Lab, isFirstVariant: boolean): LabProof[] {
       run: (runs, options) => [proveScript(runs, script, options)],
     }),
   );
-  return [...scripted, ...generated];
+  const typed = typingSpeeds.map(
+    (speed): LabProof => ({
+      kind: 'walkthrough',
+      name: nameWalkthroughProof(speed),
+      run: (runs) => [proveWalkthrough(runs, speed)],
+    }),
+  );
+  return [...scripted, ...generated, ...typed];
 }
 
 /** Runs every proof of a lab, using each value in its lists at least once. */

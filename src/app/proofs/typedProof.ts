@@ -6,11 +6,32 @@ import { commandsOf, tutorialStepAt } from '#practice/session/labs/steps.ts';
 import { StepTracker } from '#practice/session/labs/stepTracker.ts';
 import { readingTimeMs, typeCommand } from '#practice/session/labs/tutorialReplay.ts';
 import { listRepairs } from '#practice/session/labs/tutorials.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { copyClusterState, createLabWorld } from '#practice/session/world.ts';
 import { createTerminal } from '#practice/session/scripts/userScript.ts';
 import { expectations, type LabProofResult, type ProofScript } from './scriptProof.ts';
 
 const splitLines = (text: string): string[] => text.split('\n').filter(Boolean);
+
+type Step = Tutorial['steps'][number];
+
+/** Compares the right choice with the last output of the solution, or with that of `verify` on a copy of the cluster. */
+function checkPrediction(step: Step, lastOutput: string, state: ClusterState, terminal: TerminalState): string[] {
+  const { verify, choices = [] } = step.prediction ?? {};
+  const right = choices.find(({ output }) => output);
+  if (!right?.output) return [];
+  let output = lastOutput;
+  if (verify) {
+    const copy = new Cluster(copyClusterState(state), false);
+    ({ output } = typeCommand(copy, createTerminal(copy, structuredClone(terminal)), step, verify));
+  }
+  if (new RegExp(right.output, 'm').test(output)) return [];
+  return [`The output does not confirm the prediction "${right.text}":`, ...splitLines(output)];
+}
+
+/** A picture that stays empty teaches nothing. */
+function checkPicture({ live }: Step, before: number | undefined, { lastRequest }: ClusterState): string[] {
+  return live === 'connection' && lastRequest?.serial === before ? ['The step makes no request for its picture.'] : [];
+}
 
 /** The script changes the cluster. A complete step counts as 100 points. */
 export function proveTypedScript(
@@ -30,6 +51,8 @@ export function proveTypedScript(
     isDone = tracker.check(cluster) || isDone;
   };
   wait(readingTimeMs);
+  const serial = cluster.state.lastRequest?.serial;
+  let lastOutput = '';
   for (const line of commandsOf(text)) {
     if (kind !== 'wrong' && (isDone || tracker.unmet?.remove))
       problems.push(`The step is complete or blocked before "${line}".`);
@@ -39,9 +62,15 @@ export function proveTypedScript(
     const command = typeCommand(cluster, terminal, step, line);
     transcript.push(`$ ${line}`, ...(command.output.match(/.*\n|.+/g) ?? []).map((row) => row.trimEnd()));
     tracker.record(command);
+    lastOutput = command.output;
     wait(readingTimeMs);
   }
   if (kind !== 'untouched' && step.skip && tracker.unmet?.isPending) wait(step.skip * 1000);
+  if (kind === 'solution')
+    problems.push(
+      ...checkPrediction(step, lastOutput, cluster.state, terminal.state),
+      ...checkPicture(step, serial, cluster.state),
+    );
   const points = isDone ? 100 : 0;
   const { expected, accepts } = expectations[kind];
   if (!isDone && !accepts(points))
