@@ -6,7 +6,10 @@ competency: Manage role based access control (RBAC)
 skills: [service-accounts, rbac]
 pages: [service-accounts]
 docs:
-  - {title: Accessing the Kubernetes API from a Pod, url: https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/}
+  - title: Accessing the Kubernetes API from a Pod
+    url: https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/
+    search: access api from pod
+    section: Without using a proxy
   - {title: Configure Service Accounts for Pods, url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/}
 difficulty: 2
 minutes: 8
@@ -113,10 +116,6 @@ checks:
     mayGain: []
     mayLose: []
 explanation: |
-  The kubelet mounts a token for the Pod's ServiceAccount, the cluster's CA certificate and the name of the namespace in
-  `/var/run/secrets/kubernetes.io/serviceaccount`. The Service `kubernetes` in namespace `default` leads to the API server.
-
-  The API server authenticates the token as `system:serviceaccount:NAMESPACE:NAME`, and RBAC then authorizes the request.
-  An error is a `Status` object whose message names that user. If it names `system:anonymous`, the token was not sent.
-
-  `kubectl get -o json` is no substitute: it uses your own credentials, and converts the response to a generic `List`.
+  The API server authenticates the token as `system:serviceaccount:NAMESPACE:NAME`, and RBAC then authorizes the
+  request. If an error names `system:anonymous`, the token was not sent. `kubectl get -o json` is no substitute: it uses
+  your own credentials, and converts the response to a generic `List`.

@@ -1,8 +1,19 @@
-kubectl run __POD__ -n __NS__ --image=nginx:1.29 --overrides='{"spec":{"serviceAccountName":"__ACCOUNT__"}}'
-kubectl wait --for=condition=Ready pod/__POD__ -n __NS__ --timeout=60s
-call() {
-  kubectl exec __POD__ -n __NS__ -- sh -c 'cd /var/run/secrets/kubernetes.io/serviceaccount &&
-    curl -s --cacert ca.crt -H "Authorization: Bearer $(cat token)" https://kubernetes.default.svc/api/v1/namespaces/__NS__/'$1
-}
-call __ALLOWED__ > allowed.json
-call __DENIED__ > denied.json
+# Generate the Pod, and set its ServiceAccount
+kubectl run __POD__ -n __NS__ --image=nginx:1.29 --dry-run=client -o yaml > pod.yaml
+kubectl patch --local -f pod.yaml -o yaml -p '{"spec":{"serviceAccountName":"__ACCOUNT__"}}' | kubectl apply -f -
+kubectl wait pod __POD__ -n __NS__ --for=condition=Ready
+
+# Request the __KIND__s from inside the Pod
+# The kubelet mounts the token and the CA certificate in this directory. The single quotes make the Pod's shell read the token, and the redirection after them saves the response outside the Pod.
+#docs Without using a proxy
+kubectl exec __POD__ -n __NS__ -- sh -c 'cd /var/run/secrets/kubernetes.io/serviceaccount; curl -s --cacert ca.crt -H "Authorization: Bearer $(cat token)" https://kubernetes.default.svc/api/v1/namespaces/__NS__/__ALLOWED__' > allowed.json
+
+# Repeat the request for the __OTHER__s
+kubectl exec __POD__ -n __NS__ -- sh -c 'cd /var/run/secrets/kubernetes.io/serviceaccount; curl -s --cacert ca.crt -H "Authorization: Bearer $(cat token)" https://kubernetes.default.svc/api/v1/namespaces/__NS__/__DENIED__' > denied.json
+
+# Verify that one response is a list, and that the other denies the ServiceAccount
+head allowed.json
+#> "kind": "__KIND__List"
+cat denied.json
+#> (User \S+ cannot list resource \S+)
+#> "code": 403

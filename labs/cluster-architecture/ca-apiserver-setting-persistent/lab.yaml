@@ -3,7 +3,7 @@ id: ca-apiserver-setting-persistent
 title: Change the NodePort range persistently
 domain: cluster-architecture
 competency: Create and manage Kubernetes clusters using kubeadm
-skills: [static-pods, kubeadm]
+skills: [static-pods]
 pages: [control-plane-settings]
 docs:
   - {title: Reconfiguring a kubeadm cluster, url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/}
@@ -110,10 +110,7 @@ checks:
         found: >-
           original.data.ClusterConfiguration.split("\n").filter(l, !l.endsWith("{}") && !object.data.ClusterConfiguration.contains(l.trim())).map(l, l.trim() + " is missing")
 explanation: |
-  The kubelet runs whatever is in `/etc/kubernetes/manifests`, while the ConfigMap `kubeadm-config` records the
-  configuration that kubeadm uses. `kubeadm upgrade` regenerates the manifests from that ConfigMap, so a flag that was
-  added only to the manifest is lost. A change to the ConfigMap alone has no effect until the next upgrade, unless you
-  regenerate the manifest with `kubeadm init phase control-plane apiserver --config FILE`.
-
-  Since v1beta4, `extraArgs` is a list, which allows a flag to be repeated. The older map syntax is invalid and makes
-  the next upgrade fail.
+  The kubelet runs whatever is in `/etc/kubernetes/manifests`, while `kubeadm upgrade` regenerates those files from the
+  ConfigMap `kubeadm-config`. A flag that is only in the manifest is lost at the next upgrade, and one that is only in
+  the ConfigMap has no effect until then. Since v1beta4, `extraArgs` is a list, and the older map syntax makes the
+  upgrade fail.

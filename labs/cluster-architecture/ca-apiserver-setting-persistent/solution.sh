@@ -1,6 +1,20 @@
-kubectl get configmap kubeadm-config -n kube-system -o yaml > config.yaml
-sed -i 's/^    apiServer:$/&\n      extraArgs:\n      - name: service-node-port-range\n        value: 30000-__LAST__/' config.yaml
-kubectl replace -f config.yaml
+# Record the flag for the next upgrade
+# kubeadm regenerates the manifest from this ConfigMap. Edit it first, because the API server is about to restart.
+#docs APIServer flags
+ssh controlplane "KUBE_EDITOR=\"sed -i 's/^    apiServer:$/&\n      extraArgs:\n      - name: service-node-port-range\n        value: 30000-__LAST__/'\" kubectl edit configmap kubeadm-config -n kube-system"
+
+# Add the flag to the static Pod
+# Keep the backup outside the manifest directory. The kubelet restarts the API server when the file changes.
+ssh controlplane sudo cp /etc/kubernetes/manifests/kube-apiserver.yaml /root/
 ssh controlplane "sudo sed -i 's/^    - --service-cluster-ip-range.*/&\n    - --service-node-port-range=30000-__LAST__/' /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 40
-kubectl patch service lamps -n signals -p '{"spec":{"ports":[{"port":80,"nodePort":__PORT__}]}}'
+ssh controlplane "ps -ef | grep kube-apiserver"
+#> (--service-node-port-range=\S+)
+
+# Change the node port
+ssh controlplane "kubectl patch service lamps -n signals -p '{\"spec\":{\"ports\":[{\"port\":80,\"nodePort\":__PORT__}]}}'"
+
+# Verify that the port responds
+sleep 5
+ssh controlplane curl -sI node01:__PORT__
+#> 200 OK

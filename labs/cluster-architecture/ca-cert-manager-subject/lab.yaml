@@ -102,9 +102,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [own-secret.sh], reason: Only the creator of the Secret differs.}
 explanation: |
-  `kubectl explain certificate.spec.subject` reads the schema in the CRD, so it always matches the installed version of
-  the operator. It shows that `organizationalUnits` is a list of strings. Add `--recursive` for an overview of all fields.
-
-  The controller reacts to a new Certificate by creating a CertificateRequest. Once the issuer has signed that request,
-  the controller writes the Secret and sets the Ready condition. If a Certificate does not become ready, run
-  `kubectl describe certificaterequest` to see why.
+  `kubectl explain` reads the schema in the CRD, so it always matches the installed version of the operator. The
+  controller creates a CertificateRequest for each new Certificate, and writes the Secret once the issuer has signed it.
+  If a Certificate does not become ready, `kubectl describe certificaterequest` shows why.

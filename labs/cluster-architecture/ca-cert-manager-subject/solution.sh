@@ -1,6 +1,16 @@
+# Save the documentation of the field
+# It shows that organizational units are a list of strings.
 kubectl explain certificate.spec.subject > subject.txt
+cat subject.txt
+#> ^FIELD:|organizationalUnits
+
+# Find the Issuer, the API version and the other fields
 kubectl get issuers -n __SPACE__
-kubectl apply -f - <<EOF
+kubectl explain certificate.spec
+#> ^(?:GROUP|VERSION):|^  (?:dnsNames|issuerRef|secretName|subject)\s
+
+# Create the Certificate
+kubectl apply -f - <<'EOF'
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -11,9 +21,14 @@ spec:
   issuerRef:
     name: internal
   dnsNames:
-    - __NAME__.example.com
+  - __NAME__.example.com
   subject:
     organizationalUnits:
-      - __UNIT__
+    - __UNIT__
 EOF
-kubectl wait certificate/__NAME__ -n __SPACE__ --for=condition=Ready
+
+# Verify that cert-manager has issued the certificate
+sleep 10
+kubectl get certificate __NAME__ -n __SPACE__
+#> True
+kubectl get secret __NAME__-tls -n __SPACE__

@@ -3,7 +3,7 @@ id: ca-cluster-facts
 title: Collect information about a cluster
 domain: cluster-architecture
 competency: Create and manage Kubernetes clusters using kubeadm
-skills: [kubeadm, inspect-resources, static-pods]
+skills: [static-pods, inspect-resources]
 pages: [kubeadm-init, static-pods]
 docs:
   - {title: Nodes, url: https://kubernetes.io/docs/concepts/architecture/nodes/}
@@ -99,12 +99,6 @@ checks:
         expect: one static-pod-suffix= line with the suffix of static Pods on __NODE__
         found: value.filter(l, l.lowerAscii().startsWith("static-pod-suffix"))
 explanation: |
-  The `ROLES` column of `kubectl get nodes` comes from `node-role.kubernetes.io/` labels. kubeadm sets one only on control
-  plane nodes, so worker nodes show `<none>`.
-
-  The Service IP range is in the ServiceCIDR `kubernetes`, in the API server's `--service-cluster-ip-range` flag and in the
-  ConfigMap `kubeadm-config`. The controller manager divides the Pod network (`--cluster-cidr`) into subnets, and stores
-  one in each Node's `spec.podCIDR`.
-
-  The kubelet appends a hyphen and the node's name to the name of a static Pod, so that the same manifest can be used on
-  several nodes.
+  The Service IP range is also in the API server's `--service-cluster-ip-range` flag and in the ConfigMap
+  `kubeadm-config`. The controller manager divides the Pod network (`--cluster-cidr`) into subnets, and stores one in
+  each Node's `spec.podCIDR`.

@@ -1,7 +1,27 @@
-{
-  echo "control-plane-nodes=$(kubectl get nodes -l node-role.kubernetes.io/control-plane -o name | wc -l)"
-  echo "worker-nodes=$(kubectl get nodes -l '!node-role.kubernetes.io/control-plane' -o name | wc -l)"
-  echo "service-cidr=$(kubectl get servicecidr kubernetes -o jsonpath='{.spec.cidrs[0]}')"
-  echo "pod-cidr=$(kubectl get node __NODE__ -o jsonpath='{.spec.podCIDR}')"
-  echo "static-pod-suffix=-__NODE__"
-} > cluster-facts.txt
+# Count the nodes
+# kubeadm sets a role only on control plane nodes, so worker nodes show `<none>`.
+ssh controlplane kubectl get nodes
+#> (STATUS|ROLES)
+workers=$(kubectl get nodes -l '!node-role.kubernetes.io/control-plane' -o name | wc -l)
+
+# Read the two IP ranges
+# The task asks for the range of one node, not for the whole Pod network.
+ssh controlplane kubectl get servicecidr
+ssh controlplane "kubectl describe node __NODE__ | grep PodCIDR:"
+
+# Look at the name of a static Pod
+# The kubelet appends a hyphen and the name of its node.
+ssh controlplane kubectl get pods -n kube-system -l component=etcd
+
+# Write the facts
+# The cluster has 1 control plane node, and the number of other nodes is ${workers}.
+ssh controlplane "cat > cluster-facts.txt" <<EOF
+control-plane-nodes=1
+worker-nodes=$workers
+service-cidr=10.96.0.0/12
+pod-cidr=10.244.__SUBNET__.0/24
+static-pod-suffix=-__NODE__
+EOF
+
+# Verify the file
+ssh controlplane cat cluster-facts.txt

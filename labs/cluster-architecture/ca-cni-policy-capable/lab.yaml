@@ -128,9 +128,6 @@ exemptions:
   - proof: widening
     reason: The roles come from the plugin's manifest, and the task does not restrict their permissions.
 explanation: |
-  A node becomes `Ready` once its container runtime finds a network configuration in `/etc/cni/net.d`. CNI add-ons
-  install that file from a DaemonSet whose Pods use the host network, so they can start before a Pod network exists.
-
   The API server accepts NetworkPolicies whether or not anything enforces them. Flannel only routes packets, whereas
-  Calico's agent on each node turns policies into packet filter rules. The Calico operator rejects an IP pool that is
-  outside the cluster's Pod CIDR and stops the installation. `kubectl get tigerastatus` reports the error.
+  Calico's agent on each node turns policies into packet filter rules. The Calico operator rejects an IP pool outside
+  the cluster's Pod CIDR, and `kubectl get tigerastatus` reports the error.

@@ -123,11 +123,6 @@ checks:
         main: true
         found: value.filter(l, l.lowerAscii().startsWith("__DEPLOYED__"))
 explanation: |
-  The kubelet starts all Pods, so it cannot be a Pod itself. systemd runs it on every node.
-
-  etcd and the other control plane components must start before there is an API, so the kubelet runs them as static Pods
-  from `/etc/kubernetes/manifests`. Their mirror Pods are owned by the Node, and their names end with the node's name. The
-  name of a manifest file does not have to match the name of its Pod.
-
-  kube-proxy is a DaemonSet, and CoreDNS is a Deployment. A DaemonSet with a node selector can have a single Pod, and a
-  Deployment can have one Pod on each worker node, so check the owner instead of counting Pods.
+  The kubelet starts all Pods, so it cannot be a Pod itself. The control plane components must start before there is an
+  API, so the kubelet runs them as static Pods. A DaemonSet with a node selector can have a single Pod, and a Deployment
+  can have one Pod on each node, so check the owner instead of counting Pods.

@@ -5,9 +5,15 @@ domain: cluster-architecture
 competency: Prepare underlying infrastructure for installing a Kubernetes cluster
 skills: [host-preparation]
 docs:
-  - {title: Container Runtimes, url: https://kubernetes.io/docs/setup/production-environment/container-runtimes/}
+  - title: Container Runtimes
+    url: https://kubernetes.io/docs/setup/production-environment/container-runtimes/
+    search: container runtimes
+    section: Configuring the systemd cgroup driver
   - {title: Installing kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/}
-  - {title: Debugging Kubernetes nodes with crictl, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/}
+  - title: Debugging Kubernetes nodes with crictl
+    url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/
+    search: crictl
+    section: General usage
 difficulty: 2
 minutes: 8
 kubernetes: current
@@ -90,10 +96,5 @@ checks:
         expect: kubelet, kubeadm and kubectl on hold
         found: '["kubelet", "kubeadm", "kubectl"].filter(p, !host.packages[?p].?held.orValue(false)).map(p, p + " is not held")'
 explanation: |
-  containerd reads `/etc/containerd/config.toml` only at startup, so it must be restarted after a change. `crictl info`
-  shows the configuration that is in effect. The kubelet detects the cgroup driver from the container runtime, so this
-  one setting applies to both.
-
-  pkgs.k8s.io has a separate repository for each minor version. A host that uses the v__K8S_PREVIOUS_MINOR__ repository never sees v__K8S_MINOR__
-  packages, even after `apt-get update`. `apt-mark hold` keeps a package at its installed version until the hold is
-  removed.
+  The kubelet detects the cgroup driver from the container runtime, so this one setting applies to both. A host that
+  uses the v__K8S_PREVIOUS_MINOR__ repository never sees v__K8S_MINOR__ packages, even after `apt-get update`.

@@ -1,8 +1,30 @@
-ssh __NODE__ 'sudo mkdir -p /etc/containerd && containerd config default | sudo tee /etc/containerd/config.toml > /dev/null'
+# Switch containerd to the systemd cgroup driver
+# Start from the default configuration. containerd reads the file only at startup.
+#docs Configuring the systemd cgroup driver
+ssh __NODE__ sudo mkdir -p /etc/containerd
+ssh __NODE__ "containerd config default | sudo tee /etc/containerd/config.toml"
 ssh __NODE__ "sudo sed -i 's/SystemdCgroup = false/SystemdCgroup = true/' /etc/containerd/config.toml"
 ssh __NODE__ sudo systemctl restart containerd
-ssh __NODE__ 'printf "runtime-endpoint: %s\nimage-endpoint: %s\n" unix:///run/containerd/containerd.sock unix:///run/containerd/containerd.sock | sudo tee /etc/crictl.yaml'
+
+# Point crictl to the socket of containerd
+#docs General usage
+ssh __NODE__ sudo tee /etc/crictl.yaml <<'EOF'
+runtime-endpoint: unix:///run/containerd/containerd.sock
+image-endpoint: unix:///run/containerd/containerd.sock
+EOF
+
+# Switch to the v__K8S_MINOR__ package repository
+# Each minor version has its own repository.
 ssh __NODE__ sudo sed -i s/v__K8S_PREVIOUS_MINOR__/v__K8S_MINOR__/ /etc/apt/sources.list.d/kubernetes.list
 ssh __NODE__ sudo apt-get update
-ssh __NODE__ 'sudo apt-get install -y kubelet=__PATCH__-* kubeadm=__PATCH__-* kubectl=__PATCH__-*'
+
+# Install and hold the packages
+# The `*` matches the package revision that follows the version.
+ssh __NODE__ "sudo apt-get install -y kubelet='__PATCH__-*' kubeadm='__PATCH__-*' kubectl='__PATCH__-*'"
 ssh __NODE__ sudo apt-mark hold kubelet kubeadm kubectl
+
+# Verify the active driver, the version and the holds
+ssh __NODE__ "sudo crictl info | grep SystemdCgroup"
+#> true
+ssh __NODE__ kubeadm version -o short
+ssh __NODE__ apt-mark showhold

@@ -169,9 +169,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [status-dropped.sh], reason: Several schemas preserve the status and the check tests their effect.}
 explanation: |
-  The API server validates custom resources against the CRD's structural schema. It rejects invalid values and silently
-  prunes fields that the schema does not define. A `required` list goes next to the `properties` that it refers to:
-  `color` is required in the schema of `spec`, and `spec` is required at the root.
-
-  A CRD must be named `PLURAL.GROUP`. With the status subresource enabled, `status` can be written only through the
-  `/status` endpoint, and status changes do not increment `metadata.generation`.
+  The API server validates custom resources against the CRD's schema. It rejects invalid values and prunes fields that
+  the schema does not define. With the status subresource enabled, `status` can be written only through the `/status`
+  endpoint.

@@ -1,3 +1,7 @@
+# Create the CustomResourceDefinition
+# Its name must be `PLURAL.GROUP`. A `required` list goes next to the `properties` that it refers to.
+#docs Create a CustomResourceDefinition
+#docs Additional printer columns
 kubectl apply -f - <<'EOF'
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -5,47 +9,64 @@ metadata:
   name: beacons.coast.example.com
 spec:
   group: coast.example.com
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    schema:
+      openAPIV3Schema:
+        type: object
+        required:
+        - spec
+        properties:
+          spec:
+            type: object
+            required:
+            - color
+            properties:
+              color:
+                type: string
+                enum:
+                - __COLOR__
+                - green
+                - white
+              range:
+                type: integer
+                minimum: 1
+                maximum: __MOST__
+          status:
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Color
+      type: string
+      jsonPath: .spec.color
   scope: Namespaced
   names:
-    kind: Beacon
     plural: beacons
     singular: beacon
-    shortNames: [__SHORT__]
-  versions:
-    - name: v1
-      served: true
-      storage: true
-      subresources:
-        status: {}
-      additionalPrinterColumns:
-        - {name: Color, type: string, jsonPath: .spec.color}
-      schema:
-        openAPIV3Schema:
-          type: object
-          required: [spec]
-          properties:
-            spec:
-              type: object
-              required: [color]
-              properties:
-                color:
-                  type: string
-                  enum: [__COLOR__, green, white]
-                range:
-                  type: integer
-                  minimum: 1
-                  maximum: __MOST__
-            status:
-              type: object
-              x-kubernetes-preserve-unknown-fields: true
+    kind: Beacon
+    shortNames:
+    - __SHORT__
 EOF
-kubectl wait crd beacons.coast.example.com --for=condition=Established --timeout=1m
+kubectl wait crd beacons.coast.example.com --for=condition=Established
+
+# Create the Beacon
+# Its `apiVersion` is the group and the version of the CRD.
 kubectl apply -f - <<'EOF'
 apiVersion: coast.example.com/v1
 kind: Beacon
 metadata:
   name: __NAME__
   namespace: __SPACE__
-spec: {color: __COLOR__, range: 12}
+spec:
+  color: __COLOR__
+  range: 12
 EOF
+
+# Verify the short name, the column and the schema
 kubectl get __SHORT__ -n __SPACE__
+kubectl explain beacon.spec
+#> color|enum|range

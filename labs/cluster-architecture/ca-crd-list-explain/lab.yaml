@@ -74,8 +74,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [names-only.sh], reason: Only the format of the file differs.}
 explanation: |
-  A CRD is named `PLURAL.GROUP`. The API server publishes its schema in the same way as for built-in kinds, so
-  `kubectl explain` works for custom resources too. If several groups define the same kind, `kubectl explain plot` picks
-  one of them. Use `--api-version` to select the group.
-
-  The description is also in the output of `kubectl get crd -o yaml`, but it is harder to extract from there.
+  The API server publishes the schema of a CRD in the same way as for built-in kinds, so `kubectl explain` works for
+  custom resources too. If several groups define the same kind, `kubectl explain plot` picks one of them without a
+  warning.

@@ -91,8 +91,6 @@ checks:
     objects:
       - {resource: customresourcedefinitions.apiextensions.k8s.io}
 explanation: |
-  A CRD can list several versions. Clients can use those with `served: true`, and the one with `storage: true` is written
-  to etcd. kubectl prefers `v1`, but Crossings are stored as `v1beta2`.
-
-  Changing `apiVersion` is not enough, because the fields changed too. `kubectl explain` shows the schema of a served
-  version: `boat` is now `vessel`, the interval is in seconds, and `allowCars: true` corresponds to `deck: Mixed`.
+  A CRD can list several versions. Clients can use those with `served: true`, and the one with `storage: true` is
+  written to etcd. That need not be the version that kubectl prefers. Changing `apiVersion` in a manifest is not enough
+  if the fields have changed too.

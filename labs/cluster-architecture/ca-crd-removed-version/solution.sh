@@ -1,16 +1,24 @@
-kubectl get crds -o custom-columns=NAME:.metadata.name,GROUP:.spec.group,SCOPE:.spec.scope | awk '$2 == "ferry.example.com" && $3 == "Cluster" {print $1}' > cluster-scoped.txt
-kubectl get crd crossings.ferry.example.com -o jsonpath='{.spec.versions[?(@.storage==true)].name}' > storage-version.txt
+# Save the cluster-scoped resources of the group
+# With `-o name`, each line is `PLURAL.GROUP`, which is also the name of the CRD.
+kubectl api-resources --api-group=ferry.example.com --namespaced=false -o name > cluster-scoped.txt
+
+# Find the storage version, and save it
+kubectl get crd crossings.ferry.example.com -o yaml | grep -E ' (name: v|served:|storage:)'
+#> name: v|served|storage
+echo v1beta2 > storage-version.txt
+
+# Read the schema of a served version
+# kubectl shows the preferred version, `v1`.
 kubectl explain crossing.spec
+#> ^VERSION|^  (?:deck|timetable|vessel|enum)|Foot allows|cars\.
 kubectl explain crossing.spec.timetable
-kubectl apply -f - <<'EOF'
-apiVersion: ferry.example.com/v1
-kind: Crossing
-metadata:
-  name: north-sound
-  namespace: __NS__
-spec:
-  vessel: __VESSEL__
-  deck: Mixed
-  timetable:
-    intervalSeconds: __SECONDS__
-EOF
+#> intervalSeconds|in seconds
+
+# Convert the manifest, and apply it
+# `allowCars: true` becomes `deck: Mixed`, and __EVERY__ minutes × 60 = __SECONDS__ seconds.
+sed -i -e 's/v1alpha1/v1/' -e 's/boat:/vessel:/' -e 's/everyMinutes.*/timetable:\n    intervalSeconds: __SECONDS__/' -e 's/allowCars.*/deck: Mixed/' crossing.yaml
+kubectl apply -f crossing.yaml
+
+# Verify the object and the files
+kubectl get crossing north-sound -n __NS__ -o jsonpath='{.spec}'
+cat cluster-scoped.txt storage-version.txt

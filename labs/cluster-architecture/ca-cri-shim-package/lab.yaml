@@ -111,13 +111,6 @@ checks:
         expect: a CRI endpoint at unix:///run/cri-dockerd.sock
         found: '"nothing responds on that socket"'
 explanation: |
-  Since Kubernetes 1.24, the kubelet communicates with container runtimes only through the Container Runtime Interface
-  (CRI). cri-dockerd provides that interface for Docker Engine. Point `kubeadm` and `crictl` to its socket,
-  `unix:///run/cri-dockerd.sock`.
-
-  `dpkg -i` installs the package but does not start the service. `systemctl enable` makes it start at boot, and `--now`
-  also starts it immediately. Kernel parameters need the same two steps: `sysctl -w` changes the running kernel, and a
-  file in `/etc/sysctl.d` is applied at boot. `sysctl --system` applies all of those files immediately.
-
-  A parameter that belongs to a kernel module exists only while that module is loaded. List `br_netfilter` and
-  `nf_conntrack` in `/etc/modules-load.d` so that they are loaded before the parameters are applied at boot.
+  The kubelet communicates with container runtimes only through the Container Runtime Interface (CRI), which cri-dockerd
+  provides for Docker Engine. Services, modules and kernel parameters each need two actions: one for the running system,
+  and one for the next boot.

@@ -113,11 +113,6 @@ exemptions:
   - proof: widening
     reason: The roles come from the driver's manifests, and the task does not restrict their permissions.
 explanation: |
-  A CSI driver is not part of Kubernetes. It runs in Pods together with sidecar containers. `node-driver-registrar`
-  registers the driver with the kubelet, which records it in the node's CSINode object. `csi-provisioner` watches PVCs
-  and calls the driver to create their volumes.
-
-  The StorageClass connects a PVC to the driver: `provisioner` is the driver's name, and `parameters` are passed to the
-  driver without validation. A typo in the name leaves the PVC waiting for a provisioner that does not exist. A typo in
-  a parameter shows up only in the PVC's events. A volume gets its reclaim policy from the class when it is provisioned,
-  so correcting the class later does not change it.
+  A CSI driver runs in Pods together with sidecar containers. `node-driver-registrar` registers it with the kubelet, and
+  `csi-provisioner` watches PVCs and calls the driver to create their volumes. The API server validates neither the
+  `provisioner` nor the `parameters` of a StorageClass, so a typo shows up only in the PVC's events.

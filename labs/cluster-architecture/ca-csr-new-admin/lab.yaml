@@ -166,9 +166,5 @@ checks:
     host: base
 explanation: |
   A client certificate authenticates the user in its `CN` as a member of the groups in its `O` fields. The user does not
-  have to exist in the cluster. The signer `kubernetes.io/kube-apiserver-client` uses the CA that the API server trusts
-  for clients, and its requests are never approved automatically. Certificates cannot be revoked, so keep their validity
-  short.
-
-  Common mistakes are line breaks in the base64 string (use `base64 | tr -d '\n'`), using a kubelet signer, forgetting
-  to approve the request, and handing over a copy of your own kubeconfig that still contains the admin credentials.
+  have to exist in the cluster. Certificates cannot be revoked, so keep their validity short. Do not hand over a copy of
+  your own kubeconfig, which still contains the admin credentials.

@@ -92,10 +92,6 @@ checks:
     where: object.metadata.name != "__NODE__" && object.spec.?unschedulable.orValue(false)
     expect: no other unschedulable node
 explanation: |
-  `kubectl drain` cordons the node and evicts its Pods. The API server rejects an eviction with status 429 while a
-  PodDisruptionBudget allows no disruptions, and kubectl retries every five seconds. With `minAvailable: 2` and two
-  replicas, an eviction is never allowed. Adding a replica allows one without weakening the budget.
-
-  Deleting the Pod or the budget bypasses this protection. You must explicitly accept the loss of Pods without a
-  controller (`--force`) and of `emptyDir` data (`--delete-emptydir-data`). DaemonSet Pods would be recreated
-  immediately, so `--ignore-daemonsets` leaves them running.
+  `kubectl drain` evicts Pods, and the API server rejects an eviction while a PodDisruptionBudget allows no disruptions.
+  kubectl then retries every five seconds, without end. Deleting the Pod or the budget bypasses this protection, whereas
+  adding a replica satisfies it.

@@ -116,11 +116,5 @@ checks:
         found: listed.stdout.findAll("(vineyard/[a-z-]+|default/guest-wifi)=[{][^}]*[}]")
 explanation: |
   kube-apiserver encrypts with the first provider in the list, and tries all of them to decrypt. If `identity` is first,
-  nothing is encrypted. If it is missing, the Secrets that are still unencrypted become unreadable.
-
-  The API server runs in a static Pod, so it can read the file only through a `hostPath` volume. Without one, it exits at
-  startup, and `crictl logs` shows the error.
-
-  Existing Secrets are encrypted when they are next written, which `kubectl replace` does without changing them. To verify,
-  run `etcdctl get /registry/secrets/vineyard/cellar-door` with the etcd certificates. The value must start with
-  `k8s:enc:__PROVIDER__:v1:__KEY__:`.
+  nothing is encrypted. If it is missing, the Secrets that are still unencrypted become unreadable. If the API server
+  does not come back, `crictl logs` shows the error.

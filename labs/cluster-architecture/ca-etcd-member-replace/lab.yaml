@@ -5,7 +5,10 @@ domain: cluster-architecture
 competency: Implement and configure a highly-available control plane
 skills: [high-availability, etcd]
 docs:
-  - {title: Operating etcd clusters for Kubernetes, url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/}
+  - title: Operating etcd clusters for Kubernetes
+    url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+    search: operating etcd
+    section: Replacing a failed etcd member
   - {title: Creating Highly Available Clusters with kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/}
 difficulty: 3
 minutes: 10
@@ -91,8 +94,5 @@ checks:
         found: '"an etcd container was stopped or replaced"'
 explanation: |
   `kubectl delete node` removes only the API object. etcd keeps its own member list, and a failed member still counts
-  toward the quorum size: three members need two votes, and four need three. Always remove the failed member before
-  adding a new one. kubeadm refuses to add a member while an existing one is unhealthy.
-
-  On a working node, `kubeadm reset` removes the local etcd member. If the node is lost, use `etcdctl member remove`
-  instead. You need to restore a snapshot only if the cluster has permanently lost quorum.
+  toward the quorum size: three members need two votes, and four need three. Always remove the failed member before you
+  add a new one. You need a snapshot only if the cluster has permanently lost quorum.

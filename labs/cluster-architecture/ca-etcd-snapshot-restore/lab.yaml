@@ -6,7 +6,10 @@ competency: Manage the lifecycle of Kubernetes clusters
 skills: [etcd-backup, static-pods]
 pages: [etcd-backup]
 docs:
-  - {title: Operating etcd clusters for Kubernetes, url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/}
+  - title: Operating etcd clusters for Kubernetes
+    url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+    search: operating etcd
+    section: Restoring an etcd cluster
 difficulty: 3
 minutes: 10
 kubernetes: current
@@ -112,11 +115,6 @@ checks:
         expect: a new Deployment becoming available in the restored namespace
         found: 'charter == null ? "the namespace archive was not restored" : "a new Deployment does not become available"'
 explanation: |
-  `etcdutl snapshot restore` writes a new data directory and does not affect the running etcd. The kubelet starts etcd
-  with the restored data only after you change the `hostPath` in the manifest. `--data-dir` is a path inside the
-  container and can stay the same. If you change only that flag, no volume is mounted at the new path, and etcd starts
-  with an empty database.
-
-  A restore rolls back the whole cluster, not just one namespace. Objects created after the snapshot disappear and their
-  Pods are terminated, so keep the original directory until you have verified the result. In production, also restart
-  kube-apiserver, kube-scheduler and kube-controller-manager so that they do not rely on stale caches.
+  A restore rolls back the whole cluster, not just one namespace. Objects created after the snapshot disappear, so keep
+  the original directory until you have verified the result. In production, also restart kube-apiserver, kube-scheduler
+  and kube-controller-manager, so that they do not rely on stale caches.

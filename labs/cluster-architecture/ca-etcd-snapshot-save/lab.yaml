@@ -6,7 +6,10 @@ competency: Manage the lifecycle of Kubernetes clusters
 skills: [etcd-backup]
 pages: [etcd-backup]
 docs:
-  - {title: Operating etcd clusters for Kubernetes, url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/}
+  - title: Operating etcd clusters for Kubernetes
+    url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+    search: operating etcd
+    section: Snapshot using etcdctl options
 difficulty: 2
 minutes: 5
 kubernetes: current
@@ -65,9 +68,6 @@ checks:
         expect: only the revision of __NAME__.db in /srv/backup/revision.txt
         found: '!("/srv/backup/revision.txt" in host.files) ? "the file does not exist" : revision.stdout == "" ? "there is no valid snapshot to compare it with" : (host.files["/srv/backup/revision.txt"].lines + ["the file is empty"])[0] + (host.files["/srv/backup/revision.txt"].lines.size() > 1 ? " (and more lines)" : "")'
 explanation: |
-  `etcdctl` is a network client, so it needs an endpoint and certificates. `snapshot save` streams the database from the
-  running etcd, followed by a checksum. `etcdutl` works directly on files and needs neither. Since etcd 3.6,
-  `snapshot status` and `snapshot restore` are available only in `etcdutl`.
-
-  A copy of `/var/lib/etcd/member/snap/db` is not equivalent. It has no checksum and can miss changes that are still
-  only in the write-ahead log, so `etcdutl snapshot restore` rejects it by default.
+  Since etcd 3.6, `snapshot status` and `snapshot restore` are available only in `etcdutl`. A copy of
+  `/var/lib/etcd/member/snap/db` is not a snapshot. It has no checksum and can miss changes that are still only in the
+  write-ahead log.

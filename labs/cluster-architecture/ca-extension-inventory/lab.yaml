@@ -74,10 +74,6 @@ checks:
         expect: one csi= line for each CSI driver
         found: value.filter(l, l.startsWith("csi"))
 explanation: |
-  Kubernetes delegates work through three interfaces. The kubelet uses CRI to run containers. The container runtime uses
-  CNI to set up each Pod's network, by calling the plugin binary that `type` names. CSI drivers provision, attach and
-  mount volumes.
-
-  A CSI driver is represented by a CSIDriver object, and StorageClasses use its name as their `provisioner`. The network
-  add-on's DaemonSet (`kube-flannel-ds`) is not the CNI plugin itself. It installs the plugin binary and its
-  configuration on the nodes.
+  The kubelet uses CRI to run containers, the container runtime uses CNI to set up each Pod's network, and CSI drivers
+  provide volumes. The DaemonSet `kube-flannel-ds` is not the CNI plugin itself: it installs the plugin binary and its
+  configuration on the nodes. Not every provisioner of a StorageClass is a CSI driver.

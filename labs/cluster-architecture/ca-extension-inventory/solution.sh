@@ -1,7 +1,23 @@
-kubectl get configmap kube-flannel-cfg -n kube-flannel -o jsonpath='{.data.cni-conf\.json}'
-{
-  kubectl get node __NODE__ -o jsonpath='runtime={.status.nodeInfo.containerRuntimeVersion}{"\n"}'
-  echo cni=flannel
-  kubectl get csidrivers -o jsonpath='{range .items[*]}csi={.metadata.name}{"\n"}{end}'
-} > plugins.txt
+# Read the container runtime of the node
+kubectl get node __NODE__ -o wide
+#> (CONTAINER-RUNTIME)
+runtime=$(kubectl get node __NODE__ -o jsonpath='{.status.nodeInfo.containerRuntimeVersion}')
+
+# Read the CNI configuration
+# Flannel copies it from this ConfigMap to `/etc/cni/net.d` on each node. The first plugin counts.
+kubectl get configmap kube-flannel-cfg -n kube-flannel -o yaml | grep '"type"'
+
+# List the CSI drivers
+kubectl get csidrivers
+#> (NAME)
+
+# Write the results
+cat > plugins.txt <<EOF
+runtime=$runtime
+cni=flannel
+csi=__BLOCK__
+csi=files.csi.harbor.example
+EOF
+
+# Verify the file
 cat plugins.txt

@@ -93,9 +93,6 @@ exemptions:
   - proof: widening
     reason: The roles come from Flannel's manifest, and the task does not restrict their permissions.
 explanation: |
-  Flannel's manifest assumes the network `10.244.0.0/16`, but this cluster was created with `10.120.0.0/16`. Set
-  `Network` in `net-conf.json` before you apply it, or edit the ConfigMap and restart the Pods.
-
-  Flannel also requires the kernel module `br_netfilter`, which is not loaded on `node01`. The node becomes `Ready` anyway,
-  because an init container writes the CNI configuration, so check the Flannel Pods rather than the nodes. `modprobe`
-  loads the module now, and a file in `/etc/modules-load.d` loads it at boot.
+  A node becomes `Ready` as soon as Flannel's init container has written the CNI configuration, even if Flannel itself
+  crashes. Check the Flannel Pods rather than the nodes. If you have already applied the manifest with the wrong
+  network, edit the ConfigMap and restart the Pods.

@@ -5,7 +5,10 @@ domain: cluster-architecture
 competency: Implement and configure a highly-available control plane
 skills: [high-availability, kubeadm]
 docs:
-  - {title: Creating Highly Available Clusters with kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/}
+  - title: Creating Highly Available Clusters with kubeadm
+    url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/
+    search: kubeadm high availability
+    section: Steps for the rest of the control plane nodes
   - {title: kubeadm join, url: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/}
 difficulty: 3
 minutes: 10
@@ -111,12 +114,6 @@ checks:
         expect: the taint node-role.kubernetes.io/control-plane:NoSchedule
         found: 'objects.filter(n, !taints(n).exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule")).map(n, n.metadata.name + " does not have that taint")'
 explanation: |
-  etcd commits a write only when a majority of its members have stored it. With two members, both are required, so the
-  second one only adds a point of failure. Three members tolerate the loss of one, which is why control planes have an
-  odd number of nodes. Clients reach the API servers through a load balancer, the `controlPlaneEndpoint`, so they do not
-  depend on any one node.
-
-  A new control plane node needs the shared cluster, etcd and front proxy CAs and the ServiceAccount signing key.
-  `kubeadm init phase upload-certs --upload-certs` stores them, encrypted, in the Secret `kubeadm-certs` for two hours.
-  Without `--control-plane`, `kubeadm join` adds a worker node. To convert it, you must run `kubeadm reset` and join
-  again.
+  etcd commits a write only when a majority of its members have stored it. Two members tolerate no failure and three
+  tolerate one, which is why control planes have an odd number of nodes. Without `--control-plane`, `kubeadm join` adds
+  a worker node, which you can convert only with `kubeadm reset` and a new join.

@@ -125,13 +125,6 @@ checks:
     objects:
       - {namespace: night}
 explanation: |
-  Helm stores a release in the namespace where it was installed, and `helm list` shows only the current namespace by
-  default. `-A` lists all namespaces, and `--pending` shows only pending releases. A release stays in `pending-install`
-  if Helm is killed during the installation.
-
-  By convention, charts label their resources with `app.kubernetes.io/instance`, which holds the release name. Helm also
-  adds the annotations `meta.helm.sh/release-name` and `meta.helm.sh/release-namespace` to every resource that it
-  manages.
-
-  Deleting the Deployment would also stop the Pod, but the Service and the release would remain, and the next upgrade
-  would recreate the Deployment.
+  Helm stores a release in the namespace where it was installed, and a release stays in `pending-install` if Helm is
+  killed during the installation. Deleting the Deployment would also stop the Pod, but the Service and the release would
+  remain, and the next upgrade would recreate it.

@@ -51,16 +51,22 @@ checks:
         expect: a deployed release __RELEASE__ in namespace keeper-system
         found: objects.map(s, s.metadata.labels.status)
   - id: version
-    kind: object
+    kind: host
     title: The operator has the requested chart version
     why: Without --version, Helm installs the newest chart, which may bring an untested operator.
     weight: 20
-    resource: deployments.apps
-    namespace: keeper-system
-    selector: app.kubernetes.io/instance=__RELEASE__
+    host: controlplane
+    run:
+      chart: helm list -n keeper-system -o json | jq -r '.[] | select(.name == "__RELEASE__") | .chart'
+    with:
+      operators: {resource: deployments.apps, namespace: keeper-system, selector: app.kubernetes.io/instance=__RELEASE__}
     conditions:
-      - that: objects.map(d, d.metadata.labels["helm.sh/chart"]) == ["keeper-__VERSION__"]
-        expect: a Deployment from the chart keeper-__VERSION__
+      - that: chart.stdout.trim() == "keeper-__VERSION__"
+        expect: a release of the chart keeper-__VERSION__
+        found: 'chart.stdout.trim() == "" ? "no release __RELEASE__ in namespace keeper-system" : chart.stdout.trim()'
+      - that: chart.stdout.trim() != "keeper-__VERSION__" || size(operators) == 1
+        expect: the operator's Deployment from that release
+        found: string(size(operators)) + " Deployments"
   - id: store
     kind: object
     title: The store has the requested settings
@@ -90,9 +96,6 @@ checks:
         expect: the phase Ready
         found: object.?status.?phase.orValue("the operator has not reported a status")
 explanation: |
-  The chart installs the CustomResourceDefinition (CRD) from its `crds` directory, and then the operator with its RBAC
-  rules. The operator watches Vaultlets in all namespaces, and creates a StatefulSet for each one.
-
-  A CRD's schema is its documentation. `kubectl api-resources` shows the kind and API version, and `kubectl explain` shows
-  the fields with their descriptions and allowed values. Here, `seal` is optional, so a Vaultlet without it becomes
-  `Ready` too, but must be unsealed manually after every restart.
+  The chart installs the CustomResourceDefinition from its `crds` directory, and then the operator, which creates a
+  StatefulSet for each Vaultlet. `seal` is optional, so a Vaultlet without it becomes `Ready` too, but must be unsealed
+  manually after every restart.

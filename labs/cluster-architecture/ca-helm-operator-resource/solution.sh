@@ -1,7 +1,17 @@
+# Install the chart
 helm repo add lab http://charts.lab:8080
 helm install __RELEASE__ lab/keeper --version __VERSION__ -n keeper-system --create-namespace --wait
+#> STATUS
+
+# Find the new kind and its fields
+# The schema of a CRD is its documentation. To unseal the store by __METHOD__, set `seal: __SEAL__`.
+kubectl api-resources | grep keeper
+#> (keeper.example.com/v1) .* (Vaultlet)
 kubectl explain vaultlet.spec
-cat <<'EOF' | kubectl apply -f -
+#> ^  \w|How the store|\(shamir\)|\(pkcs11\)
+
+# Create the secret store
+kubectl apply -f - <<'EOF'
 apiVersion: keeper.example.com/v1
 kind: Vaultlet
 metadata:
@@ -11,3 +21,8 @@ spec:
   members: __MEMBERS__
   seal: __SEAL__
 EOF
+
+# Verify that the operator reports it as Ready
+sleep 30
+kubectl get vaultlet payroll -n __NS__
+#> Ready

@@ -48,6 +48,9 @@ checks:
       - that: '"kind: Deployment" in value && "helm.sh/chart: postcard-__VERSION__" in value'
         expect: manifests rendered from the chart version of lobby
         found: '!("kind: Deployment" in value) ? "no Deployment" : (value.filter(l, l.startsWith("helm.sh/chart: ")) + ["no helm.sh/chart label"])[0]'
+      - that: '!("helm.sh/chart: postcard-__VERSION__" in value) || value.filter(l, l.startsWith("image: ")).all(l, l.matches("nginx:1[.]28.?$"))'
+        expect: the image of that chart version
+        found: 'value.filter(l, l.startsWith("image: "))'
       - that: '"name: annex-postcard" in value && "namespace: __TARGET__" in value'
         expect: objects of the release annex in namespace __TARGET__
         found: '!("name: annex-postcard" in value) ? "another release name" : (value.filter(l, l.startsWith("namespace: ")) + ["no namespace"])[0]'
@@ -69,6 +72,11 @@ checks:
         expect: 1 available replica
       - that: object.metadata.labels["helm.sh/chart"] == "postcard-__VERSION__"
         expect: the chart version of lobby
+      - that: >-
+          object.metadata.labels["helm.sh/chart"] != "postcard-__VERSION__" ||
+          shortImage(mainContainer(object, "nginx").image) == "nginx:1.28"
+        expect: the image of that chart version
+        found: shortImage(mainContainer(object, "nginx").image)
       - that: >-
           object.spec.template.spec.containers.exists(c, c.env.exists(e, e.value == "__GREETING__") && request(c,
           "cpu") == quantity("40m")) && service != null && service.spec.ports[0].port == 8080
@@ -96,9 +104,6 @@ checks:
     objects:
       - {namespace: hotel}
 explanation: |
-  `helm template` renders a chart locally and stores no release. It knows nothing about `lobby`, so the chart version
-  and the values must be passed explicitly. `helm list` shows the version, and `helm get values -o yaml` prints the
-  values that were supplied for the current revision.
-
-  The release name and `-n` become part of the rendered names, labels and namespaces. `--set` takes precedence over a
-  values file.
+  `helm template` renders a chart locally and stores no release. It knows nothing about `lobby`, so without `--version`
+  and the values it would render the newest chart with its defaults. The release name and `-n` become part of the
+  rendered names, labels and namespaces.

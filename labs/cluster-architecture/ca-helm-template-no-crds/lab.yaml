@@ -46,6 +46,11 @@ checks:
       - that: 'value.exists(l, l == "kind: Deployment") && value.exists(l, l == "helm.sh/chart: flagship-__VERSION__")'
         expect: Deployments rendered from flagship-__VERSION__
         found: '!value.exists(l, l == "kind: Deployment") ? "no Deployment" : (value.filter(l, l.startsWith("helm.sh/chart: ")) + ["no helm.sh/chart label"])[0]'
+      - that: >-
+          !("helm.sh/chart: flagship-__VERSION__" in value) ||
+          value.exists(l, l.startsWith("image: ") && l.contains("nginx:" + {"2.2.4": "1.27", "2.3.1": "1.28"}["__VERSION__"]))
+        expect: the image of that chart version
+        found: 'value.filter(l, l.startsWith("image: ")).distinct()'
       - that: 'value.exists(l, l == "namespace: __SPACE__")'
         expect: resources in namespace __SPACE__
         found: '(value.filter(l, l.startsWith("namespace: ")) + ["no namespace"])[0]'
@@ -105,10 +110,6 @@ checks:
     name: orders.flagship.example.com
     fields: [metadata.uid, metadata.labels, metadata.annotations, spec]
 explanation: |
-  A chart can ship CRDs in two ways. Helm installs the files in the `crds` directory once and never updates them.
-  `--skip-crds` skips those files, and `helm template` prints them only with `--include-crds`. CRDs in the `templates`
-  directory are ordinary resources, and only a chart value can disable them. Here it is `crds.install`; other charts use
-  `crds.enabled` or `installCRDs`.
-
-  If the CRDs are rendered, the installation fails. They already exist, and by default Helm does not adopt resources
-  that lack the release's ownership annotations.
+  A chart can ship CRDs in two ways. `--skip-crds` skips only the files in its `crds` directory. CRDs in the `templates`
+  directory are ordinary resources, and only a chart value can disable them. If they are rendered here, the installation
+  fails, because Helm does not adopt existing resources by default.

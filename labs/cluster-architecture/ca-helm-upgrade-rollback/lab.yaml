@@ -83,10 +83,10 @@ checks:
         found: object.metadata.labels["helm.sh/chart"]
       - that: object.spec.replicas == __REPLICAS__
         expect: __REPLICAS__ replicas
-      - that: object.spec.template.spec.containers[0].env.exists(e, e.name == "GREETING" && e.value == "__GREETING__")
+      - that: mainContainer(object, "nginx").env.exists(e, e.name == "GREETING" && e.value == "__GREETING__")
         expect: GREETING set to "__GREETING__"
         main: true
-        found: object.spec.template.spec.containers[0].env.map(e, e.value)
+        found: mainContainer(object, "nginx").env.map(e, e.value)
       - that: service != null && service.spec.type == "NodePort"
         expect: a Service of type NodePort
         main: true
@@ -118,12 +118,6 @@ checks:
         expect: a release that was never uninstalled
         found: '"the history shows an uninstallation"'
 explanation: |
-  Every install, upgrade and rollback creates a revision, which Helm stores with its chart and values.
-  `helm rollback postcard 2` creates revision 4 from the contents of revision 2.
-
-  When you pass new values, `helm upgrade` starts from the chart's defaults, so `--set replicaCount=__REPLICAS__` alone
-  would lose the greeting and the Service type. `--reuse-values` starts from the release's current values instead.
-  `--reset-then-reuse-values` also picks up new defaults from the new chart version.
-
-  Upgrading without reviewing the history is risky: the failed revision contains the invalid image tag, and reusing its
-  values would keep that tag.
+  Every install, upgrade and rollback creates a revision, which Helm stores with its chart and values. Without the
+  rollback, `--reuse-values` would keep the invalid image tag of the failed revision. `--reset-then-reuse-values` also
+  picks up new defaults from the new chart version.

@@ -128,13 +128,7 @@ exemptions:
   - proof: widening
     reason: The roles come from Flannel's manifest, and the task does not restrict their permissions.
 explanation: |
-  kubeadm writes the values of `--pod-network-cidr`, `--service-cidr` and `--control-plane-endpoint` to the ConfigMap
-  `kubeadm-config`, the certificates and the control plane's flags. You need the endpoint to add control plane nodes
-  later. Using a DNS name lets you point it to a load balancer at that time.
-
-  Flannel's `Network` setting must match the Pod CIDR. The manifest in this lab already does. The upstream manifest uses
-  `10.244.0.0/16`, so you must edit it for any other Pod CIDR.
-
-  A failed attempt leaves certificates and etcd data behind, and the preflight checks of the next `kubeadm init` report
-  them. If you ignore those errors instead of running `kubeadm reset`, the new cluster reuses the old state. For
-  example, the Service `kubernetes` keeps its old cluster IP.
+  kubeadm writes the three settings to the ConfigMap `kubeadm-config`, the certificates and the control plane's flags.
+  You need the endpoint to add control plane nodes later, and a DNS name lets you point it to a load balancer at that
+  time. After a failed attempt, run `kubeadm reset` instead of ignoring the preflight errors, or the new cluster reuses
+  the old state.

@@ -112,11 +112,6 @@ checks:
     where: object.type == "bootstrap.kubernetes.io/token" && !has(object.data.expiration)
     expect: no bootstrap token without an expiration time
 explanation: |
-  A bootstrap token is valid for 24 hours unless you set `--ttl`. After it expires, its Secret in `kube-system` is
-  deleted, and `kubeadm join` times out because the `cluster-info` ConfigMap no longer has a signature for that token.
-  `kubeadm token create --print-join-command` creates a new token and prints it with the hash that the node uses to
-  verify the cluster's CA.
-
-  The preflight checks of `kubeadm join` fail if `kubelet.conf` or `ca.crt` already exists. `kubeadm reset` removes
-  these files. With `--ignore-preflight-errors`, the old files stay and kubeadm even reports success, but the kubelet
-  keeps using the old `kubelet.conf` and tries to reach an API server that does not exist.
+  A bootstrap token is valid for 24 hours unless you set `--ttl`. The preflight checks of `kubeadm join` fail if
+  `kubelet.conf` or `ca.crt` already exists. With `--ignore-preflight-errors`, kubeadm even reports success, but the
+  kubelet keeps using the old `kubelet.conf` and tries to reach an API server that does not exist.

@@ -93,9 +93,6 @@ checks:
     weight: 10
     path: vineyard.conf
 explanation: |
-  `--kubeconfig FILE` or the `KUBECONFIG` variable makes kubectl read another file. The `kubectl config` commands only
-  work on that file and need no cluster. `--minify --context NAME` shows just one context with its cluster and user,
-  without switching to it, and `--raw` shows the data that is otherwise printed as `DATA+OMITTED`.
-
-  The name of an entry in `users` is only a local label. The API server takes the username from the certificate's common
-  name (CN), and the groups from its organization (O) fields.
+  The `kubectl config` commands work only on the file and need no cluster. The name of an entry in `users` is only a
+  local label. The API server takes the username from the certificate's common name (CN), and the groups from its
+  organization (O) fields.

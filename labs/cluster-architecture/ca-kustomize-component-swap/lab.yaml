@@ -185,8 +185,5 @@ checks:
         expect: at least 2 available replicas
         found: replicas(object).available
 explanation: |
-  `kubectl apply -k` creates and updates the objects in the current manifests. It does not track what the manifests used
-  to contain, so you must delete removed objects yourself, or use `--prune` with a label that only this application has.
-
   Resources that all environments share belong in the base, and an overlay contains only the differences. The base omits
-  the Deployment's `replicas` field so that applying it again does not override the autoscaler.
+  the Deployment's `replicas` field, so that applying it again does not override the autoscaler.

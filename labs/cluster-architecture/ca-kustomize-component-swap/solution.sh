@@ -1,3 +1,6 @@
+# Write the HorizontalPodAutoscaler in the base
+# Leave out the namespace, which each overlay sets.
+#docs Autoscaling on multiple metrics and custom metrics
 cat > base/hpa.yaml <<'EOF'
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -11,26 +14,44 @@ spec:
   minReplicas: 2
   maxReplicas: __MOST__
   metrics:
-    - type: Resource
-      resource:
-        name: cpu
-        target:
-          type: Utilization
-          averageUtilization: __PERCENT__
+  - type: Resource
+    resource:
+      name: cpu
+      target:
+        type: Utilization
+        averageUtilization: __PERCENT__
 EOF
-sed 's/scaler.yaml/hpa.yaml/' base/kustomization.yaml > new.yaml
-mv new.yaml base/kustomization.yaml
+
+# Replace the ConfigMap's file in the list of resources
+grep -l ConfigMap base/*
+sed -i 's/scaler.yaml/hpa.yaml/' base/kustomization.yaml
 rm base/scaler.yaml
+
+# Patch the maximum in the prod overlay
+#docs Customizing
 cat >> overlays/prod/kustomization.yaml <<'EOF'
 patches:
-  - target: {kind: HorizontalPodAutoscaler, name: __APP__}
+  - target:
+      kind: HorizontalPodAutoscaler
+      name: __APP__
     patch: |-
       - op: replace
         path: /spec/maxReplicas
         value: __PRODMOST__
 EOF
+
+# Apply both overlays, and delete the ConfigMaps
+# `kubectl apply` does not delete objects that were removed from the manifests.
 kubectl apply -k overlays/stage
 kubectl apply -k overlays/prod
 kubectl delete configmap __APP__-scaler -n __APP__-stage
 kubectl delete configmap __APP__-scaler -n __APP__-prod
+
+# Verify the autoscalers, the Deployments and the ConfigMaps
+sleep 30
 kubectl get hpa -A
+#> \b(NAME|MINPODS|MAXPODS)\b
+kubectl get deployments -A
+#> (__APP__) +(2/2)
+kubectl get configmaps -A
+#> ^__APP__

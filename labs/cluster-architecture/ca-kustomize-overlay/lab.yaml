@@ -66,13 +66,13 @@ checks:
       - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:__TAG__"]
         expect: the image nginx:__TAG__
         main: true
-      - that: limit(object.spec.template.spec.containers[0], "memory").compareTo(quantity("__LIMIT__")) == 0
+      - that: limit(mainContainer(object, "press"), "memory").compareTo(quantity("__LIMIT__")) == 0
         expect: a memory limit of __LIMIT__
         main: true
-        found: describeResources(object.spec.template.spec.containers[0])
-      - that: request(object.spec.template.spec.containers[0], "memory") == quantity("16Mi")
+        found: describeResources(mainContainer(object, "press"))
+      - that: request(mainContainer(object, "press"), "memory") == quantity("16Mi")
         expect: the base's memory request of 16Mi
-        found: describeResources(object.spec.template.spec.containers[0])
+        found: describeResources(mainContainer(object, "press"))
       - that: object.metadata.labels.tier == "prod" && object.spec.template.metadata.labels.tier == "prod"
         expect: the label tier=prod on the Deployment and its Pods
         found: 'object.metadata.?labels.?tier.orValue("") == "prod" ? "the Pod template does not have the label" : "the Deployment does not have the label"'
@@ -93,7 +93,7 @@ checks:
         found: '"the Service does not have the label"'
       - that: >-
           deployment != null && configs.exists(c, c.metadata.name.startsWith("__PREFIX__press-settings") && c.data.paper == "A4" &&
-          deployment.spec.template.spec.containers[0].envFrom[0].configMapRef.name == c.metadata.name)
+          mainContainer(deployment, "press").envFrom[0].configMapRef.name == c.metadata.name)
         expect: the Deployment using the generated ConfigMap, with the prefix and label
         main: true
         found: 'deployment == null ? "the Deployment does not exist" : configs.size() == 0 ? "no ConfigMap has the label tier=prod" : "the Deployment does not use a labeled ConfigMap generated from the base"'
@@ -201,9 +201,6 @@ checks:
     objects:
       - {resource: services, namespace: stage-line, name: s-press}
 explanation: |
-  An overlay contains only the differences from the base. Kustomize also updates references between resources, so the
-  Deployment automatically uses the generated ConfigMap's new name, with its prefix and hash suffix.
-
-  `labels` with `includeTemplates: true` adds the label to all resources and Pod templates. Without that option, the
-  Pods do not get it. The deprecated `commonLabels` also adds the label to selectors. That works for a new Deployment,
-  but fails for an existing one because its selector is immutable.
+  Kustomize also updates references between resources, so the Deployment automatically uses the generated ConfigMap's
+  new name. The deprecated `commonLabels` adds a label to selectors too. That works for a new Deployment, but fails for
+  an existing one because its selector is immutable.

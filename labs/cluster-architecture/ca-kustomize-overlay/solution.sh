@@ -1,4 +1,12 @@
-mkdir -p overlays/prod
+# Look at the existing overlay and the base
+cat overlays/stage/kustomization.yaml
+cat base/deployment.yaml
+#> kind:|name: press$|image:|limits|requests|memory
+
+# Write the prod overlay
+# `includeTemplates` adds the label to the Pods too. The memory limit has no field of its own, so it needs a patch.
+#docs Customizing
+mkdir overlays/prod
 cat > overlays/prod/kustomization.yaml <<'EOF'
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -7,21 +15,33 @@ namePrefix: __PREFIX__
 resources:
   - ../../base
 labels:
-  - pairs: {tier: prod}
+  - pairs:
+      tier: prod
     includeTemplates: true
 replicas:
   - name: press
     count: __REPLICAS__
 images:
   - name: nginx
-    newTag: '__TAG__'
+    newTag: "__TAG__"
 patches:
-  - target: {kind: Deployment, name: press}
+  - target:
+      kind: Deployment
+      name: press
     patch: |-
       - op: replace
         path: /spec/template/spec/containers/0/resources/limits/memory
         value: __LIMIT__
 EOF
+
+# Preview the result, and apply it
 kubectl kustomize overlays/prod
+#> ^kind:|replicas:|image:|limits:|requests:|memory:
 kubectl apply -k overlays/prod
+
+# Verify that the Pods have the label, and that the Service routes to them
 kubectl rollout status deployment __PREFIX__press -n __SPACE__
+#> successfully rolled out
+kubectl get pods -n __SPACE__ -l tier=prod -o wide
+#> (READY|IP)\b
+kubectl describe service __PREFIX__press -n __SPACE__ | grep Endpoints

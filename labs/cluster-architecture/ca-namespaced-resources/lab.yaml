@@ -78,7 +78,5 @@ checks:
         found: value
 explanation: |
   `kubectl api-resources` reads the API server's discovery data, so it includes the types that CustomResourceDefinitions
-  add. `--namespaced` keeps the namespaced types, and `-o name` prints only their names. `kubectl get all` covers just a few
-  workload types, and omits Secrets, ConfigMaps and Roles.
-
-  When you count objects with `wc -l`, use `--no-headers` or `-o name`. Otherwise, the header line adds one to the count.
+  add. `kubectl get all` covers just a few workload types, and omits Secrets, ConfigMaps and Roles. When you count
+  objects with `wc -l`, use `--no-headers` or `-o name`, or the header adds one.

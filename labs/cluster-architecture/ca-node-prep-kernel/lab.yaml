@@ -6,7 +6,10 @@ competency: Prepare underlying infrastructure for installing a Kubernetes cluste
 skills: [host-preparation]
 docs:
   - {title: Installing kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/}
-  - {title: Container Runtimes, url: https://kubernetes.io/docs/setup/production-environment/container-runtimes/}
+  - title: Container Runtimes
+    url: https://kubernetes.io/docs/setup/production-environment/container-runtimes/
+    search: container runtimes
+    section: Enable IPv4 packet forwarding
 difficulty: 2
 minutes: 7
 kubernetes: current
@@ -103,9 +106,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [module-forgotten.sh], reason: The difference appears only after a reboot.}
 explanation: |
-  `sysctl -w`, `modprobe` and `swapoff` change only the running kernel. At boot, systemd loads the modules listed in
-  `/etc/modules-load.d/*.conf` and `/etc/modules`, applies the parameters in `/etc/sysctl.d/*.conf`, and enables the
-  swap entries in `/etc/fstab`. Files in those directories are ignored unless their names end in `.conf`.
-
-  The `net.bridge` parameters exist only while the `br_netfilter` module is loaded. If the module is not loaded at boot,
-  the setting in `/etc/sysctl.d` is silently skipped.
+  `sysctl -w`, `modprobe` and `swapoff` change only the running kernel. At boot, systemd reads `/etc/modules-load.d`,
+  `/etc/sysctl.d` and `/etc/fstab`, and ignores files in those directories whose names do not end in `.conf`. If
+  `br_netfilter` is not loaded at boot, the bridge setting is silently skipped.

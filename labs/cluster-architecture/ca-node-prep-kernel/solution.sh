@@ -1,5 +1,27 @@
-ssh __NODE__ "sudo swapoff -a && sudo sed -i '/ swap /d' /etc/fstab"
-ssh __NODE__ "echo br_netfilter | sudo tee /etc/modules-load.d/k8s.conf && sudo modprobe br_netfilter"
-ssh __NODE__ "printf '%s = 1\n' net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables | sudo tee /etc/sysctl.d/k8s.conf"
+# Run the preflight checks
+# Swap is on, and IP forwarding is off.
+ssh __NODE__ "sudo kubeadm init phase preflight 2>&1 || true"
+#> (\[WARNING Swap\])|(\[ERROR.*)
+
+# Turn off swap, now and at boot
+ssh __NODE__ sudo swapoff -a
+ssh __NODE__ "sudo sed -i '/ swap /d' /etc/fstab"
+
+# Load br_netfilter, now and at boot
+# The `net.bridge` parameters exist only while this module is loaded.
+ssh __NODE__ sudo modprobe br_netfilter
+ssh __NODE__ "echo br_netfilter | sudo tee /etc/modules-load.d/k8s.conf"
+
+# Set the kernel parameters
+# The file is applied at boot, and `sysctl --system` applies it now.
+#docs Enable IPv4 packet forwarding
+ssh __NODE__ sudo tee /etc/sysctl.d/k8s.conf <<'EOF'
+net.ipv4.ip_forward = 1
+net.bridge.bridge-nf-call-iptables = 1
+EOF
 ssh __NODE__ sudo sysctl --system
+
+# Verify the parameter, and that the checks report no error or swap warning
+ssh __NODE__ sudo sysctl net.bridge.bridge-nf-call-iptables
 ssh __NODE__ sudo kubeadm init phase preflight
+#> \[(?:preflight\] (?:Running|Pulling)|WARNING|ERROR)

@@ -118,9 +118,6 @@ checks:
         expect: the original version, scope and status subresource
         found: '"the CRD was modified"'
 explanation: |
-  An operator is a controller that watches a custom resource and acts on it, using its Pod's ServiceAccount. This
-  operator's ClusterRole had no rule for StatefulSets, so it could not even list them. The `Forbidden` error in its log
-  names the ServiceAccount, verb, resource and API group, which is all you need to write the missing rule.
-
-  Binding `cluster-admin` would also work, but it would give the operator's token full control of the cluster. A
-  StatefulSet that you create manually is not owned by the Vaultlet, so the operator ignores it.
+  An operator is a controller that watches a custom resource and acts on it, using its Pod's ServiceAccount. Binding
+  `cluster-admin` would also work, but would give the operator's token full control of the cluster. A StatefulSet that
+  you create manually is not owned by the Vaultlet, so the operator ignores it.

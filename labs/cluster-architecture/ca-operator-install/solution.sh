@@ -1,11 +1,25 @@
+# Install the operator
 kubectl apply -f operator
-kubectl rollout status deployment keeper -n keeper-system
-kubectl logs -n keeper-system deployment/keeper --tail=3
-cat <<'EOF' > more.json
-[{"op": "add", "path": "/rules/-", "value": {"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": ["get", "list", "watch", "create", "update"]}}]
-EOF
-kubectl patch clusterrole keeper --type=json --patch-file more.json
+#> clusterrole\.|deployment
+
+# Read its log
+# The error names the resource and the API group that its ClusterRole lacks.
+sleep 15
+kubectl logs deploy/keeper -n keeper-system --tail=1
+#> (cannot list resource .* at the cluster scope)
+
+# Add a rule for StatefulSets
+# For a controller, reading means `get`, `list` and `watch`.
+kubectl patch clusterrole keeper --type=json -p '[{"op": "add", "path": "/rules/-", "value": {"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": ["get", "list", "watch", "create", "update"]}}]'
+
+# Look up the fields, and create the Vaultlet
 kubectl explain vaultlet.spec
-sed -i 's/members: 1/members: 3/' demo.yaml
-echo '  seal: __SEAL__' >> demo.yaml
+#> ^  \w
+sed -i 's/members: 1/members: 3\n  seal: __SEAL__/' demo.yaml
 kubectl apply -f demo.yaml
+
+# Verify that all members are ready
+# The operator retries its failed requests by itself.
+sleep 75
+kubectl get vaultlet -n strongroom
+#> 3/3

@@ -81,9 +81,6 @@ checks:
       - {resource: serviceaccounts, namespace: lantern, name: trimmer}
       - {resource: deployments.apps, namespace: lantern, name: display}
 explanation: |
-  There were two problems, and the first one hid the second. Without a ServiceAccount token, kubectl in a Pod does not
-  use the in-cluster configuration and falls back to `localhost:8080`. `automountServiceAccountToken` in the Pod spec
-  takes precedence over the ServiceAccount's setting, so you can enable it for one workload only.
-
-  With a token, the requests fail with `Forbidden`, and the error names the user, verb, resource and namespace. The Role
-  and RoleBinding must be in the namespace of the Pods, `__NS__`. The ServiceAccount can be in a different namespace.
+  Without a ServiceAccount token, kubectl in a Pod does not use the in-cluster configuration and falls back to
+  `localhost:8080`. That first problem hid the second. A `Forbidden` error names the user, verb, resource and namespace,
+  but only of the first request that failed.

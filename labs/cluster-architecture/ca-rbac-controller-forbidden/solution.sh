@@ -1,9 +1,26 @@
-kubectl logs -n lantern -l app=trimmer --tail=1
+# Read the log of the controller
+# `localhost:8080` means that kubectl has no credentials. The ServiceAccount turns off the token.
+kubectl logs deploy/trimmer -n lantern --tail=1
+#> localhost:8080
+kubectl get serviceaccount trimmer -n lantern -o yaml | grep automount
+
+# Mount the token in this Deployment only
+# The field in the Pod spec takes precedence over the one in the ServiceAccount.
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
-kubectl rollout status deployment trimmer -n lantern
-sleep 20
-kubectl logs -n lantern -l app=trimmer --tail=1
+
+# Read the log again, and look at the command
+# The controller now lacks permissions. `kubectl annotate --all` has to read the Pods and patch each one.
+sleep 30
+kubectl logs deploy/trimmer -n lantern --tail=1
+#> (cannot list resource .*)
+kubectl describe deployment trimmer -n lantern | grep annotate
+
+# Grant these permissions in the namespace of the Pods
+# A RoleBinding can name a ServiceAccount from another namespace.
 kubectl create role trimmer -n __NS__ --verb=get,list,patch --resource=pods
 kubectl create rolebinding trimmer -n __NS__ --role=trimmer --serviceaccount=lantern:trimmer
+
+# Verify that the controller annotates the Pods
 sleep 20
-kubectl get pods -n __NS__ -o jsonpath='{.items[*].metadata.annotations}'
+kubectl describe pods -n __NS__ | grep -E '^Name:|__MARK__:'
+#> Name|__MARK__: yes

@@ -100,10 +100,6 @@ checks:
         - {verbs: [get, list, create, delete], resources: [indices.__SEARCH__.folio.example]}
         - {verbs: [get, list], resources: [corpora.__STORE__.folio.example]}
 explanation: |
-  RBAC treats custom resources like built-in ones: a rule names the API group and the plural resource name. Both are part
-  of the CRD's name, `PLURAL.GROUP`, and `kubectl api-resources` lists them. The API server does not validate these
-  names, so `indexes` or `Index` is accepted and grants nothing.
-
-  A kind is unique only within its API group. `archive.example` also defines `Index`, so `apiGroups: ["*"]` grants too
-  much, and `kubectl create role --resource=indices` can pick the wrong group. Use the full name, `indices.__SEARCH__.folio.example`.
-  The two kinds need different verbs, and therefore separate rules.
+  RBAC treats custom resources like built-in ones. The API server does not validate the names in a rule, so `indexes` or
+  `Index` is accepted and grants nothing. A kind is unique only within its API group: `archive.example` also defines
+  `Index`, so `apiGroups: ["*"]` grants too much.

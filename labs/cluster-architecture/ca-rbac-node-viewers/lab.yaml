@@ -93,6 +93,3 @@ checks:
 explanation: |
   Users and groups are not API objects. They come from the client certificate (`CN` and `O`), and bindings refer to them
   by name. A binding for the group does not need to change when a new member joins.
-
-  `nodes` and `__SECOND__` are cluster-scoped, so they need a ClusterRoleBinding. A RoleBinding to the same ClusterRole
-  does not let anyone list them. The built-in `view` role is meant for namespaced resources and does not include nodes.

@@ -105,10 +105,6 @@ checks:
     objects:
       - {resource: clusterroles.rbac.authorization.k8s.io, fields: [rules, aggregationRule]}
 explanation: |
-  RBAC has no deny rules, so every binding that grants the access must be changed. The RoleBinding `month-end` names the
-  ServiceAccount directly. The ClusterRoleBinding `platform-readers` names it as the user
-  `system:serviceaccount:__NS__:__ACCOUNT__`. The RoleBinding `reconciliation` is for a different ServiceAccount with the
-  same name, in `payroll`.
-
-  Both bindings have other subjects, so remove only this one. The ClusterRole also granted access to ConfigMaps, which a
-  new Role and RoleBinding restore for `payroll` alone.
+  RBAC has no deny rules, so every binding that grants the access must be changed. A binding can name a ServiceAccount
+  directly, or as the user `system:serviceaccount:NAMESPACE:NAME`. The RoleBinding `reconciliation` is for a different
+  ServiceAccount with the same name, in `payroll`.

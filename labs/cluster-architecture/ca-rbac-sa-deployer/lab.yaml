@@ -107,8 +107,5 @@ checks:
       mayGrant:
         - {verbs: [create], resources: [deployments.apps, statefulsets.apps, daemonsets.apps]}
 explanation: |
-  A ClusterRole is only a set of rules. The binding decides where they apply: a RoleBinding grants them in its own
-  namespace, and a ClusterRoleBinding grants them in all namespaces.
-
-  Deployments, StatefulSets and DaemonSets are in the API group `apps`. A rule with the core group (`apiGroups: [""]`)
-  is accepted but grants nothing. `kubectl create clusterrole --resource=deployments` looks up the group for you.
+  A ClusterRole is only a set of rules, and the binding decides where they apply. Deployments, StatefulSets and
+  DaemonSets are in the API group `apps`. A rule with the core group (`apiGroups: [""]`) is accepted but grants nothing.

@@ -140,8 +140,4 @@ exemptions:
     reason: The new rules cover only subresources, on which clients use different verbs for the same commands.
 explanation: |
   Subresources are authorized separately. A permission on `deployments` does not apply to `deployments/scale`, and the
-  reverse is also true. This lets you allow scaling without allowing other edits.
-
-  `kubectl scale` patches `deployments/scale`. With `--current-replicas`, it reads and updates the subresource instead,
-  as some other clients do. `kubectl exec` requires `create` on `pods/exec`, even over WebSockets, so `get` alone is not
-  enough.
+  reverse is also true, so you can allow scaling without allowing other edits.

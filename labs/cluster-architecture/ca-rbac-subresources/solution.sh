@@ -1,6 +1,19 @@
-# You can make the same change with kubectl edit role __ACCOUNT__ -n __SPACE__.
+# Look at the current rules
+# `get` on `pods/exec` is not enough: `kubectl exec` requires `create`.
+kubectl describe role __ACCOUNT__ -n __SPACE__
+#> ^ +([a-z]\S+) .*(\[get.*)
+
+# Add a rule for each subresource
+# `kubectl scale` patches `deployments/scale`. With `--current-replicas`, it reads and updates the subresource instead.
+#docs Referring to resources
 kubectl patch role __ACCOUNT__ -n __SPACE__ --type=json -p '[
   {"op": "add", "path": "/rules/-", "value": {"apiGroups": ["apps"], "resources": ["deployments/scale"], "verbs": ["get", "update", "patch"]}},
   {"op": "add", "path": "/rules/-", "value": {"apiGroups": [""], "resources": ["pods/log"], "verbs": ["get"]}},
   {"op": "add", "path": "/rules/-", "value": {"apiGroups": [""], "resources": ["pods/exec"], "verbs": ["create"]}}
 ]'
+
+# Verify the three permissions
+# Use `--subresource`, because `can-i` would read `pods/log` as a Pod named `log`.
+kubectl auth can-i patch deployments --subresource=scale -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__
+kubectl auth can-i get pods --subresource=log -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__
+kubectl auth can-i create pods --subresource=exec -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__

@@ -6,7 +6,10 @@ competency: Create and manage Kubernetes clusters using kubeadm
 skills: [static-pods, external-services]
 pages: [static-pods]
 docs:
-  - {title: Create static Pods, url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/}
+  - title: Create static Pods
+    url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
+    search: static pods
+    section: Filesystem-hosted static Pod manifest
   - {title: Service, url: https://kubernetes.io/docs/concepts/services-networking/service/}
 difficulty: 1
 minutes: 5
@@ -88,7 +91,7 @@ checks:
     kind: converge
     title: The Service routes to the static Pod
     why: A Service whose selector matches no Pods has no endpoints, so connections to it fail.
-    weight: 30
+    weight: 20
     resource: endpointslices.discovery.k8s.io
     namespace: default
     selector: kubernetes.io/service-name=beacon-svc
@@ -102,13 +105,17 @@ checks:
         expect: no other endpoint
         found: 'endpoints(objects).filter(e, e.pod != "beacon-__NODE__").map(e, e.pod == "" ? e.address : "Pod " + e.pod)'
         why: A regular Pod with the same labels also receives requests that are meant for the static Pod.
+  - id: request
+    kind: probe
+    title: The static Pod responds through the Service
+    why: A request succeeds only if the Service forwards it to a port on which the container listens.
+    weight: 10
+    tries:
+      - from: {namespace: default}
+        to: {host: beacon-svc.default, port: 80, status: 200}
+    within: 60
 exemptions:
   - {proof: findings, scripts: [kubelet-stopped.sh], reason: The endpoint fails only later when the node stops reporting.}
 explanation: |
-  The kubelet watches one directory on its node and runs every Pod manifest in it, whether or not the API server is
-  reachable. `staticPodPath` in the kubelet configuration sets the directory. `/etc/kubernetes/manifests` is only the
-  kubeadm default.
-
-  For each static Pod, the kubelet creates a mirror Pod in the API, with the node name as a suffix. Deleting the mirror
-  Pod does not affect the running containers. The mirror Pod has the labels from the manifest, so a Service can select
-  it like any other Pod, provided that the manifest has labels.
+  The kubelet runs every Pod manifest in its directory, whether or not the API server is reachable. For each one, it
+  creates a mirror Pod in the API. Deleting the mirror Pod does not affect the running containers.

@@ -1,6 +1,37 @@
+# Find the directory that the kubelet watches
+# `/etc/kubernetes/manifests` is only the kubeadm default.
 ssh __NODE__ sudo grep staticPodPath /var/lib/kubelet/config.yaml
-kubectl run beacon --image=__IMAGE__ --port=80 --dry-run=client -o yaml > beacon.yaml
-sed -i 's/    resources: {}/    resources: {requests: {cpu: 50m}}/' beacon.yaml
-ssh __NODE__ "sudo tee __FOLDER__/beacon.yaml" < beacon.yaml
+
+# Write the manifest in that directory
+# Give the Pod a label, so that a Service can select it.
+#docs Filesystem-hosted static Pod manifest
+ssh __NODE__ sudo tee __FOLDER__/beacon.yaml <<'EOF'
+apiVersion: v1
+kind: Pod
+metadata:
+  name: beacon
+  labels:
+    run: beacon
+spec:
+  containers:
+  - name: beacon
+    image: __IMAGE__
+    ports:
+    - containerPort: 80
+    resources:
+      requests:
+        cpu: 50m
+EOF
+
+# Expose the mirror Pod
+# Its name ends with the name of the node.
 sleep 20
+kubectl get pods
+#> beacon-__NODE__
 kubectl expose pod beacon-__NODE__ --name=beacon-svc --type=NodePort --port=80
+
+# Verify that the Service has a node port, and responds
+kubectl get service beacon-svc
+#> (TYPE|PORT\(S\))
+kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 beacon-svc
+#> <h1>|<title>It works

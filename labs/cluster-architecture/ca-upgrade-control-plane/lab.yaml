@@ -6,7 +6,10 @@ competency: Manage the lifecycle of Kubernetes clusters
 skills: [cluster-upgrade, node-maintenance]
 pages: [kubeadm-upgrade]
 docs:
-  - {title: Upgrading kubeadm clusters, url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/}
+  - title: Upgrading kubeadm clusters
+    url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
+    search: kubeadm upgrade
+    section: Upgrading control plane nodes
   - {title: Changing The Kubernetes Package Repository, url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/}
 difficulty: 3
 minutes: 12
@@ -174,9 +177,5 @@ checks:
         found: replicas(object).ready
 explanation: |
   The order matters: upgrade kubeadm, use it to upgrade the control plane, and then upgrade the kubelet. A kubelet can
-  be up to three minor versions older than the API server, but never newer. This is why the worker nodes can wait.
-
-  Each minor version has its own package repository, so apt does not see v__K8S_MINOR__ until you change the file in
-  `/etc/apt/sources.list.d` and run `apt-get update`. `kubeadm upgrade apply` replaces the static Pods one at a time,
-  renews their certificates, and upgrades kube-proxy and CoreDNS. It does not upgrade the kubelet binary, which comes
-  from a package. The old kubelet keeps running until you restart the service.
+  be up to three minor versions older than the API server, but never newer, which is why the worker nodes can wait.
+  `kubeadm upgrade apply` also upgrades etcd, kube-proxy and CoreDNS, but not the kubelet binary.

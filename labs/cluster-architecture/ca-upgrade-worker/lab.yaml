@@ -6,7 +6,10 @@ competency: Manage the lifecycle of Kubernetes clusters
 skills: [cluster-upgrade, node-maintenance]
 pages: [kubeadm-upgrade]
 docs:
-  - {title: Upgrading Linux nodes, url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-linux-nodes/}
+  - title: Upgrading Linux nodes
+    url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-linux-nodes/
+    search: upgrading linux nodes
+    section: Upgrading worker nodes
   - {title: Changing The Kubernetes Package Repository, url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/}
 difficulty: 2
 minutes: 8
@@ -119,9 +122,6 @@ checks:
     where: object.spec.?unschedulable.orValue(false)
     expect: no cordoned (unschedulable) nodes
 explanation: |
-  On a worker node, `kubeadm upgrade node` downloads the kubelet configuration from the ConfigMap `kubelet-config`.
-  `kubeadm upgrade apply` is only for the first control plane node. The kubelet binary comes from a package, and both
-  the new version and the new configuration take effect when the service restarts.
-
-  The kubelet must not be newer than the API server. The v__K8S_MINOR__ repository already contains v__K8S_LATEST__, so you must specify
-  the version in `apt-get install`.
+  `kubeadm upgrade apply` is only for the first control plane node. The kubelet must not be newer than the API server,
+  and the v__K8S_MINOR__ repository already contains v__K8S_LATEST__, so you must specify the version in `apt-get
+  install`.

@@ -1,4 +1,5 @@
-# A rolling restart moves the replicas off the cordoned node. Each new Pod is ready before an old one stops.
+# Alternative: Cordon the node and run `kubectl rollout restart` on the Deployment before you drain. Each new Pod is
+# ready on another node before an old one stops. Use this if you must not change the replica count.
 kubectl cordon __NODE__
 kubectl rollout restart deployment __APP__ -n __SPACE__
 kubectl rollout status deployment __APP__ -n __SPACE__

@@ -1,9 +1,0 @@
-# You listed the objects as the administrator instead of calling the API from the Pod.
-kubectl run __POD__ -n __NS__ --image=nginx:1.29 --overrides='{"spec":{"serviceAccountName":"__ACCOUNT__"}}'
-kubectl wait --for=condition=Ready pod/__POD__ -n __NS__ --timeout=60s
-call() {
-  kubectl exec __POD__ -n __NS__ -- sh -c 'cd /var/run/secrets/kubernetes.io/serviceaccount &&
-    curl -s --cacert ca.crt -H "Authorization: Bearer $(cat token)" https://kubernetes.default.svc/api/v1/namespaces/__NS__/'$1
-}
-kubectl get __ALLOWED__ -n __NS__ -o json > allowed.json
-call __DENIED__ > denied.json

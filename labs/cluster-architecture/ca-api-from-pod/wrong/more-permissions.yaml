@@ -1,0 +1,4 @@
+description: You granted the ServiceAccount access to Pods, which the task does not ask for.
+after: |
+  kubectl create role extra -n __NS__ --verb='*' --resource=pods
+  kubectl create rolebinding extra -n __NS__ --role=extra --serviceaccount=__NS__:__ACCOUNT__

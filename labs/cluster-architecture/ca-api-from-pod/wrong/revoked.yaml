@@ -1,0 +1,2 @@
+description: You deleted the RoleBinding, so the ServiceAccount has lost its access.
+after: kubectl delete rolebindings --all -n __NS__

@@ -1,7 +1,0 @@
-# Writes the range as its first port and an offset.
-kubectl get configmap kubeadm-config -n kube-system -o yaml > config.yaml
-sed -i 's/^    apiServer:$/&\n      extraArgs:\n      - name: service-node-port-range\n        value: 30000+'$((__LAST__ - 30000))'/' config.yaml
-kubectl replace -f config.yaml
-ssh controlplane "sudo sed -i 's/^    - --service-cluster-ip-range.*/&\n    - --service-node-port-range=30000+$((__LAST__ - 30000))/' /etc/kubernetes/manifests/kube-apiserver.yaml"
-sleep 40
-kubectl patch service lamps -n signals -p '{"spec":{"ports":[{"port":80,"nodePort":__PORT__}]}}'

@@ -1,0 +1,4 @@
+description: You dropped the Pod subnet from kubeadm-config.
+replace:
+  - from: "value: 30000-__LAST__/"
+    to: "value: 30000-__LAST__/; /podSubnet/d"

@@ -1,0 +1,3 @@
+description: You also changed the port that clients inside the cluster use.
+after: |
+  kubectl patch service lamps -n signals --type=json -p '[{"op":"replace","path":"/spec/ports/0/port","value":__PORT__}]'

@@ -1,0 +1,6 @@
+description: You referred to a ClusterIssuer, which does not exist, so the certificate is never issued.
+replace:
+  - from: "name: internal"
+    to: |-
+      name: internal
+          kind: ClusterIssuer

@@ -1,0 +1,4 @@
+description: You set the organization instead of the organizational unit.
+replace:
+  - from: organizationalUnits
+    to: organizations

@@ -1,0 +1,2 @@
+description: You created the Secret first, although cert-manager creates it.
+before: kubectl create secret generic __NAME__-tls -n __SPACE__

@@ -1,0 +1,4 @@
+description: You saved the documentation of the whole spec instead of the one field.
+replace:
+  - from: certificate.spec.subject
+    to: certificate.spec --recursive

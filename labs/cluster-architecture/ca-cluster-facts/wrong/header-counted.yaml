@@ -1,0 +1,4 @@
+description: You counted the header line as a node.
+replace:
+  - from: =$workers
+    to: =$((workers + 1))

@@ -1,0 +1,2 @@
+description: You generated the default configuration again, so the setting is lost at the next restart.
+after: ssh __NODE__ 'containerd config default | sudo tee /etc/containerd/config.toml > /dev/null'

@@ -1,0 +1,4 @@
+description: The resource is cluster-scoped.
+replace:
+  - from: Namespaced
+    to: Cluster

@@ -1,0 +1,4 @@
+description: The schema allows a range of 0.
+replace:
+  - from: "minimum: 1"
+    to: "minimum: 0"

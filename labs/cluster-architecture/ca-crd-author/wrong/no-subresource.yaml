@@ -1,0 +1,10 @@
+description: The status subresource and the printer column are missing.
+replace:
+  - from: |2
+          subresources:
+            status: {}
+          additionalPrinterColumns:
+          - name: Color
+            type: string
+            jsonPath: .spec.color
+    to: ""

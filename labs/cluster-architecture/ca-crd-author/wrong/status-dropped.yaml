@@ -1,0 +1,4 @@
+description: The status schema defines no fields, so everything written to it is pruned.
+replace:
+  - from: "            x-kubernetes-preserve-unknown-fields: true\n"
+    to: ""

@@ -1,0 +1,6 @@
+description: You gave the column a priority, so kubectl get shows it only with -o wide.
+replace:
+  - from: .spec.color
+    to: |-
+      .spec.color
+            priority: 1

@@ -1,0 +1,2 @@
+description: You deleted another CRD of the group, which also deletes all of its objects.
+after: kubectl delete crd bookings.ferry.example.com

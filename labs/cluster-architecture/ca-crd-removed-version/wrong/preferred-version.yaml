@@ -1,0 +1,6 @@
+description: You reported the preferred version, and omitted the setting for cars.
+replace:
+  - from: echo v1beta2
+    to: echo v1
+  - from: "s/allowCars.*/deck: Mixed/"
+    to: /allowCars/d

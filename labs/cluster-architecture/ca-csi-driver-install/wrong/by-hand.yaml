@@ -1,0 +1,15 @@
+description: A manually created PersistentVolume binds this PVC only.
+replace:
+  - from: kubectl get csinodes
+    to: |-
+      kubectl apply -f - <<'EOF'
+      apiVersion: v1
+      kind: PersistentVolume
+      metadata: {name: coins}
+      spec:
+        storageClassName: vault-fast
+        accessModes: [ReadWriteOnce]
+        capacity: {storage: 2Gi}
+        csi: {driver: vault.csi.example.com, volumeHandle: coins}
+      EOF
+      sleep 30

@@ -1,0 +1,2 @@
+description: You deleted the PVC, which stays Terminating only as long as the Pod uses it.
+after: kubectl delete pvc coins -n treasury --wait=false

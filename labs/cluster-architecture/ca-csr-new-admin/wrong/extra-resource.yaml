@@ -1,0 +1,3 @@
+description: You also allowed reading Pod logs.
+after: |
+  kubectl patch role __KIND__-editor -n __SPACE__ --type=json -p '[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}}]'

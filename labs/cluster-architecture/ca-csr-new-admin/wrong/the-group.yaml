@@ -1,0 +1,4 @@
+description: You granted the permissions to the whole group.
+replace:
+  - from: -editor --user=ines
+    to: -editor --group=masonry

@@ -1,8 +1,0 @@
-# You deleted the Deployment whose emptyDir volume blocks the drain.
-kubectl cordon __NODE__
-kubectl scale deployment __APP__ -n __SPACE__ --replicas=3
-kubectl rollout status deployment __APP__ -n __SPACE__
-kubectl delete deployment pigeonhole -n __SPACE__
-kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --force 2> drain.log
-kubectl rollout status deployment __APP__ -n __SPACE__
-kubectl get pods -n __SPACE__ -o wide

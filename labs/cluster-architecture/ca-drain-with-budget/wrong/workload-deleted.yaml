@@ -1,0 +1,6 @@
+description: You deleted the Deployment whose emptyDir volume blocks the drain.
+replace:
+  - from: kubectl drain
+    to: |-
+      kubectl delete deployment pigeonhole -n __SPACE__
+      kubectl drain

@@ -1,0 +1,2 @@
+description: You added a key to a Secret to force a write.
+after: kubectl patch secret cellar-door -n vineyard -p '{"stringData":{"rewritten":"yes"}}'

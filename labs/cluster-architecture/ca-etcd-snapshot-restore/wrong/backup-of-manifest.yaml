@@ -1,0 +1,4 @@
+description: You left etcd.yaml.bak in the manifest directory. The kubelet loads it too, so etcd keeps using the old data.
+replace:
+  - from: sed -i
+    to: sed -i.bak

@@ -1,0 +1,2 @@
+description: You replaced the original data directory with a copy of the restored one.
+after: ssh controlplane "sudo rm -r /var/lib/etcd && sudo cp -a /var/lib/__FOLDER__ /var/lib/etcd"

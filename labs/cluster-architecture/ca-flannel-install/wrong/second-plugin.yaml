@@ -1,0 +1,3 @@
+description: You also installed Calico, but a cluster needs exactly one network plugin.
+after: |
+  kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.29.1/manifests/calico.yaml

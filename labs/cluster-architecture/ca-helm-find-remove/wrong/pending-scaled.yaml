@@ -1,0 +1,2 @@
+description: You scaled down the Deployment of the pending release.
+after: kubectl scale deployment stall-5 -n night --replicas=0

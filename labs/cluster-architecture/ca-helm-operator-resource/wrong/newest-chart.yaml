@@ -1,0 +1,4 @@
+description: You installed the newest version of the chart.
+replace:
+  - from: " --version __VERSION__"
+    to: ""

@@ -1,6 +1,0 @@
-# Without --version, Helm renders the latest chart version.
-helm get values lobby -n hotel -o yaml > values.yaml
-helm repo add depot http://charts.lab:8080
-helm template annex depot/postcard -n __TARGET__ -f values.yaml --set replicaCount=1 > annex.yaml
-kubectl create namespace __TARGET__
-kubectl apply -f annex.yaml

@@ -1,0 +1,2 @@
+description: You uninstalled the release, which deletes its resources, and only then rolled back.
+before: helm uninstall postcard -n mailroom --keep-history

@@ -1,0 +1,2 @@
+description: You left a copy of the admin kubeconfig on the node.
+after: ssh controlplane sudo cat /etc/kubernetes/admin.conf | ssh __NODE__ 'cat > admin.conf'

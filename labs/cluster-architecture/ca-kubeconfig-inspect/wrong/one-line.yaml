@@ -1,0 +1,4 @@
+description: You wrote all contexts on one line instead of one per line.
+replace:
+  - from: get-contexts --kubeconfig vineyard.conf -o name
+    to: view --kubeconfig vineyard.conf -o jsonpath='{.contexts[*].name}'

@@ -1,0 +1,2 @@
+description: You switched the context with use-context, which modifies the file.
+after: kubectl config use-context __CONTEXT__ --kubeconfig vineyard.conf

@@ -1,0 +1,16 @@
+description: You set the production maximum in the base.
+replace:
+  - from: |
+      cat >> overlays/prod/kustomization.yaml <<'EOF'
+      patches:
+        - target:
+            kind: HorizontalPodAutoscaler
+            name: __APP__
+          patch: |-
+            - op: replace
+              path: /spec/maxReplicas
+              value: __PRODMOST__
+      EOF
+    to: ""
+  - from: __MOST__
+    to: __PRODMOST__

@@ -1,0 +1,9 @@
+description: The target of the patch matches nothing, so the maximum is then corrected only in the cluster.
+replace:
+  - from: |-
+      name: __APP__
+          patch
+    to: |-
+      name: autoscaler
+          patch
+after: kubectl patch hpa __APP__ -n __APP__-prod -p '{"spec":{"maxReplicas":__PRODMOST__}}'

@@ -1,0 +1,10 @@
+description: You scaled the Deployment with kubectl, so the next apply of the overlay reverts it.
+replace:
+  - from: |
+      replicas:
+        - name: press
+          count: __REPLICAS__
+    to: ""
+after: |
+  kubectl scale deployment __PREFIX__press -n __SPACE__ --replicas=__REPLICAS__
+  kubectl rollout status deployment __PREFIX__press -n __SPACE__

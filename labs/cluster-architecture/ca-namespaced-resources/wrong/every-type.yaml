@@ -1,0 +1,4 @@
+description: You included the cluster-scoped resource types.
+replace:
+  - from: " --namespaced"
+    to: ""

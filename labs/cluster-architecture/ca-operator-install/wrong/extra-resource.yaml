@@ -1,0 +1,4 @@
+description: You also allowed managing ReplicaSets.
+replace:
+  - from: '["statefulsets"]'
+    to: '["statefulsets", "replicasets"]'

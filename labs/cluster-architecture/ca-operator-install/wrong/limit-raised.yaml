@@ -1,0 +1,2 @@
+description: You changed the validation of the CRD.
+before: "sed -i 's/maximum: 5/maximum: 9/' operator/1-crd.yaml"

@@ -1,0 +1,2 @@
+description: You modified another field of the ServiceAccount.
+after: kubectl patch serviceaccount trimmer -n lantern -p '{"imagePullSecrets":[{"name":"registry"}]}'

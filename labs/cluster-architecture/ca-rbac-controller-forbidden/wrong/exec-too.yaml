@@ -1,0 +1,3 @@
+description: You also allowed running commands in the Pods.
+after: |
+  kubectl patch role trimmer -n __NS__ --type=json -p '[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["pods/exec"],"verbs":["create"]}}]'

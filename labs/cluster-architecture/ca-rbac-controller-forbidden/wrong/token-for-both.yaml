@@ -1,0 +1,3 @@
+description: You also mounted the token in the other Deployment that uses the ServiceAccount.
+after: |
+  kubectl patch deployment display -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'

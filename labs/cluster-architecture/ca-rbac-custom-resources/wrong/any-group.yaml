@@ -1,0 +1,6 @@
+description: You used a wildcard for the API group, which also matches the kind Index of another group.
+replace:
+  - from: kubectl apply
+    to: |-
+      sed -i 's/__SEARCH__.folio.example/"*"/' role.yaml
+      kubectl apply

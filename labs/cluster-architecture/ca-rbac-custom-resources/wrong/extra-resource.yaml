@@ -1,0 +1,4 @@
+description: The Role also allows reading a third kind of the operator.
+replace:
+  - from: "  - corpora"
+    to: "  - corpora\n  - corpusexports"

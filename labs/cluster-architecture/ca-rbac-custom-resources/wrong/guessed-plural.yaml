@@ -1,0 +1,6 @@
+description: You guessed the plural names instead of looking them up.
+replace:
+  - from: kubectl apply
+    to: |-
+      sed -i 's/indices/indexes/; s/corpora/corpuses/' role.yaml
+      kubectl apply

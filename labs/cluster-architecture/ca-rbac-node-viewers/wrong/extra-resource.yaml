@@ -1,0 +1,3 @@
+description: You also allowed reading Services.
+after: |
+  kubectl patch clusterrole __ROLE__ --type=json -p '[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["services"],"verbs":["get"]}}]'

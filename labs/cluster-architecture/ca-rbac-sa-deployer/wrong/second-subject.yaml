@@ -1,0 +1,4 @@
+description: You also bound the default ServiceAccount.
+replace:
+  - from: --serviceaccount=__SPACE__:__ACCOUNT__
+    to: --serviceaccount=__SPACE__:__ACCOUNT__ --serviceaccount=__SPACE__:default

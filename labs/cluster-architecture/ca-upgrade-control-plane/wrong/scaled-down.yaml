@@ -1,0 +1,3 @@
+description: You stopped the application for the duration of the upgrade.
+before: kubectl scale deployment grinder -n mill --replicas=0
+after: kubectl scale deployment grinder -n mill --replicas=2

@@ -1,0 +1,7 @@
+description: You upgraded the kubelet while the Pods are still on the node.
+replace:
+  - from: |
+      kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data
+    to: ""
+  - from: "kubectl uncordon __NODE__\n"
+    to: ""

@@ -1,0 +1,4 @@
+description: You did not uncordon the node, so no new Pods are scheduled on it.
+replace:
+  - from: "kubectl uncordon __NODE__\n"
+    to: ""
