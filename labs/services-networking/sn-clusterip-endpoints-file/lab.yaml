@@ -107,10 +107,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [headless.sh], reason: The check sends a request and shows its error.}
 explanation: |
-  A Service selects Pods by label. The EndpointSlice controller lists every selected Pod and sets `conditions.ready` to
-  show whether it may receive traffic. Here, one Pod has a readiness gate that is never satisfied, so it is running but
-  not ready.
-
-  `kubectl expose deployment` copies the Deployment's selector, which also includes `track=stable` and therefore misses
-  that Pod. `kubectl get endpoints` shows the ready addresses too, but adds ports and commas, and the Endpoints API is
-  deprecated.
+  The EndpointSlice controller lists every selected Pod, and sets `conditions.ready` to show whether it may receive
+  traffic. Here, one Pod has a readiness gate that is never satisfied, so it is not ready even though its container
+  is.

@@ -6,8 +6,11 @@ competency: Understand and use CoreDNS
 skills: [coredns]
 pages: [coredns]
 docs:
-  - {title: Customizing DNS Service, url: https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/}
   - {title: DNS for Services and Pods, url: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/}
+  - title: Customizing DNS Service
+    url: https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/
+    search: customizing dns service
+    section: Configuration of Stub-domain and upstream nameserver using CoreDNS
 difficulty: 2
 minutes: 6
 kubernetes: current
@@ -101,11 +104,5 @@ checks:
         found: 'type(value) == map && value.?data.?Corefile.hasValue() ? "a modified Corefile" : "no data.Corefile field"'
 explanation: |
   Each server block in a Corefile handles specific zones, and the longest matching zone wins. A block for one zone
-  therefore leaves the `.:53` block unaffected.
-
-  CoreDNS reloads a changed Corefile automatically, but with a delay: the kubelet takes about a minute to update the
-  ConfigMap volume, and the `reload` plugin checks it every 30 seconds.
-  `kubectl rollout restart deployment coredns -n kube-system` is faster.
-
-  Server blocks cannot be nested. CoreDNS treats the name of the inner block as an unknown plugin, so running Pods keep
-  their old configuration and new Pods crash on startup.
+  therefore leaves all other names unaffected. CoreDNS treats a nested block as an unknown plugin, so running Pods
+  keep their old configuration and new Pods crash.

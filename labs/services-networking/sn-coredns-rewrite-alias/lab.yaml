@@ -61,9 +61,6 @@ checks:
       - {from: {namespace: garden, labels: {role: asker}}, name: web.garden.svc.cluster.local, addresses: '[web.spec.clusterIP]'}
       - {from: {namespace: garden, labels: {role: asker}}, name: example.com}
 explanation: |
-  The `rewrite` plugin changes the query before the `kubernetes` plugin sees it. With `answer auto`, the response
-  carries the name that was originally requested, which many clients require. Adding a second zone to the `kubernetes`
-  plugin (`kubernetes cluster.local __OLD__ ...`) has the same effect.
-
-  Static entries in the `hosts` plugin only cover the Services that exist today, and become stale when a Service is
-  recreated. The plugin order is compiled into CoreDNS, so the position of `rewrite` in the block does not matter.
+  A rewrite rule covers Services that are created later, whereas entries in the `hosts` plugin cover only those that
+  exist today. The order of the plugins is compiled into CoreDNS, so the position of `rewrite` in the block does not
+  matter.

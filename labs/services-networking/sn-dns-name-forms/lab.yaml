@@ -137,11 +137,6 @@ checks:
     objects:
       - {resource: services, namespace: exchange, name: trunks}
 explanation: |
-  - A Service is `SERVICE.NAMESPACE.svc.cluster.local`.
-  - A named port has the SRV record `_PORT._PROTOCOL.SERVICE.NAMESPACE.svc.cluster.local`.
-  - A Pod behind a headless Service is `HOSTNAME.SUBDOMAIN.NAMESPACE.svc.cluster.local`.
-  - Any Pod is `A-B-C-D.NAMESPACE.pod.cluster.local`, where `A.B.C.D` is its IP address.
-
   The name of a regular Service resolves to its cluster IP, and the name of a headless Service to the addresses of its
-  ready Pods. A Pod gets a record under a headless Service if its `subdomain` is the name of that Service and its labels
-  match the selector. The record uses `spec.hostname`, not the name of the Pod.
+  ready Pods. A Pod's own record under a headless Service is `HOSTNAME.SUBDOMAIN.NAMESPACE.svc.cluster.local`. It uses
+  `spec.hostname`, not the name of the Pod.

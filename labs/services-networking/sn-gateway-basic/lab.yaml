@@ -114,10 +114,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [exact.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |
-  Gateway API splits the configuration by role: the infrastructure provider owns the GatewayClass, the cluster operator
-  owns the Gateway, and the application developer owns the HTTPRoute. A route attaches when its `parentRefs` name a
-  Gateway whose listener allows it. The listener reports this in `attachedRoutes`, and the route in its `Accepted` and
-  `ResolvedRefs` conditions.
-
-  When several rules match, the longest path wins regardless of their order. A rule without `matches` defaults to the
-  prefix `/`. With `Exact` instead of `PathPrefix`, paths below `/__PATH__` would go to `drinks`.
+  A route attaches when its `parentRefs` name a Gateway whose listener allows it. If requests fail, read the route's
+  `Accepted` and `ResolvedRefs` conditions with `kubectl describe`. When several rules match, the longest path wins
+  regardless of their order.

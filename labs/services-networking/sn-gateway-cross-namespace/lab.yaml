@@ -111,9 +111,6 @@ checks:
     objects:
       - {resource: httproutes.gateway.networking.k8s.io, namespace: ward, name: supply, allowRecreate: true}
 explanation: |
-  A reference across namespaces needs the consent of both sides. A listener's `allowedRoutes` defines which namespaces
-  may attach routes to the Gateway. A ReferenceGrant in the namespace of the Service defines which routes may use that
-  Service as a backend.
-
-  The route's conditions reported both problems: `Accepted` was false with the reason `NotAllowedByListeners`, and
-  `ResolvedRefs` was false with the reason `RefNotPermitted`.
+  A reference across namespaces must be allowed by the owner of its target. A listener's `allowedRoutes` controls
+  which routes may attach to the Gateway, and a ReferenceGrant controls which routes may use a Service as a backend.
+  Neither replaces the other.

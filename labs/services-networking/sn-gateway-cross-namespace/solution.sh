@@ -1,5 +1,16 @@
+# Read the route's conditions
+# The listener does not allow the route, and the route may not reference the Service.
+kubectl describe httproute supply -n ward
+#> Reason:
+
+# Allow routes from the labeled namespaces
+#docs Shared Gateway
 kubectl patch gateway town-gw -n infra --type=json -p '[{"op": "replace", "path": "/spec/listeners/0/allowedRoutes/namespaces", "value": {"from": "Selector", "selector": {"matchLabels": {"gw": "__LABEL__"}}}}]'
 kubectl label namespace ward gw=__LABEL__
+
+# Allow the reference to the Service
+# The ReferenceGrant belongs in the namespace of the Service. Without `name`, it would cover all Services there.
+#docs Example
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: ReferenceGrant
@@ -8,11 +19,20 @@ metadata:
   namespace: store
 spec:
   from:
-    - group: gateway.networking.k8s.io
-      kind: HTTPRoute
-      namespace: ward
+  - group: gateway.networking.k8s.io
+    kind: HTTPRoute
+    namespace: ward
   to:
-    - group: ""
-      kind: Service
-      name: stock
+  - group: ""
+    kind: Service
+    name: stock
 EOF
+
+# Verify the conditions and the request
+sleep 10
+kubectl describe httproute supply -n ward
+#> Reason:
+kubectl get gateway town-gw -n infra
+address=$(kubectl get gateway town-gw -n infra -o jsonpath='{.status.addresses[0].value}')
+curl -s -H 'Host: ward.lab' $address
+#> stock

@@ -97,9 +97,6 @@ checks:
         expect: the IP addresses of __SET__-0, __SET__-1 and __SET__-2, one per line
         found: value
 explanation: |
-  A StatefulSet gives each Pod a hostname and, through `serviceName`, a subdomain. A headless Service with that name
-  creates one DNS record for each ready Pod. The name of the Service resolves to all Pod IP addresses instead of a
-  cluster IP.
-
-  The selector `house=__NS__` alone would also match `usher`. The IP addresses change when Pods are recreated, but the
-  DNS names do not.
+  A StatefulSet gives each Pod a hostname and, through `serviceName`, a subdomain, but does not create the Service. A
+  headless Service with that name adds one DNS record for each ready Pod. The IP addresses change when Pods are
+  recreated, but the DNS names do not.

@@ -103,9 +103,6 @@ checks:
         main: true
         found: '(one == null ? "0" : string(one.spec.replicas)) + " and " + (two == null ? "0" : string(two.spec.replicas))'
 explanation: |
-  Weights divide requests independently of the number of Pods. With a single Service in front of both releases, a 10%
-  canary would need nine stable Pods for each canary Pod.
-
-  When several rules match a request, the most specific one wins: first by path, then by method, then by the number of
-  header and query parameter matches. The header rule therefore takes precedence regardless of its position. If you add
-  the header match to the weighted rule instead, requests without the header match no rule and get a 404 response.
+  Weights divide requests independently of the number of Pods, and only their ratio matters. When several rules match,
+  the most specific one wins, so the header rule takes precedence regardless of its position. If you add the header
+  match to the weighted rule instead, requests without the header get a 404 response.

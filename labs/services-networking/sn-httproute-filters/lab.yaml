@@ -133,10 +133,6 @@ checks:
         main: true
         found: '"clients get responses from catalog-next"'
 explanation: |
-  Filters change how a rule handles a request. `RequestRedirect` responds to the client directly, so its rule has no
-  backend. `URLRewrite` changes the request on its way to the backend: `ReplacePrefixMatch` keeps the rest of the path,
-  and `ReplaceFullPath` discards it. `RequestMirror` sends a copy to another Service and ignores the response, whereas a
-  second entry in `backendRefs` would split the traffic.
-
-  Each route must be attached to a single listener, with `sectionName` or `port`. Otherwise, the redirect also applies to
-  HTTPS and loops, and the longer path of `catalog` takes precedence over the redirect on the HTTP listener.
+  Without `sectionName` or `port`, a route attaches to every listener. The redirect would then also apply to HTTPS and
+  loop, and the longer path of `catalog` would take precedence over it on the HTTP listener. A second entry in
+  `backendRefs` splits the traffic instead of copying it.

@@ -149,8 +149,5 @@ exemptions:
   - {proof: findings, scripts: [both-listeners.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |
   An Ingress has a host in each rule, but an HTTPRoute has one list of hostnames for all of its rules. Two hosts with
-  different paths therefore need two routes. `Prefix` becomes `PathPrefix`, `Exact` stays `Exact`, and a named Service
-  port must be replaced by its number, which is the Service's `port` and not its `targetPort`.
-
-  Without `sectionName` or `port`, a route attaches to every listener that allows it. On the HTTP listener, its hostname
-  is more specific than that of the redirect route, so the site would be served without TLS.
+  different paths therefore need two routes. If they also attached to the HTTP listener, their hostnames would be more
+  specific than the redirect route, and the site would be served without TLS.

@@ -1,5 +1,19 @@
-kubectl get ingress visitors -n __NS__ -o yaml
-kubectl get service tickets -n __NS__ -o jsonpath='{.spec.ports}'
+# Read the Ingress, and look up its named ports
+# An HTTPRoute needs the Service's port number: `web` is 80, and `api` is __PORT__. Only `/tides` is an exact path.
+kubectl describe ingress visitors -n __NS__
+#> ^  \S+\.__DOMAIN__$|^ +(/\S* +\S+)
+kubectl get ingress visitors -n __NS__ -o yaml | grep -E ' (path|pathType): '
+kubectl describe services brochure tickets -n __NS__
+#> ^(?:Name|Port):
+
+# Find the Gateway's listeners and address
+kubectl get gateway entrance -n __NS__ -o jsonpath='{.spec.listeners[*].name}'
+kubectl get gateway entrance -n __NS__
+address=$(kubectl get gateway entrance -n __NS__ -o jsonpath='{.status.addresses[0].value}')
+
+# Create one route for each host
+# `sectionName` attaches them only to the HTTPS listener, so that HTTP is still redirected.
+#docs HTTPRoute
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
@@ -8,13 +22,14 @@ metadata:
   namespace: __NS__
 spec:
   parentRefs:
-    - {name: entrance, sectionName: https}
-  hostnames: [www.__DOMAIN__]
+  - name: entrance
+    sectionName: https
+  hostnames:
+  - www.__DOMAIN__
   rules:
-    - matches:
-        - path: {type: PathPrefix, value: /}
-      backendRefs:
-        - {name: brochure, port: 80}
+  - backendRefs:
+    - name: brochure
+      port: 80
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
@@ -23,16 +38,36 @@ metadata:
   namespace: __NS__
 spec:
   parentRefs:
-    - {name: entrance, sectionName: https}
-  hostnames: [api.__DOMAIN__]
+  - name: entrance
+    sectionName: https
+  hostnames:
+  - api.__DOMAIN__
   rules:
-    - matches:
-        - path: {type: PathPrefix, value: /tickets}
-      backendRefs:
-        - {name: tickets, port: __PORT__}
-    - matches:
-        - path: {type: Exact, value: /tides}
-      backendRefs:
-        - {name: tides, port: 8080}
+  - matches:
+    - path:
+        type: PathPrefix
+        value: /tickets
+    backendRefs:
+    - name: tickets
+      port: __PORT__
+  - matches:
+    - path:
+        type: Exact
+        value: /tides
+    backendRefs:
+    - name: tides
+      port: 8080
 EOF
+
+# Delete the Ingress
 kubectl delete ingress visitors -n __NS__
+
+# Verify the three paths and the redirect
+# `--resolve` connects to the Gateway's address, and uses the hostname for TLS too.
+sleep 5
+curl -sk --resolve www.__DOMAIN__:443:$address https://www.__DOMAIN__/
+#> opening hours
+curl -sk --resolve api.__DOMAIN__:443:$address https://api.__DOMAIN__/{tickets,tides}
+#> ticket office|high tide
+curl -sI -H 'Host: www.__DOMAIN__' $address
+#> 301

@@ -91,8 +91,6 @@ checks:
         expect: rules for __HOST__ only
         found: objects.filter(i, i.metadata.name == "__NAME__")[0].spec.rules.map(r, r.?host.orValue("a rule for any host"))
 explanation: |
-  An Ingress has no effect until a controller implements it, and `ingressClassName` selects that controller. This
-  cluster has no default IngressClass, so no controller handles an Ingress without a class.
-
-  The backend port is a port of the Service, not the port that the Pods listen on. `Prefix` matches whole path segments:
+  An Ingress has no effect until a controller implements it, and `ingressClassName` selects that controller. The
+  backend port is a port of the Service, not the port that the Pods listen on. `Prefix` matches whole path segments:
   `/tea` matches `/tea/green` but not `/teapot`.

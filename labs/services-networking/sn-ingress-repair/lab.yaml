@@ -73,9 +73,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [unknown-controller.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |
-  The Ingress `tea` used the IngressClass `__CLASS__`, which does not exist in this cluster. No controller handled it,
-  so requests for its host went to the controller's default backend, which returns 404. An Ingress with no address and
-  no events usually has this problem.
-
-  `coffee.lab` had two problems, and either one causes a 503 response. The Ingress referred to port __PORT__, which the
-  Service does not have. The selector of the Service matched no Pods, so it had no endpoints.
+  The API server accepts an Ingress even if its class, Service or port does not exist. A controller ignores Ingresses
+  of other classes, and sends requests for unknown hosts to its default backend, which returns 404. Either of the two
+  problems of `coffee.lab` is enough to cause the 503.

@@ -106,11 +106,6 @@ checks:
     allowRecreate: true
     fields: [spec.rules, spec.ingressClassName]
 explanation: |
-  `spec.tls` maps hostnames to Secrets of type `kubernetes.io/tls`, which store their data under the keys `tls.crt` and
-  `tls.key`. `kubectl create secret tls` also verifies that the certificate matches the private key.
-
   The hosts in `spec.tls` must match the hosts in the rules. For a host that is not listed, the controller serves its
-  own default certificate. An Ingress cannot use a Secret from another namespace.
-
-  The Ingress API has no field for redirects, so each controller defines its own annotation. The one in this lab is
-  fictional.
+  own default certificate. The Ingress API has no field for redirects, so each controller defines its own annotation.
+  The one in this lab is fictional.

@@ -1,3 +1,15 @@
+# Create the TLS Secret
+# It must be in the namespace of the Ingress.
 kubectl create secret tls __SECRET__ -n __NS__ --cert=star.crt --key=star.key
+
+# Add the TLS entry to the Ingress
+#docs TLS
 kubectl patch ingress reader -n __NS__ -p '{"spec":{"tls":[{"hosts":["__HOST__"],"secretName":"__SECRET__"}]}}'
+
+# Add the annotation
 kubectl annotate ingress reader -n __NS__ edge.example/force-https=true
+
+# Verify the Secret and the Ingress
+kubectl get secret __SECRET__ -n __NS__
+kubectl describe ingress reader -n __NS__
+#> ^TLS:|terminates|force-https:

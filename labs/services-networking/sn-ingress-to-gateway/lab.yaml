@@ -115,9 +115,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [exact.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |
-  Gateway API splits an Ingress into two objects. Hostnames, ports and certificates belong to the Gateway, and paths and
-  backends belong to the HTTPRoute. The Secret must be in the namespace of the Gateway, unless a ReferenceGrant allows
-  the reference. Otherwise, the listener reports `RefNotPermitted`.
-
-  The Ingress and the Gateway have different addresses, so they can run side by side. In production, you test the
-  Gateway, update the DNS record, and only then delete the Ingress.
+  The Secret must be in the namespace of the Gateway, unless a ReferenceGrant allows the reference. The Ingress and
+  the Gateway have different addresses, so they can run side by side. In production, you test the Gateway, update the
+  DNS record, and only then delete the Ingress.

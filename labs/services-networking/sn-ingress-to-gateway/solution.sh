@@ -1,3 +1,12 @@
+# Read the Ingress
+# You need its Secret, and the type and backend of each path.
+kubectl describe ingress parcel -n post
+#> terminates|^ +(/\S+ +\S+)
+kubectl get ingress parcel -n post -o yaml | grep 'pathType: '
+
+# Create the Gateway
+# The hostname and the certificate move to the listener.
+#docs Conversion Step 1 - Define Gateway
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
@@ -7,15 +16,20 @@ metadata:
 spec:
   gatewayClassName: edge
   listeners:
-    - name: https
-      protocol: HTTPS
-      port: 443
-      hostname: __HOST__
-      tls:
-        mode: Terminate
-        certificateRefs:
-          - name: __SECRET__
----
+  - name: https
+    protocol: HTTPS
+    port: 443
+    hostname: __HOST__
+    tls:
+      mode: Terminate
+      certificateRefs:
+      - name: __SECRET__
+EOF
+
+# Create the HTTPRoute
+# Each path becomes a rule, and `Prefix` becomes `PathPrefix`.
+#docs HTTPRoute
+kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
@@ -23,17 +37,41 @@ metadata:
   namespace: post
 spec:
   parentRefs:
-    - name: parcel-gw
-  hostnames: [__HOST__]
+  - name: parcel-gw
+  hostnames:
+  - __HOST__
   rules:
-    - matches:
-        - path: {type: PathPrefix, value: /letters}
-      backendRefs:
-        - {name: letters, port: 8080}
-    - matches:
-        - path: {type: PathPrefix, value: /parcels}
-      backendRefs:
-        - {name: parcels, port: 8080}
+  - matches:
+    - path:
+        type: PathPrefix
+        value: /letters
+    backendRefs:
+    - name: letters
+      port: 8080
+  - matches:
+    - path:
+        type: PathPrefix
+        value: /parcels
+    backendRefs:
+    - name: parcels
+      port: 8080
 EOF
-kubectl wait -n post --for=condition=Programmed gateway/parcel-gw --timeout=60s
+
+# Test both paths at the Gateway's address
+# `--resolve` connects to that address, and uses the hostname for TLS too.
+sleep 20
+kubectl get gateway parcel-gw -n post
+#> True
+address=$(kubectl get gateway parcel-gw -n post -o jsonpath='{.status.addresses[0].value}')
+curl -sk --resolve __HOST__:443:$address https://__HOST__/letters
+#> a letter
+curl -sk --resolve __HOST__:443:$address https://__HOST__/parcels
+#> a parcel
+
+# Delete the Ingress
 kubectl delete ingress parcel -n post
+
+# Verify that only the Gateway serves the host
+kubectl get ingresses -n post 2>&1
+curl -sk --resolve __HOST__:443:$address https://__HOST__/letters
+#> a letter

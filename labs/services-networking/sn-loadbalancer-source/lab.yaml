@@ -76,9 +76,6 @@ checks:
         expect: the external IP address of Service kiosk-lb
         found: value
 explanation: |
-  With `externalTrafficPolicy: Cluster`, every node accepts traffic for the Service and may forward it to a Pod on
-  another node. The response must return along the same path, so the node replaces the source IP address with the node address.
-  With `Local`, a node only forwards traffic to local Pods, and the source IP address is preserved.
-
-  The trade-off is that nodes without a Pod drop the traffic, including on the node port, and that the load is balanced
-  across nodes rather than across Pods.
+  With `externalTrafficPolicy: Cluster`, a node may forward traffic to a Pod on another node. The response must return
+  along the same path, so the node replaces the source IP address with its own. With `Local`, a node forwards only to
+  its own Pods, and nodes without a Pod drop the traffic.

@@ -1,4 +1,17 @@
+# Expose the Deployment
 kubectl expose deployment kiosk -n square --name=kiosk-lb --type=LoadBalancer --port=80 --target-port=__PORT__
+
+# Preserve the source IP address
+#docs Preserving the client source IP
 kubectl patch service kiosk-lb -n square -p '{"spec":{"externalTrafficPolicy":"Local"}}'
-sleep 2
-kubectl get service kiosk-lb -n square -o jsonpath="{.status.loadBalancer.ingress[0].ip}" > lb.txt
+
+# Write the external IP address
+sleep 5
+kubectl get service kiosk-lb -n square
+#> (TYPE|EXTERNAL-IP)
+address=$(kubectl get service kiosk-lb -n square -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
+echo $address > lb.txt
+
+# Verify that the application sees this host's address
+hostname -I
+curl -s $address/clientip

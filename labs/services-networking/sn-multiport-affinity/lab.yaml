@@ -95,8 +95,6 @@ checks:
         main: true
         found: 'has(object.spec.sessionAffinityConfig) ? string(object.spec.sessionAffinityConfig.clientIP.timeoutSeconds) + " seconds" : "no timeout"'
 explanation: |
-  With `sessionAffinity: ClientIP`, kube-proxy sends connections from one IP address to the same Pod. The default
-  timeout is three hours (10800 seconds), and `sessionAffinityConfig.clientIP.timeoutSeconds` changes it.
-
-  A Service with several ports must name all of them, because its ports are matched to the ports in its EndpointSlices
-  by name. Two separate Services would have two different cluster IPs and DNS names.
+  With `sessionAffinity: ClientIP`, kube-proxy sends connections from one IP address to the same Pod, by default for
+  three hours. A Service with several ports must name all of them, because they are matched to the ports in its
+  EndpointSlices by name.

@@ -1,15 +1,30 @@
-kubectl apply -f - <<EOF
-apiVersion: v1
-kind: Service
-metadata:
-  name: __APP__
-  namespace: __NS__
+# Generate a Service with the first port
+# `kubectl expose` copies the Deployment's selector.
+kubectl expose deployment __APP__ -n __NS__ --port=80 --target-port=__PAGE__ --session-affinity=ClientIP --dry-run=client -o yaml > service.yaml
+
+# Name the port, and add the second port and the timeout
+# The timeout is in seconds: __MINUTES__ × 60 = ${seconds}. `kubectl explain service.spec.sessionAffinityConfig.clientIP` shows the field.
+#docs Multi-port Services
+seconds=$((__MINUTES__ * 60))
+kubectl patch --local -f service.yaml --type=merge -o yaml -p "
 spec:
-  selector: {paper: __APP__}
-  sessionAffinity: ClientIP
-  sessionAffinityConfig:
-    clientIP: {timeoutSeconds: $((__MINUTES__ * 60))}
   ports:
-    - {name: page, port: 80, targetPort: __PAGE__}
-    - {name: figures, port: 9100, targetPort: __FIGURES__}
-EOF
+  - name: page
+    port: 80
+    protocol: TCP
+    targetPort: __PAGE__
+  - name: figures
+    port: 9100
+    protocol: TCP
+    targetPort: __FIGURES__
+  sessionAffinityConfig:
+    clientIP:
+      timeoutSeconds: $seconds
+" | kubectl apply -f -
+
+# Verify the affinity and both ports
+kubectl get service __APP__ -n __NS__ -o yaml | grep -A 3 'sessionAffinity: '
+kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 __APP__.__NS__:80 2>&1
+#> page of
+kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 __APP__.__NS__:9100 2>&1
+#> figures of

@@ -112,9 +112,6 @@ checks:
     namespace: __AUDIT__
     name: no-way-out
 explanation: |
-  A connection succeeds only if it is allowed as egress from the client and as ingress to the server. NetworkPolicies
-  are additive, so you can allow it without editing existing policies: add an egress policy for `__SCANNER__` in
-  `__AUDIT__` and an ingress policy for `__APP__` in `__NS__`.
-
-  The Service name resolves because `no-way-out` already allows port 53. When you write your own egress policy, remember
-  to allow DNS.
+  A connection succeeds only if it is allowed both as egress from the client and as ingress to the server.
+  NetworkPolicies are additive, so you can allow it without editing existing ones. Always list `policyTypes` in an
+  egress policy, because the default also includes `Ingress`.

@@ -1,4 +1,6 @@
-kubectl get networkpolicies -A
+# Allow ingress to the server
+# Put both selectors in one `from` entry, so that both must match. Every namespace has the label `kubernetes.io/metadata.name`.
+#docs The NetworkPolicy resource
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -7,17 +9,26 @@ metadata:
   namespace: __NS__
 spec:
   podSelector:
-    matchLabels: {app: __APP__}
-  policyTypes: [Ingress]
+    matchLabels:
+      app: __APP__
+  policyTypes:
+  - Ingress
   ingress:
-    - from:
-        - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: __AUDIT__}
-          podSelector:
-            matchLabels: {app: __SCANNER__}
-      ports:
-        - {protocol: TCP, port: __PORT__}
----
+  - from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: __AUDIT__
+      podSelector:
+        matchLabels:
+          app: __SCANNER__
+    ports:
+    - protocol: TCP
+      port: __PORT__
+EOF
+
+# Allow egress from the client
+# This policy mirrors the first, in the client's namespace. `no-way-out` already allows DNS.
+kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -25,14 +36,26 @@ metadata:
   namespace: __AUDIT__
 spec:
   podSelector:
-    matchLabels: {app: __SCANNER__}
-  policyTypes: [Egress]
+    matchLabels:
+      app: __SCANNER__
+  policyTypes:
+  - Egress
   egress:
-    - to:
-        - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: __NS__}
-          podSelector:
-            matchLabels: {app: __APP__}
-      ports:
-        - {protocol: TCP, port: __PORT__}
+  - to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: __NS__
+      podSelector:
+        matchLabels:
+          app: __APP__
+    ports:
+    - protocol: TCP
+      port: __PORT__
 EOF
+
+# Verify that only the __SCANNER__ Pod can connect
+kubectl get pods -n __AUDIT__ --show-labels
+#> (LABELS)
+kubectl exec __SCANNER__ -n __AUDIT__ -- wget -qO- -T 3 __APP__.__NS__:__PORT__
+kubectl exec helper -n __AUDIT__ -- wget -qO- -T 3 __APP__.__NS__:__PORT__ 2>&1 || true
+#> timed out

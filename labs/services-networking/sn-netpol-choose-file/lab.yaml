@@ -132,10 +132,6 @@ checks:
     name: closed
     paths: [__JOINED__.yaml, __PORTED__.yaml, __FITS__.yaml, __WIDE__.yaml]
 explanation: |
-  `__FITS__.yaml` has both selectors in a single item of `from`, so a client must have the label and be in the
-  namespace. In `__JOINED__.yaml`, they are separate items, which allows every Pod in `__FRONT__` as well as any Pod
-  labeled `app=usher` in `__BACK__`. `__WIDE__.yaml` has empty rules, which match all traffic. `__PORTED__.yaml` uses
-  the Service port, but policies apply after the Service address is translated to the Pod address and port.
-
-  `kubectl describe networkpolicy` shows the difference between AND and OR more clearly than the YAML. Because policies
-  are additive, a second policy cannot restrict one that is too permissive.
+  Selectors in one entry of `from` or `to` are combined with AND, and separate entries with OR. A file that makes the
+  connection work is not necessarily the right one, so also test a client that must be denied. Because policies are
+  additive, a second policy cannot restrict one that is too permissive.

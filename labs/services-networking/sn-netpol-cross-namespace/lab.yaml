@@ -129,13 +129,6 @@ checks:
       tolerate:
         - to: {namespace: __NS__, pods: tier=books}
 explanation: |
-  A NetworkPolicy selects namespaces by label, so the namespace must be labeled before its Pods are allowed.
-
-  ```
-  from:                           from:
-    - namespaceSelector: ...        - namespaceSelector: ...
-      podSelector: ...              - podSelector: ...
-  ```
-
-  The rule on the left allows matching Pods in matching namespaces. The rule on the right allows all Pods in matching
-  namespaces, and also matching Pods in the policy's own namespace.
+  With a dash before `podSelector`, the rule would have two entries. It would allow all Pods in the matching
+  namespaces, and also matching Pods in the policy's own namespace. Selecting namespaces by label rather than by name
+  covers those that the team adds later.

@@ -136,8 +136,6 @@ checks:
         expect: both policies selecting all Pods
         found: '[object, names].filter(p, size(requirements(p.spec.podSelector)) > 0).map(p, p.metadata.name + " selects Pods by label")'
 explanation: |
-  Once any policy selects a Pod for a direction, only traffic that some policy allows can pass in that direction.
-  `__SEAL__` therefore needs no rules, and `__NAMES__` adds the one exception.
-
-  The DNS rule must select the DNS Pods, because policies apply after the Service address is translated. A rule without
-  `to` would allow port 53 to any destination, and `policyTypes: [Ingress]` alone would not restrict egress.
+  Once any policy selects a Pod for a direction, only traffic that some policy allows can pass in that direction. The
+  DNS rule must select the DNS Pods, because policies apply after the Service address is translated. A rule without
+  `to` would allow port 53 to any destination.

@@ -151,8 +151,6 @@ checks:
         expect: the policy type Egress
         found: object.spec.policyTypes
 explanation: |
-  `policyTypes: [Egress]` restricts egress and leaves ingress unaffected. If the list also contains `Ingress` and there
-  is no ingress rule, all incoming connections are denied. When you omit `policyTypes`, it always includes `Ingress`.
-
-  Each `except` entry of an `ipBlock` must be within its `cidr`, or the API server rejects the policy. Without the DNS
-  rule, the Pods could reach the partner by IP address but not by hostname.
+  Listing only `Egress` in `policyTypes` leaves ingress unaffected. If you omit the field, it always includes
+  `Ingress`, and a policy without ingress rules then denies all incoming connections. Each `except` entry must be
+  within its `cidr`.

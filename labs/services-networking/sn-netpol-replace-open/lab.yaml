@@ -120,9 +120,6 @@ checks:
     allowRecreate: true
     fields: [spec]
 explanation: |
-  `__OPEN__` has two items under `from`, which are alternatives. One of them is an empty `namespaceSelector`, so it allows
-  every Pod in the cluster. `__NARROW__` has both selectors in one item, so a client must match both. `from-monitoring`
-  allows all namespaces, but on another port.
-
-  `__RIGHT__` allows exactly the backup connections. `__TEAM__` selects a label that the namespace `scratch` has too,
-  `__RANGE__` allows a range of ports, and `__UDP__` allows only UDP.
+  Policies are additive, so one permissive policy defeats a default deny policy, and adding a stricter one changes
+  nothing. An empty `namespaceSelector` matches all namespaces. It is harmless in `__NARROW__`, where a `podSelector`
+  in the same entry must match too.

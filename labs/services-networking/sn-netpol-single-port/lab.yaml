@@ -108,8 +108,6 @@ checks:
         expect: a podSelector for job=shelf
         found: '"the podSelector {" + describeRequirements(object.spec.podSelector).join(", ") + "}"'
 explanation: |
-  `spec.podSelector` selects the Pods to protect, and `from` selects the clients that may connect. If you swap them, the
-  policy protects the client and leaves the server open.
-
-  A rule without `ports` allows all ports, and a rule without `from` allows all sources. Traffic must match both lists
-  of a rule, and it is allowed if it matches any rule.
+  Traffic is allowed if it matches any rule, and it must match both the `from` and the `ports` of that rule. A rule
+  without `ports` allows all ports, and a rule without `from` allows all sources. Delete everything from a copied
+  example that the task does not ask for.

@@ -127,8 +127,5 @@ checks:
     objects:
       - {resource: deployments.apps, namespace: __NS__, name: seeds-preview}
 explanation: |
-  A node port can belong to only one Service in the cluster. Changing the older Service's type to `ClusterIP` releases
-  the port. Deleting and recreating that Service would normally change its cluster IP.
-
-  The Pods of `seeds` and `seeds-preview` both have the label `app=seeds`, so the selector also needs `track=stable`.
-  `kubectl expose` copies the Deployment's whole selector, whereas `kubectl create service` selects only `app=NAME`.
+  A node port can belong to only one Service in the cluster, whatever its namespace. The Pods of `seeds-preview` also
+  have the label `app=seeds`, so the selector that `kubectl create service` generates would include them.

@@ -52,9 +52,9 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: containerPorts(object.spec.template.spec.containers[0]).exists(p, p.containerPort == __PORT__ && p.?name.orValue("") == "__NAME__")
+      - that: containerPorts(mainContainer(object, "__APP__")).exists(p, p.containerPort == __PORT__ && p.?name.orValue("") == "__NAME__")
         expect: container port __PORT__ named __NAME__
-        found: 'containerPorts(object.spec.template.spec.containers[0]).map(p, string(p.containerPort) + (has(p.name) ? " named " + p.name : " without a name"))'
+        found: 'containerPorts(mainContainer(object, "__APP__")).map(p, string(p.containerPort) + (has(p.name) ? " named " + p.name : " without a name"))'
   - id: service
     kind: object
     title: The Service has the required type and ports
@@ -104,8 +104,5 @@ checks:
         expect: at most one container port, without hostPort or hostIP
         found: allContainers(object).map(c, containerPorts(c)).flatten()
 explanation: |
-  Declaring a container port does not open it, but it gives the number a name that `targetPort` can refer to. The name
-  is resolved separately for each Pod.
-
-  A node port is open on every node, including nodes without a Pod of the Service, because kube-proxy forwards the
-  connection. If you omit `nodePort`, the API server assigns a free port in the range 30000-32767.
+  Declaring a container port does not open it, but gives the number a name that `targetPort` can refer to. A node port
+  is open on every node, including nodes without a Pod of the Service, because kube-proxy forwards the connection.

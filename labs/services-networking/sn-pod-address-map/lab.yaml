@@ -79,9 +79,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [without-gate.sh], reason: The missing lines are the answer.}
 explanation: |
-  Each Pod gets an IP address from the Pod CIDR of its node, unless it has `hostNetwork: true`. `__APP__-gate` does, so
-  it uses the IP address of the node. Pods can reach each other directly by IP address regardless of Services and
-  readiness probes, so `READY 0/1` does not tell you whether a Pod is listening.
-
-  A refused connection fails immediately and means that the Pod is reachable but nothing listens on the port. A timeout
-  points to a NetworkPolicy or an unused IP address instead.
+  Each Pod gets an IP address from the Pod CIDR of its node, unless it has `hostNetwork: true`, as `__APP__-gate`
+  does. Readiness does not tell you whether a Pod is listening. A refused connection means that nothing listens on the
+  port, whereas a timeout points to a NetworkPolicy or an unused IP address.

@@ -114,12 +114,6 @@ checks:
         # The mount of the ServiceAccount token has a random name.
         ignore: [spec.containers.*.volumeMounts]
 explanation: |
-  The default `dnsPolicy: ClusterFirst` uses the cluster DNS, except for Pods with `hostNetwork: true`. For those, it
-  falls back to `Default`, which is the resolver of the node. Use `ClusterFirstWithHostNet` for such Pods.
-
-  `dnsConfig` adds search domains and options to the settings from the policy. With `dnsPolicy: None`, all settings come
-  from `dnsConfig`, which must list at least one nameserver. Manual edits to `/etc/resolv.conf` are lost when the Pod is
-  replaced.
-
-  BusyBox `nslookup` queries every search domain and exits with an error if any query fails. A short name has resolved
-  if the output contains a `Name` line with an address.
+  The kubelet writes `/etc/resolv.conf` from `dnsPolicy` and `dnsConfig`, so manual edits are lost when the Pod is
+  replaced. With `dnsPolicy: None`, all settings come from `dnsConfig`, which must then list a nameserver and every
+  search domain. A name with fewer than `ndots` dots is tried with the search domains first.

@@ -94,8 +94,6 @@ checks:
         expect: the containers captain and __SECOND__
         found: objects.filter(p, p.metadata.name == "__POD__")[0].spec.containers.map(c, c.name)
 explanation: |
-  The containers in a Pod share one network namespace, with one IP address and one set of ports. The second container
-  that tries to listen on port 80 fails with `Address already in use` and exits.
-
-  `containerPort` is informational. The port that a process listens on depends on its own configuration, in this case
-  `__ENV__`. A Service with more than one port must name each of them.
+  The containers in a Pod share one network namespace, so two of them cannot listen on the same port. `containerPort`
+  is informational, and changing it does not help. The port that a process listens on depends on its own
+  configuration.

@@ -102,9 +102,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [one-endpoint.sh], reason: The addresses are the same and only their grouping differs.}
 explanation: |
-  The control plane does not create EndpointSlices for a Service without a selector, so you create them yourself. An
-  EndpointSlice is linked to its Service by the label `kubernetes.io/service-name`, not by its name. Ports are matched
-  by name, and a port with a different name is silently ignored.
-
-  An ExternalName Service is only a DNS alias. It requires a hostname rather than an IP address and cannot map ports.
-  Endpoints objects still work because they are mirrored to EndpointSlices, but they are deprecated.
+  kube-proxy uses only the first address of an endpoint, so each host needs its own entry. It silently ignores a port
+  whose name differs from the Service's. An ExternalName Service is only a DNS alias: it requires a hostname and
+  cannot map ports.

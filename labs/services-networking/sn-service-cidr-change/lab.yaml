@@ -122,12 +122,6 @@ checks:
     name: timetable
     fields: [spec.clusterIP]
 explanation: |
-  The API server allocates cluster IPs from the ready ServiceCIDRs, and records each one as an IPAddress. It uses
-  `--service-cluster-ip-range` to create the ServiceCIDR `kubernetes` if that is missing, but never changes its range.
-  After you change only the flag, new Services therefore still get addresses from the old range.
-
-  With two ServiceCIDRs, a new Service can get an address from either. You can request an address, or delete the old
-  ServiceCIDR. A finalizer keeps a deleted ServiceCIDR while its addresses are in use, but it accepts no new allocations.
-
-  A cluster IP is immutable, so `timetable` keeps its old address, as `kubectl get ipaddresses` shows. A complete
-  migration also recreates every Service, reissues the API server's certificate and updates the kubelets' `clusterDNS`.
+  The API server allocates cluster IPs from the ServiceCIDR objects. It uses `--service-cluster-ip-range` only to
+  create the ServiceCIDR `kubernetes` if that is missing. A cluster IP is immutable, so a complete migration also
+  recreates every Service, reissues the API server's certificate and updates the kubelets' `clusterDNS`.

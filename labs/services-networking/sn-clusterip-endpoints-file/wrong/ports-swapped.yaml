@@ -1,0 +1,4 @@
+description: You swapped port and targetPort.
+replace:
+  - from: __PORT__:__TARGET__
+    to: __TARGET__:__PORT__

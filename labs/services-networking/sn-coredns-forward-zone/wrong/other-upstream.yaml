@@ -1,0 +1,4 @@
+description: You also replaced the upstream servers for all other names.
+replace:
+  - from: '\n&/'
+    to: '\n&/; s|/etc/resolv.conf|8.8.8.8|'

@@ -1,0 +1,4 @@
+description: You swapped the two suffixes of the rewrite rule.
+replace:
+  - from: '.svc.__OLD__ .svc.cluster.local'
+    to: '.svc.cluster.local .svc.__OLD__'

@@ -1,0 +1,4 @@
+description: You matched only the exact path, not the paths below it.
+replace:
+  - from: PathPrefix
+    to: Exact

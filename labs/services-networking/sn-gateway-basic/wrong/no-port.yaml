@@ -1,0 +1,4 @@
+description: You omitted the port of a backend Service.
+replace:
+  - from: "name: menu\n      port: 8080"
+    to: 'name: menu'

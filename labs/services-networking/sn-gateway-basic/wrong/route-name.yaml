@@ -1,0 +1,4 @@
+description: The HTTPRoute does not have the name that the task requires.
+replace:
+  - from: "name: bistro\n"
+    to: "name: bistro-route\n"

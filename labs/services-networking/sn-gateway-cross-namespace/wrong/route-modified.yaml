@@ -1,0 +1,3 @@
+description: You removed the hostname from the route, which must not be modified.
+after: |
+  kubectl patch httproute supply -n ward --type=json -p '[{"op": "remove", "path": "/spec/hostnames"}]'

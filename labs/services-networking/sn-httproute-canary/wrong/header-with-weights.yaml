@@ -1,0 +1,4 @@
+description: You added the header match to the weighted rule, so all other requests get a 404 response.
+replace:
+  - from: "    - name: till-v2\n      port: 8080\n  - backendRefs:\n"
+    to: ''

@@ -1,0 +1,7 @@
+description: You scaled a Deployment instead of setting weights.
+before: kubectl scale -n market deployment till-v1 --replicas=9
+replace:
+  - from: "      weight: __REST__\n"
+    to: ''
+  - from: "      weight: __SHARE__\n"
+    to: ''

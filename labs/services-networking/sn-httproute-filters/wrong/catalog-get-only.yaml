@@ -1,0 +1,4 @@
+description: You sent only GET requests to catalog.
+replace:
+  - from: '- path:'
+    to: "- method: GET\n      path:"

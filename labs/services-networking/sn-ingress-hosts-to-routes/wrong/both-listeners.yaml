@@ -1,0 +1,5 @@
+description: The routes also attach to the HTTP listener, where they override the redirect.
+replace:
+  - from: "    sectionName: https\n"
+    to: ''
+    all: true

@@ -1,0 +1,4 @@
+description: You fixed the port, but the Service still has no endpoints.
+replace:
+  - from: "kubectl set selector service coffee -n bar app=coffee\n"
+    to: ''

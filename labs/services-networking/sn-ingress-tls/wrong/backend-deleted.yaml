@@ -1,0 +1,2 @@
+description: You deleted the backend of the Ingress.
+after: kubectl delete service reader -n __NS__

@@ -1,0 +1,6 @@
+description: You created an Opaque Secret instead of a TLS Secret.
+replace:
+  - from: secret tls
+    to: secret generic
+  - from: '--cert=star.crt --key=star.key'
+    to: '--from-file=tls.crt=star.crt --from-file=tls.key=star.key'

@@ -1,0 +1,4 @@
+description: You matched /letters exactly, although the Ingress matches it as a prefix.
+replace:
+  - from: "PathPrefix\n        value: /letters"
+    to: "Exact\n        value: /letters"

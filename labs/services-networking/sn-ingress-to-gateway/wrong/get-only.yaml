@@ -1,0 +1,4 @@
+description: You routed only GET requests for /letters, whereas the Ingress routes all methods.
+replace:
+  - from: 'value: /letters'
+    to: "value: /letters\n      method: GET"

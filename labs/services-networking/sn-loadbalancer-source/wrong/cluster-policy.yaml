@@ -1,0 +1,4 @@
+description: You kept the default traffic policy, which replaces the source IP address.
+replace:
+  - from: "kubectl patch service kiosk-lb -n square -p '{\"spec\":{\"externalTrafficPolicy\":\"Local\"}}'\n"
+    to: ''

@@ -1,0 +1,2 @@
+description: You left a second Service behind, which exposes the Pods on a node port.
+after: kubectl expose deployment __APP__ -n __NS__ --name=trial --type=NodePort --port=80 --target-port=__PAGE__

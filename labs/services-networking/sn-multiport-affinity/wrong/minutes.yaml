@@ -1,0 +1,6 @@
+description: You gave the timeout in minutes instead of seconds, and used a NodePort Service.
+replace:
+  - from: '--session-affinity'
+    to: '--type=NodePort --session-affinity'
+  - from: '$((__MINUTES__ * 60))'
+    to: __MINUTES__

@@ -1,0 +1,6 @@
+description: You swapped the target ports of the two Service ports.
+replace:
+  - from: "targetPort: __FIGURES__\n  session"
+    to: "targetPort: __PAGE__\n  session"
+  - from: "targetPort: __PAGE__\n  - name"
+    to: "targetPort: __FIGURES__\n  - name"

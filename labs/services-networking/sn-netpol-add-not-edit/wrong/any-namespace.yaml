@@ -1,0 +1,4 @@
+description: You allowed egress to Pods with this label in any namespace.
+replace:
+  - from: "namespaceSelector:\n        matchLabels:\n          kubernetes.io/metadata.name: __NS__"
+    to: 'namespaceSelector: {}'

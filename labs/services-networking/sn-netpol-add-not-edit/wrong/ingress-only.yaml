@@ -1,0 +1,2 @@
+description: You allowed ingress to the server, but egress from the client is still denied.
+after: kubectl delete networkpolicy let-__SCANNER__-out -n __AUDIT__

@@ -1,0 +1,4 @@
+description: You kept the ipBlock from the documentation's example.
+replace:
+  - from: '- from:'
+    to: "- from:\n    - ipBlock: {cidr: 172.17.0.0/16}"

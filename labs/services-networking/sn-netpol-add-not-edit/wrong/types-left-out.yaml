@@ -1,0 +1,4 @@
+description: You omitted policyTypes from the egress policy, which then also denies all ingress.
+replace:
+  - from: "  policyTypes:\n  - Egress\n"
+    to: ''

@@ -1,0 +1,3 @@
+description: You corrected the port in one of the other files, although the files must not be edited.
+after: |
+  sed -i 's/port: 80$/port: 8080/' __PORTED__.yaml

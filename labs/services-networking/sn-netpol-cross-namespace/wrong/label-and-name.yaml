@@ -1,0 +1,4 @@
+description: You labeled the namespace but selected it by name, which excludes the team's other namespace.
+replace:
+  - from: 'team: desk'
+    to: 'kubernetes.io/metadata.name: __DESK__'

@@ -1,0 +1,4 @@
+description: You combined the selectors with OR instead of AND.
+replace:
+  - from: '      podSelector:'
+    to: '    - podSelector:'

@@ -1,0 +1,4 @@
+description: You allowed port 53 to every Pod in kube-system.
+replace:
+  - from: "      podSelector:\n        matchLabels:\n          k8s-app: kube-dns\n"
+    to: ''

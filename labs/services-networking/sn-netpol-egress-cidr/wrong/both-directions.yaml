@@ -1,0 +1,4 @@
+description: You also denied all ingress.
+replace:
+  - from: '- Egress'
+    to: "- Ingress\n  - Egress"

@@ -1,0 +1,4 @@
+description: You allowed every port of the DNS Pods.
+replace:
+  - from: "    ports:\n    - protocol: UDP\n      port: 53\n    - protocol: TCP\n      port: 53\n"
+    to: ''

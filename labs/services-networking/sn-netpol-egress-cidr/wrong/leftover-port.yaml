@@ -1,0 +1,4 @@
+description: You kept the port from the documentation's example.
+replace:
+  - from: 'port: 443'
+    to: "port: 443\n    - port: 5978"

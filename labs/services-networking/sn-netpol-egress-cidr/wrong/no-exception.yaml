@@ -1,0 +1,4 @@
+description: You did not exclude the forbidden address.
+replace:
+  - from: "        except:\n        - __NET__.__BAD__/32\n"
+    to: ''

@@ -1,0 +1,2 @@
+description: You corrected the protocol in one of the other drafts, although the drafts must not be edited.
+after: sed -i 's/UDP/TCP/' __UDP__.yaml

@@ -1,0 +1,4 @@
+description: The policy's podSelector selects every Pod in the namespace instead of only the required ones.
+replace:
+  - from: "podSelector:\n    matchLabels:\n      job: shelf"
+    to: 'podSelector: {}'

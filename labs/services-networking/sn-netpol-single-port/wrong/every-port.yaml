@@ -1,0 +1,4 @@
+description: You allowed the client to connect to every port.
+replace:
+  - from: "    ports:\n    - protocol: TCP\n      port: __PORT__\n"
+    to: ''

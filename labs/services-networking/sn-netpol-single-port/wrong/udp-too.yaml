@@ -1,0 +1,4 @@
+description: You also allowed the port over UDP.
+replace:
+  - from: 'ports:'
+    to: "ports:\n    - {protocol: UDP, port: __PORT__}"

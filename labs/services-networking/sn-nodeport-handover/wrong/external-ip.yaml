@@ -1,0 +1,4 @@
+description: You replaced the node port with an external IP, so the older Service is still exposed.
+replace:
+  - from: '"type":"ClusterIP"'
+    to: '"type":"ClusterIP","externalIPs":["172.30.1.2"]'

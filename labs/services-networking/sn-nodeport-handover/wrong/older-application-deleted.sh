@@ -1,6 +1,0 @@
-# You deleted the application that must stay reachable inside the cluster.
-kubectl get services -A | awk '/:__PORT__\// {print $1 "/" $2}' > previous.txt
-kubectl patch service __OLD__ -n __OLDNS__ -p '{"spec":{"type":"ClusterIP"}}'
-kubectl expose deployment seeds -n __NS__ --type=NodePort --port=80 --target-port=8080
-kubectl patch service seeds -n __NS__ -p '{"spec":{"ports":[{"port":80,"nodePort":__PORT__}]}}'
-kubectl delete deployment __OLD__ -n __OLDNS__

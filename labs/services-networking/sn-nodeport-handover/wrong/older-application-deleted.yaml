@@ -1,0 +1,2 @@
+description: You deleted the application that must stay reachable inside the cluster.
+after: kubectl delete deployment __OLD__ -n __OLDNS__

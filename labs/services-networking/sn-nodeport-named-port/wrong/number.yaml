@@ -1,0 +1,4 @@
+description: You referred to the target port by its number instead of its name.
+replace:
+  - from: '--target-port=__NAME__'
+    to: '--target-port=__PORT__'

@@ -1,0 +1,2 @@
+description: You also changed the strategy of the Deployment, which must stay as it was.
+after: kubectl patch deployment __APP__ -n __NS__ -p '{"spec":{"minReadySeconds":5}}'

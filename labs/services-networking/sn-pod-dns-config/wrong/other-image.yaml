@@ -1,0 +1,4 @@
+description: You recreated the Pod with a different image.
+replace:
+  - from: "'s/dnsPolicy"
+    to: "'s/busybox:1.37/busybox:1.36/; s/dnsPolicy"

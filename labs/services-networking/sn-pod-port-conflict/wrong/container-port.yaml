@@ -1,0 +1,4 @@
+description: You changed containerPort, which has no effect on the process.
+replace:
+  - from: env","value":[{"name":"__ENV__","value":"__PORT__"}]
+    to: ports","value":[{"containerPort":__PORT__}]

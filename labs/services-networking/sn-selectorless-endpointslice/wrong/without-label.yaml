@@ -1,0 +1,4 @@
+description: The EndpointSlice lacks the label that links it to the Service.
+replace:
+  - from: "  labels:\n    kubernetes.io/service-name: __NAME__\n"
+    to: ''

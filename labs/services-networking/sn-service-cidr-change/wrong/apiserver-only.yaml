@@ -1,0 +1,4 @@
+description: You did not change the flag of kube-controller-manager.
+replace:
+  - from: ' /etc/kubernetes/manifests/kube-controller-manager.yaml'
+    to: ''
