@@ -84,7 +84,7 @@ checks:
         main: true
         found: 'ownedPods(object, pods).map(p, has(p.spec.nodeName) ? "a Pod on " + p.spec.nodeName : "an unscheduled Pod")'
       - that: >-
-          mounts(object).exists(m, m.container == object.spec.template.spec.containers[0].name &&
+          mounts(object).exists(m, m.container == mainContainer(object, "singer").name &&
           m.volume.claimName == "__CLAIM__" && m.mountPath == "/hymns" && !m.readOnly)
         expect: PVC __CLAIM__ mounted read-write at /hymns
         found: describeMounts(object)
@@ -110,10 +110,7 @@ checks:
     objects:
       - {resource: persistentvolumeclaims, namespace: __SPACE__, name: hymns}
 explanation: |
-  The old PersistentVolume is a directory on one node, and its `nodeAffinity` restricts every Pod that uses it to that
-  node. The anti-affinity rule prevents a second replica from running there. A `ReadWriteOnce` block device would not
-  help either: it is attached to one node, and Pods on other nodes fail with a Multi-Attach error.
+  The old PersistentVolume is a directory on one node, so its `nodeAffinity` restricts every Pod that uses it to that
+  node. A `ReadWriteOnce` block device would not help either: Pods on other nodes would fail with a Multi-Attach error.
 
-  `ReadWriteMany` requires storage that supports it, such as a file server. The access modes of a PVC are immutable, so
-  you need a new PVC. `ReadWriteOnce` limits the number of nodes, not Pods. To limit a volume to a single Pod, use
-  `ReadWriteOncePod`.
+  `ReadWriteOnce` limits the number of nodes, not Pods. To limit a volume to a single Pod, use `ReadWriteOncePod`.

@@ -116,9 +116,5 @@ checks:
     expect: no PersistentVolumes other than shelf-a, shelf-b and shelf-c
 explanation: |
   A PVC binds to a PersistentVolume that has the same storage class and volume mode, offers all requested access modes,
-  and has at least the requested capacity. This PVC requested the class `shelves` instead of `shelf`, and the volume
-  mode `Block` instead of `Filesystem`. The smallest suitable volume is `shelf-c`: `shelf-a` only offers
-  `ReadWriteOnce`, and `shelf-b` is larger.
-
-  These fields are immutable, so you must delete and recreate the PVC. An unscheduled Pod does not block the deletion,
-  and it starts as soon as the new PVC is bound.
+  and has at least the requested capacity. Of several such volumes, the controller picks the smallest. The event reports
+  only the missing class, so compare all four properties.

@@ -1,5 +1,16 @@
-kubectl get pv -o custom-columns=NAME:.metadata.name,SIZE:.spec.capacity.storage,MODES:.spec.accessModes,CLASS:.spec.storageClassName,VOLUME:.spec.volumeMode
-kubectl describe pvc __CLAIM__ -n __SPACE__ | tail -3
+# Find out why the PVC is Pending
+kubectl describe pvc __CLAIM__ -n __SPACE__
+#> ^(?:StorageClass|VolumeMode):
+#> (storageclass.* not found)
+
+# Compare it with the volumes
+# They have the class `shelf`, not `shelves`, and the mode `Filesystem`, not `Block`. The smallest one that offers ReadWriteMany (RWX) is `shelf-c`.
+kubectl get pv -o wide
+#> (CAPACITY|ACCESS MODES|STORAGECLASS|VOLUMEMODE)
+
+# Recreate the PVC
+# The class and the volume mode are immutable. A Pod that is not scheduled yet does not block the deletion.
+#docs PersistentVolumeClaims
 kubectl delete pvc __CLAIM__ -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: v1
@@ -8,9 +19,18 @@ metadata:
   name: __CLAIM__
   namespace: __SPACE__
 spec:
-  accessModes: [ReadWriteMany]
-  storageClassName: shelf
+  accessModes:
+  - ReadWriteMany
+  volumeMode: Filesystem
   resources:
-    requests: {storage: __SIZE__}
+    requests:
+      storage: __SIZE__
+  storageClassName: shelf
 EOF
-kubectl wait pod reader -n __SPACE__ --for=condition=Ready --timeout=2m
+
+# Verify that the PVC is bound to shelf-c, and that the Pod runs
+sleep 20
+kubectl get pvc __CLAIM__ -n __SPACE__
+#> (Bound) +(shelf-c) +(\S+) +(RWX)
+kubectl get pod reader -n __SPACE__
+#> 1/1 +Running

@@ -106,14 +106,15 @@ checks:
         expect: the original provisioner, binding mode and parameters
         main: true
       - that: >-
+          object.?parameters.orValue({}).filter(key, key != "nodePath").map(key, "parameters." + key) +
+          ["allowedTopologies", "mountOptions"].filter(key, key in object) == []
+        expect: no additional settings
+        main: true
+      - that: >-
           ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")
         expect: the class is marked as default
         main: true
         found: '"it is not marked as default"'
 explanation: |
-  `reclaimPolicy` is immutable, so the StorageClass must be deleted and created again. That is safe: volumes and PVCs refer
-  to a class only by name, and stay bound. Start from the class's own YAML to keep its parameters and its default
-  annotation.
-
-  The provisioner copies the class's policy to each new PersistentVolume. Existing volumes keep `Delete` until you patch
-  `spec.persistentVolumeReclaimPolicy`.
+  The provisioner copies the reclaim policy of a StorageClass to each new PersistentVolume, so a change to the class
+  never affects existing volumes. Deleting a class is safe: volumes and PVCs refer to it only by name, and stay bound.

@@ -111,9 +111,5 @@ checks:
     objects:
       - {resource: persistentvolumeclaims, namespace: __SPACE__, name: inbox}
 explanation: |
-  An annotation marks a StorageClass as the default. When a PVC is created without a class, an admission controller sets
-  the default class on it. PVCs that already have a class keep it. If several classes are marked, the newest one is
-  used, so a leftover default can go unnoticed.
-
-  The `provisioner`, `parameters` and `reclaimPolicy` of a StorageClass are immutable, but its annotations are not, so
-  you do not need to delete anything.
+  An admission controller sets the default class on each new PVC that names no class. PVCs that already have a class
+  keep it. If several classes are marked as the default, the newest one is used, so a leftover default can go unnoticed.

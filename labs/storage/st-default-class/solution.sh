@@ -1,4 +1,6 @@
-kubectl get storageclass
+# Create the class as a default
+# The example in the documentation has the annotation. Set it to `"true"`, with the quotes.
+#docs StorageClass objects
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
@@ -9,4 +11,11 @@ metadata:
 provisioner: rancher.io/local-path
 volumeBindingMode: WaitForFirstConsumer
 EOF
+
+# Turn off the annotation on the old default
+# Kubernetes does not do this for you.
 kubectl annotate storageclass slowdisk storageclass.kubernetes.io/is-default-class=false --overwrite
+
+# Verify that only __CLASS__ is marked as the default
+kubectl get storageclass
+#> (PROVISIONER|VOLUMEBINDINGMODE)

@@ -105,7 +105,7 @@ checks:
         found: describeRollout(object)
       - that: >-
           volumes(object).exists(v, v.claimName == "__CLAIM__" &&
-          object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name &&
+          mainContainer(object, "writer").volumeMounts.exists(m, m.name == v.name &&
           m.mountPath.matches("^__MOUNT__/?$")))
         expect: PVC __CLAIM__ mounted at __MOUNT__
         main: true
@@ -134,7 +134,5 @@ checks:
         found: replicas(object).available
 explanation: |
   The `reclaimPolicy` of a StorageClass is copied to each PersistentVolume when it is provisioned, so it must be correct
-  before the PVC is bound. After that, you can only patch the PersistentVolume itself. The default policy is `Delete`.
-
-  With `WaitForFirstConsumer`, the PVC stays `Pending` until a Pod uses it, because the provisioner needs to know on
-  which node to create the volume.
+  before the PVC is bound. After that, you can only change it on the PersistentVolume itself. The default policy is
+  `Delete`.

@@ -1,3 +1,5 @@
+# Create the StorageClass
+#docs StorageClass objects
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
@@ -7,18 +9,41 @@ provisioner: rancher.io/local-path
 reclaimPolicy: Retain
 allowVolumeExpansion: true
 volumeBindingMode: WaitForFirstConsumer
----
+EOF
+
+# Create the PVC
+# With `WaitForFirstConsumer`, it stays `Pending` until a Pod uses it. Do not wait for it to bind.
+#docs PersistentVolumeClaims
+kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: __CLAIM__
   namespace: __SPACE__
 spec:
-  accessModes: [ReadWriteOnce]
-  storageClassName: __CLASS__
+  accessModes:
+  - ReadWriteOnce
   resources:
-    requests: {storage: __SIZE__}
+    requests:
+      storage: __SIZE__
+  storageClassName: __CLASS__
 EOF
-# You can make the same change with kubectl edit deployment diary.
-kubectl patch deployment diary -n __SPACE__ -p '{"spec":{"template":{"spec":{"volumes":[{"name":"pages","emptyDir":null,"persistentVolumeClaim":{"claimName":"__CLAIM__"}}]}}}}'
+
+# Replace the emptyDir volume with the PVC
+# Keep the volume's name, so that the mount at `__MOUNT__` still refers to it.
+kubectl patch deployment diary -n __SPACE__ -p '
+spec:
+  template:
+    spec:
+      volumes:
+      - name: pages
+        emptyDir: null
+        persistentVolumeClaim:
+          claimName: __CLAIM__
+'
+
+# Verify that the Pod runs, and that its volume is retained
 kubectl rollout status deployment diary -n __SPACE__
+#> successfully rolled out
+kubectl get pv
+#> (Retain) +(Bound)

@@ -114,10 +114,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [expansion-disabled-again.sh], reason: The check expands a new PVC and shows the error of the API server.}
 explanation: |
-  A PVC can only be expanded while its StorageClass has `allowVolumeExpansion: true`, and a volume can never shrink. You
-  can change this field at any time, and it also applies to existing PVCs. In contrast, `provisioner`, `parameters` and
-  `reclaimPolicy` are immutable.
-
   After you increase the request, the driver's resizer expands the volume and updates the PersistentVolume and the
-  `status.capacity` of the PVC. Until then, the PVC reports its old capacity. Editing the capacity of the
-  PersistentVolume manually does not resize the storage.
+  `status.capacity` of the PVC. Editing the capacity of the PersistentVolume manually does not resize the storage. A
+  volume can never shrink.

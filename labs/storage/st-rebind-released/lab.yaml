@@ -81,7 +81,7 @@ checks:
         found: replicas(object).available
       - that: >-
           volumes(object).exists(v, v.claimName == "__CLAIM__" &&
-          volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.name == v.name &&
+          volumeMounts(mainContainer(object, "ledger")).exists(m, m.name == v.name &&
           m.mountPath == "/var/ledger"))
         expect: PVC __CLAIM__ mounted at /var/ledger
         main: true
@@ -115,9 +115,5 @@ checks:
       - {resource: persistentvolumes, name: __DISK__, fields: []}
 explanation: |
   `claimRef` identifies the PVC that a PersistentVolume is bound to, including its UID. When that PVC is deleted, a
-  retained volume becomes `Released` and does not bind to another PVC, because it may contain private data. To reuse it,
-  remove `claimRef`, which makes the volume `Available`. To reserve it for a specific PVC instead, set the name and
-  namespace in `claimRef` and remove its `uid` and `resourceVersion`.
-
-  The new PVC needs `storageClassName: ""` to match a volume without a class. Otherwise, it gets the default
-  StorageClass.
+  retained volume becomes `Released` and does not bind to another PVC, even one with the same name, because it may
+  contain private data.

@@ -127,10 +127,6 @@ checks:
     expect: no PVC named annals
     goal: true
 explanation: |
-  A dynamically provisioned PersistentVolume inherits the reclaim policy of its StorageClass. This is usually `Delete`,
-  which deletes the volume together with its PVC. You can patch the policy of an existing volume at any time before
-  that.
-
-  The `kubernetes.io/pvc-protection` finalizer delays the deletion of a PVC until no Pod uses it. The volume then
-  becomes `Released`, and its `claimRef` prevents it from binding again until an administrator removes it.
-  PersistentVolumes are cluster-scoped, so the next PVC can be in any namespace.
+  A dynamically provisioned PersistentVolume inherits the reclaim policy of its StorageClass, which is usually `Delete`.
+  The order therefore matters: once the PVC is deleted, the data is gone. PersistentVolumes are cluster-scoped, so the
+  next PVC can be in any namespace.

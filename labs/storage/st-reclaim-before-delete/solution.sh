@@ -1,9 +1,23 @@
+# Find the volume, its reclaim policy and its class
+kubectl get pv
+#> \b(RECLAIM POLICY|CLAIM|STORAGECLASS)\b
 volume=$(kubectl get pvc annals -n __OLD__ -o jsonpath='{.spec.volumeName}')
-class=$(kubectl get pv "$volume" -o jsonpath='{.spec.storageClassName}')
-kubectl patch pv "$volume" -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+
+# Set the policy to Retain before you delete anything
+#docs Changing the reclaim policy of a PersistentVolume
+kubectl patch pv $volume -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+
+# Delete the Deployment, and then the PVC
+# A PVC stays `Terminating` as long as a Pod uses it.
 kubectl delete deployment chronicle -n __OLD__
 kubectl delete pvc annals -n __OLD__
-kubectl patch pv "$volume" --type=json -p '[{"op": "remove", "path": "/spec/claimRef"}]'
+
+# Make the volume available again
+# It is now `Released`, and its `claimRef` prevents any other PVC from binding to it.
+kubectl patch pv $volume --type=json -p '[{"op": "remove", "path": "/spec/claimRef"}]'
+
+# Create a PVC that names the volume and its class
+#docs Reserving a PersistentVolume
 kubectl apply -f - <<EOF
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -11,10 +25,16 @@ metadata:
   name: archive
   namespace: __NEW__
 spec:
-  accessModes: [ReadWriteOnce]
-  storageClassName: $class
+  storageClassName: local-path
   volumeName: $volume
+  accessModes:
+  - ReadWriteOnce
   resources:
-    requests: {storage: __SIZE__}
+    requests:
+      storage: __SIZE__
 EOF
-kubectl wait pvc archive -n __NEW__ --for=jsonpath='{.status.phase}'=Bound --timeout=1m
+
+# Verify that the same volume is bound to the new PVC
+sleep 15
+kubectl get pv
+#> (Bound) +(__NEW__/archive)

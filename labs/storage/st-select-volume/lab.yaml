@@ -96,11 +96,11 @@ checks:
     conditions:
       - that: object.status.phase == "Running"
         expect: status Running
-      - that: shortImage(object.spec.containers[0].image) == "nginx:1.29"
+      - that: shortImage(mainContainer(object, "nginx").image) == "nginx:1.29"
         expect: the image nginx:1.29
-        found: object.spec.containers[0].image
+        found: mainContainer(object, "nginx").image
       - that: >-
-          volumes(object).exists(v, v.claimName == "__CLAIM__" && object.spec.containers[0].volumeMounts.exists(m,
+          volumes(object).exists(v, v.claimName == "__CLAIM__" && mainContainer(object, "nginx").volumeMounts.exists(m,
           m.name == v.name && m.mountPath.matches("^/treasure/?$")))
         expect: PVC __CLAIM__ mounted at /treasure
         main: true
@@ -113,7 +113,6 @@ checks:
     objects:
       - {resource: persistentvolumes, forbidNew: true}
 explanation: |
-  The `selector` of a PVC matches the labels of PersistentVolumes, and `volumeName` selects a volume by name. Labels on
-  the PVC itself have no effect on binding. If several volumes match equally well, the controller can pick any of them.
-
-  A PVC with a selector is not provisioned dynamically. It stays `Pending` until a matching volume exists.
+  The `selector` of a PVC matches the labels of PersistentVolumes. Labels on the PVC itself have no effect on binding,
+  and without a selector or `volumeName` the controller can pick any volume that fits. A PVC with a selector is not
+  provisioned dynamically.

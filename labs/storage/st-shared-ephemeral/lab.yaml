@@ -160,9 +160,5 @@ checks:
         expect: the original commands from pod.yaml
         found: objects.filter(p, p.metadata.name == "brewer")[0].spec.containers.map(c, c.name + " runs " + commandLine(c).join(" ")).join("; ")
 explanation: |
-  An `emptyDir` volume exists for as long as its Pod does, and all containers that mount the same volume see the same
-  files. With `medium: Memory`, the files count toward the memory usage of the containers, so the volume should have a
-  `sizeLimit`.
-
-  A `projected` volume combines several sources in one directory. Without `items`, every key of a ConfigMap or Secret
-  appears as a file.
+  An `emptyDir` volume exists for as long as its Pod does, and all containers that mount it see the same files. With
+  `medium: Memory`, the files count toward the memory usage of the containers, so the volume should have a `sizeLimit`.

@@ -1,27 +1,48 @@
-cat > add.txt <<'EOF'
-      volumeMounts:
-        - {name: scratch, mountPath: __SCRATCH__}
-EOF
-# Insert the first mount after the command of mash, and append the rest to the file.
-sed -e '/command:.*batch.txt/r add.txt' pod.yaml > complete.yaml
-cat >> complete.yaml <<'EOF'
-      volumeMounts:
-        - {name: scratch, mountPath: __SCRATCH__}
-        - {name: papers, mountPath: /etc/brew}
-  volumes:
-    - name: scratch
-      emptyDir: {medium: Memory, sizeLimit: __LIMIT__}
-    - name: papers
-      projected:
-        sources:
-          - configMap:
-              name: brew
-              items: [{key: recipe.txt, path: recipe.txt}]
-          - secret:
-              name: till
-              items: [{key: pin, path: pin}]
-          - downwardAPI:
-              items: [{path: labels, fieldRef: {fieldPath: metadata.labels}}]
-EOF
-kubectl apply -f complete.yaml
-kubectl wait pod brewer -n __SPACE__ --for=condition=Ready --timeout=1m
+# Add the volumes and the mounts to the manifest
+# Without `items`, every key of the ConfigMap and the Secret would appear as a file.
+#docs emptyDir memory configuration example
+#docs Example configuration with a secret, a downwardAPI, and a configMap
+sed -i -e '/command:.*batch.txt/a\
+      volumeMounts:\
+        - name: scratch\
+          mountPath: __SCRATCH__' -e '$a\
+      volumeMounts:\
+        - name: scratch\
+          mountPath: __SCRATCH__\
+        - name: brew\
+          mountPath: /etc/brew\
+  volumes:\
+    - name: scratch\
+      emptyDir:\
+        sizeLimit: __LIMIT__\
+        medium: Memory\
+    - name: brew\
+      projected:\
+        sources:\
+          - configMap:\
+              name: brew\
+              items:\
+                - key: recipe.txt\
+                  path: recipe.txt\
+          - secret:\
+              name: till\
+              items:\
+                - key: pin\
+                  path: pin\
+          - downwardAPI:\
+              items:\
+                - path: labels\
+                  fieldRef:\
+                    fieldPath: metadata.labels' pod.yaml
+
+# Create the Pod
+kubectl apply -f pod.yaml
+
+# Verify both volumes from the container tap
+# `batch.txt` was written by `mash`, so the directory is shared.
+sleep 10
+kubectl get pod brewer -n __SPACE__
+#> 2/2 +Running
+kubectl exec brewer -n __SPACE__ -c tap -- ls __SCRATCH__
+#> batch.txt
+kubectl exec brewer -n __SPACE__ -c tap -- ls /etc/brew

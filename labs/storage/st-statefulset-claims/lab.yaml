@@ -63,9 +63,9 @@ checks:
       - that: quantity(object.spec.volumeClaimTemplates[0].spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
         expect: a request of __SIZE__
         found: object.spec.?volumeClaimTemplates.orValue([]).map(c, c.spec.resources.requests.storage)
-      - that: object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == "data" && m.mountPath.matches("^__MOUNT__/?$"))
+      - that: mainContainer(object, "beads").volumeMounts.exists(m, m.name == "data" && m.mountPath.matches("^__MOUNT__/?$"))
         expect: volume data mounted at __MOUNT__
-        found: volumeMounts(object.spec.template.spec.containers[0]).map(m, "volume " + m.name + " at " + m.mountPath)
+        found: volumeMounts(mainContainer(object, "beads")).map(m, "volume " + m.name + " at " + m.mountPath)
   - id: one-member
     kind: converge
     title: One replica is ready, and only its PVC remains
@@ -144,19 +144,15 @@ checks:
     resource: statefulsets.apps
     namespace: __SPACE__
     conditions:
-      - that: objects.filter(s, s.metadata.name == "abacus").all(s, s.spec.?serviceName.orValue("") == "abacus" && shortImage(s.spec.template.spec.containers[0].image) == "nginx:1.29")
+      - that: objects.filter(s, s.metadata.name == "abacus").all(s, s.spec.?serviceName.orValue("") == "abacus" && shortImage(mainContainer(s, "beads").image) == "nginx:1.29")
         expect: Service name abacus and image nginx:1.29
-        found: objects.map(s, "Service name " + s.spec.?serviceName.orValue("(none)") + " and image " + s.spec.template.spec.containers[0].image)
+        found: objects.map(s, "Service name " + s.spec.?serviceName.orValue("(none)") + " and image " + mainContainer(s, "beads").image)
       - that: 'objects.filter(s, s.metadata.name == "abacus").all(s, s.spec.template.metadata.labels == {"app": "abacus"})'
         expect: app=abacus as the only Pod label
         found: objects.filter(s, s.metadata.name == "abacus")[0].spec.template.metadata.labels
 exemptions:
   - {proof: findings, scripts: [by-hand.sh], reason: The check scales the StatefulSet and shows the PVCs that remain.}
 explanation: |
-  `volumeClaimTemplates` is immutable, so you must delete and recreate the StatefulSet. With `--cascade=orphan`, its
-  Pods keep running in the meantime. Each PVC is named after the template, the StatefulSet and the ordinal, so
-  `abacus-0` always uses `data-abacus-0`.
-
-  By default, PVCs are never deleted automatically. In `persistentVolumeClaimRetentionPolicy`, `whenScaled: Delete`
-  makes a Pod the owner of its PVC before a scale-down removes it, so the PVC is garbage collected with the Pod.
-  `whenDeleted` separately controls what happens when the StatefulSet is deleted.
+  Each PVC is named after the template, the StatefulSet and the ordinal, so `abacus-0` always uses `data-abacus-0`. By
+  default, these PVCs are never deleted. `whenScaled: Delete` makes a Pod the owner of its PVC before a scale-down
+  removes it, so the PVC is garbage collected with the Pod.

@@ -1,41 +1,37 @@
-kubectl delete statefulset abacus -n __SPACE__
-kubectl apply -f - <<'EOF'
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: abacus
-  namespace: __SPACE__
+# Export the StatefulSet, edit it and recreate it
+# `volumeClaimTemplates` is immutable, so `kubectl edit` would fail. The template replaces the emptyDir volume `data`, and the mount stays. `whenDeleted` is already `Retain`.
+#docs Components
+#docs PersistentVolumeClaim retention
+kubectl get statefulset abacus -n __SPACE__ -o yaml > abacus.yaml
+kubectl patch --local -f abacus.yaml -o yaml --type=merge -p '
 spec:
-  serviceName: abacus
-  replicas: 2
-  selector:
-    matchLabels: {app: abacus}
   persistentVolumeClaimRetentionPolicy:
     whenScaled: Delete
-    whenDeleted: Retain
   template:
-    metadata:
-      labels: {app: abacus}
     spec:
-      terminationGracePeriodSeconds: 2
-      containers:
-        - name: beads
-          image: nginx:1.29
-          volumeMounts:
-            - {name: data, mountPath: __MOUNT__}
+      volumes: null
   volumeClaimTemplates:
-    - metadata:
-        name: data
-      spec:
-        accessModes: [ReadWriteOnce]
-        storageClassName: __CLASS__
-        resources:
-          requests: {storage: __SIZE__}
-EOF
-kubectl rollout status statefulset abacus -n __SPACE__
-kubectl scale statefulset abacus -n __SPACE__ --replicas=3
-kubectl rollout status statefulset abacus -n __SPACE__
+  - metadata:
+      name: data
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      storageClassName: __CLASS__
+      resources:
+        requests:
+          storage: __SIZE__
+' | kubectl replace --force -f -
+
+# Check that each Pod gets its own PVC
+sleep 30
+kubectl get pvc -n __SPACE__
+#> (Bound) +\S+ +(\S+) +(RWO) +(\S+)
+
+# Scale down to 1 replica
 kubectl scale statefulset abacus -n __SPACE__ --replicas=1
-kubectl wait pod abacus-1 abacus-2 -n __SPACE__ --for=delete --timeout=1m
-kubectl wait pvc data-abacus-1 data-abacus-2 -n __SPACE__ --for=delete --timeout=1m
-kubectl get pods,pvc -n __SPACE__
+
+# Verify that only one Pod and its PVC remain
+sleep 15
+kubectl get pods -n __SPACE__
+kubectl get pvc -n __SPACE__
+#> (Bound)

@@ -106,9 +106,6 @@ checks:
     objects:
       - {resource: persistentvolumes, name: __FOREIGN__}
 explanation: |
-  A Released PersistentVolume keeps the namespace, name and UID of its deleted PersistentVolumeClaim (PVC) in `claimRef`.
-  A new PVC with the same name has a different UID, so it is not bound. If you remove only the UID, the volume becomes
-  Available and stays reserved for that name, which the StatefulSet uses again.
-
-  If you remove the whole `claimRef`, each PVC gets the smallest volume that fits, and the replicas swap their data. In
-  that case, create both PVCs with `volumeName` before you create the StatefulSet.
+  A Released PersistentVolume keeps the UID of its deleted PersistentVolumeClaim (PVC) in `claimRef`, so a new PVC with
+  the same name does not bind to it. If you remove the whole `claimRef`, each PVC gets the smallest volume that fits,
+  and the replicas swap their data.

@@ -104,14 +104,14 @@ checks:
         expect: a Pod that is Running and ready
         found: object.status.phase + " and not ready"
       - that: >-
-          mounts(object).exists(m, m.container == object.spec.containers[0].name && m.volume.claimName == "__CLAIM__" &&
+          mounts(object).exists(m, m.container == mainContainer(object, "busybox").name && m.volume.claimName == "__CLAIM__" &&
           m.mountPath == "__MOUNT__" && !m.readOnly)
         expect: PVC __CLAIM__ mounted read-write at __MOUNT__
         main: true
         found: describeMounts(object)
-      - that: shortImage(object.spec.containers[0].image) == "busybox:1.37"
+      - that: shortImage(mainContainer(object, "busybox").image) == "busybox:1.37"
         expect: the image busybox:1.37
-        found: object.spec.containers[0].image
+        found: mainContainer(object, "busybox").image
       # An exit code of 128 or more means that the container was stopped from outside.
       - that: >-
           !containerStatuses(object).exists(c, c.?lastState.?terminated.hasValue() &&
@@ -146,16 +146,12 @@ checks:
         expect: a volume that uses PVC __CLAIM__
         found: volumes(object).filter(v, has(v.persistentVolumeClaim)).map(v, "PVC " + v.persistentVolumeClaim.claimName)
       - that: >-
-          (commandLine(object.spec.containers[0]) +
-          object.spec.containers[0].?lifecycle.?postStart.?exec.?command.orValue([]) +
-          env(object.spec.containers[0]).map(e, e.value)).exists(w, w.contains("__WORD__"))
+          (commandLine(mainContainer(object, "busybox")) +
+          mainContainer(object, "busybox").?lifecycle.?postStart.?exec.?command.orValue([]) +
+          env(mainContainer(object, "busybox")).map(e, e.value)).exists(w, w.contains("__WORD__"))
         expect: a container that writes the word __WORD__ on startup
         main: true
-        found: '"the command [" + commandLine(object.spec.containers[0]).join(" ") + "]"'
+        found: '"the command [" + commandLine(mainContainer(object, "busybox")).join(" ") + "]"'
 explanation: |
-  With static provisioning, `storageClassName` only has to match between the PVC and the PersistentVolume. No
-  StorageClass object is required. A PVC that omits the field gets the default StorageClass and a dynamically
-  provisioned volume, so the Pod runs but writes to the wrong storage.
-
-  A PVC that requests more than the capacity of a volume cannot bind to it. A PVC that requests less binds to the whole
-  volume.
+  With static provisioning, `storageClassName` only has to match between the PVC and the PersistentVolume. A PVC that
+  requests more than the capacity of a volume cannot bind to it, and one that requests less gets the whole volume.

@@ -113,10 +113,10 @@ checks:
         main: true
         found: '"a Pod that sets " + (has(object.spec.nodeSelector) ? "nodeSelector" : has(object.spec.affinity) ? "affinity" : "nodeName")'
       - that: >-
-          object.spec.containers[0].image.matches("^(docker[.]io/)?(library/)?busybox:1[.]37$") &&
-          commandLine(object.spec.containers[0]).join(" ").matches("^(/bin/)?(sh -c )?sleep (1d|24h|86400)$")
+          mainContainer(object, "busybox").image.matches("^(docker[.]io/)?(library/)?busybox:1[.]37$") &&
+          commandLine(mainContainer(object, "busybox")).join(" ").matches("^(/bin/)?(sh -c )?sleep (1d|24h|86400)$")
         expect: the image busybox:1.37 with the command [sleep 1d]
-        found: object.spec.containers[0].image + " with the command [" + commandLine(object.spec.containers[0]).join(" ") + "]"
+        found: mainContainer(object, "busybox").image + " with the command [" + commandLine(mainContainer(object, "busybox")).join(" ") + "]"
       - that: claim != null && claim.status.phase == "Bound" && claim.spec.volumeName == "__VOLUME__"
         expect: PVC __CLAIM__ bound to __VOLUME__
         found: 'claim == null ? "no PVC named __CLAIM__" : claim.status.phase == "Bound" ? "bound to " + claim.spec.volumeName : "status " + claim.status.phase'
@@ -132,9 +132,6 @@ checks:
     objects:
       - {resource: persistentvolumeclaims, namespace: __SPACE__, name: __CLAIM__}
 explanation: |
-  A `local` volume is a disk or directory on one node. It requires `nodeAffinity`, which the scheduler uses to place
-  Pods on that node. A `hostPath` volume without node affinity refers to that path on whichever node runs the Pod, where
-  it is usually empty.
-
-  With `Immediate` binding, the PVC is bound before the Pod is scheduled, so it can get a volume on a node where the Pod
-  cannot run. With `WaitForFirstConsumer`, the scheduler chooses the node and the volume together.
+  With `Immediate` binding, a PVC is bound before its Pod is scheduled, so it can get a volume on a node where the Pod
+  cannot run. With `WaitForFirstConsumer`, the scheduler chooses the node and the volume together. A `hostPath` volume
+  without node affinity would refer to that path on whichever node runs the Pod.

@@ -1,3 +1,6 @@
+# Create the StorageClass
+# The provisioner `kubernetes.io/no-provisioner` means that volumes are created manually.
+#docs Local
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
@@ -5,35 +8,53 @@ metadata:
   name: local-fast
 provisioner: kubernetes.io/no-provisioner
 volumeBindingMode: WaitForFirstConsumer
----
+EOF
+
+# Create the local PersistentVolume
+# Its `nodeAffinity` tells the scheduler which node has the disk.
+#docs local
+kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume
 metadata:
   name: __VOLUME__
 spec:
-  capacity: {storage: 2Gi}
-  accessModes: [ReadWriteOnce]
+  capacity:
+    storage: 2Gi
+  accessModes:
+  - ReadWriteOnce
+  persistentVolumeReclaimPolicy: Retain
   storageClassName: local-fast
-  local: {path: /mnt/fast}
+  local:
+    path: /mnt/fast
   nodeAffinity:
     required:
       nodeSelectorTerms:
-        - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [__NODE__]}]
----
-apiVersion: v1
-kind: Pod
-metadata:
-  name: quarry-db
-  namespace: __SPACE__
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - __NODE__
+EOF
+
+# Generate the Pod, and add the volume
+kubectl run quarry-db -n __SPACE__ --image=busybox:1.37 --dry-run=client -o yaml --command -- sleep 1d > pod.yaml
+kubectl patch --local -f pod.yaml -o yaml -p '
 spec:
   containers:
-    - name: db
-      image: busybox:1.37
-      command: [sleep, 1d]
-      volumeMounts:
-        - {name: data, mountPath: /data}
-  volumes:
+  - name: quarry-db
+    volumeMounts:
     - name: data
-      persistentVolumeClaim: {claimName: __CLAIM__}
-EOF
-kubectl wait pod quarry-db -n __SPACE__ --for=condition=Ready --timeout=1m
+      mountPath: /data
+  volumes:
+  - name: data
+    persistentVolumeClaim:
+      claimName: __CLAIM__
+' | kubectl apply -f -
+
+# Verify that the PVC is bound, and that the Pod runs on __NODE__
+sleep 20
+kubectl get pvc __CLAIM__ -n __SPACE__
+#> (Bound) +(__VOLUME__)
+kubectl get pod quarry-db -n __SPACE__ -o wide
+#> (1/1) +(Running) .* (__NODE__)

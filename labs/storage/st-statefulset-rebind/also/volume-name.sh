@@ -1,4 +1,6 @@
-# Clears the references, and creates the PVCs before the StatefulSet.
+# Alternative: Remove the whole `claimRef` from both volumes, and create the two PVCs with `volumeName` before the
+# StatefulSet, which then uses them. This takes longer, but also works if the old references are lost or the StatefulSet
+# gets a new name.
 kubectl patch pv __FIRST__ --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'
 kubectl patch pv __SECOND__ --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'
 kubectl apply -f - <<'EOF'

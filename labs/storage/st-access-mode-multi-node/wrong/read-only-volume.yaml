@@ -1,0 +1,6 @@
+description: You made the volume read-only in the Pod template.
+replace:
+  - from: "claimName: __CLAIM__"
+    to: |-
+      claimName: __CLAIM__
+                readOnly: true

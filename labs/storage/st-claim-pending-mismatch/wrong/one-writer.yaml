@@ -1,0 +1,4 @@
+description: You requested ReadWriteOnce instead of the required access mode.
+replace:
+  - from: ReadWriteMany
+    to: ReadWriteOnce

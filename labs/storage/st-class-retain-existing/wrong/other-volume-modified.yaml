@@ -1,0 +1,3 @@
+description: You modified the volume of another class.
+after: |
+  kubectl patch pv "$(kubectl get pvc thumbnails -n __NS__ -o jsonpath='{.spec.volumeName}')" -p '{"spec":{"capacity":{"storage":"9Gi"}}}'

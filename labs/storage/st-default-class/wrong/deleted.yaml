@@ -1,0 +1,6 @@
+description: You deleted the previous default StorageClass.
+before: kubectl delete storageclass slowdisk
+replace:
+  - from: |
+      kubectl annotate storageclass slowdisk storageclass.kubernetes.io/is-default-class=false --overwrite
+    to: ""

@@ -1,0 +1,4 @@
+description: You set a label instead of an annotation.
+replace:
+  - from: "annotations:"
+    to: "labels:"

@@ -1,0 +1,5 @@
+description: You left the previous default in place.
+replace:
+  - from: |
+      kubectl annotate storageclass slowdisk storageclass.kubernetes.io/is-default-class=false --overwrite
+    to: ""

@@ -1,0 +1,4 @@
+description: The PVC uses the default StorageClass.
+replace:
+  - from: "  storageClassName: __CLASS__\n"
+    to: ""

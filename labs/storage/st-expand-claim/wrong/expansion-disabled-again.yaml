@@ -1,0 +1,2 @@
+description: You allowed expansion only temporarily.
+after: kubectl patch storageclass __CLASS__ -p '{"allowVolumeExpansion":false}'

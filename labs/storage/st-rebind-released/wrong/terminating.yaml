@@ -1,0 +1,2 @@
+description: You deleted the PersistentVolume, which stays Terminating only as long as it is bound.
+after: kubectl delete pv __DISK__ --wait=false

@@ -1,0 +1,6 @@
+description: You set the label on the PVC instead of using a selector.
+replace:
+  - from: "  selector:\n    matchLabels:\n      tier: __TIER__\n"
+    to: ""
+  - from: "  name: __CLAIM__\n"
+    to: "  name: __CLAIM__\n  labels: {tier: __TIER__}\n"

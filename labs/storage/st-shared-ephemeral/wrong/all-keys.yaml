@@ -1,0 +1,9 @@
+description: You omitted items, so every key is projected.
+replace:
+  - from: |2
+                    items:\
+                      - key: recipe.txt\
+                        path: recipe.txt\
+    to: ""
+  - from: "              items:\\\n                - key: pin\\\n                  path: pin\\\n"
+    to: ""

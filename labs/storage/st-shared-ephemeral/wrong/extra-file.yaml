@@ -1,0 +1,6 @@
+description: You also projected the annotations of the Pod.
+replace:
+  - from: "fieldPath: metadata.labels"
+    to: |-
+      fieldPath: metadata.labels\
+                      - {path: annotations, fieldRef: {fieldPath: metadata.annotations}}

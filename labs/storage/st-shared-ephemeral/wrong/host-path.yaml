@@ -1,0 +1,7 @@
+description: You used a hostPath volume, which outlives the Pod.
+replace:
+  - from: |-
+      emptyDir:\
+              sizeLimit: __LIMIT__\
+              medium: Memory
+    to: "hostPath: {path: /tmp/brewer, type: DirectoryOrCreate}"

@@ -1,0 +1,6 @@
+description: You also mounted the projected volume in mash.
+replace:
+  - from: __SCRATCH__' -e
+    to: |-
+      __SCRATCH__\
+              - {name: brew, mountPath: /etc/brew}' -e

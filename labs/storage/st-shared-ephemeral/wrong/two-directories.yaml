@@ -1,0 +1,13 @@
+description: You used a separate emptyDir volume for each container.
+replace:
+  - from: |
+      scratch\
+                mountPath: __SCRATCH__\
+    to: |
+      scratch-tap\
+                mountPath: __SCRATCH__\
+  - from: "medium: Memory"
+    to: |-
+      medium: Memory\
+          - name: scratch-tap\
+            emptyDir: {medium: Memory, sizeLimit: __LIMIT__}

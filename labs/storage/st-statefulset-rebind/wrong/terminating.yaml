@@ -1,0 +1,2 @@
+description: You deleted a PersistentVolume, which stays Terminating only as long as it is bound.
+after: kubectl delete pv __FIRST__ --wait=false

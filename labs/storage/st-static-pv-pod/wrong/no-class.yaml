@@ -1,0 +1,6 @@
+description: The PVC omits the class, so the default StorageClass provisions a different volume.
+replace:
+  - from: |-
+      __SIZE__
+        storageClassName: manual
+    to: __SIZE__

@@ -1,0 +1,4 @@
+description: You requested more than the capacity of the volume, so the PVC stays Pending.
+replace:
+  - from: __SIZE__
+    to: 2Gi

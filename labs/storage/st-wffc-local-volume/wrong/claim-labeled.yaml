@@ -1,0 +1,2 @@
+description: You labeled the PVC, although it must not be modified.
+after: kubectl label pvc __CLAIM__ -n __SPACE__ disk=fast

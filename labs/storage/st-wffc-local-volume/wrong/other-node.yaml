@@ -1,0 +1,4 @@
+description: You pointed the volume to the control plane node, which has no such disk and is tainted.
+replace:
+  - from: __NODE__
+    to: controlplane
