@@ -6,8 +6,11 @@ competency: Troubleshoot cluster components
 skills: [apiserver, static-pods, crictl]
 pages: [control-plane]
 docs:
-  - {title: Auditing, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/}
   - {title: Debugging Kubernetes nodes with crictl, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/}
+  - title: Auditing
+    url: https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/
+    search: auditing
+    section: Log backend
 difficulty: 2
 minutes: 8
 kubernetes: current
@@ -79,9 +82,6 @@ checks:
     host: controlplane
     path: /etc/kubernetes/compliance/policy.yaml
 explanation: |
-  kube-apiserver runs in a container, so the paths in its flags refer to the container's file system. Its log reports
-  that the policy file does not exist, although the file is on the node: the manifest mounts the log directory, but not
-  the policy. A `hostPath` volume and a volume mount, for the file or its directory, make it visible.
-
-  The kubelet recreates the static Pod when the manifest changes. Removing the audit flags also starts the API server,
-  but disables auditing.
+  kube-apiserver runs in a container, so the paths in its flags refer to the container's file system. Every flag that
+  names a new file or directory also needs a `hostPath` volume and a volume mount. Removing the audit flags would
+  start the API server too, but without auditing.

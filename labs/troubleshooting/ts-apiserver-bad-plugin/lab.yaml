@@ -7,7 +7,10 @@ skills: [apiserver, static-pods]
 pages: [control-plane]
 docs:
   - {title: Debugging Kubernetes nodes with crictl, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/}
-  - {title: Admission Control in Kubernetes, url: https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/}
+  - title: Admission Control in Kubernetes
+    url: https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/
+    search: admission controllers
+    section: NodeRestriction
 difficulty: 2
 minutes: 7
 kubernetes: current
@@ -77,9 +80,5 @@ checks:
 exemptions:
   - {proof: findings, scripts: [flag-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
-  The kubelet restarts a crashing container with an increasing delay. `crictl ps -a` lists the latest container, and
-  its ATTEMPT column counts the restarts. The container runtime stores the logs on the node, so `crictl logs` works
-  without the API server.
-
   kube-apiserver exits if `--enable-admission-plugins` names an unknown plugin. Removing the flag also lets it start,
   but neither `NodeRestriction` nor `DenyServiceExternalIPs` is enabled by default, so neither rule would be enforced.

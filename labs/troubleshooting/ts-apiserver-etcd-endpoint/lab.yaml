@@ -94,10 +94,6 @@ checks:
         expect: 2 available replicas of a new test Deployment
         found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
 explanation: |
-  kube-apiserver loads its etcd certificates first and exits if a file is missing. Only then does it connect to etcd,
-  and it exits again if the connection times out. The two errors therefore appear one after the other, so read the log
-  again after each fix.
-
-  etcd listens on port 2379 for clients and on port 2380 for other members. kubeadm creates a separate CA for etcd,
-  `/etc/kubernetes/pki/etcd/ca.crt`, and uses it to sign the API server's client certificate,
-  `/etc/kubernetes/pki/apiserver-etcd-client.crt`.
+  kube-apiserver loads its etcd certificates before it connects, so a wrong address appears in the log only after the
+  paths are fixed. etcd listens on port 2379 for clients and on port 2380 for other members. It has its own CA, so the
+  cluster's `ca.crt` cannot verify it.

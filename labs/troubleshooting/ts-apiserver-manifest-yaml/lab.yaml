@@ -98,9 +98,7 @@ checks:
           .filter(f, !f.startsWith("--request-timeout") && !(f in v[0] && f in v[1])).map(f, f.split("=")[0]).distinct())[0].join(", ")
 explanation: |
   The kubelet creates static Pods from the files in `/etc/kubernetes/manifests`. If it cannot parse a file, it creates
-  no Pod, so there is no container for `crictl` to list and no log in `/var/log/pods`. The error appears only in the
-  kubelet's journal (`Could not process manifest file`). Here it reports the YAML indentation error first, and then
-  the invalid `kind`.
+  no Pod, and the error appears only in its journal.
 
   Keep backups outside the manifest directory. The kubelet also reads a copy such as `kube-apiserver.yaml.bak`, and
   may run it instead of the file that you edited.

@@ -93,10 +93,6 @@ checks:
           ["livenessProbe", "readinessProbe", "startupProbe"].map(name, name + (name in c ?
           c[name].filter(k, k.endsWith("Seconds") || k == "failureThreshold").map(k, " " + k + "=" + string(c[name][k])).join("") : " removed")))[0]
 explanation: |
-  The liveness probe connects to the wrong port. The kubelet runs it every 10 seconds and kills the container after 8
-  consecutive failures, even though the API server is healthy. The delay before each restart doubles from 10 seconds
-  up to five minutes, so the API server is soon down most of the time.
-
-  The kubelet's journal and the Pod's events show `Liveness probe failed: ... connection refused` with the address
-  that was probed. Removing or relaxing the probe also stops the restarts, but then the kubelet cannot detect an API
-  server that hangs.
+  The kubelet kills a container after its liveness probe fails `failureThreshold` times in a row, even if the process
+  is healthy. The delay before each restart doubles up to five minutes, which is why the outages got longer. Removing
+  or relaxing the probe also stops the restarts, but then the kubelet cannot detect an API server that hangs.

@@ -1,6 +1,25 @@
-ssh controlplane "sudo crictl ps -a --name kube-apiserver"
-ssh controlplane "sudo journalctl -u kubelet --no-pager | grep 'Probe failed.*Liveness' | tail -n 1"
-ssh controlplane "sudo grep -A 7 Probe: /etc/kubernetes/manifests/kube-apiserver.yaml"
+# Check the API server's container
+# kubectl is unreliable, so use `crictl` on the node. ATTEMPT counts the restarts.
+ssh controlplane sudo crictl ps -a --name kube-apiserver
+#> (STATE|NAME|ATTEMPT)\b
+
+# Find out whether the kubelet kills it
+# An invalid flag would make it exit at once. It works for a minute or two, so suspect a probe. The liveness probe cannot connect to port __PORT__.
+ssh controlplane "sudo journalctl -u kubelet | grep Liveness | tail -1"
+#> (probeType="Liveness").*(dial tcp.*refused)
+
+# Compare the ports in the manifest
+# The API server listens on 6443, which the other two probes refer to as `probe-port`.
+ssh controlplane "sudo grep -iE 'probe:|port' /etc/kubernetes/manifests/kube-apiserver.yaml"
+#> .
+
+# Correct the port of the liveness probe
 ssh controlplane "sudo sed -i 's/port: __PORT__/port: probe-port/' /etc/kubernetes/manifests/kube-apiserver.yaml"
-sleep 40
-kubectl get pods -n kube-system -l component=kube-apiserver
+
+# Verify that the container stays running
+# Wait longer than it lasted before. The edit created a new Pod, so ATTEMPT must stay at 0.
+sleep 140
+ssh controlplane sudo crictl ps --name kube-apiserver
+#> (CREATED|STATE|NAME|ATTEMPT)\b
+ssh controlplane kubectl get nodes
+#> controlplane +Ready

@@ -87,10 +87,6 @@ checks:
     name: __NODE__
     fields: [spec.podCIDR]
 explanation: |
-  A node is `NotReady` with `cni plugin not initialized` while the container runtime finds no configuration in
-  `/etc/cni/net.d`. The flannel DaemonSet installs that file on each node where it runs a Pod. Its node selector
-  requires the label `__KEY__=a`, which was removed from `__NODE__`. Either restore the label or remove the node
-  selector.
-
-  Copying the file from another node makes the node `Ready`, but only because of the state that flannel left in
-  `/run/flannel` and in the kernel. That state is lost at the next reboot, and no flannel Pod is there to recreate it.
+  A node is `NotReady` while the container runtime finds no configuration in `/etc/cni/net.d`. The flannel Pod
+  installs that file, and sets up the node's Pod network after each boot. Copying the file from another node therefore
+  helps only until the next reboot.

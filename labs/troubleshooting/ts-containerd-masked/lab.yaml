@@ -89,10 +89,6 @@ checks:
         expect: 2 ready Pods
         found: string(replicas(object).ready) + " ready"
 explanation: |
-  The kubelet connects to the container runtime at startup and exits if the socket does not respond
-  (`validate CRI v1 runtime API for endpoint ...`). systemd restarts it every 10 seconds, so it recovers as soon as
-  containerd is running.
-
-  `systemctl mask` links a unit to `/dev/null`, which prevents it from being started manually or as a dependency.
-  `unmask` only removes that link. You also need `enable` to start the unit at boot, and `--now` to start it
-  immediately.
+  The kubelet exits at startup if the container runtime does not respond, so a failing kubelet is not always the
+  cause. `systemctl mask` links a unit to `/dev/null`. `unmask` only removes that link: it neither starts nor enables
+  the unit.

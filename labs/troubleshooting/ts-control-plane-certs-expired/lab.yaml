@@ -6,8 +6,11 @@ competency: Troubleshoot cluster components
 skills: [certificates, kubeconfig]
 pages: [certificates]
 docs:
-  - {title: Certificate Management with kubeadm, url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/}
   - {title: Troubleshooting kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/}
+  - title: Certificate Management with kubeadm
+    url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
+    search: kubeadm certificates
+    section: Manual certificate renewal
 difficulty: 3
 minutes: 10
 kubernetes: current
@@ -116,10 +119,6 @@ checks:
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
 explanation: |
-  By default, kubeadm issues certificates for one year and CAs for ten. `kubeadm upgrade` renews the certificates;
-  otherwise, use `kubeadm certs renew`. It works without the API server because the CA keys are on the control plane
-  node.
-
-  Renewal only writes files. The scheduler and the controller manager keep using the old credentials until they
-  restart. To restart a static Pod, move its manifest out of the manifest directory and back; `kubectl delete pod`
-  deletes only the mirror Pod. Copies of `admin.conf`, such as `~/.kube/config`, must be replaced too.
+  By default, kubeadm issues certificates for one year and CAs for ten. `kubeadm upgrade` also renews the
+  certificates, so they expire only in a cluster that is not upgraded for a year. `kubectl delete pod` cannot restart
+  a static Pod, because it deletes only the mirror Pod.

@@ -68,10 +68,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [no-fallthrough.sh], reason: Naming the setting would give away the cause.}
 explanation: |
-  CoreDNS exits if its Corefile names an unknown plugin, and logs the line number (`Unknown directive`). Running Pods
-  keep their previous configuration when a reload fails, so such an error can go unnoticed until the Pods are
-  recreated.
-
-  The plugin is named `hosts`. It needs `fallthrough` to pass other names on to the remaining plugins. After repeated
-  crashes, the kubelet waits up to five minutes between restarts; `kubectl rollout restart` creates new Pods that
-  start immediately.
+  CoreDNS exits at startup if its Corefile is invalid. A running Pod keeps its previous configuration when a reload
+  fails, so such an error can go unnoticed until the Pods are recreated. Read the log after every change to the
+  Corefile.

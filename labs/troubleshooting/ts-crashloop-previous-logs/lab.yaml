@@ -8,6 +8,10 @@ pages: [logs, pods]
 docs:
   - {title: Debug Pods, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/}
   - {title: Debug Running Pods, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/}
+  - title: Configure a Pod to Use a ConfigMap
+    url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/
+    search: configmap environment
+    section: Define container environment variables using ConfigMap data
 difficulty: 2
 minutes: 6
 kubernetes: current
@@ -75,11 +79,11 @@ checks:
     conditions:
       # The reference can be direct or go through another variable.
       - that: >-
-          env(object.spec.template.spec.containers[0]).filter(e, e.name == "__ENV__").map(e,
-          env(object.spec.template.spec.containers[0]).exists(f, f.configMap == "timetable" && f.key == "__KEY__" &&
+          env(mainContainer(object, "__APP__")).filter(e, e.name == "__ENV__").map(e,
+          env(mainContainer(object, "__APP__")).exists(f, f.configMap == "timetable" && f.key == "__KEY__" &&
           (e == f || e.value == "$(" + f.name + ")"))) == [true]
         expect: the missing environment variable, set from the matching key of ConfigMap timetable
-        found: 'env(object.spec.template.spec.containers[0]).map(e, e.name + (!has(e.valueFrom) ? " with a literal value" : has(e.valueFrom.configMapKeyRef) ? " from key " + e.valueFrom.configMapKeyRef.key + " of " + e.valueFrom.configMapKeyRef.name : " not from a ConfigMap"))'
+        found: 'env(mainContainer(object, "__APP__")).map(e, e.name + (!has(e.valueFrom) ? " with a literal value" : has(e.valueFrom.configMapKeyRef) ? " from key " + e.valueFrom.configMapKeyRef.key + " of " + e.valueFrom.configMapKeyRef.name : " not from a ConfigMap"))'
   - id: configmap-kept
     kind: unchanged
     title: The ConfigMap timetable is unchanged
@@ -103,9 +107,6 @@ checks:
     objects:
       - {resource: configmaps, namespace: __NS__, name: __APP__-start}
 explanation: |
-  `kubectl logs --previous` shows the output of the last terminated container, which reports that `__ENV__` is not
-  set. While the Pod is waiting in `CrashLoopBackOff`, `kubectl logs` without the flag shows the same output.
-
-  `envFrom` uses the keys as variable names, so it does not help when the application expects a different name.
-  `configMapKeyRef` maps any key to any variable. A literal value also starts the application, but it does not follow
+  `configMapKeyRef` maps any key to any variable. `envFrom` uses the keys as variable names, so it does not help when
+  the application expects a different name. A literal value also starts the application, but new Pods would not get
   later changes to the ConfigMap.

@@ -75,8 +75,5 @@ exemptions:
   - {proof: findings, scripts: [one-stream.sh], reason: The missing lines are the answer.}
 explanation: |
   Each Pod has a sandbox with its own ID (`crictl pods`), and each container in the sandbox has another ID
-  (`crictl ps`). The Pod's status shows the container ID as `containerd://ID`. `crictl inspect` shows a container's
-  runtime, process and mounts.
-
-  The runtime records in `/var/log/pods` whether each line came from stdout or stderr. `crictl logs` writes each line
-  to the same stream, so `>` without `2>&1` loses the stderr lines.
+  (`crictl ps`). Unlike `kubectl logs`, `crictl logs` writes each line to the stream that it came from, so `>` without
+  `2>&1` loses the stderr lines.

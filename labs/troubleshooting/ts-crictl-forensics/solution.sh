@@ -1,4 +1,21 @@
+# Find the Pod and its node
 kubectl get pods -A -l probe=tide -o wide
-ssh __NODE__ "sudo crictl ps"
-ssh __NODE__ 'id=$(sudo crictl ps -q --label io.kubernetes.pod.name=gauge); echo "$id $(sudo crictl inspect $id | grep runtimeType | cut -d \" -f 4)" > /opt/report/container.txt; sudo crictl logs $id > /opt/report/container.log 2>&1'
-ssh __NODE__ cat /opt/report/container.txt /opt/report/container.log
+#> (NAME|NODE) +(?:READY|NOMINATED)
+
+# Find its container on the node
+# Two containers are named `gauge`. The POD column shows which one belongs to the Pod `gauge`.
+ssh __NODE__ sudo crictl ps --name gauge
+#> (NAME|POD) +(?:ATTEMPT|NAMESPACE)
+id=$(ssh __NODE__ sudo crictl ps -q --label io.kubernetes.pod.name=gauge | cut -c1-13)
+ssh __NODE__ "sudo crictl inspect $id | grep runtimeType"
+
+# Write the ID and the runtime type
+ssh __NODE__ "echo $id io.containerd.runc.v2 > /opt/report/container.txt"
+
+# Save the log
+# `crictl logs` keeps the container's two streams separate, so redirect stderr too.
+ssh __NODE__ "sudo crictl logs $id > /opt/report/container.log 2>&1"
+
+# Verify both files
+ssh __NODE__ cat /opt/report/container.txt
+ssh __NODE__ cat /opt/report/container.log

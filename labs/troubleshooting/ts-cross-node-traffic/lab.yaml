@@ -85,10 +85,6 @@ checks:
     objects:
       - {resource: deployments.apps, namespace: tidewatch, name: south}
 explanation: |
-  flannel encapsulates Pod traffic between nodes as VXLAN on UDP port 8472, and an iptables rule on `__MACHINE__`
-  dropped that port. The node stayed `Ready` because the kubelet reaches the API server over TCP, and Pods on the same
-  node could still reach each other. Only packets from Pods on other nodes were lost.
-
-  tcpdump captures incoming packets before iptables filters them. Packets that appear on `eth0` but not on `flannel.1`
-  are therefore dropped on that node. Flushing the chain or rebooting also removes the rule, but unblocks TCP port
-  __CLOSED__ as well.
+  Only traffic between Pods on different nodes uses the VXLAN tunnel. The node stayed `Ready` because the kubelet
+  reaches the API server directly, over TCP. Flushing the chain or rebooting also removes the rule, but unblocks TCP
+  port __CLOSED__ as well.

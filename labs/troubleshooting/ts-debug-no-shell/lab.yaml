@@ -6,8 +6,11 @@ competency: Troubleshoot clusters and nodes
 skills: [inspect-resources, pod-failures]
 pages: [pods]
 docs:
-  - {title: Debug Running Pods, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/}
   - {title: Share Process Namespace between Containers in a Pod, url: https://kubernetes.io/docs/tasks/configure-pod-container/share-process-namespace/}
+  - title: Debug Running Pods
+    url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/
+    search: debug running pods
+    section: Debugging with an ephemeral debug container
 difficulty: 2
 minutes: 6
 kubernetes: current
@@ -80,10 +83,6 @@ checks:
       that: object.status.containerStatuses[0].containerID == old.status.containerStatuses[0].containerID
       expect: the original container app
 explanation: |
-  `kubectl exec` and `kubectl cp` run programs from the container's image, so they fail if the image has none.
-  `kubectl debug` adds an ephemeral container with its own image to the running Pod. With `--target`, it joins the process
-  namespace of that container, where the application is PID 1. `/proc/1/root` then leads to the application's file system,
-  including its volumes.
-
-  `kubectl debug --copy-to` creates a new Pod, which does not have the state of the original. An ephemeral container cannot
-  be changed or removed, but you can add another one.
+  An ephemeral container brings its own tools into a running Pod, and has its own file system. It cannot be changed or
+  removed, but you can add another one. `kubectl debug --copy-to` creates a new Pod instead, which does not have the
+  state of the original.

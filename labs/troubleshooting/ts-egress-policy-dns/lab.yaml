@@ -138,10 +138,6 @@ checks:
     objects:
       - {resource: pods}
 explanation: |
-  The Service responds at its cluster IP but not by name. The default-deny egress policy also blocks port 53, so the
-  DNS lookup times out (`Could not resolve host`).
-
-  The new rule must select the CoreDNS Pods, because NetworkPolicies apply after the Service's IP address is
-  translated to a Pod's. Put `namespaceSelector` and `podSelector` in the same `to` entry so that both must match, and
-  allow both UDP and TCP. A rule without `to` allows port 53 to any destination, which is a common way to exfiltrate
-  data.
+  A default-deny egress policy also blocks DNS. The rule must select the CoreDNS Pods rather than the Service's IP
+  address, because policies apply after that address is translated to a Pod's. A rule without `to` allows port 53 to
+  any destination, which is a common way to exfiltrate data.

@@ -71,8 +71,5 @@ checks:
 exemptions:
   - {proof: findings, scripts: [tail.sh], reason: The missing lines are the answer.}
 explanation: |
-  Without `-c`, `kubectl logs` shows the Pod's first container and prints a notice to stderr. `--all-containers`
-  combines the logs of all containers.
-
-  With a label selector instead of a Pod name, kubectl shows only the last 10 lines of each container unless you add
-  `--tail=-1`. `--tail` and `--since` also omit lines, and `--timestamps` changes them.
+  With a label selector instead of a Pod name, `kubectl logs` shows only the last 10 lines of each container unless
+  you add `--tail=-1`. `--tail` and `--since` also omit lines, and `--timestamps` changes them.

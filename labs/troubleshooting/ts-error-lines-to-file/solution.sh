@@ -1,2 +1,10 @@
-kubectl get pod __POD__ -n __NS__ -o jsonpath='{.spec.containers[*].name}{"\n"}'
-kubectl logs -n __NS__ __POD__ -c __CHECKER__ | grep '__CODE__' > failures.log
+# Count the matching lines in the container's log
+# `-c` selects the container. Without it, kubectl shows the Pod's first container.
+kubectl logs __POD__ -n __NS__ -c __CHECKER__ | grep -c __CODE__
+
+# Write the lines to the file
+kubectl logs __POD__ -n __NS__ -c __CHECKER__ | grep __CODE__ > failures.log
+
+# Verify the number of lines and their content
+wc -l failures.log
+head -3 failures.log

@@ -78,9 +78,5 @@ checks:
         main: true
         found: '"etcd" in host.processes ? "peers need no client certificate" : "etcd is not running"'
 explanation: |
-  kube-apiserver cannot run without etcd, so when both are down, start with etcd. `crictl logs` shows the first file
-  that etcd cannot open. After you fix that path, it shows the second.
-
-  A static Pod sees only the host directories that its manifest mounts. etcd mounts `/etc/kubernetes/pki/etcd` and its
-  data directory, so it cannot read `/etc/kubernetes/pki/ca.crt`. That is also the wrong CA: the API server's etcd
-  client certificate is signed by the etcd CA.
+  A static Pod sees only the host directories that its manifest mounts. Mounting `/etc/kubernetes/pki/ca.crt` would
+  not help, though: etcd has its own CA, which also signed the API server's etcd client certificate.

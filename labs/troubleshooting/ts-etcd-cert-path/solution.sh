@@ -1,9 +1,27 @@
-ssh controlplane "sudo crictl ps -a --name etcd"
-ssh controlplane 'sudo crictl logs $(sudo crictl ps -aq --name etcd | head -n 1) 2>&1 | tail -n 1'
-ssh controlplane "sudo ls /etc/kubernetes/pki/etcd; sudo grep -- -file= /etc/kubernetes/manifests/etcd.yaml"
+# Read the log of etcd
+# The API server cannot run without etcd, so start there. The inner command prints the ID of the newest container.
+ssh controlplane "sudo crictl ps -a --name 'etcd|kube-apiserver'"
+#> (STATE|NAME|ATTEMPT)\b
+ssh controlplane 'sudo crictl logs $(sudo crictl ps -aq --name etcd | head -1) 2>&1 | tail -1'
+#> (open /etc/kubernetes/pki.*directory)
+
+# Compare all paths in the manifest with the files
+# The log reports only the first missing file. The key is named `server.key`, and `--trusted-ca-file` names the cluster CA, which is outside the mounted directory.
+ssh controlplane "sudo grep -e -file= -e mountPath /etc/kubernetes/manifests/etcd.yaml"
+ssh controlplane "sudo ls /etc/kubernetes/pki/etcd"
+
+# Correct both paths
 ssh controlplane "sudo sed -i -e 's,etcd/__KEY__,etcd/server.key,' -e 's,pki/ca.crt,pki/etcd/ca.crt,' /etc/kubernetes/manifests/etcd.yaml"
+
+# Restart the API server
+# After many crashes, the kubelet waits up to five minutes before the next attempt. Moving the manifest out and back skips that delay.
+ssh controlplane sudo mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/
 sleep 20
-# Restart the API server now instead of waiting for the kubelet's backoff delay.
-ssh controlplane "cd /etc/kubernetes/manifests && sudo mv kube-apiserver.yaml /root && sleep 5 && sudo mv /root/kube-apiserver.yaml ."
-sleep 40
-kubectl get pods -n kube-system
+ssh controlplane sudo mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/
+
+# Verify that the control plane runs with the existing data
+# The namespaces are older than the repair.
+sleep 60
+ssh controlplane kubectl get pods -n kube-system -l tier=control-plane
+#> (READY|STATUS)
+ssh controlplane kubectl get namespaces

@@ -76,9 +76,6 @@ checks:
         expect: the node's /var/lib/etcd mounted at etcd's --data-dir
         found: '"etcd" in host.processes ? host.processes.etcd.hostPaths[?"data-dir"].orValue("a directory inside the container") : "etcd is not running"'
 explanation: |
-  The `hostPath` of etcd's data volume pointed to an empty directory, so etcd initialized a new cluster without
-  reporting an error. The permissions of `admin.conf` come from a ClusterRoleBinding that kubeadm created, which was
-  missing too. `super-admin.conf` still works because the `system:masters` group bypasses RBAC.
-
-  The original data is intact in `/var/lib/etcd`. Once the `hostPath` points there again, the nodes and controllers
-  continue from the previous state. Any objects created in the empty cluster are discarded.
+  If its data directory is empty, etcd initializes a new cluster without reporting an error. The API server then
+  recreates only its built-in objects, and not those that kubeadm created. Any objects created in the empty cluster
+  are gone once you switch back.

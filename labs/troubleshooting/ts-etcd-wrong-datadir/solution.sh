@@ -1,6 +1,22 @@
+# Look at the cluster with a user that bypasses RBAC
+# The permissions of `admin.conf` come from a ClusterRoleBinding, whereas `super-admin.conf` needs none. The namespaces are only minutes old, so etcd has started with an empty database.
 kubectl get namespaces 2>&1
-ssh controlplane "sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf get namespaces"
-ssh controlplane "sudo ls -ld /var/lib/etcd*; sudo grep -n /var/lib /etc/kubernetes/manifests/etcd.yaml"
+#> (User "kubernetes-admin" cannot list resource "namespaces")
+ssh controlplane sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf get namespaces
+
+# Find out where etcd stores its data
+# `--data-dir` is a path in the container. The volume's `path` is on the node, and points to another directory.
+ssh controlplane sudo grep /var/lib /etc/kubernetes/manifests/etcd.yaml
+
+# Check that the original data still exists
+ssh controlplane sudo ls -lh /var/lib/etcd/member/snap/db /var/lib/__FOLDER__/member/snap/db
+
+# Point the volume to the original directory
 ssh controlplane "sudo sed -i 's,path: /var/lib/__FOLDER__,path: /var/lib/etcd,' /etc/kubernetes/manifests/etcd.yaml"
+
+# Verify that the nodes and the Deployment are back
 sleep 60
-kubectl get pods -n atlas
+ssh controlplane kubectl get nodes
+#> (STATUS|AGE)
+ssh controlplane kubectl get deployment globe -n atlas
+#> 2/2

@@ -106,10 +106,6 @@ checks:
         expect: kube-controller-manager authenticating as system:kube-controller-manager
         found: '!("kube-controller-manager" in host.processes) ? "kube-controller-manager is not running" : user.stdout == "" ? "its kubeconfig does not authenticate with the API server" : "it authenticates as " + user.stdout'
 explanation: |
-  The API server only stores the desired state; the controllers in kube-controller-manager act on it. While that
-  component is down, `kubectl scale` succeeds but no Pods are created, and terminating namespaces are never emptied.
-  Its log shows that the file named by `--kubeconfig` does not exist.
-
-  The container sees only the files that its manifest mounts, so copying the kubeconfig to the misspelled path on the
-  node does not help. Using `admin.conf` would give the component cluster-admin permissions. Removing the namespace's
-  finalizer would leave its objects behind in etcd.
+  The API server only stores the desired state, so `kubectl scale` succeeds even while no controller acts on it.
+  Copying the kubeconfig to the misspelled path does not help, because the container sees only the files that its
+  manifest mounts. Removing the namespace's finalizer would leave its objects behind in etcd.

@@ -99,9 +99,6 @@ checks:
     allowRecreate: true
     fields: [spec.selector, spec.template]
 explanation: |
-  The kubelet writes the cluster IP of the Service `kube-dns` (its `clusterDNS` setting) to each Pod's
-  `/etc/resolv.conf`. The Service's selector matched no Pods, so it had no endpoints and no query reached CoreDNS.
-
-  Fix the selector and keep the cluster IP, because every kubelet and running Pod depends on that address. Relabeling
-  the CoreDNS Pods does not last: a Pod that no longer matches its ReplicaSet is replaced by one with the labels from
-  the template.
+  The kubelet writes the cluster IP of the Service `kube-dns` to each Pod's `/etc/resolv.conf`, so that address must
+  not change. Relabeling the CoreDNS Pods does not last: a Pod that no longer matches its ReplicaSet is replaced by
+  one with the labels from the template.

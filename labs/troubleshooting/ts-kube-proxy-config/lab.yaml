@@ -71,9 +71,6 @@ checks:
     namespace: ferry
     name: __APP__
 explanation: |
-  kube-proxy programs the rules that forward a Service's traffic to its Pods. It exits if `mode` has an unknown value,
-  but its existing rules stay in place. Existing Services therefore keep working until their endpoints change, while
-  new Services are unreachable. Pod-to-Pod traffic is handled by the CNI plugin and is not affected.
-
-  kube-proxy reads its configuration from the ConfigMap `kube-proxy` at startup. A Pod in `CrashLoopBackOff` picks up
-  the fix at its next restart, up to five minutes later; `kubectl rollout restart` is faster.
+  When kube-proxy exits, its rules stay in place. Existing Services therefore keep working until their endpoints
+  change, while new Services are unreachable. Traffic to Pod IP addresses is handled by the CNI plugin and is not
+  affected.

@@ -7,7 +7,10 @@ skills: [certificates, kubelet]
 pages: [certificates, nodes]
 docs:
   - {title: Troubleshooting Clusters, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/}
-  - {title: Troubleshooting kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/}
+  - title: Troubleshooting kubeadm
+    url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/
+    search: troubleshooting kubeadm
+    section: Kubelet client certificate rotation fails
 difficulty: 3
 minutes: 10
 kubernetes: current
@@ -73,10 +76,6 @@ checks:
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
 explanation: |
-  A kubelet requests a new client certificate before the current one expires, and uses the current one to authenticate
-  that request. If the certificate expires while the node is off, the kubelet falls back to `bootstrap-kubelet.conf`.
-  kubeadm deletes that file after the node joins, so the kubelet exits.
-
-  `kubeadm kubeconfig user` signs a new certificate on the control plane node, where the CA key is stored. The kubelet
-  then resumes rotating its certificate in `/var/lib/kubelet/pki`. `kubeadm reset` followed by `kubeadm join` also
-  works. `kubeadm certs renew` covers only control plane certificates.
+  A kubelet uses its current client certificate to request the next one. If the certificate expires while the node is
+  off, the kubelet falls back to `bootstrap-kubelet.conf`, which kubeadm deleted after the node joined.
+  `kubeadm certs renew` does not help, because it covers only control plane certificates.

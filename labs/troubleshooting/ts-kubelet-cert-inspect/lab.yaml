@@ -91,9 +91,6 @@ checks:
         expect: one server-usage= line with the server certificate's extended key usage
         found: value.filter(l, l.lowerAscii().startsWith("server-usage"))
 explanation: |
-  The kubelet is both a client and a server. It obtains its client certificate, `kubelet-client-current.pem`, through a
-  CertificateSigningRequest, so the issuer is the cluster's CA.
-
-  Unless `serverTLSBootstrap` is enabled, the kubelet generates its server certificate, `kubelet.crt`, and signs it with
-  a CA of its own that is named after the node. No other component trusts this CA, which is why metrics-server often runs
-  with `--kubelet-insecure-tls`. `/etc/kubernetes/pki/ca.crt` is the cluster's CA certificate, not one of the kubelet's.
+  The kubelet obtains its client certificate through a CertificateSigningRequest, so the issuer is the cluster CA.
+  Unless `serverTLSBootstrap` is enabled, it signs its server certificate with a CA of its own. No other component
+  trusts that CA, which is why metrics-server often runs with `--kubelet-insecure-tls`.

@@ -1,9 +1,21 @@
-show() { ssh __NODE__ "sudo openssl x509 -noout -in $1 $2"; }
-client=/var/lib/kubelet/pki/kubelet-client-current.pem
-server=/var/lib/kubelet/pki/kubelet.crt
-{
-  echo "client-issuer=$(show $client -issuer | sed 's/.*CN *= *//')"
-  echo "client-usage=$(show $client '-ext extendedKeyUsage' | tail -1 | xargs)"
-  echo "server-issuer=$(show $server -issuer | sed 's/.*CN *= *//')"
-  echo "server-usage=$(show $server '-ext extendedKeyUsage' | tail -1 | xargs)"
-} > kubelet-certs.txt
+# Find the kubelet's certificates
+# Its kubeconfig names the client certificate. The server certificate is `kubelet.crt` in the same directory.
+ssh __NODE__ sudo grep client-certificate /etc/kubernetes/kubelet.conf
+ssh __NODE__ sudo ls /var/lib/kubelet/pki
+
+# Read the issuer and the usage of both certificates
+# If you forget these options, `-text` prints all fields.
+ssh __NODE__ sudo openssl x509 -noout -issuer -ext extendedKeyUsage -in /var/lib/kubelet/pki/kubelet-client-current.pem
+ssh __NODE__ sudo openssl x509 -noout -issuer -ext extendedKeyUsage -in /var/lib/kubelet/pki/kubelet.crt
+
+# Write the four values
+issuer=$(ssh __NODE__ sudo openssl x509 -noout -issuer -in /var/lib/kubelet/pki/kubelet.crt | sed 's/.*CN *= *//')
+cat > kubelet-certs.txt <<EOF
+client-issuer=kubernetes
+client-usage=TLS Web Client Authentication
+server-issuer=$issuer
+server-usage=TLS Web Server Authentication
+EOF
+
+# Verify the file
+cat kubelet-certs.txt

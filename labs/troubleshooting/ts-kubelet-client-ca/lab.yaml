@@ -27,7 +27,7 @@ task: |
   1. Investigate and fix `__NODE__` so that it is `Ready`.
   2. Ensure that `kubectl logs` and `kubectl exec` work for Pods on this node, such as `lamp` in namespace `pier`.
 
-  Do not enable anonymous authentication on the kubelet.
+  Do not enable anonymous authentication on the kubelet, and do not copy certificate files.
 hints:
   - Run `sudo journalctl -u kubelet` on the node. The last line before each exit names a file.
   - Does that file exist? Check with `ls /etc/kubernetes/pki`.
@@ -76,11 +76,19 @@ checks:
     why: Anyone with access to the kubelet API can run commands in the node's Pods and read their Secrets.
     weight: 10
     host: __NODE__
+    run:
+      file: readlink -f /etc/kubernetes/pki/__TYPO__
     conditions:
       - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") in host.files && host.files[host.files["/var/lib/kubelet/config.yaml"].yaml.authentication.x509.clientCAFile].certificates.exists(c, c.isCA && c.subject.CN == "kubernetes")'
         expect: the kubelet verifies client certificates with the cluster CA
         main: true
         found: '[host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?authentication.?x509.?clientCAFile.orValue("")].map(f, f == "" ? "no client CA file is configured" : f + (f in host.files ? " does not contain the cluster CA" : " does not exist"))'
+      - that: >-
+          host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") != "/etc/kubernetes/pki/__TYPO__" ||
+          !("/etc/kubernetes/pki/__TYPO__" in host.files) || file.stdout.trim() == "/etc/kubernetes/pki/ca.crt"
+        expect: the CA file that kubeadm maintains
+        found: '"a copy at /etc/kubernetes/pki/__TYPO__"'
+        why: A copy is not updated when the CA is rotated, and the kubelet then rejects the API server.
   - id: anonymous
     kind: host
     title: Anonymous authentication is disabled
@@ -95,9 +103,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [anonymous-flag.sh, section-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
-  The kubelet loads `authentication.x509.clientCAFile` at startup and exits if the file does not exist. systemd
-  restarts it every 10 seconds, so `systemctl status` may briefly show `active`. The journal names the missing file.
-
-  For `logs`, `exec` and `port-forward`, the API server connects to the kubelet with a client certificate signed by
-  the cluster CA. If you remove the `x509` section, the node becomes `Ready`, but those commands fail with
+  For `logs`, `exec` and `port-forward`, the API server connects to the kubelet, which verifies its certificate
+  against `clientCAFile`. If you remove the `x509` section, the node becomes `Ready`, but those commands fail with
   `Unauthorized`. Enabling anonymous authentication would undo the hardening.

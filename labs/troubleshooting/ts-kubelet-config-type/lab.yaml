@@ -91,9 +91,5 @@ checks:
 exemptions:
   - {proof: findings, scripts: [other-setting.sh], reason: The finding names the changed section rather than its line.}
 explanation: |
-  `maxPods` is an integer, but `"__PODS__"` is a string, so the kubelet exits with
-  `cannot unmarshal string into Go struct field KubeletConfiguration.maxPods of type int32`. An unknown field such as
-  `podsPerNode` is only logged and has no effect. If you just delete the `maxPods` line, the node becomes `Ready` with
-  the default capacity of 110 Pods.
-
-  `kubectl describe node` shows the capacity that the kubelet reports to the scheduler.
+  A value of the wrong type makes the kubelet exit, whereas an unknown field is only logged and has no effect. If you
+  just delete the `maxPods` line, the node becomes `Ready` with the default capacity of 110 Pods.

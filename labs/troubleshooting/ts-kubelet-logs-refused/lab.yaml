@@ -117,8 +117,4 @@ checks:
     fields: [metadata.uid]
 explanation: |
   A node is `Ready` as long as its kubelet can connect to the API server. `kubectl logs` and `kubectl exec` need the
-  opposite direction: the API server connects to port 10250 of the node. With `address: 127.0.0.1`, the kubelet listens
-  only on loopback, so that connection is refused.
-
-  Remove the field, or set it to `0.0.0.0` or the node's IP address, and restart the kubelet. The port is protected by
-  authentication and authorization, which must stay enabled. `crictl logs` on the node works in either case.
+  opposite direction. The kubelet's port is protected by authentication and authorization, which must stay enabled.

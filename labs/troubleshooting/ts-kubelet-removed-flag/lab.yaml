@@ -102,9 +102,6 @@ checks:
         main: true
         found: 'has(host.processes.kubelet) ? ["node-ip", "max-pods"].map(f, "--" + f + "=" + host.processes.kubelet.flags[?f].orValue("(not set)")).join(" ") : "the kubelet is not running"'
 explanation: |
-  The kubelet exits if it is given an unknown flag, and its journal names the flag. `--pod-infra-container-image` has
-  been removed because the container runtime now configures the pause image.
-
-  kubeadm stores node-specific flags in `/var/lib/kubelet/kubeadm-flags.env`. The drop-in `10-kubeadm.conf` loads it
-  as an `EnvironmentFile` at every start, so you do not need `systemctl daemon-reload`. Emptying the file also lets
-  the kubelet start, but discards `--node-ip` and `--max-pods`.
+  `--pod-infra-container-image` has been removed because the container runtime now configures the pause image. kubeadm
+  stores node-specific flags in `kubeadm-flags.env`, and upgrading only the kubelet does not update that file.
+  Emptying it also lets the kubelet start, but discards `--node-ip` and `--max-pods`.

@@ -87,9 +87,6 @@ checks:
     name: __NODE__
     fields: [metadata.labels, spec.podCIDR]
 explanation: |
-  When a kubelet stops reporting, the node's conditions become `Unknown` (`Kubelet stopped posting node status.`) in
-  less than a minute. The node is tainted with `node.kubernetes.io/unreachable`, and its Pods are evicted five minutes
-  later. The control plane has no further information, so continue the investigation on the node.
-
-  `systemctl start` starts a service now, `systemctl enable` starts it at boot, and `enable --now` does both. If you
-  delete a Node, the kubelet registers a new object without your custom labels, annotations and taints.
+  When a kubelet stops reporting, the node is tainted with `node.kubernetes.io/unreachable`, and its Pods are evicted
+  five minutes later. The taint is only a symptom, and disappears when the node recovers. If you delete the Node, the
+  kubelet registers a new object without your custom labels, annotations and taints.

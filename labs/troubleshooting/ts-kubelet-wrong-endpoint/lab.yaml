@@ -66,10 +66,6 @@ checks:
     host: controlplane
     path: /etc/kubernetes/manifests/kube-apiserver.yaml
 explanation: |
-  `systemctl status` shows only that the process is running. The journal shows that the kubelet connects to the wrong
-  port (`dial tcp ...: connect: connection refused`) and keeps retrying. Because no status updates arrive, the control
-  plane sets the node's conditions to `Unknown`.
-
-  The API server's address is in the kubelet's kubeconfig, `/etc/kubernetes/kubelet.conf`. Replacing that file with
-  `admin.conf` also makes the node `Ready`, but it gives the kubelet cluster-admin permissions and bypasses the Node
-  authorizer and NodeRestriction.
+  `active (running)` shows only that the process exists: a kubelet that cannot reach the API server keeps retrying.
+  Replacing its kubeconfig with `admin.conf` also makes the node `Ready`, but gives the kubelet cluster-admin
+  permissions and bypasses the Node authorizer and NodeRestriction.

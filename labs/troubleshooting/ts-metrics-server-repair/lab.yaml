@@ -73,12 +73,12 @@ checks:
     namespace: kube-system
     name: metrics-server
     conditions:
-      - that: object.spec.template.spec.containers[0].readinessProbe.httpGet.path == "/readyz"
+      - that: mainContainer(object, "metrics-server").readinessProbe.httpGet.path == "/readyz"
         expect: an HTTP readiness probe for /readyz
-        found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? "a readiness probe for " + object.spec.template.spec.containers[0].readinessProbe.?httpGet.?path.orValue("a port or command") : "no readiness probe"'
+        found: 'mainContainer(object, "metrics-server").?readinessProbe.hasValue() ? "a readiness probe for " + mainContainer(object, "metrics-server").readinessProbe.?httpGet.?path.orValue("a port or command") : "no readiness probe"'
         main: true
       - that: >-
-          [object.spec.template.spec.containers[0].readinessProbe].all(p, string(p.httpGet.port) in ["https", "10250"] &&
+          [mainContainer(object, "metrics-server").readinessProbe].all(p, string(p.httpGet.port) in ["https", "10250"] &&
           p.httpGet.scheme == "HTTPS" && [p.?initialDelaySeconds.orValue(0), p.periodSeconds, p.timeoutSeconds, p.failureThreshold] == [20, 10, 1, 3])
         expect: the original port, scheme and timing of the readiness probe
         found: '"the probe was modified"'
@@ -98,10 +98,6 @@ checks:
         expect: the nodes sorted by memory usage, highest first
         found: 'value.filter(l, l.contains("Mi")).map(l, l.find("^[a-z0-9]+") + " " + l.find("[0-9]+Mi"))'
 explanation: |
-  metrics-server scrapes each kubelet over TLS. It cannot verify self-signed serving certificates, so it needs
-  `--kubelet-insecure-tls` in this cluster. Until it has collected metrics, its readiness probe fails. Removing the
-  probe makes the Pod ready, but `kubectl top` still fails.
-
-  The API server reaches metrics-server through its Service. A named `targetPort` must match the name of a container
-  port; otherwise, the Service has no usable endpoints (`MissingEndpoints`). `kubectl top nodes --sort-by=memory`
-  lists the node with the highest usage first.
+  `kubectl top` depends on two connections: the API server reaches metrics-server through its Service, and
+  metrics-server scrapes each kubelet. The readiness probe fails until metrics have been collected. Removing it makes
+  the Pod ready, but `kubectl top` still fails.

@@ -116,11 +116,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [encoded-twice.sh], reason: Naming the setting would give away the cause.}
 explanation: |
-  Containers of both `maps` and `signals` exit with code 137, which means SIGKILL. Only `__KILLED__` has the reason
-  `OOMKilled`. The container of `signals` is killed because it fails its liveness probe and ignores SIGTERM.
-
-  `Init:CrashLoopBackOff` does not say which init container fails. `kubectl describe pod` shows that the first one
-  completed and the second one exits with code __CODE__.
-
-  `dispatch` reads the key `radio-token`, but the Secret has `radio_token`. Values under `data` are already encoded in
-  base64, so copy the value as it is. The kubelet retries by itself.
+  Exit code 137 means only that a process received SIGKILL, so read the reason too. The container of `signals` is
+  killed because it fails its liveness probe and ignores SIGTERM. Init containers run in order, and
+  `Init:CrashLoopBackOff` does not say which one fails.

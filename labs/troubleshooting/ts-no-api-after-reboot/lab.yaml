@@ -45,10 +45,16 @@ checks:
     weight: 35
     host: controlplane
     within: 90
+    run:
+      binary: readlink -f __BINARY__
     conditions:
       - that: '["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"].all(name, name in host.processes)'
         expect: all control plane components running
         found: '"not running: " + ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"].filter(name, !(name in host.processes)).join(", ")'
+      - that: '!("kubelet" in host.processes) || host.processes.kubelet.argv[0] != "__BINARY__" || binary.stdout.trim() == "/usr/bin/kubelet"'
+        expect: the kubelet of the installed package
+        found: '"a copy at __BINARY__"'
+        why: A package upgrade does not replace a copy, so the node would keep running the old kubelet.
   - id: ready
     kind: converge
     title: The node is Ready
@@ -82,10 +88,5 @@ checks:
 exemptions:
   - {proof: findings, scripts: [drop-in-emptied.sh, no-reload.sh], reason: Naming the setting would give away the cause.}
 explanation: |
-  Containers keep running while the kubelet is down, so a broken unit can go unnoticed until a reboot. After that, nothing
-  starts the static Pods, and there is no API server to query. Use `systemctl`, `journalctl` and `crictl` on the node.
-
-  `status=203/EXEC` means that systemd could not execute the program, so the kubelet has logged nothing itself. The
-  drop-in `10-kubeadm.conf` replaces the unit's `ExecStart`, and a drop-in in `/etc` hides one of the same name in
-  `/usr/lib`. `systemctl cat kubelet` shows the files in effect. systemd uses an edited file only after
-  `systemctl daemon-reload` or a reboot.
+  Containers keep running while the kubelet is down, so a broken unit can go unnoticed until a reboot. A drop-in in
+  `/etc/systemd` hides one of the same name in `/usr/lib/systemd`. Always edit the file that `systemctl cat` shows.

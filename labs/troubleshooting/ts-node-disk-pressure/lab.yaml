@@ -109,10 +109,5 @@ checks:
     path: /var/log/batch/summary.log
 explanation: |
   The kubelet reports `DiskPressure` when less than 10% of the node's filesystem, or 15% of the image filesystem, is
-  free. The node is tainted with `node.kubernetes.io/disk-pressure:NoSchedule`, and the kubelet evicts Pods to reclaim
-  space. That did not help here, because the space was used by a file that belongs to no Pod.
-
-  The condition remains for five minutes after space is freed (`evictionPressureTransitionPeriod`). A manually removed
-  taint returns as long as the condition is true, and lower thresholds only hide the problem. Evicted Pods stay in the
-  `Failed` phase until you delete them, although `kubectl get pods` may show them as `Completed` or `Error`, depending
-  on how their containers exited.
+  free. Evicting Pods did not help here, because the file belongs to no Pod. A manually removed taint returns as long
+  as the condition is true, and lower thresholds only hide the problem.

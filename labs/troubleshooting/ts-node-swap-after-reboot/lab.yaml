@@ -109,8 +109,5 @@ checks:
         main: true
         found: '"an entry was added, changed or removed"'
 explanation: |
-  By default (`failSwapOn: true`), the kubelet exits if swap is enabled on the node. systemd restarts it every 10
-  seconds, so its status is `activating (auto-restart)`, and the reason is in the journal.
-
-  `swapoff -a` disables swap only until the next boot. To make the change permanent, remove or comment out the `swap`
-  entry in `/etc/fstab`, and leave the other entries in place.
+  By default (`failSwapOn: true`), the kubelet exits if swap is enabled on the node. If a failure appears after a
+  reboot, look for a setting that was changed at runtime but never saved.

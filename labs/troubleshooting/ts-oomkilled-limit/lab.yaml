@@ -62,18 +62,18 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: object.spec.template.spec.containers[0].?resources.?limits.?memory.hasValue()
+      - that: mainContainer(object, "__APP__").?resources.?limits.?memory.hasValue()
         expect: a memory limit on the container
         main: true
         found: '"no memory limit"'
-      - that: quantity(object.spec.template.spec.containers[0].resources.limits.memory).compareTo(quantity("__NEEDS__Mi")) > 0
+      - that: quantity(mainContainer(object, "__APP__").resources.limits.memory).compareTo(quantity("__NEEDS__Mi")) > 0
         expect: a memory limit above __NEEDS__Mi
         main: true
-        found: describeResources(object.spec.template.spec.containers[0])
-      - that: quantity(object.spec.template.spec.containers[0].resources.limits.memory).compareTo(quantity("256Mi")) <= 0
+        found: describeResources(mainContainer(object, "__APP__"))
+      - that: quantity(mainContainer(object, "__APP__").resources.limits.memory).compareTo(quantity("256Mi")) <= 0
         expect: a memory limit within the maximum of the LimitRange
         main: true
-        found: describeResources(object.spec.template.spec.containers[0])
+        found: describeResources(mainContainer(object, "__APP__"))
   - id: program-kept
     kind: unchanged
     title: The image, command and arguments are unchanged
@@ -101,10 +101,6 @@ checks:
     objects:
       - {resource: limitranges, namespace: __NS__, name: container-sizes}
 explanation: |
-  `Last State: Terminated, Reason: OOMKilled, Exit Code: 137` means that the kernel killed the process because the
-  container exceeded its memory limit of 128Mi. Raising the request does not help, because requests only affect
-  scheduling.
-
-  If you remove the limit, the LimitRange applies its default, which is also 128Mi. If you set a limit above the
-  maximum of 256Mi, the Deployment is accepted but its Pods are rejected. That error appears in the ReplicaSet's
-  events.
+  The kernel enforces the limit, so raising only the request does not help. If you remove the limit, the LimitRange
+  applies its default, which is also 128Mi. If you exceed the maximum, the Deployment is accepted but its Pods are
+  rejected, as the ReplicaSet's events show.

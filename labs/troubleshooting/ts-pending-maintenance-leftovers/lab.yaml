@@ -91,9 +91,5 @@ checks:
     objects:
       - {resource: nodes, name: controlplane}
 explanation: |
-  The `FailedScheduling` event counts the rejected nodes by reason, but names neither the nodes nor their taints.
-  `kubectl describe nodes` shows that `node01` is cordoned and `node02` has the taint `__KEY__=disks:NoSchedule`. The
-  control plane node has its usual taint, which should stay.
-
-  `kubectl uncordon` clears `spec.unschedulable`, and `kubectl taint node NODE KEY-` removes the taints with that key.
-  You do not need to recreate the Pending Pods, because the scheduler retries them when a node changes.
+  Cordoning and `NoSchedule` taints affect only new Pods, so leftovers can go unnoticed until a workload is scaled or
+  updated. You do not need to recreate the Pending Pods, because the scheduler retries them when a node changes.

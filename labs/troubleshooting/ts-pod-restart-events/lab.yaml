@@ -101,10 +101,6 @@ checks:
         expect: no Events of other Pods
         found: '"events of a Pod on __FIRST__"'
 explanation: |
-  Deleting a Pod involves three components. The kubelet stops the container (`Killing`), the DaemonSet controller creates
-  a new Pod (`SuccessfulCreate`), and the scheduler binds it (`Scheduled`). The kubelet then reports `Pulled`, `Created`
-  and `Started`.
-
-  A container that is stopped through the runtime causes only those last three Events. The Pod still exists, so the
-  kubelet starts a new container in it and increments its restart count. There is no `Killing` Event, because the kubelet
-  did not stop the container.
+  Replacing a Pod involves three components: the kubelet (`Killing`), the DaemonSet controller (`SuccessfulCreate`)
+  and the scheduler (`Scheduled`). A container that is stopped through the runtime involves only the kubelet, which
+  starts a new container in the same Pod. There is no `Killing` Event, because the kubelet did not stop it.

@@ -62,17 +62,17 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.hasValue()
+      - that: mainContainer(object, "server").?readinessProbe.?httpGet.hasValue()
         expect: an HTTP readiness probe
-        found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? "a readiness probe without httpGet" : "no readiness probe"'
-      - that: object.spec.template.spec.containers[0].readinessProbe.httpGet.path == "__PATH__"
+        found: 'mainContainer(object, "server").?readinessProbe.hasValue() ? "a readiness probe without httpGet" : "no readiness probe"'
+      - that: mainContainer(object, "server").readinessProbe.httpGet.path == "__PATH__"
         expect: a probe for the health endpoint that the application logs
         main: true
-        found: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?path.orValue("no HTTP path")
-      - that: string(object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?port.orValue("")) in ["8080", "http"]
+        found: mainContainer(object, "server").?readinessProbe.?httpGet.?path.orValue("no HTTP path")
+      - that: string(mainContainer(object, "server").?readinessProbe.?httpGet.?port.orValue("")) in ["8080", "http"]
         expect: a probe on the application's port, 8080
         main: true
-        found: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?port.orValue("no HTTP port")
+        found: mainContainer(object, "server").?readinessProbe.?httpGet.?port.orValue("no HTTP port")
   - id: answers
     kind: probe
     title: The Service responds
@@ -105,9 +105,6 @@ checks:
     objects:
       - {resource: configmaps, namespace: __NS__, name: __APP__-conf}
 explanation: |
-  A Pod that is not ready is listed in the EndpointSlice with `ready: false` and receives no traffic. The readiness
-  probe requests `__ASKED__` and gets a 404, and any status of 400 or above is a failure. The application's health
-  endpoint is `__PATH__`.
-
-  Removing the probe or replacing it with a TCP probe makes the Pods ready, but no longer detects an unhealthy
-  application. `publishNotReadyAddresses` only hides the problem.
+  A Pod that is not ready stays in the EndpointSlice with `ready: false`, and receives no traffic. Removing the probe
+  or replacing it with a TCP probe makes the Pods ready, but no longer detects an unhealthy application.
+  `publishNotReadyAddresses` only hides the problem.

@@ -6,8 +6,11 @@ competency: Monitor cluster and application resource usage
 skills: [output-formats, inspect-resources]
 pages: [output]
 docs:
-  - {title: kubectl Quick Reference, url: https://kubernetes.io/docs/reference/kubectl/quick-reference/}
   - {title: Field Selectors, url: https://kubernetes.io/docs/concepts/overview/working-with-objects/field-selectors/}
+  - title: kubectl Quick Reference
+    url: https://kubernetes.io/docs/reference/kubectl/quick-reference/
+    search: kubectl quick reference
+    section: Viewing and finding resources
 difficulty: 1
 minutes: 5
 kubernetes: current
@@ -86,9 +89,5 @@ checks:
         expect: only the names of the Pods in __NS__ on __NODE__, including those created after the script was written
         found: value
 explanation: |
-  When a task asks for a command in a file, write the command itself, and test the file with `bash`. Use `kubectl`
-  rather than `k`, because a script does not load your aliases. Set the namespace in the command, since the script may
-  run with another default namespace.
-
-  `--sort-by` sorts in ascending order, so `.metadata.creationTimestamp` puts the oldest object first. Sorting the `AGE`
-  column as text does not work, because its units differ. `--field-selector` filters on the API server.
+  A script does not load your aliases, and may run with another default namespace, so spell out both. Sorting the
+  `AGE` column as text does not work, because its units differ.

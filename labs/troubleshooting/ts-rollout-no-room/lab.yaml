@@ -50,19 +50,19 @@ checks:
       pods: {resource: pods}
     conditions:
       - that: >-
-          4 * quantity(object.spec.template.spec.containers[0].resources.requests.memory).asInteger() <= (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p,
+          4 * quantity(mainContainer(object, "kiln").resources.requests.memory).asInteger() <= (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p,
           nodeName(p) == "node02" && p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending",
           "Running"]).map(p, p.spec.containers.map(c, request(c, "memory").asInteger()).sum()).sum())
         expect: a request that leaves room for a rolling update
         main: true
-        found: object.spec.template.spec.containers[0].resources.requests.memory
+        found: mainContainer(object, "kiln").resources.requests.memory
       - that: >-
-          40 * quantity(object.spec.template.spec.containers[0].resources.requests.memory).asInteger() >= 9 * (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p,
+          40 * quantity(mainContainer(object, "kiln").resources.requests.memory).asInteger() >= 9 * (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p,
           nodeName(p) == "node02" && p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending",
           "Running"]).map(p, p.spec.containers.map(c, request(c, "memory").asInteger()).sum()).sum())
         expect: at least 90% of the largest request that fits
         main: true
-        found: object.spec.template.spec.containers[0].resources.requests.memory
+        found: mainContainer(object, "kiln").resources.requests.memory
   - id: updated
     kind: converge
     title: All 3 replicas are updated and available
@@ -103,9 +103,6 @@ checks:
       - {resource: deployments.apps, except: [kiln]}
       - {resource: daemonsets.apps}
 explanation: |
-  With `maxSurge: 1` and `maxUnavailable: 0`, the Deployment starts a fourth Pod before it deletes an old one. The node
-  has enough unrequested memory for three, so the new Pod stays Pending and the update never proceeds.
-
-  Subtract the requests of the other Pods from the node's allocatable memory, and divide the rest by four. The old Pods
-  keep their larger requests, so the first Pod with the new request may not fit either. Scaling to 0 and back replaces
-  them all.
+  The scheduler compares requests with the node's allocatable memory, whatever the Pods really use. With
+  `maxUnavailable: 0`, a rolling update needs room for the replicas plus `maxSurge`. A request that fits only three
+  times works until the next update.

@@ -76,10 +76,5 @@ checks:
         expect: kube-scheduler running the same version as kube-apiserver
         found: '"kube-scheduler" in host.processes ? host.processes["kube-scheduler"].image : "kube-scheduler is not running"'
 explanation: |
-  The scheduler records an event for every Pod that it processes, either `Scheduled` or `FailedScheduling`. A Pending
-  Pod without events means that no scheduler is running. Here, its image tag does not exist, so the image cannot be
-  pulled.
-
-  kube-scheduler is a static Pod, defined in `/etc/kubernetes/manifests/kube-scheduler.yaml`. kubectl shows only its
-  mirror Pod, so `kubectl edit` and `kubectl delete` cannot fix it. Setting `spec.nodeName` bypasses the scheduler for
-  one workload only.
+  A Pending Pod with a `FailedScheduling` event fits on no node, whereas one without events has not been seen by a
+  scheduler. Running Pods do not need the scheduler. Setting `spec.nodeName` bypasses it, but for one workload only.

@@ -64,10 +64,10 @@ checks:
         expect: 'targetPort: __NAME__'
         main: true
         found: '"targetPort: " + string(object.spec.ports[0].targetPort)'
-      - that: deployment != null && deployment.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "__NAME__" && p.containerPort == __WEB__)
+      - that: deployment != null && mainContainer(deployment, "server").ports.exists(p, p.?name.orValue("") == "__NAME__" && p.containerPort == __WEB__)
         expect: container port __WEB__ named __NAME__
         main: true
-        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(deployment.spec.template.spec.containers[0]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
+        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(mainContainer(deployment, "server")).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
   - id: stats-kept
     kind: object
     title: The existing container port is unchanged
@@ -80,9 +80,9 @@ checks:
     with:
       deployment: {resource: deployments.apps, namespace: __NS__, name: __APP__}
     conditions:
-      - that: deployment != null && deployment.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "stats" && p.containerPort == __STATS__)
+      - that: deployment != null && mainContainer(deployment, "server").ports.exists(p, p.?name.orValue("") == "stats" && p.containerPort == __STATS__)
         expect: container port __STATS__ still named stats
-        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(deployment.spec.template.spec.containers[0]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
+        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(mainContainer(deployment, "server")).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
   - id: rolled-out
     kind: converge
     title: All Pods have the named port
@@ -93,7 +93,7 @@ checks:
     name: __APP__
     within: 90
     conditions:
-      - that: object.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "__NAME__")
+      - that: mainContainer(object, "server").ports.exists(p, p.?name.orValue("") == "__NAME__")
         expect: a container port named __NAME__ in the Pod template
         found: '"no port with that name"'
       - that: rolloutComplete(object, 2)
@@ -111,9 +111,6 @@ checks:
     objects:
       - {resource: configmaps, namespace: __NS__, name: __APP__-conf}
 explanation: |
-  `targetPort: stats` resolves to container port __STATS__, where nothing listens. The Service therefore has
-  endpoints, but connections are refused. Each Pod resolves a port name separately, so the number can change in a
-  rollout without a change to the Service.
-
-  A container's `ports` list is informational: an undeclared port is still reachable, but it has no name for a Service
-  to refer to. The `name` in a Service's own `ports` is unrelated and only distinguishes the ports of that Service.
+  Each Pod resolves a port name separately, so the number can change in a rollout without a change to the Service. An
+  undeclared container port is still reachable, but has no name for a Service to refer to. The `name` in a Service's
+  own `ports` is unrelated, and only distinguishes the ports of that Service.

@@ -86,9 +86,6 @@ checks:
     objects:
       - {resource: deployments.apps, namespace: __NS__, name: __APP__}
 explanation: |
-  A Service without endpoints usually has a selector that matches no Pods. The release changed the Pods' label from
-  `release=__OLD__` to `release=__NEW__`, but the selector was not updated. Connections to such a Service are refused
-  immediately, whereas traffic blocked by a NetworkPolicy times out.
-
-  Selecting only `release=__NEW__` also matches the Pod of `__APP__-board`. Deleting and recreating the Service
-  changes its cluster IP.
+  A Pod must have all labels in a Service's selector. Connections to a Service without endpoints are refused
+  immediately, whereas traffic blocked by a NetworkPolicy times out. Relabeling the Pods does not last, because new
+  Pods get the labels from the template.

@@ -104,11 +104,6 @@ checks:
         expect: the environment variable CHANNEL=coastal, as in foghorn.yaml
         found: env(object.spec.containers[0]).map(e, e.name + "=" + e.value)
 explanation: |
-  __FINDING__
-
-  To troubleshoot a static Pod, first look for its mirror Pod. If it exists, the kubelet has loaded a manifest, and
-  `kubectl describe` shows why the container does not start. If it does not exist, the kubelet either watches another
-  directory or has rejected the file, which it reports in `journalctl -u kubelet`.
-
-  The kubelet loads every file in `staticPodPath` whose name does not start with a dot, whatever its extension, so keep
-  backups in another directory. Editing or deleting the mirror Pod has no effect on the static Pod.
+  The kubelet runs static Pods from files, and the API server has only a mirror Pod of each. Editing or deleting the
+  mirror Pod has no effect on the static Pod. Keep backups outside `staticPodPath`, because the kubelet skips only
+  files whose names start with a dot.

@@ -112,12 +112,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [namespace-finalizer.sh], reason: The finding names the leftover object but the proof counts a terminating object as deleted.}
 explanation: |
-  A deleted object remains until its list of finalizers is empty. Each finalizer belongs to a controller, which removes it
-  after its cleanup. Find out what that controller is waiting for before you remove a finalizer yourself.
-
-  The namespace waits for its contents, as its conditions report. The Booth `__BOOTH__` has the finalizer of an operator
-  that no longer exists, so removing it by hand is the correct fix. Clearing the finalizer of the namespace instead hides
-  the problem and leaves the Booth in etcd.
-
-  The finalizer `kubernetes.io/pvc-protection` is working as intended: the Pod `__USER__` still uses the PVC, as `Used By`
-  in `kubectl describe pvc` shows. When the Pod is gone, the controller removes the finalizer.
+  A deleted object remains until its list of finalizers is empty. Each finalizer belongs to a controller, so find out
+  what that controller is waiting for before you remove one yourself. Clearing the finalizer of the namespace only
+  hides the problem, and leaves the Booth in etcd.

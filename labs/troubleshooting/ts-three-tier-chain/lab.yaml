@@ -160,11 +160,6 @@ checks:
     objects:
       - {resource: configmaps, namespace: __NS__}
 explanation: |
-  There are three faults, and each one hides the next. First, the `api` container cannot be created
-  (`CreateContainerConfigError`) because the Secret has no key `__KEY__`. Second, `api` returns 502 because
-  `STORE_HOST` names the Service `__HOST__` instead of `store`. The name must be fully qualified, because the nginx
-  resolver does not use search domains. Third, the Service `store` targets port 8000, but its Pods listen on port
-  __PORT__.
-
-  Debug a chain of services one hop at a time, and test again after each fix. A literal password or a Pod's IP address
+  Each fault hides the next, so follow the request one hop at a time, and test again after each fix. `STORE_HOST` must
+  be fully qualified, because the nginx resolver does not use search domains. A literal password or a Pod's IP address
   also makes the page work, but the first exposes the password and the second breaks when the Pod is replaced.

@@ -1,12 +1,47 @@
+# Request the page, and check the Pods
+# `web` responds with 502, so the next tier fails. `api` cannot start because it reads the key `__KEY__`, and the Secret has only `password`.
+kubectl exec deploy/web -n __NS__ -- curl -sI web.__NS__
+#> ^HTTP
 kubectl get pods -n __NS__
-kubectl describe pod -n __NS__ -l app=api | tail -4
+#> (READY|STATUS)
+kubectl describe pod -n __NS__ -l app=api
+#> (Error: couldn't find key.*)
 kubectl describe secret store-access -n __NS__
+#> bytes
+
+# Correct the key
 kubectl patch deployment api -n __NS__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"api","env":[{"name":"STORE_PASSWORD","valueFrom":{"secretKeyRef":{"name":"store-access","key":"password"}}}]}]}}}}'
-kubectl rollout status deployment api -n __NS__ --timeout=90s
-kubectl exec -n __NS__ deployment/web -- curl -s -i http://localhost | head -1
+kubectl rollout status deployment api -n __NS__
+#> successfully
+
+# Test api, and check where it forwards requests
+# `api` now runs, but returns 502 itself. `STORE_HOST` names a Service that does not exist.
+sleep 5
+kubectl exec deploy/web -n __NS__ -- curl -sI api
+#> ^HTTP
+kubectl set env deployment api -n __NS__ --list
+#> ^STORE_HOST
+kubectl get services -n __NS__
+#> (PORT\(S\))
+
+# Correct the host name
 kubectl set env deployment api -n __NS__ STORE_HOST=store.__NS__.svc.cluster.local
-kubectl rollout status deployment api -n __NS__ --timeout=90s
-kubectl get configmap store-config -n __NS__ -o jsonpath='{.data.default\.conf}'
-kubectl get endpointslices -n __NS__ -l kubernetes.io/service-name=store
+kubectl rollout status deployment api -n __NS__
+#> successfully
+
+# Test store, and compare its ports
+# The Service has endpoints on port 8000, but nginx listens on __PORT__.
+kubectl exec deploy/web -n __NS__ -- curl -sSI store 2>&1
+#> ^curl:
+kubectl describe service store -n __NS__
+#> ^(?:TargetPort|Endpoints):
+kubectl describe configmap store-config -n __NS__
+#> listen
+
+# Correct the target port
 kubectl patch service store -n __NS__ -p '{"spec":{"ports":[{"port":80,"targetPort":__PORT__}]}}'
-kubectl exec -n __NS__ deployment/web -- curl -s http://web.__NS__/
+
+# Verify that the page shows the items
+sleep 5
+kubectl exec deploy/web -n __NS__ -- curl -s web.__NS__
+#> for sale

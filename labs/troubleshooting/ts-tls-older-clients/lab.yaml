@@ -79,9 +79,5 @@ checks:
 exemptions:
   - {proof: findings, scripts: [override-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
-  The Deployment mounts two ConfigMaps. `tollgate-main` allows every TLS version in the `http` block, but the `server`
-  block in `tollgate-site` overrides that with `TLSv1.3`. Add `TLSv1.2` there. Deleting the line is not enough, because
-  the server would then inherit TLS 1.0 and TLS 1.1.
-
-  The kubelet updates the files of a ConfigMap volume after a delay, and never those that are mounted with `subPath`.
-  NGINX reads them only when it starts or reloads, so restart the Deployment.
+  Changing a ConfigMap does not restart the Pods that use it. The kubelet updates the files of a ConfigMap volume
+  after a delay, and never those that are mounted with `subPath`. Even then, the application must read them again.

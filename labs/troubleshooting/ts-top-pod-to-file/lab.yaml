@@ -46,8 +46,6 @@ checks:
         expect: only the name of the Pod with the label line=__LINE__ that uses the most CPU
         found: 'size(value) <= 3 ? value.join(", ") : string(size(value)) + " words"'
 explanation: |
-  `kubectl top pods` reads the Metrics API, which metrics-server provides. Like `kubectl get`, it uses one namespace
-  unless you add `-A`, and it filters by label with `-l`. `--sort-by=cpu` lists the highest usage first.
-
-  Namespace `__NS__` contains two distractions: Pods that use more CPU but have a different label, and Pods with the
-  right label that use the most memory.
+  `kubectl top` reads the current usage from the Metrics API, which metrics-server provides. Without `-l`, the first
+  Pod would be one that uses more CPU but has a different label. Without `-A`, the busiest Pod with the label can be
+  missing.

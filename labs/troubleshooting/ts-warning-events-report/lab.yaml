@@ -116,9 +116,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [last-seen.sh, unsorted.sh], reason: Only the order differs and it is the answer.}
 explanation: |
-  By default, `kubectl get events` lists events by name, which starts with the name of the involved object. Sorting by
-  `lastTimestamp` does not give the creation order either, because it is updated whenever an event repeats. Use
-  `--sort-by=.metadata.creationTimestamp`.
-
-  `--field-selector type=Warning` filters the events on the server. `kubectl events --types=Warning` shows the same
-  events, but sorts them by when they were last seen.
+  By default, `kubectl get events` lists events by name, which starts with the name of the involved object. Neither
+  `--sort-by=.lastTimestamp` nor `kubectl events` gives the creation order, because both use the time when an event
+  last repeated.

@@ -89,10 +89,6 @@ checks:
     host: controlplane
     path: /etc/kubernetes/manifests/kube-apiserver.yaml
 explanation: |
-  The error `failed calling webhook` names the webhook and the Service that the API server could not reach. Deleting the
-  add-on's namespace removed that Service, but webhook configurations are cluster-scoped and remained. With
-  `failurePolicy: Fail`, every matching request is rejected, including those of controllers.
-
-  Mutating webhooks run first, so the validating webhook appears in the error only after the mutating one is fixed. The
-  API server never sends requests for webhook configurations to webhooks, so you can always delete them.
-  `failurePolicy: Ignore` also unblocks the cluster, and is the usual temporary fix if the webhook is still needed.
+  With `failurePolicy: Fail`, an unreachable webhook rejects every matching request, including those of controllers.
+  Mutating webhooks run first, so the error names the validating webhook only after the mutating one is fixed.
+  Requests for webhook configurations never go to webhooks, so you can always delete them.

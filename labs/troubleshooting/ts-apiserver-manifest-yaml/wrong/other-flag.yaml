@@ -1,0 +1,4 @@
+description: You also changed a flag that had nothing to do with the fault.
+after: |
+  ssh controlplane "sudo sed -i s/allow-privileged=true/allow-privileged=false/ /etc/kubernetes/manifests/kube-apiserver.yaml"
+  sleep 60

@@ -1,0 +1,4 @@
+description: You looked for the file in the ephemeral container's own file system.
+replace:
+  - from: /proc/1/root/run
+    to: /run

@@ -1,0 +1,4 @@
+description: You kept the ipBlock from the documentation's example.
+replace:
+  - from: '    ports:'
+    to: "    - ipBlock: {cidr: 10.0.0.0/24}\n    ports:"

@@ -1,0 +1,4 @@
+description: You also put the kubelet in the group system:masters, which bypasses all authorization.
+replace:
+  - from: '--org system:nodes'
+    to: '--org system:nodes --org system:masters'

@@ -1,0 +1,3 @@
+# You copied the CA certificate to the misspelled path instead of correcting the setting.
+ssh __NODE__ "sudo cp /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/__TYPO__"
+sleep 30

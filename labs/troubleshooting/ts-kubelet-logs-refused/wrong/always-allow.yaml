@@ -1,0 +1,4 @@
+description: You also disabled authorization.
+replace:
+  - from: "'/^address:/d'"
+    to: "-e '/^address:/d' -e 's/mode: Webhook/mode: AlwaysAllow/'"

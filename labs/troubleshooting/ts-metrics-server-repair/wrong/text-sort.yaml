@@ -1,0 +1,4 @@
+description: You sorted the memory column as text, in ascending order.
+replace:
+  - from: '--sort-by=memory'
+    to: '--no-headers | sort -k 4'

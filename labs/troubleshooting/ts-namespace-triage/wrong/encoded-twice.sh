@@ -1,5 +1,0 @@
-# stringData encodes the already encoded value again.
-kubectl get pods -n __NS__ -o jsonpath='{range .items[*].status.containerStatuses[*]}{.name} {.state.terminated.reason} {.lastState.terminated.reason}{"\n"}{end}' | awk '/OOMKilled/ {print $1}' > container.txt
-kubectl get pods -n __NS__ -l app=planner -o jsonpath='{.items[0].status.initContainerStatuses[1].lastState.terminated.exitCode}' > exit-code.txt
-token=$(kubectl get secret dispatch -n __NS__ -o jsonpath='{.data.radio_token}')
-kubectl patch secret dispatch -n __NS__ -p "{\"stringData\":{\"radio-token\":\"$token\"}}"

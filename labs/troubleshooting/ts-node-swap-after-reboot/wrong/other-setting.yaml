@@ -1,0 +1,3 @@
+description: You also changed the kubelet configuration.
+after: |
+  ssh __NODE__ "echo 'maxPods: 50' | sudo tee -a /var/lib/kubelet/config.yaml"

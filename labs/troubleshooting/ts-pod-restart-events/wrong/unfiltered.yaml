@@ -1,0 +1,4 @@
+description: You wrote all events of the namespace to the second file.
+replace:
+  - from: ' --field-selector involvedObject.name=$kept'
+    to: ''

@@ -1,7 +1,0 @@
-# The replicas fit, but the next rolling update hangs again.
-allocatable=$(kubectl get node node02 -o jsonpath='{.status.allocatable.memory}' | tr -d Ki)
-requested=$(kubectl describe node node02 | awk '$1 == "memory" {print $2}' | tr -d Mi)
-free=$((allocatable / 1024 - requested + 3 * 750))
-kubectl scale deployment kiln -n __NS__ --replicas=0
-kubectl set resources deployment kiln -n __NS__ --requests=memory=$((free * 3 / 10))Mi
-kubectl scale deployment kiln -n __NS__ --replicas=3

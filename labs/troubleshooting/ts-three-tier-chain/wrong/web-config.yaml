@@ -1,0 +1,2 @@
+description: You also modified a ConfigMap other than that of api.
+after: kubectl patch configmap web-config -n __NS__ -p '{"data":{"note":"fixed"}}'
