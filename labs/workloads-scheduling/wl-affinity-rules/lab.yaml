@@ -132,10 +132,8 @@ checks:
     objects:
       - {resource: deployments.apps, namespace: studio, name: frame-cache}
 explanation: |
-  A required Pod affinity term allows only the topology domains that already run a matching Pod. With the topology key
-  `kubernetes.io/hostname`, each node is its own domain. A `nodeSelector` gives the same placement today, but not after the
-  cache has moved. Affinity is evaluated only during scheduling, so running Pods do not follow the cache.
+  A `nodeSelector` would give `previewer` the same placement today, but not after the cache has moved. Affinity is
+  evaluated only during scheduling, so running Pods do not follow the cache.
 
-  Preferred node affinity never excludes a node. For each node, the scheduler adds the weights of the matching terms and
-  combines the sum with its other scores. Expressions within one term must all match, so independent preferences need
-  separate terms.
+  Preferred node affinity never excludes a node. The scheduler adds the weights of the matching terms to the node's
+  other scores.

@@ -1,29 +1,51 @@
-kubectl patch deployment previewer -n studio --patch '
+# Find the label of the cache's Pod
+kubectl get deployment frame-cache -n studio -o wide
+#> (SELECTOR)
+
+# Add a required Pod affinity to previewer
+# The topology key `kubernetes.io/hostname` means "on the same node as a matching Pod".
+#docs More practical use-cases
+kubectl patch deployment previewer -n studio -p '
 spec:
   template:
     spec:
       affinity:
         podAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels: {app: frame-cache}
+          - labelSelector:
+              matchLabels:
+                app: frame-cache
+            topologyKey: kubernetes.io/hostname
 '
-kubectl patch deployment renderer -n studio --patch '
+
+# Add a preferred node affinity to renderer
+# Each label needs its own term, because the expressions within one term must all match.
+#docs Node affinity weight
+kubectl patch deployment renderer -n studio -p '
 spec:
   template:
     spec:
       affinity:
         nodeAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: __HIGH__
-              preference:
-                matchExpressions:
-                  - {key: disk, operator: In, values: [nvme]}
-            - weight: __LOW__
-              preference:
-                matchExpressions:
-                  - {key: power, operator: In, values: [solar]}
+          - weight: __HIGH__
+            preference:
+              matchExpressions:
+              - key: disk
+                operator: In
+                values:
+                - nvme
+          - weight: __LOW__
+            preference:
+              matchExpressions:
+              - key: power
+                operator: In
+                values:
+                - solar
 '
-kubectl rollout status deployment previewer -n studio
-kubectl rollout status deployment renderer -n studio
+
+# Verify that all Pods are ready, and that previewer runs next to the cache
+sleep 20
+kubectl get deployments -n studio
+kubectl get pods -n studio -o wide
+#> (READY|STATUS)| {2}(NODE) {2}

@@ -90,11 +90,11 @@ checks:
     name: __APP__
     conditions:
       - that: >-
-          env(object.spec.template.spec.containers[0]).exists(e, e.name == "FAN" && e.configMap == "oven" &&
+          env(mainContainer(object, "__APP__")).exists(e, e.name == "FAN" && e.configMap == "oven" &&
           e.key == "fan")
         expect: FAN set from key fan of ConfigMap oven
         main: true
-        found: 'env(object.spec.template.spec.containers[0]).exists(e, e.name == "FAN") ? "FAN is not set from that key" : "no variable FAN"'
+        found: 'env(mainContainer(object, "__APP__")).exists(e, e.name == "FAN") ? "FAN is not set from that key" : "no variable FAN"'
   - id: files
     kind: converge
     title: The ConfigMap is mounted in __FOLDER__
@@ -127,11 +127,11 @@ checks:
     conditions:
       - that: >-
           volumes(object).exists(v, "pantry" in v.secrets &&
-          volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.name == v.name &&
+          volumeMounts(mainContainer(object, "__APP__")).exists(m, m.name == v.name &&
           (m.mountPath.matches("^/etc/pantry/?$") || m.mountPath == "/etc/pantry/password" && m.subPath == "password")))
         expect: Secret pantry mounted at /etc/pantry
         found: '"no mount of that Secret at /etc/pantry"'
-      - that: volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.mountPath.startsWith("/etc/pantry") && m.readOnly)
+      - that: volumeMounts(mainContainer(object, "__APP__")).exists(m, m.mountPath.startsWith("/etc/pantry") && m.readOnly)
         expect: a read-only mount at /etc/pantry
         found: '"no mount at that path has readOnly: true"'
       - that: >-
@@ -159,7 +159,7 @@ checks:
         expect: 2 updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, size(p.spec.volumes) > 1 && env(p.spec.containers[0]).exists(e, e.name == "FAN"))
+      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, size(p.spec.volumes) > 1 && env(mainContainer(p, "__APP__")).exists(e, e.name == "FAN"))
         expect: Pods with the variable FAN and the new volumes
         main: true
         found: 'size(ownedPods(object, pods)) == 0 ? "no Pods" : "Pods without the variable or the volumes"'
@@ -173,12 +173,10 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: env(object.spec.template.spec.containers[0]).all(e, e.name == "FAN") && size(envFrom(object.spec.template.spec.containers[0])) == 0
+      - that: env(mainContainer(object, "__APP__")).all(e, e.name == "FAN") && size(envFrom(mainContainer(object, "__APP__"))) == 0
         expect: no environment variable other than FAN
-        found: env(object.spec.template.spec.containers[0]).map(e, e.name) + envFrom(object.spec.template.spec.containers[0]).map(f, "all keys of " + f.configMap + f.secret)
+        found: env(mainContainer(object, "__APP__")).map(e, e.name) + envFrom(mainContainer(object, "__APP__")).map(f, "all keys of " + f.configMap + f.secret)
 explanation: |
-  `--from-file` stores a file byte for byte. `--from-literal=password="$(cat pantry.pass)"` also works. A common mistake is
-  `echo secret | base64`, which encodes the trailing newline as part of the value.
-
-  Environment variables are set once, when the container starts, whereas files in a ConfigMap volume are updated when the ConfigMap
-  changes. In YAML you can write a file mode in octal (`0400`). JSON and the API server's responses use decimal (`256`).
+  Environment variables are set once, when the container starts, whereas files in a ConfigMap volume are updated when
+  the ConfigMap changes. A common mistake with Secrets is `echo secret | base64`, which encodes the trailing newline as
+  part of the value.

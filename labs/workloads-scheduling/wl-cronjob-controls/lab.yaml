@@ -62,9 +62,9 @@ checks:
         main: true
       - that: object.spec.jobTemplate.spec.template.spec.containers.map(c, c.name + " " + shortImage(c.image)) == ["ringer busybox:1.37"]
         expect: one container named ringer with the image busybox:1.37
-      - that: commandLine(object.spec.jobTemplate.spec.template.spec.containers[0]).map(w, w.trim()) in [["sh", "-c", "date; echo ding"], ["/bin/sh", "-c", "date; echo ding"]]
+      - that: commandLine(mainContainer(object, "ringer")).map(w, w.trim()) in [["sh", "-c", "date; echo ding"], ["/bin/sh", "-c", "date; echo ding"]]
         expect: the command sh -c "date; echo ding"
-        found: commandLine(object.spec.jobTemplate.spec.template.spec.containers[0]).join(" ")
+        found: commandLine(mainContainer(object, "ringer")).join(" ")
       - that: '!object.spec.?suspend.orValue(false)'
         expect: an active CronJob
         found: '"the CronJob is suspended"'
@@ -121,9 +121,6 @@ checks:
         expect: a successfully completed Job
         found: '"no Job of this CronJob has completed"'
 explanation: |
-  `activeDeadlineSeconds` and `backoffLimit` are Job fields, so they go in `jobTemplate.spec`. Two similar fields do something
-  else: the CronJob's `startingDeadlineSeconds` limits how late a Job may start, and the Pod's `activeDeadlineSeconds` limits a
-  single Pod rather than the Job and all of its retries.
-
-  With `restartPolicy: Never`, each retry gets a new Pod and the logs of failed Pods are kept. With `OnFailure`, the container
-  restarts in the same Pod. The first field of a schedule is the minute: `*/__EVERY__` in the second field would refer to hours.
+  Two fields resemble the Job's `activeDeadlineSeconds` but do something else. The CronJob's `startingDeadlineSeconds`
+  limits how late a Job may start, and the Pod's `activeDeadlineSeconds` limits a single Pod rather than the Job and all
+  of its retries.

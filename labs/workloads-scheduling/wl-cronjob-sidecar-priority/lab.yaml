@@ -103,9 +103,8 @@ checks:
         c.?args.orValue([]) == o.?args.orValue([]) && c.volumeMounts == o.volumeMounts))
       expect: the original schedule, images, commands and mounts
 explanation: |
-  A Job's Pod succeeds only when all of its regular containers have exited. An init container with
-  `restartPolicy: Always` is a sidecar: it starts first, keeps running, and is stopped after the last regular container
-  exits. Without that field, `forwarder` would block `compile` from ever starting.
+  A Job's Pod succeeds only when all of its regular containers have exited. A sidecar starts first, keeps running, and
+  is stopped after the last regular container exits.
 
   With `preemptionPolicy: Never`, a Pod is placed ahead of Pods with a lower priority in the scheduling queue, but does
   not evict them. The value and the policy of a PriorityClass are immutable, so recreate the class to correct them.

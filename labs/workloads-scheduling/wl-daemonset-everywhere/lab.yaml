@@ -48,47 +48,64 @@ checks:
     kind: converge
     title: __APP__ has a ready Pod on each node
     why: A DaemonSet skips nodes whose taints it does not tolerate, which leaves those nodes unmonitored.
-    weight: 60
+    weight: 50
     resource: daemonsets.apps
     namespace: __NS__
     name: __APP__
     with:
-      pods: {resource: pods, namespace: __NS__, selector: duty=__DUTY__}
+      pods: {resource: pods, namespace: __NS__}
     within: 60
     conditions:
       - that: object.status.numberReady == 3
         expect: 3 ready Pods
         main: true
       - that: ownedPods(object, pods).map(p, nodeName(p)).distinct().sort() == ["controlplane", "node01", "node02"]
-        expect: Pods labeled duty=__DUTY__ on controlplane, node01 and node02
+        expect: Pods on controlplane, node01 and node02
         main: true
         found: ownedPods(object, pods).map(p, p.spec.?nodeName.orValue("unscheduled")).distinct().sort()
-  - id: pods
+  - id: label
     kind: object
-    title: The Pod template matches the specification
-    why: Selectors find Pods by their labels, and requests reserve CPU and memory for them on a busy node.
-    weight: 20
+    title: The Pods have the required label
+    why: Selectors find Pods by the labels of the Pod template, not by those of the DaemonSet.
+    weight: 10
     resource: daemonsets.apps
     namespace: __NS__
     name: __APP__
     conditions:
       - that: object.spec.template.metadata.labels.duty == "__DUTY__"
         expect: the Pod label duty=__DUTY__
-        main: true
         found: object.spec.template.metadata.labels
+  - id: pods
+    kind: object
+    title: The container has the required name, image and command
+    why: The image and the command determine what runs on each node.
+    weight: 10
+    resource: daemonsets.apps
+    namespace: __NS__
+    name: __APP__
+    conditions:
       - that: object.spec.template.spec.containers.map(c, c.name + " " + shortImage(c.image)) == ["lantern busybox:1.37"]
         expect: one container named lantern with the image busybox:1.37
-      - that: commandLine(object.spec.template.spec.containers[0]).join(" ").matches("^(/bin/)?(sh -c )?(exec )?sleep (1d|24h|86400)$")
+      - that: commandLine(mainContainer(object, "lantern")).join(" ").matches("^(/bin/)?(sh -c )?(exec )?sleep (1d|24h|86400)$")
         expect: the command sleep 1d
-        found: commandLine(object.spec.template.spec.containers[0]).join(" ")
-      - that: request(object.spec.template.spec.containers[0], "cpu") == quantity("__CPU__")
+        found: commandLine(mainContainer(object, "lantern")).join(" ")
+  - id: requests
+    kind: object
+    title: The container has the required requests
+    why: Requests reserve CPU and memory for the Pods on a busy node.
+    weight: 10
+    resource: daemonsets.apps
+    namespace: __NS__
+    name: __APP__
+    conditions:
+      - that: request(mainContainer(object, "lantern"), "cpu") == quantity("__CPU__")
         expect: a CPU request of __CPU__
         main: true
-        found: describeResources(object.spec.template.spec.containers[0])
-      - that: request(object.spec.template.spec.containers[0], "memory") == quantity("32Mi")
+        found: describeResources(mainContainer(object, "lantern"))
+      - that: request(mainContainer(object, "lantern"), "memory") == quantity("32Mi")
         expect: a memory request of 32Mi
         main: true
-        found: describeResources(object.spec.template.spec.containers[0])
+        found: describeResources(mainContainer(object, "lantern"))
   - id: control-plane-kept
     kind: unchanged
     title: The taints on controlplane are unchanged
@@ -106,9 +123,6 @@ checks:
     name: node02
     fields: [spec.taints]
 explanation: |
-  A DaemonSet creates one Pod on each eligible node. A node with a taint that the Pods do not tolerate is not eligible and is not
-  counted in DESIRED. The DaemonSet controller automatically adds tolerations for node conditions such as `not-ready` and
-  `disk-pressure`, but not for the control plane taint or for custom taints.
-
-  Agents that must run everywhere, such as logging, network and storage agents, usually tolerate all taints with
-  `operator: Exists` and no key.
+  A node with a taint that the Pods do not tolerate is not counted in DESIRED, so a DaemonSet can look healthy while it
+  skips nodes. The DaemonSet controller automatically adds tolerations for node conditions such as `not-ready`, but not
+  for the control plane taint or for custom taints.

@@ -1,3 +1,9 @@
+# List the taints of the nodes
+kubectl describe nodes | grep -E '^(Name|Taints):'
+
+# Create the DaemonSet, with a toleration for all taints
+# kubectl cannot generate a DaemonSet, so adapt the example. A toleration with `operator: Exists` and no key matches every taint.
+#docs Create a DaemonSet
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1
 kind: DaemonSet
@@ -6,18 +12,29 @@ metadata:
   namespace: __NS__
 spec:
   selector:
-    matchLabels: {duty: __DUTY__}
+    matchLabels:
+      duty: __DUTY__
   template:
     metadata:
-      labels: {duty: __DUTY__}
+      labels:
+        duty: __DUTY__
     spec:
       tolerations:
-        - operator: Exists
+      - operator: Exists
       containers:
-        - name: lantern
-          image: busybox:1.37
-          command: [sleep, 1d]
-          resources:
-            requests: {cpu: __CPU__, memory: 32Mi}
+      - name: lantern
+        image: busybox:1.37
+        command:
+        - sleep
+        - 1d
+        resources:
+          requests:
+            cpu: __CPU__
+            memory: 32Mi
 EOF
+
+# Verify that one Pod is ready on each node
 kubectl rollout status daemonset __APP__ -n __NS__
+#> successfully rolled out
+kubectl get pods -n __NS__ -l duty=__DUTY__ -o wide
+#> (READY|STATUS)| {2}(NODE) {2}

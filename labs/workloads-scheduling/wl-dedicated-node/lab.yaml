@@ -148,10 +148,9 @@ checks:
     objects:
       - {resource: deployments.apps, namespace: __NS__, name: porter}
 explanation: |
-  Dedicating a node takes two mechanisms. The taint keeps other Pods off the node, and `NoExecute` also evicts those that are
-  already running, whereas `NoSchedule` would leave them in place. The label, together with a `nodeSelector` or a required node
-  affinity, keeps the workload on the node.
+  Dedicating a node takes two mechanisms: the taint keeps other Pods off the node, and the label with a `nodeSelector`
+  keeps the workload on it.
 
-  A toleration alone permits scheduling on the node but does not require it, and `nodeName` bypasses the scheduler. `NoExecute` also
-  applies to DaemonSet Pods: kube-proxy stays because it tolerates all taints, but Flannel tolerates only `NoSchedule` taints and is
-  evicted. In production, add the toleration to the network plugin and other node agents before you taint the node.
+  `NoExecute` also applies to DaemonSet Pods. kube-proxy stays because it tolerates all taints, but Flannel tolerates
+  only `NoSchedule` taints and is evicted. In production, add the toleration to the network plugin and other node agents
+  before you taint the node.

@@ -1,12 +1,28 @@
+# Label the node
 kubectl label node __NODE__ __KEY__=__VALUE__
-kubectl patch deployment __APP__ -n __NS__ --patch '
+
+# Add a node selector and a toleration to the Deployment
+# The selector requires the node, and the toleration only permits it. Do this before you add the taint, so that these Pods are not evicted.
+#docs Concepts
+kubectl patch deployment __APP__ -n __NS__ -p '
 spec:
   template:
     spec:
-      nodeSelector: {__KEY__: __VALUE__}
+      nodeSelector:
+        __KEY__: __VALUE__
       tolerations:
-        - {key: __KEY__, operator: Equal, value: __VALUE__, effect: NoExecute}
+      - key: __KEY__
+        operator: Equal
+        value: __VALUE__
+        effect: NoExecute
 '
+
+# Taint the node
+# `NoExecute` evicts the Pods that are already running, whereas `NoSchedule` would leave them in place.
 kubectl taint node __NODE__ __KEY__=__VALUE__:NoExecute
-kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m
-kubectl rollout status deployment ledger -n __NS__ --timeout=2m
+
+# Verify that all Deployments are available, and that only __APP__ runs on __NODE__
+sleep 30
+kubectl get deployments -n __NS__
+kubectl get pods -n __NS__ -o wide
+#> (READY|STATUS)| {2}(NODE) {2}

@@ -143,9 +143,6 @@ checks:
         main: true
         found: string(object.spec.replicas) + " replicas"
 explanation: |
-  `behavior` has one section for each direction. When scaling down, the HorizontalPodAutoscaler uses the highest recommendation within
-  the stabilization window (here, the last __WINDOW__ seconds), so a short dip in load has no effect. The default window is 300
-  seconds for scaling down and 0 for scaling up.
-
-  Policies limit the rate of change. The default scale-down policy allows 100% every 15 seconds, which removes all surplus Pods at
-  once. `behavior` requires `autoscaling/v2`, and `kubectl autoscale` has no flags for it.
+  When scaling down, the HorizontalPodAutoscaler uses the highest recommendation within the stabilization window, so a
+  short dip in load has no effect. The default window is 300 seconds. Policies limit the rate of change, and the default
+  scale-down policy removes all surplus Pods at once.

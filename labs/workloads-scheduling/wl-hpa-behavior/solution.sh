@@ -1,22 +1,22 @@
-kubectl apply -f - <<'END'
-apiVersion: autoscaling/v2
-kind: HorizontalPodAutoscaler
-metadata:
-  name: __APP__
-  namespace: __NS__
+# Create the HorizontalPodAutoscaler
+kubectl autoscale deployment __APP__ -n __NS__ --min=2 --max=__MAX__ --cpu=__TARGET__%
+
+# Add the scale-down behavior
+# `kubectl autoscale` has no flags for it. Leave out `scaleUp` to keep its defaults.
+#docs Configurable scaling behavior
+kubectl patch hpa __APP__ -n __NS__ -p '
 spec:
-  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: __APP__}
-  minReplicas: 2
-  maxReplicas: __MAX__
-  metrics:
-    - type: Resource
-      resource:
-        name: cpu
-        target: {type: Utilization, averageUtilization: __TARGET__}
   behavior:
     scaleDown:
       stabilizationWindowSeconds: __WINDOW__
       policies:
-        - {type: Pods, value: 1, periodSeconds: __PERIOD__}
-END
-kubectl get hpa -n __NS__
+      - type: Pods
+        value: 1
+        periodSeconds: __PERIOD__
+'
+
+# Verify the target, the replica range and the behavior
+sleep 20
+kubectl get hpa __APP__ -n __NS__
+#> (TARGETS|MINPODS|MAXPODS)
+kubectl describe hpa __APP__ -n __NS__ | grep -A4 'Scale Down'

@@ -119,8 +119,5 @@ checks:
     fields: [spec.template]
 explanation: |
   A `Resource` metric divides the usage of all containers by the sum of their requests. Here it would be `<unknown>`,
-  because `captions` has no CPU request. A `ContainerResource` metric measures one container and needs only that
-  container's request.
-
-  `behavior.scaleUp.policies` replaces the default policies. `selectPolicy: Disabled` turns off scaling in one direction,
-  whereas a long stabilization window would only postpone it.
+  because `captions` has no CPU request. A `ContainerResource` metric needs only the request of the container that it
+  measures.

@@ -117,9 +117,6 @@ checks:
         expect: the original CPU request of 80m for container __APP__
         found: 'object.spec.template.spec.containers.map(c, c.name + ": " + describeResources(c))'
 explanation: |
-  The conditions of a HorizontalPodAutoscaler follow the steps of its control loop. `AbleToScale` reports on the scale target:
-  `FailedGetScale` meant that `scaleTargetRef` named a Deployment that does not exist. `ScalingActive` reports on the metrics, so the
-  second problem appears only after you fix the first.
-
-  Utilization is CPU usage as a percentage of the Pod's CPU requests. If any container has no request, it cannot be calculated:
-  `missing request for cpu in container __SIDECAR__`. Sidecar containers are easy to overlook.
+  The conditions of a HorizontalPodAutoscaler follow the steps of its control loop. `AbleToScale` reports on the scale
+  target and `ScalingActive` on the metrics, so the second problem appears only after you fix the first. Utilization is
+  a percentage of the Pod's CPU requests, and cannot be calculated if any container has none.

@@ -108,10 +108,6 @@ checks:
     name: __APP__
     fields: [spec.template.spec]
 explanation: |
-  `kubectl create secret docker-registry` stores the credentials for one server under the key `.dockerconfigjson`. The kubelet uses the
-  credentials whose server matches the image's registry. If the Secret is `Opaque` or names a different server, the pull is anonymous
-  and fails with `no basic auth credentials`. A wrong password results in `401 Unauthorized`.
-
-  The ServiceAccount admission controller copies `imagePullSecrets` into a Pod when the Pod is created. Pods that are already in
-  `ImagePullBackOff` are not updated, so delete them or run `kubectl rollout restart`. Setting `imagePullSecrets` in the Pod template
-  would fix only that Deployment.
+  The kubelet uses the credentials whose server matches the image's registry. If the Secret is `Opaque` or names a
+  different server, the pull is anonymous and fails with `no basic auth credentials`. A wrong password results in `401
+  Unauthorized`.

@@ -124,10 +124,6 @@ checks:
         fields: [spec.template.spec.containers.name=gauge]
         ignore: [spec.template.spec.containers.*.volumeMounts]
 explanation: |
-  Both kinds of container can share a volume with the application and print its log file, so read the wording of the task
-  carefully. A *sidecar container* is an entry in `initContainers` with `restartPolicy: Always`. It starts before the
-  application containers and stops after them. A *co-located container* is another entry in `containers`, with no
-  guaranteed order. This task requires a __ROLE__.
-
-  `tail -F` waits for a file that does not exist yet, whereas `tail -f` exits with an error. An init container without
-  `restartPolicy: Always` never finishes `tail`, so the Pod stays in `Init:0/1`.
+  A *sidecar container* is an entry in `initContainers` with `restartPolicy: Always`. It starts before the application
+  containers and stops after them. A *co-located container* is another entry in `containers`, with no guaranteed order.
+  Both can print a log file, so read the wording of the task carefully.

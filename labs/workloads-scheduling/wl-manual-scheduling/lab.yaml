@@ -106,11 +106,6 @@ checks:
         expect: the Pod scheduled created without a node
         found: 'object == null ? "it does not exist" : "it was created with a node name"'
 explanation: |
-  The scheduler watches for Pods without `spec.nodeName`, selects a node and creates a Binding, which sets that field.
-  The kubelet on that node then starts the Pod. You can do the same by recreating the Pod with `nodeName`, or by creating
-  the Binding yourself.
-
-  This bypasses the scheduler's filters, so a `NoSchedule` taint does not keep the Pod off a node. A `nodeSelector` does
-  not help during the outage, because it only restricts the scheduler's choice.
-
-  Deleting the mirror Pod does not stop a static Pod. Move its manifest out of the directory, and move it back afterward.
+  The scheduler only selects a node and sets `spec.nodeName` through a Binding. The kubelet on that node then starts the
+  Pod. Setting the field yourself bypasses the scheduler's filters, so a `NoSchedule` taint does not keep the Pod off a
+  node. A `nodeSelector` does not help during the outage, because it only restricts the scheduler's choice.

@@ -119,8 +119,6 @@ checks:
         fields: [spec.replicas, spec.template.spec.containers.name=scribe]
         ignore: [spec.template.spec.containers.*.volumeMounts]
 explanation: |
-  An init container with `restartPolicy: Always` is a native sidecar. The kubelet starts the next container as soon as the sidecar has
-  started, restarts the sidecar if it exits, and stops it after the main containers. A sidecar does not prevent a Job from completing.
-
-  A second entry in `containers` would print the same log, but it has no startup order and would keep a Job's Pod running. Without
-  `restartPolicy`, the Pod stays in `Init:0/1` because `tail -F` never exits. Sidecars count toward the READY column: `2/2`.
+  The kubelet starts the next container as soon as a sidecar has started, restarts the sidecar if it exits, and stops it
+  after the main containers. A second entry in `containers` would print the same log, but has no startup order. Without
+  `restartPolicy`, the Pod stays in `Init:0/1`, because `tail -F` never exits.

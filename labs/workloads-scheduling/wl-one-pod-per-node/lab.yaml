@@ -104,13 +104,6 @@ checks:
         main: true
         found: '"a rollout that has not replaced all Pods"'
 explanation: |
-  A required Pod anti-affinity rule excludes every node that already runs a Pod that matches its selector. With the
-  topology key `kubernetes.io/hostname` and a selector for the Deployment's own Pods, each node runs at most one replica.
-  The other replicas stay `Pending`, with a `FailedScheduling` Event, until a node is added.
-
-  A topology spread constraint with `maxSkew: 1` has the same effect here, but only because the empty control plane node
-  counts as a domain. A DaemonSet also runs one Pod per node, but has no replica count.
-
   With required anti-affinity and no free node, a rolling update cannot place its new Pod. Allow it to remove an old Pod
   first (`maxUnavailable`), or use the `Recreate` strategy. `matchLabelKeys: [pod-template-hash]` also unblocks the
   rollout, but only by letting an old and a new Pod share a node.

@@ -114,9 +114,6 @@ checks:
         expect: one container named relay with the image nginxinc/nginx-unprivileged:1.29
         found: object.spec.template.spec.containers.map(c, c.name + " with the image " + c.image)
 explanation: |
-  Pod Security Admission reads the namespace's labels: `enforce` rejects Pods, `warn` returns a warning to the client, and `audit`
-  annotates the audit event. A Deployment is never rejected. Instead, its ReplicaSet fails to create Pods, which shows in the
-  ReplicaSet's events and in the `ReplicaFailure` condition. Running Pods are not affected until they are replaced.
-
-  The `restricted` level requires explicit settings: `runAsNonRoot: true` and a seccomp profile (on the Pod or on each container), and
-  `allowPrivilegeEscalation: false` and `capabilities: {drop: [ALL]}` (on each container).
+  Pod Security Admission rejects Pods, but never a Deployment. Instead, its ReplicaSet fails to create Pods, which shows
+  in the ReplicaSet's events and in the `ReplicaFailure` condition. Running Pods are not affected until they are
+  replaced, so an available Deployment does not prove that it complies.

@@ -1,16 +1,31 @@
-kubectl patch deployment __APP__ -n __NS__ --patch '
+# Enforce the standard with a label on the namespace
+# The version defaults to `latest`. The warning lists what the existing Pods violate.
+kubectl label namespace __NS__ pod-security.kubernetes.io/enforce=restricted 2>&1
+#> \): (allowPrivilegeEscalation.*)
+
+# Fix each violation in the container's security context
+#docs Set the security context for a Container
+#docs Set the Seccomp Profile for a Container
+kubectl patch deployment __APP__ -n __NS__ -p '
 spec:
   template:
     spec:
       containers:
-        - name: relay
-          securityContext:
-            runAsUser: __UID__
-            runAsNonRoot: true
-            allowPrivilegeEscalation: false
-            capabilities: {drop: [ALL]}
-            seccompProfile: {type: RuntimeDefault}
+      - name: relay
+        securityContext:
+          runAsUser: __UID__
+          runAsNonRoot: true
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          seccompProfile:
+            type: RuntimeDefault
 '
+
+# Verify that new Pods are admitted, and run as user __UID__
+# The rollout can only complete if the new Pods pass admission.
 kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m
-kubectl wait pod -n __NS__ -l app=__APP__,pod-template-hash!="$(kubectl get replicaset -n __NS__ -l app=__APP__ --sort-by=.metadata.creationTimestamp -o name | tail -n 1 | sed 's/.*-//')" --for=delete --timeout=1m
-kubectl label namespace __NS__ pod-security.kubernetes.io/enforce=restricted
+#> successfully rolled out
+kubectl exec deploy/__APP__ -n __NS__ -- id -u
+#> __UID__

@@ -54,12 +54,12 @@ checks:
       - that: object.spec.template.spec.containers.map(c, c.name + " with " + shortImage(c.image)) == ["sorter with nginx:1.29"]
         expect: the container sorter with nginx:1.29
         main: true
-      - that: env(object.spec.template.spec.containers[0]).map(e, e.name + "=" + e.value) == ["DISTRICT=riverside"]
+      - that: env(mainContainer(object, "sorter")).map(e, e.name + "=" + e.value) == ["DISTRICT=riverside"]
         expect: the environment variables of the Pod sorter
         main: true
       - that: >-
           volumes(object).exists(v, v.?configMap.?name.orValue("") == "routes" &&
-          volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.name == v.name &&
+          volumeMounts(mainContainer(object, "sorter")).exists(m, m.name == v.name &&
           m.mountPath == "/etc/routes"))
         expect: the volume and the volume mount of the Pod sorter
         main: true
@@ -100,7 +100,7 @@ checks:
     name: stamper
     within: 30
     conditions:
-      - that: env(object.spec.containers[0]).filter(e, e.name == "RATE").map(e, e.value) == ["__RATE__"]
+      - that: env(mainContainer(object, "stamper")).filter(e, e.name == "RATE").map(e, e.value) == ["__RATE__"]
         expect: RATE=__RATE__
       - that: object.status.phase == "Running"
         expect: a Running Pod
@@ -118,12 +118,16 @@ checks:
         old.metadata.labels.all(key, object.metadata.labels[key] == old.metadata.labels[key]) && !has(object.metadata.ownerReferences) &&
         object.spec.containers.map(c, [c.name, c.image, c.resources, c.env.filter(e, e.name != "RATE")]) ==
         old.spec.containers.map(c, [c.name, c.image, c.resources, c.env.filter(e, e.name != "RATE")])
-      expect: the original labels, container name, image, resources and other environment variables of stamper
+        && mounts(object).map(m, m.mountPath) == mounts(old).map(m, m.mountPath)
+      expect: the original labels, container name, image, resources, volume mounts and other environment variables of stamper
+    objects:
+      # The condition covers these fields. The name of the token volume and the node differ in each new Pod.
+      - resource: pods
+        namespace: post-office
+        name: stamper
+        allowRecreate: true
+        ignore: [metadata.labels, spec.nodeName, spec.volumes, spec.containers.*.volumeMounts, spec.containers.*.env]
 explanation: |
-  The `template` of a Deployment has the same `metadata.labels` and `spec` as a Pod. When you copy them from a running Pod,
-  remove `nodeName`, which the scheduler added. The `kube-api-access` volume was also added automatically, and you can leave
-  it out. The Deployment does not adopt the original Pod, because its ReplicaSet also selects the label `pod-template-hash`.
-
-  Only a few fields of a Pod can be changed, such as the images. For any other field, the Pod must be recreated.
-  `kubectl replace --force` deletes it and creates it from the file. If `kubectl edit` rejects a change, it saves your
-  version to a temporary file, which you can pass to the same command.
+  The `template` of a Deployment has the same `metadata.labels` and `spec` as a Pod. If you copy them from a running
+  Pod, remove `nodeName`, which the scheduler added. The Deployment does not adopt the original Pod, because its
+  ReplicaSet also selects the label `pod-template-hash`.

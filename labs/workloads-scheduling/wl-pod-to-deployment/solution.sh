@@ -1,29 +1,47 @@
-kubectl apply -f - <<'EOF'
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: sorter
-  namespace: post-office
+# Read the labels, the container and the volumes of the Pod
+# Ignore the `kube-api-access` volume, which Kubernetes adds to every Pod.
+kubectl describe pod sorter -n post-office
+#> ^(?:Labels|Containers|Volumes):|^ +tier=|^  (?:sorter|routes):|Image:|Environment:|DISTRICT|Mounts:|/etc/routes|Type: +ConfigMap|Name: +routes
+
+# Generate the Deployment, and add these settings
+# kubectl names the container after the image, so rename it.
+kubectl create deployment sorter -n post-office --image=nginx:1.29 --replicas=__COUNT__ --dry-run=client -o yaml > deploy.yaml
+kubectl patch --local -f deploy.yaml -o yaml --type=merge -p '
 spec:
-  replicas: __COUNT__
-  selector:
-    matchLabels: {app: sorter}
   template:
     metadata:
-      labels: {app: sorter, tier: mail}
+      labels:
+        tier: mail
     spec:
       containers:
-        - name: sorter
-          image: nginx:1.29
-          env:
-            - {name: DISTRICT, value: riverside}
-          volumeMounts:
-            - {name: routes, mountPath: /etc/routes}
-      volumes:
+      - image: nginx:1.29
+        name: sorter
+        resources: {}
+        env:
+        - name: DISTRICT
+          value: riverside
+        volumeMounts:
         - name: routes
-          configMap: {name: routes}
-EOF
+          mountPath: /etc/routes
+      volumes:
+      - name: routes
+        configMap:
+          name: routes
+' | kubectl apply -f -
+
+# Delete the original Pod when the new ones are ready
 kubectl rollout status deployment sorter -n post-office
+#> successfully rolled out
 kubectl delete pod sorter -n post-office
-kubectl get pod stamper -n post-office -o yaml | sed 's/value: economy/value: __RATE__/' > stamper.yaml
+
+# Recreate stamper with the new value
+# The environment of a Pod is immutable. `replace --force` deletes the Pod and creates it from the file.
+kubectl get pod stamper -n post-office -o yaml > stamper.yaml
+sed -i 's/value: economy/value: __RATE__/' stamper.yaml
 kubectl replace --force -f stamper.yaml
+
+# Verify the Pods and the variable
+sleep 10
+kubectl get pods -n post-office -L app,tier
+#> (READY|STATUS|APP|TIER)
+kubectl exec stamper -n post-office -- printenv RATE

@@ -114,9 +114,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [class-deleted.sh], reason: The finding lists the remaining classes.}
 explanation: |
-  When a Pod does not fit on any node, the scheduler looks for a node where it would fit after removing Pods with a lower priority. It
-  preempts as few Pods as possible, lowest priority first, and records a `Preempted` event for each. Here it preempts a `hold` Pod,
-  whose replacement stays Pending.
-
-  `system-cluster-critical` and `system-node-critical` are built in and have values of 2 billion or more. User-defined values can be at
-  most 1 billion. A Pod's priority is set when the Pod is created and does not change afterward.
+  When a Pod does not fit on any node, the scheduler looks for a node where it would fit after removing Pods with a
+  lower priority. It preempts as few Pods as possible, lowest priority first. A Pod's priority is set when the Pod is
+  created and does not change afterward.

@@ -50,15 +50,15 @@ checks:
     namespace: __NS__
     name: boiler
     conditions:
-      - that: object.spec.template.spec.containers[0].?startupProbe.?tcpSocket.hasValue() || size(object.spec.template.spec.containers[0].startupProbe.?exec.?command.orValue([])) > 0 || object.spec.template.spec.containers[0].startupProbe.httpGet.path in ["__ALIVE__", "__READY__"]
+      - that: mainContainer(object, "boiler").?startupProbe.?tcpSocket.hasValue() || size(mainContainer(object, "boiler").startupProbe.?exec.?command.orValue([])) > 0 || mainContainer(object, "boiler").startupProbe.httpGet.path in ["__ALIVE__", "__READY__"]
         expect: a startup probe on the port or an endpoint from the log
         main: true
-        found: 'object.spec.template.spec.containers[0].?startupProbe.hasValue() ? object.spec.template.spec.containers[0].startupProbe.?httpGet.?path.orValue("a gRPC probe") : "no startup probe"'
-      - that: object.spec.template.spec.containers[0].startupProbe.periodSeconds == 5
+        found: 'mainContainer(object, "boiler").?startupProbe.hasValue() ? mainContainer(object, "boiler").startupProbe.?httpGet.?path.orValue("a gRPC probe") : "no startup probe"'
+      - that: mainContainer(object, "boiler").startupProbe.periodSeconds == 5
         expect: a startup probe that runs every 5 seconds
         main: true
-        found: 'object.spec.template.spec.containers[0].?startupProbe.hasValue() ? "every " + string(object.spec.template.spec.containers[0].startupProbe.periodSeconds) + " seconds" : "no startup probe"'
-      - that: object.spec.template.spec.containers[0].startupProbe.periodSeconds * object.spec.template.spec.containers[0].startupProbe.failureThreshold + object.spec.template.spec.containers[0].startupProbe.?initialDelaySeconds.orValue(0) == 150
+        found: 'mainContainer(object, "boiler").?startupProbe.hasValue() ? "every " + string(mainContainer(object, "boiler").startupProbe.periodSeconds) + " seconds" : "no startup probe"'
+      - that: mainContainer(object, "boiler").startupProbe.periodSeconds * mainContainer(object, "boiler").startupProbe.failureThreshold + mainContainer(object, "boiler").startupProbe.?initialDelaySeconds.orValue(0) == 150
         expect: a total of 150 seconds for startup
         main: true
         found: 'object.spec.template.spec.containers.map(c, has(c.startupProbe) ? string(c.startupProbe.periodSeconds * c.startupProbe.failureThreshold + c.startupProbe.?initialDelaySeconds.orValue(0)) + " seconds" : "no startup probe")[0]'
@@ -71,18 +71,18 @@ checks:
     namespace: __NS__
     name: boiler
     conditions:
-      - that: size(object.spec.template.spec.containers[0].livenessProbe.?exec.?command.orValue([])) > 0 || object.spec.template.spec.containers[0].livenessProbe.httpGet.path == "__ALIVE__"
+      - that: size(mainContainer(object, "boiler").livenessProbe.?exec.?command.orValue([])) > 0 || mainContainer(object, "boiler").livenessProbe.httpGet.path == "__ALIVE__"
         expect: a liveness probe on the endpoint that fails when the application hangs
         main: true
-        found: 'object.spec.template.spec.containers[0].?livenessProbe.hasValue() ? object.spec.template.spec.containers[0].livenessProbe.?httpGet.?path.orValue("a probe without an HTTP path") : "no liveness probe"'
-      - that: object.spec.template.spec.containers[0].livenessProbe.periodSeconds == 5 && object.spec.template.spec.containers[0].livenessProbe.failureThreshold == 3
+        found: 'mainContainer(object, "boiler").?livenessProbe.hasValue() ? mainContainer(object, "boiler").livenessProbe.?httpGet.?path.orValue("a probe without an HTTP path") : "no liveness probe"'
+      - that: mainContainer(object, "boiler").livenessProbe.periodSeconds == 5 && mainContainer(object, "boiler").livenessProbe.failureThreshold == 3
         expect: a liveness probe every 5 seconds with a failure threshold of 3
         found: 'object.spec.template.spec.containers.map(c, has(c.livenessProbe) ? "every " + string(c.livenessProbe.periodSeconds) + " seconds with a threshold of " + string(c.livenessProbe.failureThreshold) : "no liveness probe")[0]'
-      - that: size(object.spec.template.spec.containers[0].readinessProbe.?exec.?command.orValue([])) > 0 || object.spec.template.spec.containers[0].readinessProbe.httpGet.path == "__READY__"
+      - that: size(mainContainer(object, "boiler").readinessProbe.?exec.?command.orValue([])) > 0 || mainContainer(object, "boiler").readinessProbe.httpGet.path == "__READY__"
         expect: a readiness probe on the endpoint that fails when the application cannot serve traffic
         main: true
-        found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? object.spec.template.spec.containers[0].readinessProbe.?httpGet.?path.orValue("a probe without an HTTP path") : "no readiness probe"'
-      - that: object.spec.template.spec.containers[0].readinessProbe.periodSeconds == 5 && object.spec.template.spec.containers[0].readinessProbe.failureThreshold == 1
+        found: 'mainContainer(object, "boiler").?readinessProbe.hasValue() ? mainContainer(object, "boiler").readinessProbe.?httpGet.?path.orValue("a probe without an HTTP path") : "no readiness probe"'
+      - that: mainContainer(object, "boiler").readinessProbe.periodSeconds == 5 && mainContainer(object, "boiler").readinessProbe.failureThreshold == 1
         expect: a readiness probe every 5 seconds with a failure threshold of 1
         found: 'object.spec.template.spec.containers.map(c, has(c.readinessProbe) ? "every " + string(c.readinessProbe.periodSeconds) + " seconds with a threshold of " + string(c.readinessProbe.failureThreshold) : "no readiness probe")[0]'
   - id: starts
@@ -153,9 +153,6 @@ checks:
         expect: 1 Pod with 0 restarts while the application cannot serve traffic
         found: 'pods.map(p, containerStatuses(p).map(c, "restarts: " + string(c.restartCount)).join(", "))'
 explanation: |
-  A startup probe suspends the other two probes until it succeeds once. This allows a long startup while keeping the liveness probe
-  strict afterward. A long `initialDelaySeconds` on the liveness probe is a poor substitute, because the full delay applies even when
-  the application starts quickly.
-
-  A failed liveness probe restarts the container. A failed readiness probe only marks the Pod as not ready, so that Services stop
-  sending it traffic. If the liveness probe used the readiness endpoint, every temporary overload would cause a restart.
+  A startup probe suspends the other two probes until it succeeds once, so the liveness probe can stay strict. A long
+  `initialDelaySeconds` is a poor substitute, because the full delay applies even when the application starts quickly.
+  If the liveness probe used the readiness endpoint, every temporary overload would cause a restart.

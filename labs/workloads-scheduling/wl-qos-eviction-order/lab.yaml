@@ -90,11 +90,6 @@ checks:
     objects:
       - {resource: deployments.apps, namespace: __NS__, except: [__CRITICAL__], allowRecreate: true}
 explanation: |
-  A Pod is `BestEffort` if none of its containers has a CPU or memory request or limit. It is `Guaranteed` if every
-  container has CPU and memory limits that equal its requests. All other Pods are `Burstable`.
-
-  The manifests can mislead. A container with only limits gets requests of the same size, and one container with requests
-  makes the whole Pod `Burstable`. Read `.status.qosClass` instead.
-
-  The class predicts the order of eviction. The kubelet itself ranks Pods by whether their usage exceeds their requests,
-  then by priority, and then by the size of the excess.
+  Manifests can mislead: a container with only limits gets requests of the same size, and one container with requests
+  makes the whole Pod `Burstable`. The QoS class only predicts the order of eviction. The kubelet itself ranks Pods by
+  whether their usage exceeds their requests, then by priority, and then by the size of the excess.

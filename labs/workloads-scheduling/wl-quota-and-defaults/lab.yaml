@@ -109,8 +109,6 @@ checks:
         expect: the unused amount of requests.cpu with 4 Pods running
         found: value
 explanation: |
-  A ResourceQuota on requests and limits makes them mandatory, and the API server rejects any Pod that omits them
-  (`failed quota: guild-budget: must specify limits.cpu ...`). Because the ReplicaSet creates the Pods, the error appears in the
-  ReplicaSet's events and in the Deployment's `ReplicaFailure` condition.
-
-  A LimitRange fills in the missing values during admission, before the quota is checked. It does not change existing Pods.
+  A ResourceQuota on requests and limits makes them mandatory, and the API server rejects any Pod that omits them. A
+  LimitRange fills in the missing values during admission, before the quota is checked. It does not change existing
+  Pods.

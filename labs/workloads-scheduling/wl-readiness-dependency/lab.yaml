@@ -120,11 +120,6 @@ checks:
         expect: a Pod whose probe succeeds within 60 seconds after __BACK__ responds again
         found: '"no ready Pod with such a probe"'
 explanation: |
-  The kubelet runs a readiness probe for the whole life of a container. After `failureThreshold` consecutive failures, the
-  Pod is removed from the endpoints of its Services, and after one success it is added again. The container keeps running,
-  whereas a failing liveness probe would restart it.
-
-  An `httpGet` probe is sent by the kubelet, to the Pod's own IP address by default, and the kubelet does not use the
-  cluster DNS. An `exec` probe runs inside the container, where the name of the Service resolves.
-
-  Use this pattern with care: an outage of the dependency makes all replicas unready at the same time.
+  A failing readiness probe removes the Pod from the endpoints of its Services, whereas a failing liveness probe would
+  restart the container. The probe must use `exec`, because the kubelet sends `httpGet` probes itself and does not use
+  the cluster DNS. Use this pattern with care: an outage of the dependency makes all replicas unready at the same time.

@@ -81,19 +81,19 @@ checks:
       - that: >-
           [(all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c,
           request(c, "cpu").asApproximateFloat()).sum()).sum() +
-          quantity(object.spec.template.spec.containers[0].resources.requests.cpu).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.cpu).asApproximateFloat()].all(used,
+          quantity(mainContainer(object, "press").resources.requests.cpu).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.cpu).asApproximateFloat()].all(used,
           used <= 0.9001 && used >= 0.7499)
         expect: 10% to 25% of the allocatable CPU of node01 unrequested
         main: true
-        found: '[request(object.spec.template.spec.containers[0], "cpu").asApproximateFloat() * double(__REPLICAS__) + all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, request(c, "cpu").asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.cpu).asApproximateFloat())) / 10.0) + "% of it")'
+        found: '[request(mainContainer(object, "press"), "cpu").asApproximateFloat() * double(__REPLICAS__) + all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, request(c, "cpu").asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.cpu).asApproximateFloat())) / 10.0) + "% of it")'
       - that: >-
           [(all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c,
           request(c, "memory").asApproximateFloat()).sum()).sum() +
-          quantity(object.spec.template.spec.containers[0].resources.requests.memory).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.memory).asApproximateFloat()].all(used,
+          quantity(mainContainer(object, "press").resources.requests.memory).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.memory).asApproximateFloat()].all(used,
           used <= 0.9001 && used >= 0.7499)
         expect: 10% to 25% of the allocatable memory of node01 unrequested
         main: true
-        found: '[request(object.spec.template.spec.containers[0], "memory").asApproximateFloat() * double(__REPLICAS__) + all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, request(c, "memory").asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.memory).asApproximateFloat())) / 10.0) + "% of it")'
+        found: '[request(mainContainer(object, "press"), "memory").asApproximateFloat() * double(__REPLICAS__) + all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, request(c, "memory").asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.memory).asApproximateFloat())) / 10.0) + "% of it")'
   - id: limits-kept
     kind: unchanged
     allowRecreate: true
@@ -125,11 +125,6 @@ checks:
     name: controlplane
     fields: [spec.taints]
 explanation: |
-  The scheduler counts requests, not actual usage. To leave 20% of the node unrequested, take 80% of `Allocatable`, subtract the
-  requests of the other Pods, and divide the result by __REPLICAS__.
-
-  Init containers run one at a time before the other containers, so a Pod's effective request is the higher of its largest init
-  container request and the sum of its container requests. If you skip the init container, the Pod stays as large as before.
-
-  If `maxUnavailable` rounds down to 0, a rolling update removes an old Pod only after a new one is available. When the node has no
-  room for the new Pod, the rollout stalls. Scale the Deployment to 0 first, or allow unavailable Pods in the strategy.
+  The scheduler counts requests, not actual usage. Init containers run one at a time before the other containers, so a
+  Pod's effective request is the higher of its largest init container request and the sum of its container requests. If
+  you skip the init container, the Pod stays as large as before.

@@ -92,10 +92,6 @@ checks:
       that: object.spec.containers.filter(c, c.name == "uploader").map(c, c.resources) == [old.spec.containers[0].resources]
       expect: the original resources of uploader
 explanation: |
-  The `resize` subresource changes the CPU and memory of a running Pod. Both `kubectl patch` and `kubectl edit` accept
-  `--subresource=resize`. The kubelet updates the container's cgroup without a restart, unless the container's
-  `resizePolicy` requires one. `spec.containers[].resources` shows the desired values, and
-  `status.containerStatuses[].resources` the values in effect.
-
-  A resize cannot change the QoS class. This Pod is `Guaranteed`, so its requests must stay equal to its limits.
-  `kubectl replace --force` also results in the new values, but in a new Pod.
+  The kubelet updates the container's cgroup without a restart, unless the container's `resizePolicy` requires one. A
+  resize cannot change the QoS class, so the requests of this `Guaranteed` Pod must stay equal to its limits. `kubectl
+  replace --force` also results in the new values, but in a new Pod.

@@ -69,9 +69,9 @@ checks:
     namespace: __NS__
     selector: app=__APP__
     ever:
-      - that: objects.exists(s, shortImage(s.spec.template.spec.containers[0].image) == "nginx:__VERSION__" && env(s.spec.template.spec.containers[0]).exists(e, e.name == "__VARIABLE__"))
+      - that: objects.exists(s, shortImage(mainContainer(s, "band").image) == "nginx:__VERSION__" && env(mainContainer(s, "band")).exists(e, e.name == "__VARIABLE__"))
         expect: a revision with the image nginx:__VERSION__ and the variable __VARIABLE__
-        found: 'objects.map(s, s.spec.template.spec.containers[0]).map(c, c.image + (env(c).exists(e, e.name == "__VARIABLE__") ? " with" : " without") + " the variable")'
+        found: 'objects.map(s, mainContainer(s, "band")).map(c, c.image + (env(c).exists(e, e.name == "__VARIABLE__") ? " with" : " without") + " the variable")'
     always:
       - that: size(seen) <= 2
         expect: at most 2 revisions
@@ -107,14 +107,10 @@ checks:
         expect: __REPLICAS__ updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__" && env(p.spec.containers[0]).exists(e, e.name == "__VARIABLE__" && e.value == "brass-first"))
+      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, shortImage(mainContainer(p, "band").image) == "nginx:__VERSION__" && env(mainContainer(p, "band")).exists(e, e.name == "__VARIABLE__" && e.value == "brass-first"))
         expect: Pods with the image nginx:__VERSION__ and __VARIABLE__=brass-first
         main: true
-        found: 'ownedPods(object, pods).map(p, p.spec.containers[0]).map(c, c.image + " with " + (has(c.env) ? c.env.map(e, e.name + "=" + e.?value.orValue("")).join(" ") : "no variables")).distinct()'
+        found: 'ownedPods(object, pods).map(p, mainContainer(p, "band")).map(c, c.image + " with " + (has(c.env) ? c.env.map(e, e.name + "=" + e.?value.orValue("")).join(" ") : "no variables")).distinct()'
 explanation: |
-  `maxSurge` and `maxUnavailable` both default to 25%. With `maxUnavailable: 0`, an old Pod is removed only after a new Pod is
-  available. `maxSurge` must then be at least 1, or the rollout could never start.
-
-  While a Deployment is paused, changes to its Pod template accumulate and roll out as one revision when you resume it. A single
-  `kubectl edit` or `kubectl apply` with both changes has the same effect. The strategy is not part of the Pod template, so changing
-  it does not create a revision.
+  `maxSurge` and `maxUnavailable` both default to 25%. With `maxUnavailable: 0`, an old Pod is removed only after a new
+  Pod is available. `maxSurge` must then be at least 1, or the rollout could never start.

@@ -59,10 +59,10 @@ checks:
         expect: 3 updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: ownedPods(object, pods).all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__")
+      - that: ownedPods(object, pods).all(p, shortImage(mainContainer(p, "screen").image) == "nginx:__VERSION__")
         expect: only Pods with the intended image
         main: true
-        found: ownedPods(object, pods).map(p, p.spec.containers[0].image).distinct()
+        found: ownedPods(object, pods).map(p, mainContainer(p, "screen").image).distinct()
   - id: variables-kept
     kind: converge
     title: The environment variables are unchanged
@@ -75,11 +75,11 @@ checks:
     with:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     conditions:
-      - that: env(object.spec.template.spec.containers[0]).exists(e, e.name == "LAMP" && e.secret == "lamps" && e.key == "__APP__" && !e.valueFrom.secretKeyRef.?optional.orValue(false))
+      - that: env(mainContainer(object, "screen")).exists(e, e.name == "LAMP" && e.secret == "lamps" && e.key == "__APP__" && !e.valueFrom.secretKeyRef.?optional.orValue(false))
         expect: the variable LAMP with its original, required reference
-        found: 'env(object.spec.template.spec.containers[0]).exists(e, e.name == "LAMP") ? "the reference was changed or made optional" : "no variable LAMP"'
+        found: 'env(mainContainer(object, "screen")).exists(e, e.name == "LAMP") ? "the reference was changed or made optional" : "no variable LAMP"'
         main: true
-      - that: '[object.spec.template.spec.containers[0]].all(c, size(env(c)) <= 1 && !has(c.envFrom))'
+      - that: '[mainContainer(object, "screen")].all(c, size(env(c)) <= 1 && !has(c.envFrom))'
         expect: no other environment variables
         found: '"a variable was added"'
         main: true
@@ -112,8 +112,6 @@ checks:
         main: true
         found: 'object == null ? "no Deployment" : string(replicas(object).available) + " available"'
 explanation: |
-  When a rollout makes no progress for `progressDeadlineSeconds`, the Deployment only reports `ProgressDeadlineExceeded`. Kubernetes
-  does not roll it back. Because of `maxUnavailable: 0`, the old Pods kept serving traffic while you fixed the new version.
-
-  The kubelet pulls the image before it resolves environment variables, so `ErrImagePull` hid the second error,
-  `CreateContainerConfigError` (`secret "lamps" not found`). With `optional: true`, the Pods would start without a value that they need.
+  When a rollout makes no progress for `progressDeadlineSeconds`, the Deployment only reports
+  `ProgressDeadlineExceeded`. Kubernetes does not roll it back. The kubelet pulls the image before it resolves
+  environment variables, so the first error hid the second.

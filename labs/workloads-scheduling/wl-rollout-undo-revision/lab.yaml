@@ -52,15 +52,15 @@ checks:
       - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == [{"alder":"nginx:1.27", "birch":"nginx:1.28", "cedar":"httpd:2.4"}["__WANTED__"]]
         expect: the image of edition __WANTED__
         main: true
-      - that: object.spec.template.spec.containers[0].env.map(e, e.name + "=" + e.value) == ["EDITION=__WANTED__", "COLUMNS_PER_PAGE=" + {"alder":"4", "birch":"5", "cedar":"3"}["__WANTED__"]]
+      - that: mainContainer(object, "press").env.map(e, e.name + "=" + e.value) == ["EDITION=__WANTED__", "COLUMNS_PER_PAGE=" + {"alder":"4", "birch":"5", "cedar":"3"}["__WANTED__"]]
         expect: the environment variables of edition __WANTED__
         main: true
-        found: env(object.spec.template.spec.containers[0]).map(e, e.name + "=" + e.value)
-      - that: size(commandLine(object.spec.template.spec.containers[0])) == 0
+        found: env(mainContainer(object, "press")).map(e, e.name + "=" + e.value)
+      - that: size(commandLine(mainContainer(object, "press"))) == 0
         expect: no command or arguments, as in edition __WANTED__
         main: true
-        found: commandLine(object.spec.template.spec.containers[0]).join(" ")
-      - that: request(object.spec.template.spec.containers[0], "memory") == quantity({"alder":"24Mi", "birch":"32Mi", "cedar":"48Mi"}["__WANTED__"])
+        found: commandLine(mainContainer(object, "press")).join(" ")
+      - that: request(mainContainer(object, "press"), "memory") == quantity({"alder":"24Mi", "birch":"32Mi", "cedar":"48Mi"}["__WANTED__"])
         expect: the memory request of edition __WANTED__
         main: true
   - id: complete
@@ -79,10 +79,10 @@ checks:
         expect: 3 updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: size(ownedPods(object, pods)) == 3 && ownedPods(object, pods).all(p, p.spec.containers[0].env.exists(e, e.value == "__WANTED__"))
+      - that: size(ownedPods(object, pods)) == 3 && ownedPods(object, pods).all(p, mainContainer(p, "press").env.exists(e, e.value == "__WANTED__"))
         expect: 3 Pods of edition __WANTED__
         main: true
-        found: ownedPods(object, pods).map(p, env(p.spec.containers[0]).filter(e, e.name == "EDITION").map(e, "edition " + e.value).join(""))
+        found: ownedPods(object, pods).map(p, env(mainContainer(p, "press")).filter(e, e.name == "EDITION").map(e, "edition " + e.value).join(""))
   - id: number
     kind: file
     title: revision.txt contains the current revision number
@@ -93,13 +93,10 @@ checks:
     with:
       deployment: {resource: deployments.apps, namespace: __NS__, name: __APP__}
     conditions:
-      - that: value == deployment.metadata.annotations["deployment.kubernetes.io/revision"] && int(value) > 5 && deployment.spec.template.spec.containers[0].env.exists(e, e.value == "__WANTED__")
+      - that: value == deployment.metadata.annotations["deployment.kubernetes.io/revision"] && int(value) > 5 && mainContainer(deployment, "press").env.exists(e, e.value == "__WANTED__")
         expect: the current revision number after the rollback to edition __WANTED__
         found: value
 explanation: |
-  A Deployment keeps a ReplicaSet for each revision, and a rollback scales that ReplicaSet up again. Without `--to-revision`,
-  `kubectl rollout undo` returns to the previous revision, which was also broken here.
-
-  A rollback is a rollout like any other: the restored revision gets the next number, and its old number disappears from the history.
-  The change cause is preserved because it is an annotation on the ReplicaSet. Reverting only the image would leave the other
-  changes in place.
+  A Deployment keeps a ReplicaSet for each revision, and a rollback scales that ReplicaSet up again. Without
+  `--to-revision`, `kubectl rollout undo` returns to the previous revision, which is also broken here. Reverting only
+  the image would leave the other changes in place.

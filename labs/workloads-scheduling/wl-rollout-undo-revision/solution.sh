@@ -1,5 +1,20 @@
+# Find the revision with the change cause
 kubectl rollout history deployment __APP__ -n __NS__
 number=$(kubectl rollout history deployment __APP__ -n __NS__ | awk '$3 == "__WANTED__" {print $1}')
-kubectl rollout undo deployment __APP__ -n __NS__ --to-revision="$number"
+
+# Roll back to it
+kubectl rollout undo deployment __APP__ -n __NS__ --to-revision=$number
 kubectl rollout status deployment __APP__ -n __NS__
-kubectl get deployment __APP__ -n __NS__ -o jsonpath='{.metadata.annotations.deployment\.kubernetes\.io/revision}' > revision.txt
+#> successfully rolled out
+
+# Read the history again
+# The restored revision gets the next number, and its old number disappears.
+kubectl rollout history deployment __APP__ -n __NS__
+
+# Write the new number
+echo 6 > revision.txt
+
+# Verify that the file matches the Deployment's revision
+kubectl describe deployment __APP__ -n __NS__
+#> (deployment.kubernetes.io/revision: 6)
+cat revision.txt

@@ -85,8 +85,5 @@ checks:
     objects:
       - {resource: deployments.apps, except: [__OWNER__, __STORE__], fields: [spec.replicas]}
 explanation: |
-  `.metadata.ownerReferences` names the controller of a Pod. Pods with an ordinal suffix belong to a StatefulSet, which
-  removes the highest ordinals first. The Deployment with the same name is unrelated.
-
-  A Deployment's Pods are owned by a ReplicaSet, which is owned by the Deployment. Scale the top-level owner. If you scale
-  the ReplicaSet or delete Pods, the controllers restore the previous number within seconds.
+  `.metadata.ownerReferences` names the controller of a Pod. Always scale the top-level owner. If you scale a
+  Deployment's ReplicaSet or delete Pods, the controllers restore the previous number within seconds.

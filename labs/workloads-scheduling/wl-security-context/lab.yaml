@@ -52,9 +52,9 @@ checks:
     namespace: waterworks
     name: meter
     conditions:
-      - that: runAsUser(object, object.spec.template.spec.containers[0]) == __USER__
+      - that: runAsUser(object, mainContainer(object, "meter")) == __USER__
         expect: user ID __USER__
-      - that: runAsGroup(object, object.spec.template.spec.containers[0]) == __GROUP__
+      - that: runAsGroup(object, mainContainer(object, "meter")) == __GROUP__
         expect: primary group ID __GROUP__
   - id: capabilities
     kind: object
@@ -65,14 +65,14 @@ checks:
     namespace: waterworks
     name: meter
     conditions:
-      - that: object.spec.template.spec.containers[0].?securityContext.?capabilities.?drop.orValue([]).exists(c, c.upperAscii() == "ALL")
+      - that: mainContainer(object, "meter").?securityContext.?capabilities.?drop.orValue([]).exists(c, c.upperAscii() == "ALL")
         expect: all capabilities dropped
         main: true
-        found: object.spec.template.spec.containers[0].?securityContext.?capabilities.?drop.orValue([])
-      - that: object.spec.template.spec.containers[0].?securityContext.?capabilities.?add.orValue([]).map(c, c.upperAscii()) == ["__CAPABILITY__"]
+        found: mainContainer(object, "meter").?securityContext.?capabilities.?drop.orValue([])
+      - that: mainContainer(object, "meter").?securityContext.?capabilities.?add.orValue([]).map(c, c.upperAscii()) == ["__CAPABILITY__"]
         expect: only __CAPABILITY__ added
         main: true
-      - that: '!object.spec.template.spec.containers[0].?securityContext.?privileged.orValue(false)'
+      - that: '!mainContainer(object, "meter").?securityContext.?privileged.orValue(false)'
         expect: no other capabilities
         main: true
         found: '"a privileged container, which has all capabilities"'
@@ -85,7 +85,7 @@ checks:
     namespace: waterworks
     name: meter
     conditions:
-      - that: object.spec.template.spec.containers[0].?securityContext.?readOnlyRootFilesystem.orValue(false)
+      - that: mainContainer(object, "meter").?securityContext.?readOnlyRootFilesystem.orValue(false)
         expect: a read-only root file system
         found: '"a writable root file system"'
   - id: runs
@@ -99,7 +99,7 @@ checks:
     within: 45
     hold: 30
     conditions:
-      - that: object.spec.template.spec.containers[0].?securityContext.?readOnlyRootFilesystem.orValue(false)
+      - that: mainContainer(object, "meter").?securityContext.?readOnlyRootFilesystem.orValue(false)
         expect: a Pod with a read-only root file system
         found: '"a Pod with a writable root file system"'
       - that: rolloutComplete(object)
@@ -120,8 +120,5 @@ checks:
       expect: the original image and command
 explanation: |
   `runAsUser` and `runAsGroup` can be set for the Pod or for a container, and the container's value takes precedence.
-  `fsGroup` is different: it adds a supplementary group and sets the group of volumes. `capabilities` and
-  `readOnlyRootFilesystem` exist only in a container's security context. Capability names have no `CAP_` prefix.
-
-  A read-only root file system does not affect volumes, so mount one at each directory that the application writes to.
-  Check the result with `kubectl exec deploy/meter -n waterworks -- id`.
+  `fsGroup` is different: it adds a supplementary group and sets the group of volumes. Capability names have no `CAP_`
+  prefix.

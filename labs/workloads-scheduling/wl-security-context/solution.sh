@@ -1,20 +1,35 @@
-kubectl patch deployment meter -n waterworks --patch '
+# Add a security context, and a volume for the temporary files
+# `capabilities` and `readOnlyRootFilesystem` exist only in a container's security context. An emptyDir volume keeps `/var/spool/meter` writable.
+#docs Set capabilities for a Container
+kubectl patch deployment meter -n waterworks -p '
 spec:
   template:
     spec:
       containers:
-        - name: meter
-          securityContext:
-            runAsUser: __USER__
-            runAsGroup: __GROUP__
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
-              add: [__CAPABILITY__]
-          volumeMounts:
-            - {name: spool, mountPath: /var/spool/meter}
-      volumes:
+      - name: meter
+        securityContext:
+          runAsUser: __USER__
+          runAsGroup: __GROUP__
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+            add:
+            - __CAPABILITY__
+        volumeMounts:
         - name: spool
-          emptyDir: {}
+          mountPath: /var/spool/meter
+      volumes:
+      - name: spool
+        emptyDir: {}
 '
-kubectl rollout status deployment meter -n waterworks
+
+# Verify the IDs, and that only the volume is writable
+kubectl rollout status deployment meter -n waterworks --timeout=1m
+#> successfully rolled out
+sleep 5
+kubectl exec deploy/meter -n waterworks -- id
+kubectl exec deploy/meter -n waterworks -- touch /tmp/test 2>&1 || true
+#> Read-only
+kubectl exec deploy/meter -n waterworks -- ls /var/spool/meter
+#> last-reading

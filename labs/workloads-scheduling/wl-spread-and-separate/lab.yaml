@@ -108,10 +108,6 @@ checks:
         expect: a preferred Pod anti-affinity that selects the Pods of __APP__
         found: '"no preferred rule for that key has a matching labelSelector"'
 explanation: |
-  A topology spread constraint compares the number of matching Pods in each domain, here each zone. With `DoNotSchedule`, a Pod stays
-  Pending rather than exceed `maxSkew`. A preferred anti-affinity only affects how nodes are scored. With four Pods and two nodes, a
-  required one would leave two Pods Pending.
-
-  Both rules apply only when a Pod is scheduled, and running Pods are never moved. Old Pods still count during a rolling update, so
-  the result can be three and one after they terminate. `matchLabelKeys: [pod-template-hash]` counts each revision separately. A
+  Both rules apply only when a Pod is scheduled, and running Pods are never moved. A preferred anti-affinity only
+  affects how nodes are scored. With four Pods and two nodes, a required one would leave two Pods Pending. A
   `labelSelector` that matches no Pods has no effect.

@@ -132,9 +132,6 @@ checks:
 exemptions:
   - {proof: findings, scripts: [restarted-too-early.sh], reason: Only the age of the Pods differs.}
 explanation: |
-  `immutable: true` protects a ConfigMap or Secret from changes and reduces the load on the API server, because kubelets stop watching
-  the object. It cannot be unset. To change the data, delete and recreate the object, which `kubectl replace --force` does in one step.
-
-  Running Pods do not see the new data: `subPath` mounts are never updated, and the kubelet does not refresh immutable objects.
-  `kubectl rollout restart` creates new Pods. In production, it is common to give each version of a ConfigMap a new name, so that
-  updating the reference triggers a rollout.
+  `immutable: true` protects a ConfigMap or Secret from changes, and kubelets stop watching the object. It cannot be
+  unset. In production, it is common to give each version of a ConfigMap a new name, so that updating the reference
+  triggers a rollout.

@@ -131,11 +131,6 @@ checks:
     objects:
       - {resource: deployments.apps, namespace: pottery, name: kiln}
 explanation: |
-  A VerticalPodAutoscaler (VPA) adjusts the resource requests of containers, whereas a HorizontalPodAutoscaler adjusts the
-  number of replicas. The VPA is an add-on, so its kind comes from a CRD, and `kubectl explain` documents its fields.
-
-  `updateMode` applies to the whole workload. `Off` only records recommendations, `Initial` applies them to new Pods,
-  `Recreate` also evicts running Pods, and `InPlaceOrRecreate` tries to resize them first.
-
-  Each entry of `containerPolicies` applies to one container, or with the name `*` to all containers without an entry.
-  A container that no entry matches is still scaled, so excluding it requires `mode: "Off"`.
+  A VerticalPodAutoscaler adjusts the resource requests of containers, whereas a HorizontalPodAutoscaler adjusts the
+  number of replicas. Each entry of `containerPolicies` applies to one container, or with the name `*` to all containers
+  without an entry.

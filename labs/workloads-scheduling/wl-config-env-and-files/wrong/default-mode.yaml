@@ -1,0 +1,4 @@
+description: You left the Secret's files at the default mode, 0644.
+replace:
+  - from: "          defaultMode: __MODE__\n"
+    to: ""

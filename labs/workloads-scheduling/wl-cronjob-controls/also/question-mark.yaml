@@ -1,0 +1,4 @@
+description: In a schedule, a question mark means the same as an asterisk.
+replace:
+  - from: "* * * *"
+    to: "* ? * *"

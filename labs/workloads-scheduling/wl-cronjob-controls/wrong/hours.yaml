@@ -1,0 +1,4 @@
+description: You put the interval in the hour field.
+replace:
+  - from: "*/__EVERY__ * * * *"
+    to: 0 */__EVERY__ * * *

@@ -1,0 +1,4 @@
+description: startingDeadlineSeconds limits how late a Job may start, not how long it may run.
+replace:
+  - from: jobTemplate/spec/activeDeadlineSeconds
+    to: startingDeadlineSeconds

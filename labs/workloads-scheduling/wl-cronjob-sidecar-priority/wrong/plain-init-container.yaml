@@ -1,0 +1,6 @@
+description: Without restartPolicy, forwarder blocks compile from starting.
+replace:
+  - from: |-
+      ,
+        {"op": "add", "path": "/spec/jobTemplate/spec/template/spec/initContainers/0/restartPolicy", "value": "Always"}
+    to: ""

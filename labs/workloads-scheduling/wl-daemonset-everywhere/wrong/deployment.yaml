@@ -1,0 +1,10 @@
+description: A Deployment with three replicas does not place one Pod on each node.
+replace:
+  - from: "kind: DaemonSet"
+    to: "kind: Deployment"
+  - from: "  selector:"
+    to: "  replicas: 3\n  selector:"
+  - from: "      tolerations:\n      - operator: Exists\n"
+    to: ""
+  - from: status daemonset
+    to: status deployment

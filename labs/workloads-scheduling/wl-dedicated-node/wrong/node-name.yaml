@@ -1,0 +1,6 @@
+description: nodeName bypasses the scheduler and ignores the label.
+replace:
+  - from: |-
+      nodeSelector:
+              __KEY__: __VALUE__
+    to: "nodeName: __NODE__"

@@ -1,0 +1,6 @@
+description: You tolerated the taint for only an hour, after which the Pods are evicted.
+replace:
+  - from: "effect: NoExecute"
+    to: |-
+      effect: NoExecute
+              tolerationSeconds: 3600

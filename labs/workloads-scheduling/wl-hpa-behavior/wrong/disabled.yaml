@@ -1,0 +1,6 @@
+description: You set selectPolicy to Disabled, which turns off scaling down.
+replace:
+  - from: "periodSeconds: __PERIOD__"
+    to: |-
+      periodSeconds: __PERIOD__
+            selectPolicy: Disabled

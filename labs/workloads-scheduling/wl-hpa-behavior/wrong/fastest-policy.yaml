@@ -1,0 +1,6 @@
+description: You kept the default policy as well, and the faster of the two applies.
+replace:
+  - from: "periodSeconds: __PERIOD__"
+    to: |-
+      periodSeconds: __PERIOD__
+            - {type: Percent, value: 100, periodSeconds: 15}

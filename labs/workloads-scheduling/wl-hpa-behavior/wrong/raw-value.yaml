@@ -1,0 +1,4 @@
+description: You targeted an average value in millicores instead of a utilization percentage.
+replace:
+  - from: __TARGET__%
+    to: __TARGET__m

@@ -1,0 +1,4 @@
+description: You configured scaleUp instead of scaleDown.
+replace:
+  - from: "scaleDown:"
+    to: "scaleUp:"

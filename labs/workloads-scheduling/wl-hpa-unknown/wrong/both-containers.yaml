@@ -1,0 +1,4 @@
+description: You overwrote the existing CPU request as well.
+replace:
+  - from: " -c __SIDECAR__"
+    to: ""

@@ -1,0 +1,2 @@
+description: You also changed the environment of the gauge container, which may only get the volume mount.
+after: kubectl set env deployment gauge -n estuary -c gauge LOG=file

@@ -1,0 +1,4 @@
+description: You printed the file once instead of following it.
+replace:
+  - from: tail -n +1 -F /var/log/gauge/readings.log
+    to: sleep 15; cat /var/log/gauge/readings.log; sleep 86400

@@ -1,0 +1,4 @@
+description: You streamed the file to standard error instead of standard output.
+replace:
+  - from: readings.log
+    to: readings.log >&2

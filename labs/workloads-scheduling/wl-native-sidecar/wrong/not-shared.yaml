@@ -1,0 +1,9 @@
+description: The volume is not mounted in the scribe container.
+replace:
+  - from: |2
+            containers:
+            - name: scribe
+              volumeMounts:
+              - name: logs
+                mountPath: __FOLDER__
+    to: ""

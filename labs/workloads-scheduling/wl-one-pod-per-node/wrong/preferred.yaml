@@ -1,0 +1,12 @@
+description: A preferred rule lets the additional replicas share a node.
+replace:
+  - from: |-
+      requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector:
+                    matchLabels:
+                      app: __APP__
+                  topologyKey: kubernetes.io/hostname
+    to: |-
+      preferredDuringSchedulingIgnoredDuringExecution:
+                - weight: 100
+                  podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: __APP__}}}

@@ -1,0 +1,4 @@
+description: You enforced the less strict baseline level.
+replace:
+  - from: enforce=restricted
+    to: enforce=baseline

@@ -1,0 +1,4 @@
+description: Without a seccomp profile, replacement Pods are rejected.
+replace:
+  - from: "          seccompProfile:\n            type: RuntimeDefault\n"
+    to: ""

@@ -1,0 +1,4 @@
+description: You recreated stamper with another restart policy.
+replace:
+  - from: "value: __RATE__/"
+    to: "value: __RATE__/; s/restartPolicy: Always/restartPolicy: Never/"

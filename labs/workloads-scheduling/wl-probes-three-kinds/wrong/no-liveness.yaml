@@ -1,0 +1,6 @@
+description: Without a liveness probe, a hang goes undetected.
+replace:
+  - from: |-
+      livenessProbe:
+                initialDelaySeconds: null
+    to: "livenessProbe: null"

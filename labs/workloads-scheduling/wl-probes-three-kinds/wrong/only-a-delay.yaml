@@ -1,0 +1,12 @@
+description: You delayed the liveness probe instead of adding a startup probe.
+replace:
+  - from: |2
+              startupProbe:
+                httpGet:
+                  path: __ALIVE__
+                  port: __PORT__
+                failureThreshold: 30
+                periodSeconds: 5
+    to: ""
+  - from: "initialDelaySeconds: null"
+    to: "initialDelaySeconds: 150"

@@ -1,0 +1,6 @@
+description: Defaults apply only to new Pods, so the running Pods keep the first, wrong request.
+replace:
+  - from: "cpu: __CPU__m"
+    to: "cpu: 100m"
+after: |
+  kubectl patch limitrange guild-defaults -n __NS__ --type=json -p '[{"op":"replace","path":"/spec/limits/0/defaultRequest/cpu","value":"__CPU__m"}]'

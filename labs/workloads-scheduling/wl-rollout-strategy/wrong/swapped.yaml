@@ -1,0 +1,4 @@
+description: You swapped maxSurge and maxUnavailable.
+replace:
+  - from: '"maxSurge":1,"maxUnavailable":0'
+    to: '"maxSurge":0,"maxUnavailable":1'

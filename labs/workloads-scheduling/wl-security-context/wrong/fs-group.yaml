@@ -1,0 +1,6 @@
+description: fsGroup adds a supplementary group, and does not set the primary group.
+replace:
+  - from: "          runAsGroup: __GROUP__\n"
+    to: ""
+  - from: "      containers:"
+    to: "      securityContext: {fsGroup: __GROUP__}\n      containers:"

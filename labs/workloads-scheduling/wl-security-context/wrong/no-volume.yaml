@@ -1,0 +1,10 @@
+description: Without a writable volume, the container crashes.
+replace:
+  - from: |2
+              volumeMounts:
+              - name: spool
+                mountPath: /var/spool/meter
+            volumes:
+            - name: spool
+              emptyDir: {}
+    to: ""

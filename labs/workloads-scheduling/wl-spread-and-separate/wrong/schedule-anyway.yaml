@@ -1,0 +1,4 @@
+description: ScheduleAnyway makes the constraint a preference.
+replace:
+  - from: DoNotSchedule
+    to: ScheduleAnyway

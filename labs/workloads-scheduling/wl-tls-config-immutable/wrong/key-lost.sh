@@ -1,5 +1,0 @@
-# You recreated the ConfigMap without its key owner.
-kubectl get configmap __CONF__ -n __NS__ -o yaml | sed 's/ssl_protocols .*;/ssl_protocols TLSv1.3;/; /^  owner:/d' > conf.yaml
-kubectl replace --force -f conf.yaml
-kubectl rollout restart deployment __APP__ -n __NS__
-kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m

@@ -1,0 +1,4 @@
+description: A container without a policy is still scaled.
+replace:
+  - from: "    - containerName: __AGENT__\n      mode: \"Off\"\n"
+    to: ""

@@ -1,0 +1,4 @@
+description: Recreate evicts running Pods to apply every recommendation.
+replace:
+  - from: __MODE__
+    to: Recreate
