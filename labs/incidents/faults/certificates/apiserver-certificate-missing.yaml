@@ -14,9 +14,27 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl logs --tail=5 $(sudo crictl ps -aq --name kube-apiserver | head -n 1)'
   pattern: 'apiserver.crt: no such file'
+investigation: |
+  # List the containers of the control plane
+  # kube-apiserver has exited, while etcd is running.
+  ssh controlplane sudo crictl ps -a
+  #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
+
+  # Read the log of kube-apiserver
+  # The inner command prints the ID of its newest container. You can also copy the ID from the list.
+  ssh controlplane 'sudo crictl logs --tail=10 $(sudo crictl ps -aq --name kube-apiserver | head -1)' 2>&1
+  #> apiserver.crt: no such file
+
+  # Look for the file
+  # The certificate and its key are gone, but the CA is still there to sign new ones.
+  ssh controlplane "ls /etc/kubernetes/pki | grep -E '^(apiserver|ca)'"
 repair: |
+  # Create the serving certificate again
+  # kubeadm signs it with the cluster's CA, so clients keep trusting it.
   ssh controlplane sudo kubeadm init phase certs apiserver
-  # A restarted kubelet forgets its back-offs, so it starts the crashing components at once.
+
+  # Restart the kubelet
+  # It then forgets its back-off delays, and starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-

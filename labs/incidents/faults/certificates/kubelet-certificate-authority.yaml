@@ -12,7 +12,13 @@ inject:
 evidence:
   run: kubectl logs -n kube-system kube-scheduler-controlplane --tail=1
   pattern: failed to verify certificate
+investigation: |
+  # Look at how the API server connects to the kubelets
+  # The error is about the kubelet's certificate. kubeadm's kubelets sign their own, so no CA can verify it.
+  ssh controlplane sudo grep kubelet /etc/kubernetes/manifests/kube-apiserver.yaml
 repair: |
+  # Remove the flag that requires a signed certificate
+  # The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane sudo sed -i /--kubelet-certificate-authority/d /etc/kubernetes/manifests/kube-apiserver.yaml
   sleep 30
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done

@@ -14,7 +14,28 @@ inject:
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
   pattern: ca\.pem
+investigation: |
+  # Read the Ready condition
+  # `Unknown` means that the kubelet no longer reports to the API server.
+  kubectl describe node __NODE__
+  #> (Ready +Unknown) .*(Kubelet stopped posting node status)
+
+  # Look at the kubelet service
+  # It exits after each start, and systemd keeps restarting it.
+  ssh __NODE__ "systemctl status kubelet --no-pager || true"
+  #> (Active: activating .*?\))
+
+  # Read the kubelet's journal
+  # It cannot read a file.
+  ssh __NODE__ sudo journalctl -u kubelet -n 10 --no-pager
+  #> ca\.pem
+
+  # Find the setting, and the file that exists
+  ssh __NODE__ sudo grep ca.pem /var/lib/kubelet/config.yaml
+  ssh __NODE__ ls /etc/kubernetes/pki
 repair: |
+  # Correct the path of the CA certificate
+  # The kubelet reads its settings only at startup, so restart it.
   ssh __NODE__ sudo sed -i s,pki/ca.pem,pki/ca.crt, /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m

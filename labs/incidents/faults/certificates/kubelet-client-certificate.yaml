@@ -12,10 +12,15 @@ inject:
 evidence:
   run: ssh controlplane sudo grep -c kubelet-client /etc/kubernetes/manifests/kube-apiserver.yaml
   pattern: ^0$
+investigation: |
+  # Look at how the API server authenticates to the kubelets
+  # The kubelets reject it. Its client certificate exists, but no `--kubelet-client-` flag names it.
+  ssh controlplane sudo grep kubelet /etc/kubernetes/manifests/kube-apiserver.yaml
+  ssh controlplane "ls /etc/kubernetes/pki | grep kubelet"
 repair: |
-  for flag in key=/etc/kubernetes/pki/apiserver-kubelet-client.key certificate=/etc/kubernetes/pki/apiserver-kubelet-client.crt; do
-    ssh controlplane "sudo sed -i '/- --etcd-servers/a\    - --kubelet-client-$flag' /etc/kubernetes/manifests/kube-apiserver.yaml"
-  done
+  # Add the flags for the client certificate
+  # The kubelet restarts the static Pod when its manifest changes.
+  ssh controlplane "sudo sed -i '/- --etcd-servers/a\    - --kubelet-client-certificate=/etc/kubernetes/pki/apiserver-kubelet-client.crt\n    - --kubelet-client-key=/etc/kubernetes/pki/apiserver-kubelet-client.key' /etc/kubernetes/manifests/kube-apiserver.yaml"
   sleep 30
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-

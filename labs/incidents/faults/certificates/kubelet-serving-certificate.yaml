@@ -13,8 +13,17 @@ inject:
 evidence:
   run: kubectl get csr
   pattern: kubelet-serving .* Pending$
+investigation: |
+  # Look for a certificate request
+  # A TLS error from one kubelet suggests that it has no serving certificate. Such requests are never approved
+  # automatically.
+  kubectl get csr
+  #> kubelet-serving +(system:node:\S+) .* (Pending)$
 repair: |
-  kubectl certificate approve $(kubectl get csr | awk '/kubelet-serving.*Pending/ { print $1 }')
+  # Approve the request
+  # Check first that the requestor is the node, and use the name from your own output.
+  csr=$(kubectl get csr --no-headers | grep 'kubelet-serving.*Pending' | cut -d' ' -f1)
+  kubectl certificate approve $csr
 also:
   - |
     ssh __NODE__ sudo sed -i /serverTLSBootstrap/d /var/lib/kubelet/config.yaml

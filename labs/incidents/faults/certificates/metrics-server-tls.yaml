@@ -15,7 +15,19 @@ inject:
 evidence:
   run: kubectl logs -n kube-system -l k8s-app=metrics-server --tail=3
   pattern: x509
+investigation: |
+  # Look at metrics-server, which provides the Metrics API
+  # It runs, but is not ready.
+  kubectl get pods -n kube-system -l k8s-app=metrics-server
+  #> 0/1 +Running
+
+  # Read its log
+  # It cannot verify the kubelets, whose certificates are self-signed in a kubeadm cluster.
+  kubectl logs -n kube-system -l k8s-app=metrics-server --tail=3
+  #> x509
 repair: |
+  # Let metrics-server skip the verification
+  # In production, give the kubelets certificates that the cluster's CA signs instead.
   kubectl patch deployment metrics-server -n kube-system --type=json \
     -p '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--kubelet-insecure-tls"}]'
 explanation: >-

@@ -12,7 +12,19 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl logs --tail=5 $(sudo crictl ps -aq --name kube-apiserver | head -n 1)'
   pattern: unknown flag
+investigation: |
+  # List the containers of the control plane
+  # kube-apiserver has exited, while etcd is running.
+  ssh controlplane sudo crictl ps -a
+  #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
+
+  # Read the log of kube-apiserver
+  # The inner command prints the ID of its newest container. You can also copy the ID from the list.
+  ssh controlplane 'sudo crictl logs --tail=10 $(sudo crictl ps -aq --name kube-apiserver | head -1)' 2>&1
+  #> unknown flag
 repair: |
+  # Correct the name of the flag
+  # It is `--authorization-mode`. The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's,--authorization-modes=,--authorization-mode=,' /etc/kubernetes/manifests/kube-apiserver.yaml"
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 candidates:

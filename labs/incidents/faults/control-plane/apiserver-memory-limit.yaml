@@ -13,7 +13,19 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl inspect $(sudo crictl ps -q --state exited --name kube-apiserver | head -n 1) | grep -E "exitCode|reason"'
   pattern: OOMKilled
+investigation: |
+  # List the containers of the control plane
+  # kube-apiserver keeps exiting, while etcd is running.
+  ssh controlplane sudo crictl ps -a
+  #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
+
+  # Find out why the container exited
+  # Exit code 137 with `OOMKilled` means that it exceeded its memory limit.
+  ssh controlplane 'sudo crictl inspect $(sudo crictl ps -q --state exited --name kube-apiserver | head -1) | grep -E "exitCode|reason"'
+  ssh controlplane sudo grep -A 4 resources /etc/kubernetes/manifests/kube-apiserver.yaml
 repair: |
+  # Raise the memory limit
+  # An API server needs several hundred MiB. The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's,memory: 100Mi,memory: 1Gi,' /etc/kubernetes/manifests/kube-apiserver.yaml"
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 also:

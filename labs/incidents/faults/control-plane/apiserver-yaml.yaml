@@ -12,7 +12,19 @@ inject:
 evidence:
   run: ssh controlplane sudo journalctl -u kubelet --since=-1min --no-pager | grep manifest
   pattern: Could not process manifest file
+investigation: |
+  # List the containers of the control plane
+  # There is no container for kube-apiserver, so there is no log to read.
+  ssh controlplane sudo crictl ps -a
+  #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
+
+  # Ask the kubelet why
+  # It cannot parse the manifest. The faulty line is at or after the one that it names.
+  ssh controlplane "sudo journalctl -u kubelet | grep manifest | tail -3"
+  #> (couldn't parse as pod.*?\)),
 repair: |
+  # Correct the indentation
+  # All items of a list must be aligned. The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's,^   - --secure-port,    - --secure-port,' /etc/kubernetes/manifests/kube-apiserver.yaml"
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 candidates:

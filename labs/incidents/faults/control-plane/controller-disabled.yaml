@@ -14,7 +14,23 @@ inject:
 evidence:
   run: ssh controlplane sudo grep controllers= /etc/kubernetes/manifests/kube-controller-manager.yaml
   pattern: '-replicaset'
+investigation: |
+  # Look for its ReplicaSet
+  # The Deployment controller has created one, but nothing creates its Pods, and it has no Events.
+  kubectl get replicasets -l app=preview
+
+  # Look at the control plane
+  # kube-controller-manager, which runs the ReplicaSet controller, is healthy.
+  kubectl get pods -n kube-system -l tier=control-plane
+  #> (READY|STATUS)
+
+  # Look at the controllers that it runs
+  # A leading `-` disables a controller.
+  ssh controlplane sudo grep controllers= /etc/kubernetes/manifests/kube-controller-manager.yaml
+  #> -replicaset
 repair: |
+  # Enable the controller again
+  # The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's/,-replicaset//' /etc/kubernetes/manifests/kube-controller-manager.yaml"
   sleep 30
 candidates:

@@ -14,7 +14,22 @@ inject:
 evidence:
   run: kubectl get pods -n kube-system -l tier=control-plane
   pattern: ^NAME(?![^]*kube-controller-manager)
+investigation: |
+  # Look for its ReplicaSet
+  # There is none, so the Deployment controller is not working.
+  kubectl get replicasets -l app=preview 2>&1
+
+  # Look at the control plane
+  # kube-controller-manager is missing.
+  kubectl get pods -n kube-system -l tier=control-plane
+  #> (READY|STATUS)
+
+  # Look for its manifest
+  # It is outside the directory that the kubelet reads.
+  ssh controlplane "sudo find /etc/kubernetes -name '*.yaml'"
 repair: |
+  # Move the manifest back
+  # The kubelet then starts the static Pod.
   ssh controlplane sudo mv /etc/kubernetes/kube-controller-manager.yaml /etc/kubernetes/manifests/
   sleep 30
 explanation: >-

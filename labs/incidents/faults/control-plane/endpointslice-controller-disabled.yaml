@@ -15,7 +15,20 @@ inject:
 evidence:
   run: ssh controlplane sudo grep controllers= /etc/kubernetes/manifests/kube-controller-manager.yaml
   pattern: '-endpointslice'
+investigation: |
+  # Look at the endpoints of a recent Service
+  # `preview` has a ready Pod, but no EndpointSlice. kube-controller-manager should have created one.
+  kubectl get service preview
+  kubectl get pods -l app=preview
+  kubectl get endpointslices
+
+  # Look at the controllers that it runs
+  # A leading `-` disables a controller.
+  ssh controlplane sudo grep controllers= /etc/kubernetes/manifests/kube-controller-manager.yaml
+  #> -endpointslice
 repair: |
+  # Enable the controller again
+  # The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's/,-endpointslice//' /etc/kubernetes/manifests/kube-controller-manager.yaml"
   sleep 30
 candidates:

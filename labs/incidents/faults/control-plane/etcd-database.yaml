@@ -16,11 +16,28 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl logs --tail=5 $(sudo crictl ps -aq --name etcd | head -n 1)'
   pattern: failed to open database
+investigation: |
+  # List the containers of the control plane
+  # Both have exited. Start with etcd, because the API server depends on it.
+  ssh controlplane sudo crictl ps -a
+  #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
+
+  # Read the log of etcd
+  # The inner command prints the ID of its newest container. You can also copy the ID from the list.
+  ssh controlplane 'sudo crictl logs --tail=10 $(sudo crictl ps -aq --name etcd | head -1)' 2>&1
+  #> failed to open database
+
+  # Look for a snapshot
+  # The database is damaged, so it must be restored.
+  ssh controlplane "sudo find / -name '*.db' -path '*snapshot*' 2> /dev/null || true"
 repair: |
-  ssh controlplane sudo ls -l /var/backups
+  # Restore the snapshot
+  # `etcdutl` needs a new directory, so move the damaged one away. The manifest can then stay as it is.
   ssh controlplane sudo mv /var/lib/etcd /var/lib/etcd.corrupted
-  ssh controlplane sudo etcdutl snapshot restore /var/backups/etcd-snapshot.db --data-dir /var/lib/etcd
-  # A restarted kubelet forgets its back-offs, so it starts the crashing components at once.
+  ssh controlplane sudo etcdutl snapshot restore /var/backups/etcd-snapshot.db --data-dir /var/lib/etcd 2>&1
+
+  # Restart the kubelet
+  # It then forgets its back-off delays, and starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 wrong:

@@ -12,9 +12,27 @@ inject:
 evidence:
   run: 'ssh controlplane sudo grep image: /etc/kubernetes/manifests/etcd.yaml'
   pattern: '-rc'
+investigation: |
+  # List the containers of the control plane
+  # There is no container for etcd, on which the API server depends.
+  ssh controlplane sudo crictl ps -a
+  #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
+
+  # Ask the kubelet why
+  # It cannot pull the image.
+  ssh controlplane "sudo journalctl -u kubelet | grep etcd | tail -3"
+  #> etcd:\S+-rc
+
+  # Compare the tag with the image that the node has
+  ssh controlplane "sudo crictl images | grep etcd"
+  #> (\S+/etcd +\S+)
 repair: |
+  # Correct the tag
+  # The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's,etcd:__K8S_ETCD__-rc,etcd:__K8S_ETCD__,' /etc/kubernetes/manifests/etcd.yaml"
-  # A restarted kubelet forgets its back-offs, so it starts the crashing components at once.
+
+  # Restart the kubelet
+  # It then forgets its back-off delays, and starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-

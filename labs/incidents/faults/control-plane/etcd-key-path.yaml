@@ -12,9 +12,26 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl logs --tail=5 $(sudo crictl ps -aq --name etcd | head -n 1)'
   pattern: server-key.pem
+investigation: |
+  # List the containers of the control plane
+  # Both have exited. Start with etcd, because the API server depends on it.
+  ssh controlplane sudo crictl ps -a
+  #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
+
+  # Read the log of etcd
+  # The inner command prints the ID of its newest container. You can also copy the ID from the list.
+  ssh controlplane 'sudo crictl logs --tail=10 $(sudo crictl ps -aq --name etcd | head -1)' 2>&1
+  #> server-key.pem
+
+  # List the keys that exist
+  ssh controlplane sudo ls /etc/kubernetes/pki/etcd
 repair: |
+  # Correct the path of the key
+  # The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's,etcd/server-key.pem,etcd/server.key,' /etc/kubernetes/manifests/etcd.yaml"
-  # A restarted kubelet forgets its back-offs, so it starts the crashing components at once.
+
+  # Restart the kubelet
+  # It then forgets its back-off delays, and starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-

@@ -15,9 +15,27 @@ evidence:
     ssh controlplane 'sudo journalctl -u kubelet | grep "manifest file" | tail -n 1'
     ssh controlplane sudo grep -A 5 resources /etc/kubernetes/manifests/etcd.yaml
   pattern: 'memory: 512m$'
+investigation: |
+  # List the containers of the control plane
+  # There is no container for etcd, on which the API server depends.
+  ssh controlplane sudo crictl ps -a
+  #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
+
+  # Ask the kubelet why
+  # It rejects the manifest of etcd.
+  ssh controlplane "sudo journalctl -u kubelet | grep manifest | tail -3"
+  #> must be less than
+
+  # Look at the resources
+  # For memory, `512m` means 0.512 bytes. The unit must be `Mi`.
+  ssh controlplane sudo grep -A 5 resources /etc/kubernetes/manifests/etcd.yaml
 repair: |
+  # Correct the unit of the limit
+  # The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's,memory: 512m,memory: 512Mi,' /etc/kubernetes/manifests/etcd.yaml"
-  # A restarted kubelet forgets its back-offs, so it starts the crashing components at once.
+
+  # Restart the kubelet
+  # It then forgets its back-off delays, and starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-

@@ -13,7 +13,19 @@ inject:
 evidence:
   run: kubectl describe deployment metrics-server -n kube-system | grep -i port
   pattern: 4443/TCP
+investigation: |
+  # Look at metrics-server, which provides the Metrics API
+  # It is not ready.
+  kubectl get pods -n kube-system -l k8s-app=metrics-server
+  #> 0/1
+
+  # Compare its ports
+  # The program listens on `--secure-port`. The probes and the Service use the port named `https`, which has another
+  # number.
+  kubectl describe deployment metrics-server -n kube-system
+  #> Port: +\d+/TCP(?: \(|$)|secure-port|(Readiness: +http-get \S+)
 repair: |
+  # Declare the port on which the program listens
   kubectl patch deployment metrics-server -n kube-system --type=json \
     -p '[{"op": "replace", "path": "/spec/template/spec/containers/0/ports/0/containerPort", "value": 10250}]'
 explanation: >-

@@ -9,7 +9,12 @@ inject:
 evidence:
   run: kubectl get deployment metrics-server -n kube-system
   pattern: ' 0/0 '
+investigation: |
+  # Look at metrics-server, which provides the Metrics API
+  # It has no replicas.
+  kubectl get deployment metrics-server -n kube-system
 repair: |
+  # Scale it up
   kubectl scale deployment metrics-server -n kube-system --replicas=1
 candidates:
   delete-field:

@@ -32,7 +32,28 @@ inject:
 evidence:
   run: kubectl auth can-i create pods --subresource=binding --as=system:kube-scheduler
   pattern: ^no
+investigation: |
+  # Read the Events of the Pod
+  # It has no node and no Events, so the scheduler has not looked at it.
+  kubectl describe pods -l app=preview
+  #> ^Node: |^Events:
+
+  # Look at the control plane
+  # kube-scheduler has a Pod, so read its log.
+  kubectl get pods -n kube-system -l tier=control-plane
+  #> (READY|STATUS)
+
+  # Read the scheduler's log
+  # The API server denies the requests of the user `system:kube-scheduler`.
+  kubectl logs kube-scheduler-controlplane -n kube-system --tail=3
+  #> (is forbidden: User \S+ cannot \w+ resource \S+)
+
+  # Look at its binding
+  # It names another user.
+  kubectl describe clusterrolebinding system:kube-scheduler
+  #> Kind +Name|User
 repair: |
+  # Correct the name of the user
   kubectl patch clusterrolebinding system:kube-scheduler --type=json \
     -p '[{"op": "replace", "path": "/subjects/0/name", "value": "system:kube-scheduler"}]'
 explanation: >-

@@ -29,7 +29,25 @@ inject:
 evidence:
   run: kubectl get pods -n kube-system -l tier=control-plane
   pattern: ^kube-scheduler\S+ +0/1
+investigation: |
+  # Read the Events of the Pod
+  # It has no node and no Events, so the scheduler has not looked at it.
+  kubectl describe pods -l app=preview
+  #> ^Node: |^Events:
+
+  # Look at the control plane
+  # kube-scheduler is not ready.
+  kubectl get pods -n kube-system -l tier=control-plane
+  #> (READY|STATUS)
+
+  # Find out why its container does not start
+  # The command is misspelled.
+  kubectl describe pod kube-scheduler-controlplane -n kube-system
+  #> (exec: "kube-schedule": .*\$PATH)
 repair: |
+  # Correct the command
+  # Edit the file, because the Pod in the API is only a mirror. The kubelet restarts the static Pod when its manifest
+  # changes.
   ssh controlplane "sudo sed -i 's,- kube-schedule$,- kube-scheduler,' /etc/kubernetes/manifests/kube-scheduler.yaml"
   sleep 30
 explanation: >-

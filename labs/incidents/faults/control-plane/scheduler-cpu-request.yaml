@@ -30,7 +30,23 @@ inject:
 evidence:
   run: ssh controlplane sudo grep -A 2 resources /etc/kubernetes/manifests/kube-scheduler.yaml
   pattern: 'cpu: 100$'
+investigation: |
+  # Read the Events of the Pod
+  # It has no node and no Events, so the scheduler has not looked at it.
+  kubectl describe pods -l app=preview
+  #> ^Node: |^Events:
+
+  # Look at the control plane
+  # kube-scheduler is not running.
+  kubectl get pods -n kube-system -l tier=control-plane
+  #> (READY|STATUS)
+
+  # Look at its manifest
+  # `cpu: 100` requests 100 CPUs, so the kubelet refuses the Pod.
+  ssh controlplane sudo grep -A 2 resources /etc/kubernetes/manifests/kube-scheduler.yaml
 repair: |
+  # Request 100 millicores
+  # The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's,cpu: 100\$,cpu: 100m,' /etc/kubernetes/manifests/kube-scheduler.yaml"
   sleep 30
 wrong:

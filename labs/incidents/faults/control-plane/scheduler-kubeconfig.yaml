@@ -29,7 +29,24 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl logs --tail=3 $(sudo crictl ps -aq --name kube-scheduler | head -n 1)'
   pattern: sched.conf
+investigation: |
+  # Read the Events of the Pod
+  # It has no node and no Events, so the scheduler has not looked at it.
+  kubectl describe pods -l app=preview
+  #> ^Node: |^Events:
+
+  # Look at the control plane
+  # kube-scheduler is crashing.
+  kubectl get pods -n kube-system -l tier=control-plane
+  #> (READY|STATUS)
+
+  # Read its log, and list the files that exist
+  kubectl logs kube-scheduler-controlplane -n kube-system --tail=3
+  #> sched.conf
+  ssh controlplane ls /etc/kubernetes
 repair: |
+  # Correct the path of the kubeconfig
+  # The kubelet restarts the static Pod when its manifest changes.
   ssh controlplane "sudo sed -i 's,--kubeconfig=/etc/kubernetes/sched.conf,--kubeconfig=/etc/kubernetes/scheduler.conf,' /etc/kubernetes/manifests/kube-scheduler.yaml"
   sleep 30
 explanation: >-

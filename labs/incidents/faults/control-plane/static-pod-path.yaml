@@ -13,7 +13,20 @@ inject:
 evidence:
   run: ssh controlplane sudo grep staticPodPath /var/lib/kubelet/config.yaml
   pattern: manifest$
+investigation: |
+  # List the containers of the control plane
+  # None is running, so suspect the kubelet, which starts them all.
+  ssh controlplane sudo crictl ps --name kube-apiserver
+  #> (STATE|NAME)\s
+  ssh controlplane systemctl is-active kubelet
+
+  # Compare its static Pod directory with the one that exists
+  # The final `s` is missing.
+  ssh controlplane sudo grep staticPodPath /var/lib/kubelet/config.yaml
+  ssh controlplane ls /etc/kubernetes
 repair: |
+  # Correct the directory
+  # The kubelet reads its settings only at startup, so restart it.
   ssh controlplane "sudo sed -i 's,^staticPodPath:.*,staticPodPath: /etc/kubernetes/manifests,' /var/lib/kubelet/config.yaml"
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done

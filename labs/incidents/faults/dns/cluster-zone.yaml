@@ -11,7 +11,29 @@ inject:
 evidence:
   run: kubectl get configmap coredns -n kube-system -o yaml | grep kubernetes
   pattern: cluster\.internal
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the log of __FRONT__
+  # It cannot resolve the name of its backend.
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  #> could not be resolved
+
+  # Look at the CoreDNS Pods
+  # They are healthy, so look at their configuration.
+  kubectl get pods -n kube-system -l k8s-app=kube-dns
+  #> 1/1 +Running
+
+  # Read the Corefile
+  # The `kubernetes` plugin serves another domain than `cluster.local`.
+  kubectl describe configmap coredns -n kube-system
+  #> kubernetes cluster
 repair: |
+  # Serve the domain cluster.local
+  # The restart makes CoreDNS read the file at once.
   kubectl get configmap coredns -n kube-system -o yaml | sed 's/cluster.internal/cluster.local/' | kubectl replace -f -
   kubectl rollout restart deployment coredns -n kube-system
 explanation: >-

@@ -10,7 +10,23 @@ inject:
 evidence:
   run: kubectl get deployment coredns -n kube-system
   pattern: ' 0/0 '
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the log of __FRONT__
+  # It cannot resolve the name of its backend.
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  #> could not be resolved
+
+  # Look at CoreDNS
+  # It has no replicas.
+  kubectl get deployment coredns -n kube-system
 repair: |
+  # Scale it up
+  # kubeadm runs two replicas.
   kubectl scale deployment coredns -n kube-system --replicas=2
 candidates:
   delete-field:

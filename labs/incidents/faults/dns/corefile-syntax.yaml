@@ -11,7 +11,29 @@ inject:
 evidence:
   run: kubectl logs -n kube-system -l k8s-app=kube-dns --tail=5
   pattern: Unknown directive
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the log of __FRONT__
+  # It cannot resolve the name of its backend.
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  #> could not be resolved
+
+  # Look at the CoreDNS Pods
+  # They are crashing.
+  kubectl get pods -n kube-system -l k8s-app=kube-dns
+  #> 0/1
+
+  # Read their log
+  # The plugin is called `loadbalance`.
+  kubectl logs -n kube-system -l k8s-app=kube-dns --tail=5
+  #> Unknown directive
 repair: |
+  # Correct the Corefile
+  # The restart makes CoreDNS read the file at once.
   kubectl get configmap coredns -n kube-system -o yaml | sed 's/loadbalancer/loadbalance/' | kubectl replace -f -
   kubectl rollout restart deployment coredns -n kube-system
 candidates:

@@ -11,7 +11,31 @@ inject:
 evidence:
   run: kubectl logs -n kube-system -l k8s-app=kube-dns --tail=5
   pattern: Loop
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the log of __FRONT__
+  # It cannot resolve the name of its backend.
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  #> could not be resolved
+
+  # Look at the CoreDNS Pods
+  # They are crashing.
+  kubectl get pods -n kube-system -l k8s-app=kube-dns
+  #> 0/1
+
+  # Read their log and the Corefile
+  # CoreDNS forwards queries to its own address, detects the loop, and exits.
+  kubectl logs -n kube-system -l k8s-app=kube-dns --tail=5
+  #> (Loop .* detected)
+  kubectl describe configmap coredns -n kube-system
+  #> forward \.
 repair: |
+  # Forward to the DNS servers of the node
+  # The restart makes CoreDNS read the file at once.
   kubectl get configmap coredns -n kube-system -o yaml | sed 's,forward . 127.0.0.1,forward . /etc/resolv.conf,' | kubectl replace -f -
   kubectl rollout restart deployment coredns -n kube-system
 explanation: >-

@@ -13,7 +13,30 @@ inject:
 evidence:
   run: kubectl describe service kube-dns -n kube-system
   pattern: 'TargetPort: +5353'
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the log of __FRONT__
+  # It cannot resolve the name of its backend.
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  #> could not be resolved
+
+  # Look at the CoreDNS Pods
+  # They are healthy, so look at the Service in front of them.
+  kubectl get pods -n kube-system -l k8s-app=kube-dns
+  #> 1/1 +Running
+
+  # Compare the target ports with the port of CoreDNS
+  # The Corefile listens on port 53.
+  kubectl describe service kube-dns -n kube-system
+  #> Port: +dns|TargetPort: +5353
+  kubectl describe configmap coredns -n kube-system
+  #> ^\.:53
 repair: |
+  # Forward both protocols to port 53
   kubectl patch service kube-dns -n kube-system --type=json \
     -p '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 53},
       {"op": "replace", "path": "/spec/ports/1/targetPort", "value": 53}]'

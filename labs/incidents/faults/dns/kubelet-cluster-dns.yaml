@@ -14,7 +14,17 @@ inject:
 evidence:
   run: ssh __NODE__ sudo grep -A 1 clusterDNS /var/lib/kubelet/config.yaml
   pattern: 10\.96\.0\.100
+investigation: |
+  # Compare the DNS server of a Pod on this node with the kube-dns Service
+  # The name did not resolve. The kubelet writes this address into every new Pod.
+  kubectl run test --image=busybox:1.37 --overrides='{"spec":{"nodeName":"__NODE__"}}' --rm -i --restart=Never -- cat /etc/resolv.conf
+  #> nameserver
+  kubectl get service kube-dns -n kube-system
+  #> (CLUSTER-IP)
+  ssh __NODE__ sudo grep -A 1 clusterDNS /var/lib/kubelet/config.yaml
 repair: |
+  # Correct the address
+  # Running Pods keep their `resolv.conf`, so restart the application too.
   ssh __NODE__ sudo sed -i s/10.96.0.100/10.96.0.10/ /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl rollout restart deployment -n __NS__

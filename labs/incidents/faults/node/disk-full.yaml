@@ -16,7 +16,14 @@ evidence:
     ssh __NODE__ sudo du -ah /var/crash
     ssh __NODE__ df -h /
   pattern: ' (9\d|100)% /$'
+investigation: |
+  # Find out what fills the disk
+  # Start at `/var`, where logs, images and crash dumps are stored.
+  ssh __NODE__ df -h /
+  ssh __NODE__ "sudo du -ah /var | sort -h | tail -3"
 repair: |
+  # Delete the crash dump
+  # The kubelet keeps the condition for five minutes, unless you restart it.
   ssh __NODE__ sudo rm /var/crash/core.2817
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=DiskPressure=false node/__NODE__ --timeout=2m

@@ -14,7 +14,15 @@ inject:
 evidence:
   run: ssh __NODE__ sudo grep -A 1 evictionHard /var/lib/kubelet/config.yaml
   pattern: 99%
+investigation: |
+  # Compare the free memory with the kubelet's threshold
+  # The node has enough memory, but the threshold requires 99% of it to be free.
+  ssh __NODE__ "grep -E 'MemTotal|MemAvailable' /proc/meminfo"
+  ssh __NODE__ sudo grep eviction /var/lib/kubelet/config.yaml
+  #> evictionHard
 repair: |
+  # Restore the default threshold of 100Mi
+  # The kubelet reads its settings only at startup, so restart it.
   ssh __NODE__ sudo sed -i s/99%/100Mi/ /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=MemoryPressure=false node/__NODE__ --timeout=2m

@@ -14,7 +14,22 @@ inject:
 evidence:
   run: ssh __NODE__ sysctl net.ipv4.ip_forward
   pattern: '= 0'
+investigation: |
+  # Call a Pod on another node by its IP address
+  # This needs neither DNS nor a Service, and it fails too. So the Pod network of `__NODE__` is broken.
+  kubectl get pods -n kube-system -l k8s-app=kube-dns -o wide
+  #> (IP|NODE) +[N]
+  ip=$(kubectl get pods -n kube-system -l k8s-app=kube-dns --field-selector spec.nodeName!=__NODE__ -o jsonpath='{.items[0].status.podIP}')
+  kubectl run test --image=busybox:1.37 --overrides='{"spec":{"nodeName":"__NODE__"}}' --rm -i --restart=Never -- wget -qO- -T 3 $ip:8080/health 2>&1 || true
+  #> timed out
+
+  # Check that the node forwards packets
+  # Traffic between a Pod and another node is routed through the host.
+  ssh __NODE__ sysctl net.ipv4.ip_forward
+  ssh __NODE__ grep -r ip_forward /etc/sysctl.d
 repair: |
+  # Enable forwarding in the file, and load it
+  # `sysctl -w` alone would last only until the next reboot.
   ssh __NODE__ "sudo sed -i 's/ip_forward = 0/ip_forward = 1/' /etc/sysctl.d/k8s.conf"
   ssh __NODE__ sudo sysctl --system
 temporary:

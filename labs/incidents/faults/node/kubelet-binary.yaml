@@ -15,7 +15,25 @@ inject:
 evidence:
   run: ssh __NODE__ systemctl status kubelet
   pattern: 'Process: .*203/EXEC'
+investigation: |
+  # Read the Ready condition
+  # `Unknown` means that the kubelet no longer reports to the API server.
+  kubectl describe node __NODE__
+  #> (Ready +Unknown) .*(Kubelet stopped posting node status)
+
+  # Look at the kubelet service
+  # The status `203/EXEC` means that systemd could not run the program.
+  ssh __NODE__ "systemctl status kubelet --no-pager -l || true"
+  #> (Active: .*?\))|(ExecStart=\S+).*(status=203/EXEC)
+
+  # Compare the unit with the location of the program
+  # `systemctl cat` prints the name of each file as a comment.
+  ssh __NODE__ systemctl cat kubelet
+  #> ^# /|(^ExecStart=/\S+)
+  ssh __NODE__ which kubelet
 repair: |
+  # Correct the path
+  # systemd reads a changed unit only after `daemon-reload`.
   ssh __NODE__ sudo sed -i s,/usr/local/bin/kubelet,/usr/bin/kubelet, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf
   ssh __NODE__ sudo systemctl daemon-reload
   ssh __NODE__ sudo systemctl restart kubelet

@@ -14,7 +14,30 @@ inject:
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
   pattern: is not allowed to modify node
+investigation: |
+  # Read the Ready condition
+  # `Unknown` means that the kubelet no longer reports to the API server.
+  kubectl describe node __NODE__
+  #> (Ready +Unknown) .*(Kubelet stopped posting node status)
+
+  # Look at the kubelet service
+  # It is running, so it has a problem with the API server.
+  ssh __NODE__ systemctl status kubelet --no-pager
+  #> (Active: active \(running\))
+
+  # Read the kubelet's journal
+  # It registers under another name than the one in its certificate.
+  ssh __NODE__ sudo journalctl -u kubelet -n 10 --no-pager
+  #> is not allowed to modify node
+
+  # Find the file that sets it
+  # `systemctl cat kubelet` lists the files from which the kubelet gets its flags.
+  ssh __NODE__ systemctl cat kubelet
+  #> ^EnvironmentFile
+  ssh __NODE__ sudo grep worker-b /etc/default/kubelet /var/lib/kubelet/kubeadm-flags.env
 repair: |
+  # Remove the flag
+  # The kubelet reads its settings only at startup, so restart it.
   ssh __NODE__ sudo sed -i s/--hostname-override=worker-b// /etc/default/kubelet
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m

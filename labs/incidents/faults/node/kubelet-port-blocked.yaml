@@ -12,7 +12,16 @@ inject:
 evidence:
   run: ssh __NODE__ sudo iptables -nL INPUT
   pattern: REJECT.*10250
+investigation: |
+  # Check that the kubelet listens on the port in the error
+  # It does, so something between the two hosts refuses the connection.
+  ssh __NODE__ "sudo ss -ltnp | grep 10250"
+
+  # List the firewall rules
+  ssh __NODE__ sudo iptables -S INPUT
+  #> 10250
 repair: |
+  # Delete the rule
   ssh __NODE__ sudo iptables -D INPUT -p tcp --dport 10250 -j REJECT
 explanation: >-
   The node stays Ready, because its kubelet connects to the API server. For logs and exec, the API server connects to

@@ -30,7 +30,19 @@ inject:
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
   pattern: 'resolv.conf: no such file'
+investigation: |
+  # Read the Events of the Pod
+  # The kubelet cannot read the file from which it takes DNS settings.
+  kubectl describe pods -l app=preview
+  #> resolv.conf: no such file
+
+  # Compare the setting with the resolver of the node
+  # This node uses systemd-resolved, whose upstream servers are in `resolv.conf`.
+  ssh __NODE__ sudo grep resolvConf /var/lib/kubelet/config.yaml
+  ssh __NODE__ ls /run/systemd/resolve
 repair: |
+  # Correct the path
+  # The kubelet reads its settings only at startup, so restart it.
   ssh __NODE__ sudo sed -i s,/run/resolvconf/,/run/systemd/resolve/, /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
 explanation: >-

@@ -12,7 +12,18 @@ inject:
 evidence:
   run: ssh __NODE__ systemctl status kubelet
   pattern: 'Active: inactive'
+investigation: |
+  # Read the Ready condition
+  # `Unknown` means that the kubelet no longer reports to the API server.
+  kubectl describe node __NODE__
+  #> (Ready +Unknown) .*(Kubelet stopped posting node status)
+
+  # Look at the kubelet service
+  # It is stopped, and `disabled` means that it would not start after a reboot either.
+  ssh __NODE__ "systemctl status kubelet --no-pager || true"
+  #> Loaded:|Active:
 repair: |
+  # Enable and start the kubelet
   ssh __NODE__ sudo systemctl enable --now kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
 temporary:

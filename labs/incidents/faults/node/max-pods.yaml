@@ -30,7 +30,19 @@ inject:
 evidence:
   run: kubectl get nodes -o custom-columns=NAME:.metadata.name,PODS:.status.allocatable.pods
   pattern: ' 3$'
+investigation: |
+  # Read the Events of the Pod
+  # The Pod must run on `__NODE__`, which has reached its limit of Pods.
+  kubectl describe pods -l app=preview
+  #> ^Node-Selectors|Too many pods
+
+  # Find the limit
+  # The default is 110.
+  kubectl describe node __NODE__ | grep -m 1 ' pods:'
+  ssh __NODE__ sudo grep maxPods /var/lib/kubelet/config.yaml
 repair: |
+  # Remove the setting
+  # The kubelet reads its settings only at startup, so restart it.
   ssh __NODE__ sudo sed -i /^maxPods/d /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
 explanation: >-

@@ -30,8 +30,19 @@ inject:
 evidence:
   run: ssh __NODE__ cat /etc/resolv.conf
   pattern: 10\.9\.0\.53
+investigation: |
+  # Read the Events of the Pod
+  # The node cannot resolve the name of the registry.
+  kubectl describe pods -l app=preview
+  #> lookup \S+
+
+  # Compare its resolver with that of the other worker node
+  # `127.0.0.53` is systemd-resolved.
+  ssh __OTHER_NODE__ grep nameserver /etc/resolv.conf
+  ssh __NODE__ grep nameserver /etc/resolv.conf
 repair: |
-  echo nameserver 127.0.0.53 | ssh __NODE__ sudo tee /etc/resolv.conf
+  # Use systemd-resolved again
+  ssh __NODE__ sudo sed -i s/10.9.0.53/127.0.0.53/ /etc/resolv.conf
 explanation: >-
   containerd resolves the names of registries through the `/etc/resolv.conf` of its node, so `__NODE__` can run only
   the images that it already has. The other nodes show the correct server.

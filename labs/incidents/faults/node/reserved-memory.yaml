@@ -14,7 +14,28 @@ inject:
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
   pattern: invalid Node Allocatable configuration
+investigation: |
+  # Read the Ready condition
+  # `Unknown` means that the kubelet no longer reports to the API server.
+  kubectl describe node __NODE__
+  #> (Ready +Unknown) .*(Kubelet stopped posting node status)
+
+  # Look at the kubelet service
+  # It exits after each start, and systemd keeps restarting it.
+  ssh __NODE__ "systemctl status kubelet --no-pager || true"
+  #> (Active: activating .*?\))
+
+  # Read the kubelet's journal
+  # The reservation exceeds the memory of the node.
+  ssh __NODE__ sudo journalctl -u kubelet -n 10 --no-pager
+  #> invalid Node Allocatable configuration
+
+  # Find the setting
+  # `Gi` was written for `Mi`.
+  ssh __NODE__ sudo grep Reserved /var/lib/kubelet/config.yaml
 repair: |
+  # Correct the unit
+  # The kubelet reads its settings only at startup, so restart it.
   ssh __NODE__ sudo sed -i s/256Gi/256Mi/ /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m

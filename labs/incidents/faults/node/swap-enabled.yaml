@@ -17,7 +17,24 @@ inject:
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
   pattern: running with swap on
+investigation: |
+  # Read the Ready condition
+  # `Unknown` means that the kubelet no longer reports to the API server.
+  kubectl describe node __NODE__
+  #> (Ready +Unknown) .*(Kubelet stopped posting node status)
+
+  # Look at the kubelet service
+  # It exits after each start, and systemd keeps restarting it.
+  ssh __NODE__ "systemctl status kubelet --no-pager || true"
+  #> (Active: activating .*?\))
+
+  # Read the kubelet's journal
+  # By default, the kubelet refuses to run with swap.
+  ssh __NODE__ sudo journalctl -u kubelet -n 10 --no-pager
+  #> running with swap on
 repair: |
+  # Turn off swap, now and at every boot
+  # systemd restarts the kubelet by itself.
   ssh __NODE__ sudo swapoff -a
   ssh __NODE__ "sudo sed -i '/ swap /d' /etc/fstab"
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m

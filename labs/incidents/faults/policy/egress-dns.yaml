@@ -29,7 +29,30 @@ inject:
 evidence:
   run: kubectl get networkpolicies -n __NS__ -o jsonpath='{..egress}'
   pattern: ^(?!.*"port":53).*__BACK__
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the log of __FRONT__
+  # It cannot resolve the name of its backend.
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  #> could not be resolved
+
+  # Look at the CoreDNS Pods
+  # They are healthy, so check whether the Pod may reach them.
+  kubectl get pods -n kube-system -l k8s-app=kube-dns
+  #> 1/1 +Running
+
+  # Read the NetworkPolicies
+  # A Pod with an egress policy may use only the listed destinations, and DNS is not one of them.
+  kubectl get networkpolicies -n __NS__
+  kubectl describe networkpolicy restrict-egress -n __NS__
+  #> PodSelector|egress traffic|To Port
 repair: |
+  # Allow DNS
+  # Add a second rule. DNS uses both UDP and TCP.
   kubectl patch networkpolicy restrict-egress -n __NS__ --type=json \
     -p '[{"op": "add", "path": "/spec/egress/-",
       "value": {"ports": [{"protocol": "UDP", "port": 53}, {"protocol": "TCP", "port": 53}]}}]'

@@ -24,20 +24,45 @@ inject:
 evidence:
   run: kubectl exec -n __NS__ deployment/__FRONT__ -- curl -sS -m 2 __BACK__/healthz
   pattern: timed out|Timeout
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the log of __FRONT__
+  # It resolves the name of its backend, but cannot connect.
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  #> (?:timed out|failed).* while connecting to upstream
+
+  # Read the NetworkPolicies
+  # `restrict-api` isolates `__BACK__` and allows nothing.
+  kubectl get networkpolicies -n __NS__
+  kubectl describe networkpolicy restrict-api -n __NS__
+  #> PodSelector|ingress traffic|isolated
+  kubectl get endpointslices -n __NS__
+  #> ^__BACK__-.* (8080)
 repair: |
+  # Allow the traffic from __FRONT__
+  # Policies add up, so keep the existing one. The port is that of the Pod, not of the Service. To find an example,
+  # search kubernetes.io for "network policy".
   kubectl create -f - <<'EOF'
   apiVersion: networking.k8s.io/v1
   kind: NetworkPolicy
-  metadata: {name: allow-__FRONT__, namespace: __NS__}
+  metadata:
+    name: allow-__FRONT__
+    namespace: __NS__
   spec:
     podSelector:
-      matchLabels: {app: __BACK__}
+      matchLabels:
+        app: __BACK__
     ingress:
-      - from:
-          - podSelector:
-              matchLabels: {app: __FRONT__}
-        ports:
-          - port: 8080
+    - from:
+      - podSelector:
+          matchLabels:
+            app: __FRONT__
+      ports:
+      - port: 8080
   EOF
 wrong:
   - kubectl delete networkpolicy restrict-api -n __NS__

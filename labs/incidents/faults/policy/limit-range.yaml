@@ -22,7 +22,23 @@ inject:
 evidence:
   run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
   pattern: must be less than or equal to cpu limit
+investigation: |
+  # List the Deployments
+  # `__TIER__` has no Pods at all, so its ReplicaSet cannot create them.
+  kubectl get deployments -n __NS__
+
+  # Read the last warning of the ReplicaSet
+  # The Pod template has no CPU limit, so it comes from somewhere else.
+  kubectl events -n __NS__ --types=Warning | grep ReplicaSet | tail -1
+  #> must be less than or equal to cpu limit
+
+  # Look at the LimitRanges
+  # The default limit is lower than the request of the Pods.
+  kubectl describe limitrange cpu -n __NS__
+  #> Default Limit|Container
 repair: |
+  # Raise the default limit
+  # The restart spares you the delay before the ReplicaSet tries again.
   kubectl patch limitrange cpu -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/limits/0/default/cpu", "value": "200m"}]'
   kubectl rollout restart deployment __TIER__ -n __NS__

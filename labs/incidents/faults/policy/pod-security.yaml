@@ -16,7 +16,18 @@ inject:
 evidence:
   run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
   pattern: violates PodSecurity
+investigation: |
+  # Look at the ReplicaSets
+  # The new one has no Pods, so it cannot create them.
+  kubectl get replicasets -n __NS__ -l app=__TIER__
+
+  # Read the last warning of the ReplicaSet
+  # The namespace enforces the baseline standard, which forbids this capability.
+  kubectl events -n __NS__ --types=Warning | grep ReplicaSet | tail -1
+  #> violates PodSecurity.*?capabilities
 repair: |
+  # Remove the capability
+  # The running Pods work without it. Do not lower the standard of the namespace.
   kubectl patch deployment __TIER__ -n __NS__ --type=json \
     -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/securityContext"}]'
 wrong:

@@ -17,9 +17,29 @@ inject:
 evidence:
   run: kubectl describe networkpolicy __STORE__ -n __NS__
   pattern: app=__BACK__-api
+investigation: |
+  # List the Pods
+  # The init container of `__BACK__` does not finish.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Init:
+
+  # Read the log of the init container
+  # It connects to the database, and neither succeeds nor fails. A connection that hangs suggests a NetworkPolicy.
+  kubectl logs deployment/__BACK__ -n __NS__ -c warm-cache 2>&1
+
+  # Compare the policy of the database with the client's labels
+  # The policy allows another label than the client has.
+  kubectl describe networkpolicy __STORE__ -n __NS__
+  #> PodSelector
+  kubectl get pods -n __NS__ -L app
+  #> ^__BACK__-\S+-\S+ .* (__BACK__)$
 repair: |
+  # Allow the label that the client has
+  # Deleting the Pod skips its back-off delay.
   kubectl patch networkpolicy __STORE__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/ingress/0/from/0/podSelector/matchLabels/app", "value": "__BACK__"}]'
+  kubectl delete pods -n __NS__ -l app=__BACK__
 wrong:
   - |
     kubectl patch networkpolicy __STORE__ -n __NS__ --type=json \

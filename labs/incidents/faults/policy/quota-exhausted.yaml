@@ -13,7 +13,21 @@ inject:
 evidence:
   run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
   pattern: exceeded quota
+investigation: |
+  # Look at the ReplicaSets
+  # The new one has no Pods, so it cannot create them.
+  kubectl get replicasets -n __NS__ -l app=__TIER__
+
+  # Read the last warning of the ReplicaSet
+  # A rollout starts a new Pod before it stops an old one.
+  kubectl events -n __NS__ --types=Warning | grep ReplicaSet | tail -1
+  #> exceeded quota
+
+  # Look at the quota
+  kubectl get quota pod-count -n __NS__
 repair: |
+  # Raise the quota
+  # The restart spares you the delay before the ReplicaSet tries again.
   kubectl patch quota pod-count -n __NS__ -p '{"spec": {"hard": {"pods": "10"}}}'
   kubectl rollout restart deployment __TIER__ -n __NS__
 explanation: >-

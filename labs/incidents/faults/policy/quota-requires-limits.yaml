@@ -13,15 +13,30 @@ inject:
 evidence:
   run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
   pattern: must specify limits.cpu
+investigation: |
+  # List the Deployments
+  # `__TIER__` has no Pods at all, so its ReplicaSet cannot create them.
+  kubectl get deployments -n __NS__
+
+  # Read the last warning of the ReplicaSet
+  # A quota on `limits.cpu` admits only containers that have a CPU limit.
+  kubectl events -n __NS__ --types=Warning | grep ReplicaSet | tail -1
+  #> must specify limits.cpu
 repair: |
+  # Give all containers a default limit
+  # A LimitRange also covers the other workloads, whose next Pods would fail too. To find an example, search
+  # kubernetes.io for "limit range".
   kubectl create -f - <<'EOF'
   apiVersion: v1
   kind: LimitRange
-  metadata: {name: cpu, namespace: __NS__}
+  metadata:
+    name: cpu
+    namespace: __NS__
   spec:
     limits:
-      - type: Container
-        default: {cpu: 200m}
+    - type: Container
+      default:
+        cpu: 200m
   EOF
   kubectl rollout restart deployment __TIER__ -n __NS__
 explanation: >-

@@ -28,7 +28,25 @@ inject:
 evidence:
   run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
   pattern: failed calling webhook
+investigation: |
+  # List the Deployments
+  # `__TIER__` has no Pods at all, so its ReplicaSet cannot create them.
+  kubectl get deployments -n __NS__
+
+  # Read the last warning of the ReplicaSet
+  # An admission webhook cannot be reached.
+  kubectl events -n __NS__ --types=Warning | grep ReplicaSet | tail -1
+  #> (failed calling webhook \S+) .* (service \S+ not found)
+
+  # Look for the webhook and its backend
+  # Its namespace no longer exists, and `failurePolicy: Fail` rejects every Pod.
+  kubectl get validatingwebhookconfigurations
+  kubectl get validatingwebhookconfiguration image-policy -o yaml
+  #> failurePolicy|^ +namespace:
+  kubectl get namespace policy-system 2>&1 || true
 repair: |
+  # Delete the leftover webhook
+  # The restart spares you the delay before the ReplicaSet tries again.
   kubectl delete validatingwebhookconfiguration image-policy
   kubectl rollout restart deployment __TIER__ -n __NS__
 candidates:

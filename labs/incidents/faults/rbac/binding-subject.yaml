@@ -14,7 +14,18 @@ inject:
 evidence:
   run: kubectl auth can-i list pods -n __NS__ --as=system:serviceaccount:__NS__:__JOB__
   pattern: ^no
+investigation: |
+  # Read the log of the Job
+  # The ServiceAccount of the Job has no permissions.
+  kubectl logs job/trial -n __NS__ --tail=5 2>&1
+  #> cannot list resource \S+
+
+  # Look at its binding
+  # The subject is in another namespace than the ServiceAccount.
+  kubectl describe rolebinding __JOB__ -n __NS__
+  #> Kind +Name|ServiceAccount
 repair: |
+  # Correct the namespace of the subject
   kubectl patch rolebinding __JOB__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/subjects/0/namespace", "value": "__NS__"}]'
 candidates:

@@ -14,7 +14,18 @@ inject:
 evidence:
   run: kubectl auth can-i list deployments -n __NS__ --as=system:serviceaccount:__NS__:__JOB__
   pattern: ^no
+investigation: |
+  # Read the log of the Job
+  # The error names the verb, the resource and the API group.
+  kubectl logs job/trial -n __NS__ --tail=5 2>&1
+  #> cannot list resource \S+ in API group \S+
+
+  # Compare the Role with the error
+  # It has `deployments` in the core group, instead of `deployments.apps`.
+  kubectl describe role __JOB__ -n __NS__
+  #> Resources|\[\]
 repair: |
+  # Correct the API group
   kubectl patch role __JOB__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/rules/1/apiGroups", "value": ["apps"]}]'
 explanation: >-

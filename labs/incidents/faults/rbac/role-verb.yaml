@@ -14,7 +14,18 @@ inject:
 evidence:
   run: kubectl auth can-i list pods -n __NS__ --as=system:serviceaccount:__NS__:__JOB__
   pattern: ^no
+investigation: |
+  # Read the log of the Job
+  # The error names the verb and the resource.
+  kubectl logs job/trial -n __NS__ --tail=5 2>&1
+  #> cannot list resource \S+
+
+  # Compare the Role with the error
+  # `get` does not include `list`.
+  kubectl describe role __JOB__ -n __NS__
+  #> Resources|\[\]
 repair: |
+  # Add the verb
   kubectl patch role __JOB__ -n __NS__ --type=json \
     -p '[{"op": "add", "path": "/rules/0/verbs/-", "value": "list"}]'
 wrong:

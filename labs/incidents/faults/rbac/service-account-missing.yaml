@@ -13,7 +13,18 @@ inject:
 evidence:
   run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
   pattern: serviceaccount "__TIER__" not found
+investigation: |
+  # Look at the ReplicaSets
+  # The new one has no Pods, so it cannot create them.
+  kubectl get replicasets -n __NS__ -l app=__TIER__
+
+  # Read the last warning of the ReplicaSet
+  # The Pod template names a ServiceAccount that does not exist.
+  kubectl events -n __NS__ --types=Warning | grep ReplicaSet | tail -1
+  #> serviceaccount "__TIER__" not found
 repair: |
+  # Create the ServiceAccount
+  # The restart spares you the delay before the ReplicaSet tries again.
   kubectl create serviceaccount __TIER__ -n __NS__
   kubectl rollout restart deployment __TIER__ -n __NS__
 explanation: >-

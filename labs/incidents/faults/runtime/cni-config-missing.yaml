@@ -12,7 +12,19 @@ inject:
 evidence:
   run: kubectl describe node __NODE__ | grep KubeletNotReady
   pattern: ^ +Ready .*cni plugin not initialized
+investigation: |
+  # Read the Ready condition
+  # The kubelet runs, and reports that the node has no Pod network.
+  kubectl describe node __NODE__
+  #> (Ready +False) .*(cni plugin not initialized)
+
+  # Compare the CNI configuration of the worker nodes
+  # On `__NODE__`, the directory is empty.
+  ssh __OTHER_NODE__ sudo ls /etc/cni/net.d
+  ssh __NODE__ sudo ls -l /etc/cni/net.d
 repair: |
+  # Recreate the Flannel Pod of the node
+  # Its init container writes the configuration.
   kubectl delete pods -n kube-flannel --field-selector spec.nodeName=__NODE__
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
 explanation: >-

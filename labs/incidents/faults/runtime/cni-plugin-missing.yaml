@@ -28,7 +28,17 @@ inject:
 evidence:
   run: ssh __NODE__ ls /opt/cni/bin
   pattern: ^(?![^]*^bridge$)bridge
+investigation: |
+  # Read the Events of the Pod
+  # The runtime cannot find a CNI plugin.
+  kubectl describe pods -l app=preview
+  #> failed to find plugin \S+ in path \S+
+
+  # List the plugins
+  # An interrupted package update has renamed it.
+  ssh __NODE__ "ls /opt/cni/bin | grep bridge"
 repair: |
+  # Restore the name of the plugin
   ssh __NODE__ sudo mv /opt/cni/bin/bridge.dpkg-old /opt/cni/bin/bridge
 explanation: >-
   New Pods on `__NODE__` stay in `ContainerCreating`, and their Events name the plugin. flannel delegates to `bridge`

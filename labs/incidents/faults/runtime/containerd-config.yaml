@@ -14,7 +14,19 @@ inject:
 evidence:
   run: ssh __NODE__ systemctl status containerd
   pattern: 'Active: (failed|activating)[^]*TOML'
+investigation: |
+  # Read the Ready condition
+  # The kubelet runs, and reports a problem with the container runtime.
+  kubectl describe node __NODE__
+  #> (Ready +False) .*(container runtime is down)
+
+  # Look at the containerd service
+  # It cannot parse its configuration. In TOML, a Boolean is written in lowercase.
+  ssh __NODE__ "systemctl status containerd --no-pager -l || true"
+  #> Active:|TOML
+  ssh __NODE__ sudo grep -n True /etc/containerd/config.toml
 repair: |
+  # Correct the value, and restart containerd
   ssh __NODE__ sudo sed -i s/True/true/ /etc/containerd/config.toml
   ssh __NODE__ sudo systemctl restart containerd
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m

@@ -12,7 +12,18 @@ inject:
 evidence:
   run: ssh __NODE__ systemctl status containerd
   pattern: 'Active: inactive'
+investigation: |
+  # Read the Ready condition
+  # The kubelet runs, and reports a problem with the container runtime.
+  kubectl describe node __NODE__
+  #> (Ready +False) .*(container runtime is down)
+
+  # Look at the containerd service
+  # It is stopped, and `disabled` means that it would not start after a reboot either.
+  ssh __NODE__ "systemctl status containerd --no-pager || true"
+  #> Loaded:|Active:
 repair: |
+  # Enable and start containerd
   ssh __NODE__ sudo systemctl enable --now containerd
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
 temporary:

@@ -15,7 +15,26 @@ inject:
 evidence:
   run: ssh __NODE__ sudo crictl ps
   pattern: unknown service
+investigation: |
+  # Read the Ready condition
+  # `Unknown` means that the kubelet no longer reports to the API server.
+  kubectl describe node __NODE__
+  #> (Ready +Unknown) .*(Kubelet stopped posting node status)
+
+  # Look at the kubelet service
+  # It exits after each start, and systemd keeps restarting it.
+  ssh __NODE__ "systemctl status kubelet --no-pager || true"
+  #> (Active: activating .*?\))
+
+  # Read the kubelet's journal
+  # containerd responds, but does not offer the CRI.
+  ssh __NODE__ sudo journalctl -u kubelet -n 10 --no-pager
+  #> unknown service
+
+  # Look for disabled plugins
+  ssh __NODE__ sudo grep disabled_plugins /etc/containerd/config.toml
 repair: |
+  # Enable the CRI plugin, and restart both services
   ssh __NODE__ sudo sed -i /disabled_plugins/d /etc/containerd/config.toml
   ssh __NODE__ sudo systemctl restart containerd
   ssh __NODE__ sudo systemctl restart kubelet

@@ -14,7 +14,19 @@ inject:
 evidence:
   run: kubectl logs -n kube-flannel -l app=flannel -c kube-flannel --tail=3
   pattern: does not contain|doesn't contain
+investigation: |
+  # Read the log of the network plugin
+  # New Pods get their network from Flannel, whose Pod on this node is crashing. Flannel's network must contain the Pod
+  # CIDR of every node.
+  kubectl logs -n kube-flannel -l app=flannel -c kube-flannel --tail=3
+  #> does not contain|doesn't contain
+
+  # Look up the Pod network of the cluster
+  kubectl describe configmap kubeadm-config -n kube-system
+  #> podSubnet
 repair: |
+  # Correct Flannel's network
+  # Flannel reads it at startup, so recreate the failing Pod.
   kubectl get configmap kube-flannel-cfg -n kube-flannel -o yaml | sed 's,10.42.0.0/16,10.244.0.0/16,' | kubectl replace -f -
   kubectl delete pods -n kube-flannel --field-selector spec.nodeName=__NODE__
 explanation: >-

@@ -28,7 +28,17 @@ inject:
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet --since -1min --no-pager
   pattern: 'runc.*executable file not found'
+investigation: |
+  # Read the Events of the Pod
+  # containerd needs runc to start any container.
+  kubectl describe pods -l app=preview
+  #> runc.*executable file not found
+
+  # Look for the program
+  # An interrupted package update has renamed it.
+  ssh __NODE__ "ls /usr/bin | grep runc"
 repair: |
+  # Restore the name of the program
   ssh __NODE__ sudo mv /usr/bin/runc.dpkg-tmp /usr/bin/runc
 explanation: >-
   The node is Ready and its containers keep running, but new Pods stay in `ContainerCreating`. containerd starts every

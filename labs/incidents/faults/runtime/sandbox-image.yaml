@@ -30,7 +30,19 @@ inject:
 evidence:
   run: ssh __NODE__ sudo grep sandbox /etc/containerd/config.toml
   pattern: pause:v3
+investigation: |
+  # Read the Events of the Pod
+  # Every Pod needs the pause image, and this tag does not exist.
+  kubectl describe pods -l app=preview
+  #> pause:v\S+
+
+  # Compare the setting with the image that the node has
+  ssh __NODE__ sudo grep sandbox /etc/containerd/config.toml
+  #> pause
+  ssh __NODE__ "sudo crictl images | grep pause"
+  #> (\S+/pause +\S+)
 repair: |
+  # Correct the tag, and restart containerd
   ssh __NODE__ sudo sed -i s/pause:v__K8S_PAUSE__/pause:__K8S_PAUSE__/ /etc/containerd/config.toml
   ssh __NODE__ sudo systemctl restart containerd
 candidates:

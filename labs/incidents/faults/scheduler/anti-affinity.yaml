@@ -15,7 +15,21 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__FRONT__ -o jsonpath='{..conditions[*].message}'
   pattern: anti-affinity rules
+investigation: |
+  # List the Pods
+  # The new Pod of `__FRONT__` is Pending.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Pending
+
+  # Describe the Pod
+  # Each worker node already has a Pod of `__FRONT__`, and the rule allows only one per node.
+  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> anti-affinity rules
 repair: |
+  # Stop an old Pod before starting a new one
+  # This keeps the rule, and needs no extra node.
   kubectl patch deployment __FRONT__ -n __NS__ \
     -p '{"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}}'
 explanation: >-

@@ -12,7 +12,14 @@ inject:
 evidence:
   run: kubectl get pdb -n __NS__
   pattern: ^__FRONT__ +\S+ +\S+ +0 
+investigation: |
+  # Look at the PodDisruptionBudgets
+  # Two Pods must stay available, and the Deployment has only two.
+  kubectl get pdb -n __NS__
+  kubectl get deployment __FRONT__ -n __NS__
 repair: |
+  # Add a replica
+  # This allows one disruption, without weakening the budget.
   kubectl scale deployment __FRONT__ -n __NS__ --replicas=3
 wrong:
   - kubectl delete pdb __FRONT__ -n __NS__

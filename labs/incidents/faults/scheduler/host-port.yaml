@@ -20,7 +20,21 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__FRONT__ -o jsonpath='{..conditions[*].message}'
   pattern: free ports
+investigation: |
+  # List the Pods
+  # The new Pod of `__FRONT__` is Pending.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Pending
+
+  # Describe the Pod
+  # A host port can be used once per node, and the old Pods occupy it on both worker nodes.
+  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> free ports
 repair: |
+  # Remove the host port
+  # Requests arrive through the Service, which does not need it.
   kubectl patch deployment __FRONT__ -n __NS__ --type=json \
     -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/ports/0/hostPort"}]'
 explanation: >-

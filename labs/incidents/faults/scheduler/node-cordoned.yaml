@@ -26,7 +26,15 @@ inject:
 evidence:
   run: kubectl get nodes
   pattern: SchedulingDisabled
+investigation: |
+  # Read the Events of the Pod
+  # The Pod must run on `__NODE__`, which accepts no new Pods.
+  kubectl describe pods -l app=preview
+  #> ^Node-Selectors|unschedulable
+  kubectl get nodes
+  #> (STATUS)
 repair: |
+  # Uncordon the node
   kubectl uncordon __NODE__
 explanation: >-
   A cordoned node keeps its Pods and stays Ready, but the scheduler places no new Pods on it.

@@ -15,7 +15,22 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__TIER__ -o jsonpath='{..conditions[*].message}'
   pattern: didn't match Pod's node affinity/selector
+investigation: |
+  # List the Pods
+  # `__TIER__` has no scheduled Pod.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Pending
+
+  # Describe the Pod
+  # No node matches its selector.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> didn't match Pod's node affinity/selector|(Node-Selectors: +\S+)
+  kubectl get nodes -L kubernetes.io/arch
+  #> (ARCH)
 repair: |
+  # Select the architecture of the nodes
   kubectl patch deployment __TIER__ -n __NS__ \
     -p '{"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/arch": "amd64"}}}}}'
 explanation: >-

@@ -26,7 +26,15 @@ inject:
 evidence:
   run: kubectl describe nodes | grep Taints
   pattern: maintenance=disks
+investigation: |
+  # Read the Events of the Pod
+  # The Pod must run on `__NODE__`, whose taint it does not tolerate.
+  kubectl describe pods -l app=preview
+  #> ^Node-Selectors|untolerated taint
+  kubectl describe node __NODE__ | grep Taints
 repair: |
+  # Remove the taint
+  # The maintenance is over. The trailing `-` removes the taint with this key.
   kubectl taint node __NODE__ maintenance-
 explanation: >-
   Only Pods that tolerate the taint are scheduled on `__NODE__`. Unlike a cordon, a taint does not appear in the

@@ -11,7 +11,14 @@ inject:
 evidence:
   run: kubectl get pdb -n __NS__
   pattern: ^NAME.*\n.+\n.+
+investigation: |
+  # Look at the PodDisruptionBudgets
+  # Both select the same Pods, and the API server refuses to evict a Pod that has two budgets.
+  kubectl get pdb -n __NS__
+  kubectl describe pdb -n __NS__
+  #> ^Name:|^Selector
 repair: |
+  # Delete the newer budget
   kubectl delete pdb web-tier -n __NS__
 also:
   - kubectl delete pdb __FRONT__ -n __NS__

@@ -11,7 +11,20 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__TIER__ -o jsonpath='{..conditions[*].message}'
   pattern: Insufficient cpu
+investigation: |
+  # List the Pods
+  # The new Pod of `__TIER__` is Pending.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Pending
+
+  # Describe the Pod
+  # `cpu: 20` requests 20 CPUs, which no node has.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> Insufficient cpu|cpu: +20$
 repair: |
+  # Request 20 millicores
   kubectl set resources deployment __TIER__ -n __NS__ -c __TIER__ --requests=cpu=20m
 candidates:
   delete-field:

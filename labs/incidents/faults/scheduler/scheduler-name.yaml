@@ -15,7 +15,25 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -o custom-columns=NAME:.metadata.name,SCHEDULER:.spec.schedulerName
   pattern: batch-scheduler
+investigation: |
+  # List the Pods
+  # `__TIER__` has no scheduled Pod.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Pending
+
+  # Describe the Pod
+  # There are no Events, so no scheduler has looked at the Pod.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> ^Events:
+
+  # Check which scheduler is responsible
+  # The cluster runs only the default scheduler.
+  kubectl get deployment __TIER__ -n __NS__ -o yaml | grep ' schedulerName'
+  kubectl get pods -A -o name | grep scheduler
 repair: |
+  # Use the default scheduler
   kubectl patch deployment __TIER__ -n __NS__ \
     -p '{"spec": {"template": {"spec": {"schedulerName": "default-scheduler"}}}}'
 candidates:

@@ -13,7 +13,18 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__
   pattern: SchedulingGated
+investigation: |
+  # List the Pods
+  # The scheduler ignores a Pod until all its gates are removed.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> SchedulingGated
+
+  # Find the gate
+  # No controller in this cluster removes it.
+  kubectl get deployment __TIER__ -n __NS__ -o yaml | grep -A 1 ' schedulingGates'
 repair: |
+  # Remove the gate from the Pod template
   kubectl patch deployment __TIER__ -n __NS__ --type=json \
     -p '[{"op": "remove", "path": "/spec/template/spec/schedulingGates"}]'
 explanation: >-

@@ -13,7 +13,20 @@ inject:
 evidence:
   run: kubectl describe service __FRONT__ -n __NS__
   pattern: 'External Traffic Policy: +Local'
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Look at the Service
+  # With `Local`, a node accepts requests only if it runs one of the Pods. `controlplane` runs none.
+  kubectl describe service __FRONT__ -n __NS__
+  #> NodePort: |External Traffic Policy
+  kubectl get pods -n __NS__ -l app=__FRONT__ -o wide
+  #> (NODE) +NOM
 repair: |
+  # Let every node forward requests
   kubectl patch service __FRONT__ -n __NS__ -p '{"spec": {"externalTrafficPolicy": "Cluster"}}'
 candidates:
   delete-field:

@@ -13,7 +13,20 @@ inject:
 evidence:
   run: kubectl describe ingress __FRONT__ -n __NS__
   pattern: __FRONT__:8443
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Compare the Ingress with its Service
+  # The backend has no endpoints, because the Service has no port 8443.
+  kubectl describe ingress __FRONT__ -n __NS__
+  #> __FRONT__:8443
+  kubectl get service __FRONT__ -n __NS__
+  #> (PORT)
 repair: |
+  # Use the port of the Service
   kubectl patch ingress __FRONT__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/rules/0/http/paths/0/backend/service/port/number", "value": 80}]'
 explanation: >-

@@ -12,7 +12,18 @@ inject:
 evidence:
   run: kubectl get ingress,ingressclass -n __NS__
   pattern: /__FRONT__ +nginx
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Compare the Ingress with the classes that exist
+  # A 404 from the controller means that it has no rule for the request. It serves only its own class.
+  kubectl get ingress -n __NS__
+  kubectl get ingressclasses
 repair: |
+  # Use the existing class
   kubectl patch ingress __FRONT__ -n __NS__ -p '{"spec": {"ingressClassName": "edge"}}'
 explanation: >-
   The controller serves only the class `edge`. It ignores the Ingress, so its default backend responds with 404.

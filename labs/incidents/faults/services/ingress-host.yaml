@@ -13,7 +13,17 @@ inject:
 evidence:
   run: kubectl get ingress -n __NS__
   pattern: example\.org
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Compare the rule with the request
+  # A 404 from the controller means that it has no rule for the request, which is for `__NS__.example.com`.
+  kubectl get ingress -n __NS__
 repair: |
+  # Correct the host
   kubectl patch ingress __FRONT__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/rules/0/host", "value": "__NS__.example.com"}]'
 candidates:

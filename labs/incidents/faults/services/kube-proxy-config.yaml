@@ -15,7 +15,21 @@ evidence:
     ssh __NODE__ curl -sS localhost:10249/proxyMode
     kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=3
   pattern: 'ProxyMode: Invalid value'
+investigation: |
+  # Look at kube-proxy, which implements Services on each node
+  # They are crashing, so new Services get no rules.
+  kubectl get pods -n kube-system -l k8s-app=kube-proxy -o wide
+  #> (READY|STATUS)\s
+  #> IP +(NODE)
+  #> 0/1
+
+  # Read their log
+  # The mode is called `iptables`.
+  kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=3
+  #> ProxyMode: Invalid value
 repair: |
+  # Correct the mode
+  # kube-proxy reads its ConfigMap at startup, so recreate its Pods.
   kubectl get configmap kube-proxy -n kube-system -o yaml | sed 's/mode: iptable$/mode: iptables/' | kubectl replace -f -
   kubectl delete pods -n kube-system -l k8s-app=kube-proxy
 also:

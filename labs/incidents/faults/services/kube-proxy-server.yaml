@@ -12,7 +12,23 @@ inject:
 evidence:
   run: kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=3
   pattern: ':8443: connect: connection refused'
+investigation: |
+  # Look at kube-proxy, which implements Services on each node
+  # They are running, so read their log.
+  kubectl get pods -n kube-system -l k8s-app=kube-proxy -o wide
+  #> (READY|STATUS)\s
+  #> IP +(NODE)
+  #> Running
+
+  # Compare their log with the address of the API server
+  # kube-proxy cannot learn about new Services.
+  kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=3
+  #> (dial tcp \S+:8443: connect: connection refused)
+  kubectl cluster-info
+  #> control plane
 repair: |
+  # Correct the port in its kubeconfig
+  # kube-proxy reads its ConfigMap at startup, so restart its Pods.
   kubectl get configmap kube-proxy -n kube-system -o yaml | sed s/:8443/:6443/ | kubectl replace -f -
   kubectl rollout restart daemonset kube-proxy -n kube-system
 wrong:

@@ -13,7 +13,21 @@ inject:
 evidence:
   run: kubectl describe httproute __NS__ -n edge
   pattern: NoMatchingListenerHostname
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the status of the route
+  # No listener accepts the route's hostname, `__NS__.example.com`.
+  kubectl get httproutes -A
+  kubectl describe httproute __NS__ -n edge
+  #> NoMatchingListenerHostname
+  kubectl describe gateway public -n edge
+  #> Hostname:
 repair: |
+  # Correct the hostname of the listener
   kubectl patch gateway public -n edge --type=json \
     -p '[{"op": "replace", "path": "/spec/listeners/0/hostname", "value": "*.example.com"}]'
 candidates:

@@ -14,7 +14,17 @@ inject:
 evidence:
   run: kubectl get service __FRONT__ -n __NS__
   pattern: 80:31427
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Compare the Service with the request
+  # Clients use node port 30080.
+  kubectl get service __FRONT__ -n __NS__
 repair: |
+  # Restore the node port
   kubectl patch service __FRONT__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/ports/0/nodePort", "value": 30080}]'
 explanation: >-

@@ -13,7 +13,24 @@ inject:
 evidence:
   run: kubectl describe httproute __NS__ -n edge
   pattern: RefNotPermitted
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the status of the route
+  # A backend in another namespace needs a ReferenceGrant there.
+  kubectl get httproutes -A
+  kubectl describe httproute __NS__ -n edge
+  #> RefNotPermitted
+
+  # Read the ReferenceGrant
+  # It allows routes from the namespace `gateway`, but the route is in `edge`.
+  kubectl describe referencegrants -n __NS__
+  #> ^Name:|From:|^    Namespace:
 repair: |
+  # Allow the namespace of the route
   kubectl patch referencegrant edge-routes -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/from/0/namespace", "value": "edge"}]'
 explanation: >-

@@ -13,7 +13,20 @@ inject:
 evidence:
   run: kubectl describe httproute __NS__ -n edge
   pattern: NoMatchingParent
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the status of the route
+  # The Gateway has no listener with this name.
+  kubectl get httproutes -A
+  kubectl describe httproute __NS__ -n edge
+  #> NoMatchingParent|Section Name
+  kubectl get gateway public -n edge -o jsonpath='{.spec.listeners[*].name}'
 repair: |
+  # Attach the route to the existing listener
   kubectl patch httproute __NS__ -n edge --type=json \
     -p '[{"op": "replace", "path": "/spec/parentRefs/0/sectionName", "value": "http"}]'
 candidates:

@@ -11,7 +11,26 @@ inject:
 evidence:
   run: kubectl get service __BACK__ -n __NS__
   pattern: NotFound
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Read the log of __FRONT__
+  # It cannot resolve the name of its backend.
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  #> could not be resolved
+
+  # List the Services, and find the port of the backend
+  # `__BACK__` has no Service. `__FRONT__` calls it on the default HTTP port, 80.
+  kubectl get services -n __NS__
+  #> (PORT)
+  kubectl describe deployment __BACK__ -n __NS__
+  #> ^ +Port: +8080
 repair: |
+  # Create the Service
+  # `kubectl expose` copies the selector from the Deployment.
   kubectl expose deployment __BACK__ -n __NS__ --port=80 --target-port=http
 explanation: >-
   `__FRONT__` logs that it cannot resolve `__BACK__`. Cluster DNS has records only for Services, and the Deployment

@@ -13,7 +13,25 @@ inject:
 evidence:
   run: kubectl describe service __TIER__ -n __NS__
   pattern: 'TargetPort: +web'
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Look at the endpoints of the Services
+  # The slice of `__TIER__` has no port.
+  kubectl get endpointslices -n __NS__
+  #> (PORTS|ENDPOINTS)
+
+  # Compare the target port with the container's port
+  # The target port names a port that the container does not have.
+  kubectl describe service __TIER__ -n __NS__
+  #> TargetPort
+  kubectl describe deployment __TIER__ -n __NS__
+  #> ^ +Port: +8080
 repair: |
+  # Use the name that the container defines
   kubectl patch service __TIER__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": "http"}]'
 explanation: >-

@@ -11,7 +11,25 @@ inject:
 evidence:
   run: kubectl describe service __TIER__ -n __NS__
   pattern: '^Endpoints: *(<none>)?$'
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Look at the endpoints of the Services
+  # The slice of `__TIER__` has no endpoints.
+  kubectl get endpointslices -n __NS__
+  #> (PORTS|ENDPOINTS)
+
+  # Compare the selector with the labels of the Pods
+  # A Pod must have every label of the selector.
+  kubectl describe service __TIER__ -n __NS__
+  #> ^Selector
+  kubectl get pods -n __NS__ -l app=__TIER__ --show-labels
+  #> (LABELS)
 repair: |
+  # Remove the label that the Pods lack
   kubectl set selector service __TIER__ -n __NS__ app=__TIER__
 explanation: >-
   The Service `__TIER__` also selects `track=stable`, which its Pods do not have. A Pod must have every label in the

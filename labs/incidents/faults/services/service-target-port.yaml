@@ -13,7 +13,25 @@ inject:
 evidence:
   run: kubectl describe service __TIER__ -n __NS__
   pattern: 'TargetPort: +80/'
+investigation: |
+  # List the Pods
+  # All are ready, so follow the request.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+
+  # Look at the endpoints of the Services
+  # Every Service has endpoints, so the selectors are right. Compare the ports of `__TIER__`.
+  kubectl get endpointslices -n __NS__
+  #> (PORTS|ENDPOINTS)
+
+  # Compare the target port with the container's port
+  # The Service forwards to a port on which the container does not listen.
+  kubectl describe service __TIER__ -n __NS__
+  #> TargetPort
+  kubectl describe deployment __TIER__ -n __NS__
+  #> ^ +Port: +8080
 repair: |
+  # Forward to the port of the container
   kubectl patch service __TIER__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": "http"}]'
 also:

@@ -17,9 +17,27 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__STORE__ -o jsonpath='{..conditions[*].message}'
   pattern: persistentvolumeclaim "__STORE__-pvc" not found
+investigation: |
+  # List the Pods
+  # `__STORE__`, on which the other Pods depend, is Pending.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Pending
+
+  # Describe the Pod
+  # Its volume names a claim that does not exist.
+  pod=$(kubectl get pods -n __NS__ -l app=__STORE__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> persistentvolumeclaim "__STORE__-pvc" not found
+  kubectl get pvc -n __NS__
+  #> (STATUS)
 repair: |
+  # Use the existing claim
+  # It has the data, so do not create a new one. Deleting the Pod of `__BACK__` skips its back-off delay.
   kubectl patch deployment __STORE__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/template/spec/volumes/0/persistentVolumeClaim/claimName", "value": "__STORE__-data"}]'
+  kubectl rollout status deployment __STORE__ -n __NS__
+  kubectl delete pods -n __NS__ -l app=__BACK__
 wrong:
   - |
     kubectl create -f - <<'EOF'

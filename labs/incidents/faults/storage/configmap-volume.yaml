@@ -15,7 +15,21 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__ --show-events=true
   pattern: FailedMount
+investigation: |
+  # List the Pods
+  # `__TIER__` does not start.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> ContainerCreating|Init:
+
+  # Describe the Pod
+  # A volume names a ConfigMap that does not exist.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> configmap "\S+" not found
+  kubectl get configmaps -n __NS__
 repair: |
+  # Use the existing ConfigMap
   kubectl patch deployment __TIER__ -n __NS__ \
     -p '{"spec": {"template": {"spec": {"volumes": [{"name": "config", "configMap": {"name": "__TIER__-config"}}]}}}}'
 explanation: >-

@@ -38,7 +38,14 @@ inject:
 evidence:
   run: kubectl get storageclasses
   pattern: ^local-path +rancher
+investigation: |
+  # Look at the StorageClasses
+  # A claim without a class gets the default one, and none is marked `(default)`.
+  kubectl get storageclasses
+  #> (PROVISIONER)
 repair: |
+  # Mark the class as the default
+  # Waiting claims then get it too. To find the annotation, search kubernetes.io for "default storage class".
   kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true
 explanation: >-
   A PVC without `storageClassName` is provisioned only if a StorageClass is marked as the default. Pending PVCs are

@@ -41,7 +41,25 @@ inject:
 evidence:
   run: kubectl get pods,configmaps -n local-path-storage
   pattern: ContainerCreating(?![^]*local-path-config)
+investigation: |
+  # Read the Events of the claim
+  # It waits for the provisioner that its class names.
+  kubectl describe pvc scratch -n analytics
+  #> (Waiting for a volume to be created either by the external provisioner \S+)
+
+  # Look at the provisioner
+  # It does not start.
+  kubectl get pods -A | grep provisioner
+  #> ^(local-path-storage +\S+) .*?((?:\d/\d +)?(?:ContainerCreating))
+
+  # Compare its volume with the ConfigMaps
+  # The ConfigMap has been renamed.
+  kubectl describe pods -n local-path-storage
+  #> configmap "\S+" not found
+  kubectl get configmaps -n local-path-storage
 repair: |
+  # Copy the ConfigMap to the expected name
+  # The provisioner also reads it through the API, by this name.
   kubectl get configmap local-path-settings -n local-path-storage -o yaml |
     sed 's/name: local-path-settings/name: local-path-config/' | kubectl create -f -
 explanation: >-

@@ -40,7 +40,18 @@ inject:
 evidence:
   run: kubectl get deployments -n local-path-storage
   pattern: ' 0/0 '
+investigation: |
+  # Read the Events of the claim
+  # It waits for the provisioner that its class names.
+  kubectl describe pvc scratch -n analytics
+  #> (Waiting for a volume to be created either by the external provisioner \S+)
+
+  # Look at the provisioner
+  # It has no replicas.
+  kubectl get deployments -A
+  #> ^local-path-storage +(\S+) +(0/0)
 repair: |
+  # Scale it up
   kubectl scale deployment local-path-provisioner -n local-path-storage --replicas=1
 candidates:
   delete-field:

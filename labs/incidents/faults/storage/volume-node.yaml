@@ -16,7 +16,23 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__STORE__ -o jsonpath='{..conditions[*].message}'
   pattern: node affinity
+investigation: |
+  # List the Pods
+  # `__STORE__`, on which the other Pods depend, is Pending.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Pending
+
+  # Describe the Pod
+  # No node satisfies both the Pod's selector and the volume.
+  pod=$(kubectl get pods -n __NS__ -l app=__STORE__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> node affinity|(Node-Selectors: +\S+)
+  kubectl describe pv __NS__-files
+  #> Term 0
 repair: |
+  # Remove the node selector
+  # The volume already determines the node, and its data cannot move.
   kubectl patch deployment __STORE__ -n __NS__ --type=json \
     -p '[{"op": "remove", "path": "/spec/template/spec/nodeSelector"}]'
 explanation: >-

@@ -26,7 +26,21 @@ inject:
 evidence:
   run: kubectl get pv __NS__-files
   pattern: Released
+investigation: |
+  # List the Pods and their claims
+  # `__STORE__` is Pending, because its claim is not bound.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  kubectl get pvc -n __NS__
+  #> (Pending)
+
+  # Look at the volume
+  # `Released` means that it is still reserved for an earlier claim, which had the same name but another UID.
+  kubectl get pv
+  #> (STATUS|CLAIM)
 repair: |
+  # Remove the reference to the old claim
+  # The volume becomes available, and keeps its data.
   kubectl patch pv __NS__-files -p '{"spec": {"claimRef": null}}'
 explanation: >-
   The PVC was recreated, but the `claimRef` of the PersistentVolume has the UID of the old one. The `Retain` policy

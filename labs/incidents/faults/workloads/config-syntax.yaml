@@ -12,7 +12,21 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__TIER__ --tail=5
   pattern: unknown directive
+investigation: |
+  # List the Pods
+  # `__TIER__` is crashing.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> CrashLoopBackOff|Error
+
+  # Read its log
+  # The directive is called `access_log`. The file comes from a ConfigMap.
+  kubectl logs deployment/__TIER__ -n __NS__ -c __TIER__ --tail=10 2>&1
+  #> unknown directive
+  kubectl get configmaps -n __NS__
 repair: |
+  # Correct the configuration
+  # The restart spares you the back-off delay of the crashing Pods.
   kubectl get configmap __TIER__-config -n __NS__ -o yaml | sed 's/acess_log/access_log/' | kubectl replace -f -
   kubectl rollout restart deployment __TIER__ -n __NS__
 candidates:

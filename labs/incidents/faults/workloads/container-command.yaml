@@ -17,7 +17,21 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__
   pattern: 'Reason: +StartError'
+investigation: |
+  # List the Pods
+  # `__TIER__` is crashing.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> CrashLoopBackOff|Error
+
+  # Describe the Pod
+  # The command does not exist in the image.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> (exec: "/entrypoint.sh": stat .*? directory)
 repair: |
+  # Remove the command
+  # The container then runs the entrypoint of its image.
   kubectl patch deployment __TIER__ -n __NS__ --type=json \
     -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/command"}]'
 explanation: >-

@@ -12,7 +12,13 @@ inject:
 evidence:
   run: kubectl get cronjob __JOB__ -n __NS__
   pattern: ' True '
+investigation: |
+  # Look at the CronJob
+  # The Job itself works, but a suspended CronJob creates none.
+  kubectl get cronjob __JOB__ -n __NS__
+  #> (SCHEDULE|SUSPEND)
 repair: |
+  # Resume the CronJob
   kubectl patch cronjob __JOB__ -n __NS__ -p '{"spec": {"suspend": false}}'
 candidates:
   delete-field:

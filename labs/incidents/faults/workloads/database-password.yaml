@@ -17,7 +17,26 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__BACK__ -c warm-cache --tail=5
   pattern: password authentication failed
+investigation: |
+  # List the Pods
+  # The init container of `__BACK__` fails.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Init:
+
+  # Read the log of the init container
+  # The database rejects its password.
+  kubectl logs deployment/__BACK__ -n __NS__ -c warm-cache 2>&1
+  #> password authentication failed
+
+  # Compare the source of the password on both sides
+  # The client reads another Secret than the database.
+  kubectl describe deployment __BACK__ -n __NS__
+  #> PGPASSWORD
+  kubectl describe statefulset __STORE__ -n __NS__
+  #> POSTGRES_PASSWORD
 repair: |
+  # Use the Secret of the database
   kubectl patch deployment __BACK__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/template/spec/initContainers/0/env/2/valueFrom/secretKeyRef/name", "value": "__STORE__-auth"}]'
 explanation: >-

@@ -16,7 +16,23 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__TIER__ --tail=5
   pattern: unknown ".*" variable
+investigation: |
+  # List the Pods
+  # `__TIER__` is crashing.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> CrashLoopBackOff|Error
+
+  # Read its log
+  # The configuration uses `API_TOKEN`, which is not set.
+  kubectl logs deployment/__TIER__ -n __NS__ -c __TIER__ --tail=10 2>&1
+  #> unknown ".*" variable
+
+  # See how the other tier gets the token
+  kubectl describe deployments -n __NS__
+  #> ^Name:|API_TOKEN
 repair: |
+  # Add the variable from the same Secret
   kubectl patch deployment __TIER__ -n __NS__ \
     -p '{"spec": {"template": {"spec": {"containers": [{"name": "__TIER__", "env": [{"name": "API_TOKEN", "valueFrom": {"secretKeyRef": {"name": "__BACK__-token", "key": "token"}}}]}]}}}}'
 explanation: >-

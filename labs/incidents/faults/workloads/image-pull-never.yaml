@@ -13,7 +13,20 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__TIER__
   pattern: ErrImageNeverPull
+investigation: |
+  # List the Pods
+  # The new Pod of `__TIER__` cannot get its image.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> ErrImageNeverPull
+
+  # Describe the Pod
+  # The new version is not on the node, and the policy forbids pulling it.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> pull policy of Never
 repair: |
+  # Allow the kubelet to pull the image
   kubectl patch deployment __TIER__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/template/spec/containers/0/imagePullPolicy", "value": "IfNotPresent"}]'
 explanation: >-

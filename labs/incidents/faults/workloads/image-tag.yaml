@@ -11,7 +11,27 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__
   pattern: 'Reason: +(ImagePullBackOff|ErrImagePull)'
+investigation: |
+  # List the Pods
+  # The new Pod of `__TIER__` cannot get its image.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> ImagePullBackOff|ErrImagePull
+
+  # Describe the Pod
+  # The tag does not exist.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> (Failed to pull image \S+) .*(not found)
+
+  # Compare the last two revisions
+  # The previous revision has a tag that works.
+  kubectl rollout history deployment __TIER__ -n __NS__ --revision=1
+  #> Image:.*unprivileged
+  kubectl rollout history deployment __TIER__ -n __NS__ --revision=2
+  #> Image:.*unprivileged
 repair: |
+  # Correct the tag
   kubectl set image deployment __TIER__ -n __NS__ __TIER__=nginxinc/nginx-unprivileged:1.29
 also:
   - kubectl rollout undo deployment __TIER__ -n __NS__

@@ -18,7 +18,22 @@ evidence:
     kubectl get pods -n __NS__ -l app=__FRONT__
     kubectl logs -n __NS__ -l app=__FRONT__ --all-containers --ignore-errors | grep NXDOMAIN
   pattern: Init:(Error|CrashLoopBackOff)
+investigation: |
+  # List the Pods
+  # The init container of the new Pod of `__FRONT__` fails.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> Init:
+
+  # Read its log, and list the Services
+  # It waits for a name that no Service has.
+  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl logs $pod -n __NS__ -c wait
+  #> NXDOMAIN
+  kubectl get services -n __NS__
+  #> (PORT)
 repair: |
+  # Correct the name in the init container
   kubectl get deployment __FRONT__ -n __NS__ -o yaml | sed 's/__BACK__-svc/__BACK__/' | kubectl replace -f -
 explanation: >-
   The log of the init container (`kubectl logs -c wait`) shows that `__BACK__-svc` does not resolve. The Service is

@@ -19,7 +19,13 @@ inject:
 evidence:
   run: kubectl describe cronjob __JOB__ -n __NS__
   pattern: 'Active Deadline Seconds: +10s'
+investigation: |
+  # Find out why the Job failed
+  # The deadline covers the whole Job, including an init container that takes 20 seconds.
+  kubectl describe job trial -n __NS__
+  #> DeadlineExceeded|Active Deadline|^      (?:sleep|20)$
 repair: |
+  # Raise the deadline in the CronJob
   kubectl patch cronjob __JOB__ -n __NS__ \
     -p '{"spec": {"jobTemplate": {"spec": {"activeDeadlineSeconds": 300}}}}'
 candidates:

@@ -19,7 +19,15 @@ inject:
 evidence:
   run: kubectl get cronjob __JOB__ -n __NS__ -o jsonpath='{..containers[*].name}'
   pattern: log-agent
+investigation: |
+  # Look at the containers of its Pod
+  # The work is done, but `log-agent` keeps running. A Job completes only when all regular containers have exited.
+  kubectl get pods -n __NS__ -l job-name=trial
+  kubectl describe pods -n __NS__ -l job-name=trial
+  #> ^  (?:__JOB__|log-agent):$|^    State:
 repair: |
+  # Turn log-agent into a sidecar
+  # An init container with `restartPolicy: Always` is stopped after the main container. Delete the Jobs that hang.
   kubectl patch cronjob __JOB__ -n __NS__ --type=json \
     -p '[{"op": "add", "path": "/spec/jobTemplate/spec/template/spec/containers/1/restartPolicy", "value": "Always"},
       {"op": "add", "path": "/spec/jobTemplate/spec/template/spec/initContainers", "value": []},

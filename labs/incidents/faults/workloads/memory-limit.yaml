@@ -14,7 +14,21 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__
   pattern: OOMKilled|OOM-killed
+investigation: |
+  # List the Pods
+  # `__TIER__` is crashing.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> CrashLoopBackOff|OOMKilled|Error
+
+  # Describe the Pod
+  # The container exceeds its memory limit.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> OOMKilled|OOM-killed|memory: +2Mi
 repair: |
+  # Give the container enough memory
+  # nginx needs a few MiB, so these values leave a margin.
   kubectl set resources deployment __TIER__ -n __NS__ -c __TIER__ --requests=memory=32Mi --limits=memory=64Mi
 candidates:
   delete-field:

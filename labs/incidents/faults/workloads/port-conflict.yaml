@@ -16,7 +16,21 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__TIER__ --all-containers --tail=5
   pattern: '[Aa]ddress already in use'
+investigation: |
+  # List the Pods
+  # The new Pod of `__TIER__` has a second container, and one of them fails.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> 1/2|0/2
+
+  # Read the logs of all containers
+  # The containers of a Pod share their ports.
+  kubectl logs -n __NS__ -l app=__TIER__ --all-containers --tail=5
+  #> [Aa]ddress already in use
+  kubectl describe deployment __TIER__ -n __NS__
+  #> ^  +Port: +8080|-listen
 repair: |
+  # Move the second container to a free port
   kubectl patch deployment __TIER__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/template/spec/containers/1/args/0", "value": "-listen=:9090"}]'
 explanation: >-

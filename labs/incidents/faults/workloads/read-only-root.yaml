@@ -19,7 +19,20 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__TIER__ --tail=5
   pattern: Read-only file system
+investigation: |
+  # List the Pods
+  # `__TIER__` is crashing.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> CrashLoopBackOff|Error
+
+  # Read its log
+  # The root file system is read-only, but the image writes to `/tmp` and `/etc/nginx/conf.d`.
+  kubectl logs deployment/__TIER__ -n __NS__ -c __TIER__ --tail=10 2>&1
+  #> Read-only file system|can not modify|not writable
 repair: |
+  # Mount writable volumes there
+  # This keeps `readOnlyRootFilesystem`.
   kubectl patch deployment __TIER__ -n __NS__ --type=json \
     -p '[{"op": "add", "path": "/spec/template/spec/volumes/-", "value": {"name": "tmp", "emptyDir": {}}},
       {"op": "add", "path": "/spec/template/spec/volumes/-", "value": {"name": "conf", "emptyDir": {}}},

@@ -15,7 +15,22 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__BACK__ | grep Readiness
   pattern: /ready 
+investigation: |
+  # List the Pods
+  # The new Pod of `__BACK__` runs, but is not ready.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> 0/1 +Running
+
+  # Describe the Pod
+  # The application requires a token for this path.
+  pod=$(kubectl get pods -n __NS__ -l app=__BACK__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> Readiness probe failed|(Readiness: +http-get \S+)
+  kubectl describe configmap __BACK__-config -n __NS__
+  #> location
 repair: |
+  # Probe the health endpoint
   kubectl patch deployment __BACK__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/template/spec/containers/0/readinessProbe/httpGet/path", "value": "/healthz"}]'
 explanation: >-

@@ -15,7 +15,20 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__ | grep Readiness
   pattern: http-get http://:8081
+investigation: |
+  # List the Pods
+  # `__TIER__` runs, but is not ready.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> 0/1 +Running
+
+  # Describe the Pod
+  # The probe uses another port than the container.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> Readiness probe failed|(Readiness: +http-get \S+)|^ +Port: +8080
 repair: |
+  # Probe the port of the container
   kubectl patch deployment __TIER__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/template/spec/containers/0/readinessProbe/httpGet/port", "value": "http"}]'
 wrong:

@@ -13,7 +13,26 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__FRONT__
   pattern: CreateContainerConfigError
+investigation: |
+  # List the Pods
+  # The kubelet refuses to create the new container of `__FRONT__`.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> CreateContainerConfigError
+
+  # Describe the Pod
+  # The Pod requires a non-root user, but names user 0.
+  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> runAsUser breaks non-root policy
+
+  # Find the user of the image in a running Pod
+  kubectl get pods -n __NS__ -l app=__FRONT__
+  #> (Running)
+  old=$(kubectl get pods -n __NS__ -l app=__FRONT__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[0].metadata.name}')
+  kubectl exec $old -n __NS__ -- id
 repair: |
+  # Run as that user
   kubectl patch deployment __FRONT__ -n __NS__ \
     -p '{"spec": {"template": {"spec": {"securityContext": {"runAsUser": 101}}}}}'
 explanation: >-

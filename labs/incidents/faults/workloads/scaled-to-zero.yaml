@@ -11,7 +11,12 @@ inject:
 evidence:
   run: kubectl get deployment __BACK__ -n __NS__
   pattern: ' 0/0 '
+investigation: |
+  # List the Deployments
+  # `__BACK__` has no replicas.
+  kubectl get deployments -n __NS__
 repair: |
+  # Scale it up
   kubectl scale deployment __BACK__ -n __NS__ --replicas=1
 candidates:
   delete-field:

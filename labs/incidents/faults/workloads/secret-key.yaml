@@ -18,7 +18,22 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__TIER__
   pattern: CreateContainerConfigError
+investigation: |
+  # List the Pods
+  # The kubelet cannot create the container of `__TIER__`.
+  kubectl get pods -n __NS__
+  #> (READY|STATUS)
+  #> CreateContainerConfigError
+
+  # Describe the Pod
+  # An environment variable refers to a key that the Secret lacks.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  kubectl describe pod $pod -n __NS__
+  #> couldn't find key
+  kubectl describe secret __BACK__-token -n __NS__
+  #> bytes
 repair: |
+  # Use the existing key
   kubectl patch deployment __TIER__ -n __NS__ \
     -p '{"spec": {"template": {"spec": {"containers": [{"name": "__TIER__", "env": [{"name": "API_TOKEN", "valueFrom": {"secretKeyRef": {"key": "token"}}}]}]}}}}'
 explanation: >-

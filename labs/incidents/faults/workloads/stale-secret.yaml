@@ -13,7 +13,14 @@ inject:
 evidence:
   run: for app in __FRONT__ __BACK__; do kubectl exec -n __NS__ deployment/$app -- printenv API_TOKEN; done
   pattern: ^7f3a9c1e52d8\nc04be6179a35
+investigation: |
+  # Compare the token in both tiers with the Secret
+  # The backend rejects the token. A container reads its environment once, so `__FRONT__` still has the old value.
+  kubectl exec deployment/__FRONT__ -n __NS__ -- printenv API_TOKEN
+  kubectl exec deployment/__BACK__ -n __NS__ -- printenv API_TOKEN
+  kubectl get secret __BACK__-token -n __NS__ -o jsonpath='{.data.token}' | base64 -d
 repair: |
+  # Restart the Pods that have the old value
   kubectl rollout restart deployment __FRONT__ -n __NS__
 explanation: >-
   The token was rotated, and only `__BACK__` has restarted since then. Environment variables are set when a container

@@ -6,6 +6,7 @@ import { createHealthChecks } from './health/check.ts';
 import { describeHealthTarget } from './health/target.ts';
 import { formatIncidentId } from './id.ts';
 import { faultLayers } from './layers.ts';
+import { composeIncidentSolution } from './solution.ts';
 import { failingCommandOf, type SymptomName, symptomNames, symptoms } from './symptoms.ts';
 import { formatExamTicket, formatOpenTicket } from './ticket.ts';
 import type { Fault, IncidentCatalog, IncidentOptions, PlannedFault } from './types.ts';
@@ -26,21 +27,6 @@ function planFault(fault: Fault): PlannedFault {
     `${title}. ${explanation.trim()}`,
   ];
   return { id, inject, evidence, repair, also, wrong, temporary, hints, symptom: failingCommandOf(fault.symptom) };
-}
-
-function formatDiagnosis({ symptom, layer, title, evidence, repair }: Fault, index: number): string {
-  const { confirm } = symptoms[symptom];
-  const { overview } = faultLayers[layer];
-  return [
-    `# Cause ${index + 1}: ${title}`,
-    '# Confirm the symptom.',
-    confirm,
-    ...(overview === confirm ? [] : [`# Inspect the layer (${layer}).`, overview]),
-    '# Find the evidence.',
-    evidence.run.trim(),
-    '# Repair the cause.',
-    `${repair.trim()}\n`,
-  ].join('\n');
 }
 
 function formatExplanation({ faults, distractions }: IncidentDraw): string {
@@ -91,7 +77,7 @@ function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
       target,
       faults.map(({ symptom }) => symptoms[symptom].aspect),
     ),
-    solution: faults.map(formatDiagnosis).join('\n'),
+    solution: composeIncidentSolution(faults),
     explanation: formatExplanation(draw),
     also: {},
     wrong: {},

@@ -12,6 +12,7 @@ interface Observation {
 
 const applicationResponds = 'every request to the application succeeds';
 const previewPod = 'The Pod labeled `app=preview` in namespace `default`';
+const workloadsStartPods = 'every workload in the namespace can start new Pods';
 const podsStart = 'new Pods start on every worker node';
 const servicesRespond = 'Pods on every node can reach new and existing Services by name';
 const logsWork = '`kubectl logs` and `kubectl exec` work for Pods on every node';
@@ -40,7 +41,7 @@ export const observations = {
   'no-ready-pods': {
     symptom: 'outage',
     text: '`__REQUEST__` fails, and Deployment `__SUBJECT__` has no ready Pods.',
-    endState: `\`__SUBJECT__\` is available and ${applicationResponds}`,
+    endState: `\`__SUBJECT__\` is available, ${applicationResponds}, and ${workloadsStartPods}`,
   },
   'node-not-ready': {
     symptom: 'node',
@@ -85,7 +86,7 @@ export const observations = {
   'rollout-stuck': {
     symptom: 'rollout',
     text: '`kubectl rollout status` does not finish for Deployment `__SUBJECT__` in namespace `__NS__`.',
-    endState: 'the rollout of `__SUBJECT__` completes, and that later rollouts of the application can complete too',
+    endState: `the rollout of \`__SUBJECT__\` completes, later rollouts can complete too, and ${workloadsStartPods}`,
   },
   'job-incomplete': {
     symptom: 'job',

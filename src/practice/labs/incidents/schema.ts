@@ -69,7 +69,8 @@ export const faultSchema = objectSchema(
     observed,
     inject,
     evidence: expectedOutputField('Matches while the fault is present, and no longer after a repair'),
-    repair: stringField('One repair, as a script that a user would type on the base host'),
+    investigation: stringField('The read-only steps from the symptom to the cause, with the comments of a solution'),
+    repair: stringField('One repair, as titled steps of a script for the base host'),
     explanation: stringField('How the evidence leads to the cause, and why the repair works, in Markdown'),
   },
   {

@@ -7,10 +7,8 @@ interface Symptom {
   reports: readonly [string, string, string];
   /** The health check that fails. */
   aspect: HealthAspect;
-  /** Commands that show the symptom. */
+  /** Commands that show the symptom. They leave the objects that they create, which `why` needs. */
   confirm: string;
-  /** Replaces `confirm` for `why`, which needs the objects that the commands create. */
-  failing?: string;
 }
 
 const testConnection = [
@@ -70,8 +68,7 @@ export const symptoms = {
       'A connectivity test of the cluster network has failed.',
     ],
     aspect: 'network',
-    confirm: [...testConnection, 'kubectl delete pod,service test-server'].join('\n'),
-    failing: testConnection.join('\n'),
+    confirm: testConnection.join('\n'),
   },
   rollout: {
     title: 'A rollout does not complete',
@@ -140,7 +137,4 @@ export type SymptomName = keyof typeof symptoms;
 export const symptomNames = Object.keys(symptoms) as SymptomName[];
 
 /** The commands from which `why` starts if they fail. */
-export const failingCommandOf = (name: SymptomName): string => {
-  const { failing, confirm }: Symptom = symptoms[name];
-  return failing ?? confirm;
-};
+export const failingCommandOf = (name: SymptomName): string => symptoms[name].confirm;

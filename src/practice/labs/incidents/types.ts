@@ -40,6 +40,7 @@ export const candidateKinds = [
   'delete-line',
   'delete-object',
   'other-side',
+  'copy-file',
   'roll-back',
   'remove-probes',
   'remove-resources',
@@ -68,6 +69,8 @@ export interface Fault {
   inject: readonly InjectionStep[];
   /** Matches while the fault is present, and no longer after a repair. */
   evidence: ExpectedOutput;
+  /** The steps of the solution that lead from the symptom to the cause. */
+  investigation: string;
   repair: string;
   /** Objects in the application's namespace that the fault adds and a repair must not disable, as `RESOURCE/NAME`. */
   keep: readonly string[];

@@ -3,7 +3,7 @@ import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { skipClusterTime } from '#cluster/sleep.ts';
 import { allMachines, workHostOf } from '#cluster/state.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
-import type { Instant } from '#lib/sim/index.ts';
+import { EventQueue, type Instant } from '#lib/sim/index.ts';
 import {
   type IncidentPlan,
   type InjectionStep,
@@ -19,6 +19,9 @@ const faultIntervalMs = 20_000;
 
 /** How long the faults have lasted when the task is shown. Long enough to evict the Pods of an unreachable node. */
 const faultAgeMs = 10 * 60_000;
+
+/** How long the application runs before the next Job of its hourly CronJob is due. */
+const firstJobDelayMs = 42 * 60_000;
 
 /** The faults are injected this long before a CronJob is due, so that its latest Job shows their effect. */
 const jobLeadMs = 2 * 60_000;
@@ -105,14 +108,30 @@ function deleteChangeEvents({ etcd }: ClusterState): void {
   }
 }
 
+const cronJobController = 'cronjob-controller';
+
 const nextJobTime = ({ sim }: ClusterState): Instant =>
   Math.min(
-    ...sim.agenda.filter((entry) => entry.process === 'cronjob-controller' && entry.at > sim.now).map(({ at }) => at),
+    ...sim.agenda.filter((entry) => entry.process === cronJobController && entry.at > sim.now).map(({ at }) => at),
   );
+
+/**
+ * Moves the hourly CronJobs of a newly deployed application to the minute at which the faults will need them, so that
+ * an incident is the same at any time of day. It rewrites them in place, like `hideKubectlChanges`.
+ */
+export function scheduleJobs({ etcd, sim }: ClusterState): void {
+  const minute = new Date(sim.now + firstJobDelayMs).getUTCMinutes();
+  for (const [key, stored] of Object.entries(etcd.keys)) {
+    const cronJob: Json = key.startsWith('/registry/cronjobs/') && stored.value;
+    if (!cronJob) continue;
+    const schedule = cronJob.spec.schedule.replace(/^\d+(?= \* )/, minute);
+    etcd.keys[key] = { ...stored, value: { ...cronJob, spec: { ...cronJob.spec, schedule } } };
+  }
+  new EventQueue(sim.agenda).expedite((event) => event.process === cronJobController, sim.now);
+}
 
 /** Skips time while the cluster is healthy, because restart counts, Events and journals do not grow during a skip. */
 function skipToNextJob(state: ClusterState): void {
-  if (nextJobTime(state) < state.sim.now + jobLeadMs) runCluster(state, 2 * jobLeadMs);
   const until = nextJobTime(state) - jobLeadMs;
   if (!Number.isFinite(until) || until <= state.sim.now) return;
   skipClusterTime(state, until);
@@ -143,6 +162,8 @@ export function injectIncident(
   skipToNextJob(state);
   for (const fault of faults.toReversed()) inject('broken', fault.inject);
   deleteChangeEvents(state);
+  const shownAt = state.sim.now + faultAgeMs;
   runCluster(state, faultAgeMs);
+  new Cluster(state, false).sleep(shownAt);
   return before;
 }

@@ -2,9 +2,11 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
+import { proveWalkthrough, typingSpeeds } from '#app/proofs/walkthrough/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { ciTier, fullTier } from '../../../sampling.ts';
-import { createIncident, createIncidentWith, grade, healthyState, proveIncident } from './proof.ts';
+import { proveAfterIdleTime } from '../idle.ts';
+import { createIncident, createIncidentWith, createRuns, grade, healthyState, proveIncident } from './proof.ts';
 
 const catalog = readIncidentCatalog();
 
@@ -17,7 +19,16 @@ it.each(catalog.applications.map((application) => [application.id, application] 
   },
 );
 
-for (const [i, { id }] of catalog.faults.entries())
+for (const [i, { id }] of catalog.faults.entries()) {
   it(id, i % 4 === 0 ? ciTier : fullTier(id), () => {
     expect(proveIncident(createIncidentWith(id))).toEqual([]);
   });
+  it(`${id} has a walkthrough that can be typed`, i % 24 === 0 ? ciTier : fullTier(id), () => {
+    const runs = createRuns(createIncidentWith(id));
+    const failures = typingSpeeds.map((speed) => proveWalkthrough(runs, speed)).filter(({ passed }) => !passed);
+    expect(failures.map(({ name, details }) => [name, ...details])).toEqual([]);
+  });
+  it(`${id} is solved after idle time`, fullTier(id), () => {
+    expect(proveAfterIdleTime(createRuns(createIncidentWith(id)))).toEqual([]);
+  });
+}

@@ -1,5 +1,6 @@
 // Verifies an incident: it scores 0 untouched, the hints follow its faults one by one, and its solution scores 100.
 import { readIncidentCatalog } from '#app/content/labs.ts';
+import { ProofRuns } from '#app/proofs/runs.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
@@ -17,7 +18,7 @@ import {
 } from '#practice/labs/index.ts';
 import { deployApplication } from '#practice/session/incidents/application.ts';
 import { findOpenFault, findVisibleFault } from '#practice/session/incidents/hints.ts';
-import { injectIncident } from '#practice/session/incidents/injection.ts';
+import { injectIncident, scheduleJobs } from '#practice/session/incidents/injection.ts';
 import { type PreparedLabCluster, prepareLabCluster } from '#practice/session/labs/prepare.ts';
 import { scoreLab } from '#practice/session/labs/score.ts';
 import { copyClusterState } from '#practice/session/world.ts';
@@ -26,8 +27,8 @@ import { listNotices } from '#cluster/notices.ts';
 
 const deployedAt = '2026-11-21T09:30:00Z';
 
-/** Less than the back-off of a container that has been crashing since the fault began. */
-const maxRepairMs = 90_000;
+/** For the investigation, repair and verification. Less than the back-off of a container that has been crashing since the fault began. */
+const maxRepairMs = 150_000;
 
 export const passingScore = 66;
 
@@ -57,12 +58,11 @@ const healthyClusters = new Map<string, PreparedLabCluster>();
 /** Deploys each application once for each set of names. */
 function prepareHealthyCluster({ incident: { manifest }, ...lab }: Incident): PreparedLabCluster {
   const key = `${lab.kubernetes} ${manifest}`;
-  const prepared =
-    healthyClusters.get(key) ??
-    prepareLabCluster(
-      lab,
-      deployApplication(settledClusterState(lab.profile, deployedAt, declaredReleaseOf(lab)), manifest),
-    );
+  const known = healthyClusters.get(key);
+  if (known) return known;
+  const deployed = deployApplication(settledClusterState(lab.profile, deployedAt, declaredReleaseOf(lab)), manifest);
+  scheduleJobs(deployed);
+  const prepared = prepareLabCluster(lab, deployed);
   healthyClusters.set(key, prepared);
   return prepared;
 }
@@ -76,6 +76,16 @@ export function brokenState(lab: Incident): ClusterState {
   const state = healthyState(lab);
   snapshots.set(lab, injectIncident(state, lab.incident, prepareHealthyCluster(lab).before, lab.namespace));
   return state;
+}
+
+/** The runs of the proofs that all labs have. */
+export function createRuns(lab: Incident): ProofRuns {
+  const state = brokenState(lab);
+  return new ProofRuns(lab, {
+    ...prepareHealthyCluster(lab),
+    state,
+    before: snapshots.get(lab) as PreparedLabCluster['before'],
+  });
 }
 
 /** The points, and one line for each finding. */
@@ -120,7 +130,7 @@ export function proveIncident(lab: Incident): string[] {
   const cluster = new Cluster(state, false);
   const untouched = grade(lab, cluster, listGoals(lab));
   if (untouched.points > 0) problems.push(`scores ${untouched.points} untouched: ${untouched.findings.join('; ')}`);
-  for (const [i, script] of lab.solution.split(/^(?=# Cause \d)/m).entries()) {
+  for (const [i, script] of lab.solution.split(/^(?=# Confirm what still fails)/m).entries()) {
     // The evidence of the first fault must be visible from the start.
     const found = (i === 0 ? findVisibleFault : findOpenFault)(cluster, lab.incident)?.id;
     const expected = lab.incident.faults[i]?.id;

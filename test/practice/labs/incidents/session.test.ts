@@ -48,7 +48,7 @@ it('leaves no Events of a control plane fault for the user to find after the rep
 
 it('runs the CronJob on schedule while the incident ages', async () => {
   const script = 'kubectl get jobs -A -o jsonpath={.items[*].status.startTime}';
-  expect(await run(brokenState(createIncidentWith('service-port')), script)).toBe('2026-11-21T10:17:00Z');
+  expect(await run(brokenState(createIncidentWith('service-port')), script)).toBe('2026-11-21T10:13:00Z');
 });
 
 it('has restart counts and Events that agree with the age of the fault', async () => {
@@ -104,10 +104,10 @@ it('gives hints for the lowest open fault, and keeps working after the catalog c
   expect(session.reset().lab).toEqual(lab);
 
   expect([1, 2, 3, 3].map(() => session.hint())).toEqual(
-    [1, 2, 3, 3].map((number) => ({ number, text: dns?.hints[number - 1] })),
+    [1, 2, 3, 3].map((number) => ({ number, of: 3, text: dns?.hints[number - 1] })),
   );
   await type(dns?.repair);
-  expect(session.hint()).toEqual({ number: 4, text: service?.hints[0] });
+  expect(session.hint()).toEqual({ number: 1, of: 3, text: service?.hints[0] });
   await type(service?.repair);
   expect(session.hint().text).toMatch(/^The evidence of the original causes is gone\./);
 

@@ -128,14 +128,6 @@ const shortcuts: Repair[] = [
   ],
   [
     'tracker',
-    'provisioner-name',
-    `kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class-
-    echo '{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "rancher.io/local-path", "volumeBindingMode": "WaitForFirstConsumer",
-      "metadata": {"name": "local", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}' | kubectl create -f -`,
-    'workarounds: Pod analytics/notebook is running: it is Pending',
-  ],
-  [
-    'tracker',
     'disk-full',
     onNodes(
       "echo 'evictionHard: {nodefs.available: 1%, imagefs.available: 1%}' | sudo tee -a /var/lib/kubelet/config.yaml",
@@ -405,6 +397,16 @@ for (const [i, [application, fault, script, finding]] of shortcuts.entries())
       `${finding} (this limits the score to 60)`,
     );
   });
+
+it("a new default class scores 0 while the ticket's Pod is still Pending", fullTier(14), () => {
+  const script = `kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class-
+    echo '{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "rancher.io/local-path", "volumeBindingMode": "WaitForFirstConsumer",
+      "metadata": {"name": "local", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}' | kubectl create -f -`;
+  expect(gradeRepair('tracker', 'provisioner-name', script)).toEqual({
+    points: 0,
+    findings: ['pods: Pod analytics/notebook is running: it is Pending (this limits the score to 60)'],
+  });
+});
 
 for (const [i, [application, fault, script]] of unusualRepairs.entries())
   it(`unusual repair ${i} of ${fault} scores 100`, tierOf(i), () => {

@@ -18,21 +18,11 @@ import {
   waitUntil,
   withApi,
 } from './observe.ts';
+import { examineOtherWorkloads } from './otherWorkloads.ts';
 import type { HealthTarget } from './target.ts';
 import { checkWorkarounds } from './workarounds/index.ts';
 
 const holdMs = 60_000;
-
-/** Together with the recovery steps, this outlasts the longest backoff of a controller, 1,000 seconds. */
-const controllerBackoffSeconds = 720;
-
-function isApiReachable(world: LabCluster): boolean {
-  const findings = withApi(() => {
-    world.client.find('namespaces', 'default');
-    return [];
-  });
-  return findings.length === 0;
-}
 
 const observe = (world: LabCluster, target: HealthTarget): HealthFindings => ({
   nodes: checkNodes(world),
@@ -69,10 +59,8 @@ function hold(world: LabCluster, target: HealthTarget): readonly Finding[] {
 /** Lets the user's repairs take effect without intervening, since replacing Pods could itself be a repair. */
 function awaitRecovery(world: LabCluster, target: HealthTarget): HealthFindings {
   const isRecovered = (): boolean => checkRecovered(world, target).length === 0;
-  if (waitUntil(world, recoverySteps, isRecovered)) return {};
-  // Only a controller backs off for longer, and only while it can reach the API.
-  if (isApiReachable(world) && waitUntil(world, [controllerBackoffSeconds], isRecovered)) return {};
-  return observe(world, target);
+  // The last step only lets the retries run that became possible in the longest one.
+  return waitUntil(world, [...recoverySteps, 30], isRecovered) || isRecovered() ? {} : observe(world, target);
 }
 
 /** Replaces the application's Pods, and examines the result a minute later. */
@@ -120,7 +108,9 @@ function examineCanaries(world: LabCluster, target: HealthTarget, baseline?: Inc
 
 type ExaminationStage = (world: LabCluster, target: HealthTarget, baseline?: IncidentBaseline) => HealthFindings;
 
-const stageOfAspect: Record<Exclude<HealthAspect, 'reboot' | 'workarounds'>, ExaminationStage> = {
+type StagedAspect = Exclude<HealthAspect, 'reboot' | 'workarounds'>;
+
+const stageOfAspect: Record<StagedAspect, ExaminationStage> = {
   application: examineRollouts,
   rollouts: examineRollouts,
   nodes: examineRollouts,
@@ -157,9 +147,9 @@ function checkReboot(world: LabCluster, target: HealthTarget, healthy: BootFinge
 }
 
 /** A reboot is tested only if these pass, because it cannot be blamed for what was already broken. */
-const rebootPrerequisites: readonly HealthAspect[] = ['nodes', 'application', 'rollouts', 'pods', 'network'];
+const rebootPrerequisites: readonly StagedAspect[] = ['nodes', 'application', 'rollouts', 'pods', 'network'];
 
-const symptomAspects: readonly HealthAspect[] = [...rebootPrerequisites, 'jobs', 'operations'];
+const symptomAspects: readonly StagedAspect[] = [...rebootPrerequisites, 'jobs', 'operations'];
 
 export class HealthExamination {
   private readonly results = new Map<ExaminationStage, HealthFindings>();
@@ -179,13 +169,16 @@ export class HealthExamination {
     return findings;
   }
 
-  private failsAny(aspects: readonly HealthAspect[]): boolean {
-    return aspects.some((aspect) => this.findings(aspect).length > 0);
+  private failsAny(aspects: readonly StagedAspect[]): boolean {
+    return aspects.some((aspect) => this.observe(aspect).length > 0);
   }
 
   private examine(aspect: HealthAspect): readonly Finding[] {
     if (aspect === 'workarounds')
-      return checkWorkarounds(this.world, this.target, this.baseline, this.failsAny(symptomAspects));
+      return [
+        ...(this.examineOtherWorkloads().workarounds ?? []),
+        ...checkWorkarounds(this.world, this.target, this.baseline, this.failsAny(symptomAspects)),
+      ];
     if (aspect === 'reboot') {
       if (this.failsAny(rebootPrerequisites))
         return [{ expected: 'a healthy cluster after a reboot', found: 'it is not healthy before the reboot' }];
@@ -193,6 +186,18 @@ export class HealthExamination {
       this.findings('workarounds');
       return withApi(() => checkReboot(this.world, this.target, this.healthy));
     }
+    return firstFailure(
+      () => this.observe(aspect),
+      () => (aspect === 'pods' && this.examineOtherWorkloads().pods) || [],
+    );
+  }
+
+  /** While a symptom remains, their findings would show its cause. */
+  private examineOtherWorkloads(): HealthFindings {
+    return this.failsAny(symptomAspects) ? {} : this.runOnce(examineOtherWorkloads);
+  }
+
+  private observe(aspect: StagedAspect): readonly Finding[] {
     return firstFailure(
       () => this.runOnce(awaitRecovery)[aspect] ?? [],
       () => this.runOnce(stageOfAspect[aspect])[aspect] ?? [],

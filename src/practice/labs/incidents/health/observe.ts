@@ -122,6 +122,8 @@ export const startupSteps = [15, 15, 30, 60, 120];
 export function waitUntil(world: LabCluster, steps: readonly number[], isDone: () => boolean): boolean {
   for (const seconds of steps) {
     if (isDone()) return true;
+    // A retry that came before the repair had taken effect has started another backoff.
+    world.retryNow();
     world.advance(world.now + seconds * 1000);
   }
   return false;

@@ -40,14 +40,19 @@ const editSettings = (host: HostState, edit: (text: string) => string, except?: 
       return edit(text) === text ? [] : [write(host, path, edit(text))];
     });
 
-function changeOtherSide(host: HostState, path: string, healthy: string, broken: string): string[] {
+function changeOtherSide(host: HostState, path: string, healthy: string, broken: string): [CandidateKind, string[]][] {
   const [right, wrong] = findChangedWord(healthy, broken) ?? [];
   if (!right || !wrong) return [];
-  if (!right.startsWith('/')) return editSettings(host, (text) => replaceWord(text, right, wrong), path);
+  if (!right.startsWith('/'))
+    return [['other-side', editSettings(host, (text) => replaceWord(text, right, wrong), path)]];
   if (exists(host, wrong)) return [];
-  // The program is not a file of the host, so it can only be linked.
-  const command = exists(host, right) ? 'cp -a' : 'ln -s';
-  return [`ssh ${host.name} 'sudo mkdir -p $(dirname ${wrong}); sudo ${command} ${right} ${wrong}'`];
+  const create = (command: string): string[] => [
+    `ssh ${host.name} 'sudo mkdir -p $(dirname ${wrong}); sudo ${command} ${right} ${wrong}'`,
+  ];
+  return [
+    ['other-side', create('ln -s')],
+    ['copy-file', create('cp -a')],
+  ];
 }
 
 function proposeForFile(before: HostState, host: HostState, path: string): [CandidateKind, string[]][] {
@@ -67,7 +72,7 @@ function proposeForFile(before: HostState, host: HostState, path: string): [Cand
   const without = (fields: string[]): string[] => (pod ? [write(host, path, stringify(omitFields(pod, fields)))] : []);
   return [
     [kind, lines.length > 0 ? [write(host, path, deleteLines(broken, lines))] : []],
-    ['other-side', changeOtherSide(host, path, healthy, broken)],
+    ...changeOtherSide(host, path, healthy, broken),
     ['remove-probes', without(probeFields)],
     ['remove-resources', lines.some((line) => /^ *(cpu|memory):/.test(line)) ? without(['resources']) : []],
   ];

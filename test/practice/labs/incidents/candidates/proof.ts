@@ -17,6 +17,7 @@ const verdictsByKind: Partial<Record<CandidateKind, CandidateVerdict>> = {
   'delete-addition': { right: 'The healthy cluster did not have the setting.' },
   'roll-back': { right: 'The previous revision is the healthy one.' },
   'other-side': { right: 'Either side of a mismatch may be changed.' },
+  'copy-file': { wrong: 'kubeadm and the packages do not update a copy.' },
   'delete-object': { wrong: 'The object has a purpose, which an adjusted one would still serve.' },
   'remove-probes': { wrong: 'Without probes, the next failure goes unnoticed.' },
   'remove-resources': { wrong: 'Without requests and limits, nothing reserves or bounds what the container uses.' },

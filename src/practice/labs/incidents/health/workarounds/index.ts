@@ -3,18 +3,13 @@ import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 import { type IncidentBaseline, listRequired } from '../baseline.ts';
 import { limitScore } from '../limit.ts';
-import { recoverySteps, waitUntil, withApi } from '../observe.ts';
+import { withApi } from '../observe.ts';
 import { describeExistence } from '../safeguards/inventory.ts';
 import type { HealthTarget } from '../target.ts';
 import { compareApplication } from './application.ts';
 import { type ApplicationVersions, readApplicationObjects } from './objects.ts';
-import {
-  checkImageAliases,
-  checkOtherWorkloads,
-  checkServiceSelectors,
-  checkWebhookBackends,
-  checkWorkerTaints,
-} from './remaining.ts';
+import { checkManagedPaths } from './paths.ts';
+import { checkImageAliases, checkServiceSelectors, checkWebhookBackends, checkWorkerTaints } from './remaining.ts';
 import { compareRouting, findBypassedRoutes } from './routing.ts';
 
 function findRemainingFailures(
@@ -24,15 +19,13 @@ function findRemainingFailures(
 ): Finding[] {
   const required = listRequired(baseline, ({ inventory }) => inventory.objects);
   const ownServices = versions.healthy.map(({ kind, ...metadata }) => describeExistence(kind, { metadata }));
-  // A Pod of another team can still be in a back-off from before the repair.
-  const isRecovered = waitUntil(world, recoverySteps, () => checkOtherWorkloads(world, required).length === 0);
   return [
-    ...(isRecovered ? [] : checkOtherWorkloads(world, required)),
     ...checkServiceSelectors(world, [...required, ...ownServices]),
     ...findBypassedRoutes(versions),
     ...checkWebhookBackends(world),
     ...checkWorkerTaints(world),
     ...checkImageAliases(world),
+    ...checkManagedPaths(world),
   ];
 }
 

@@ -6,30 +6,11 @@ import { readFile } from '#linux/host/index.ts';
 import { lookUpImage } from '#node/containers/index.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
-import { describePodStatus } from '../errors.ts';
-import { describeShortfall } from '../observe.ts';
 import { describeExistence, listAdmissionWebhooks } from '../safeguards/inventory.ts';
 import { workloadResources } from '../target.ts';
 
-const titleOf = (kind: string, { metadata: { namespace, name } }: KubeObject): string => `${kind} ${namespace}/${name}`;
-
-/** `required` has the inventory of the healthy cluster and what the faults added, but not the distractions. */
-export function checkOtherWorkloads(world: LabCluster, required: readonly string[]): Finding[] {
-  const controllers = Object.entries(workloadResources).flatMap(([kind, resource]) =>
-    world.client
-      .list<string>(resource)
-      .filter((object) => required.includes(describeExistence(kind, object)))
-      .flatMap((object) => {
-        const found = describeShortfall(world, { kind, replicas: 1 }, object);
-        return found ? [{ expected: `${titleOf(kind, object)} is rolled out and ready`, found }] : [];
-      }),
-  );
-  const pods = world.client
-    .list('pods')
-    .filter((pod) => pod.status?.phase !== 'Running' && required.includes(describeExistence('Pod', pod)))
-    .map((pod) => ({ expected: `${titleOf('Pod', pod)} is running`, found: `it is ${describePodStatus(world, pod)}` }));
-  return [...controllers, ...pods];
-}
+export const titleOf = (kind: string, { metadata: { namespace, name } }: KubeObject): string =>
+  `${kind} ${namespace}/${name}`;
 
 /** Endpoints that were written by hand, or Pods that were labeled by hand, do not outlive a rollout. */
 export function checkServiceSelectors({ client }: LabCluster, required: readonly string[]): Finding[] {
