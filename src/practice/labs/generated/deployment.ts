@@ -4,9 +4,9 @@ import type { CheckCondition } from '../checks/condition.ts';
 import { type NamedTarget, protectOtherSettings, type TaskCheck } from './checks.ts';
 import type { TaskDraw } from './draw.ts';
 import type { TaskScript } from './family.ts';
-import { deploymentManifest, type Fields, fieldsAt, type Manifest, toYaml } from './manifests.ts';
+import { deploymentManifest, type Fields, fieldsAt, type Manifest } from './manifests.ts';
 import { namespaceNames, serverNames } from './names.ts';
-import { taskScript } from './scripts.ts';
+import { patchCommand, script, taskScript, withOutput } from './scripts.ts';
 import { code, type OptionalItems, presentItems } from './text.ts';
 
 /** A Deployment whose only container has the same name. */
@@ -53,9 +53,22 @@ export const containerNamed = (name: string): string => `container(object, "${na
 
 /** `pod` is a strategic merge patch, in which null removes a field. */
 export const patchApp = (spec: TaskApp, pod: object): string =>
-  `kubectl patch ${appArguments(spec)} --patch '\n${toYaml({ spec: { template: { spec: pod } } })}'`;
+  patchCommand(appArguments(spec), { spec: { template: { spec: pod } } });
 
 export const awaitApp = (spec: TaskApp): string => `kubectl rollout status ${appArguments(spec)} --timeout=2m`;
+
+/** Waits for the rollout in a solution, which shows only the last line. */
+export const showRollout = (spec: TaskApp): string => withOutput(awaitApp(spec), 'successfully rolled out');
+
+/** Until the old Pods are gone, `kubectl exec` and `kubectl logs` can select one of them. */
+export const awaitNewPods = (spec: TaskApp): string => script(showRollout(spec), 'sleep 8');
+
+/** Shows the lines of `kubectl describe` that match. */
+export const showApp = (spec: TaskApp, ...patterns: OptionalItems<string>): string =>
+  withOutput(`kubectl describe ${appArguments(spec)}`, ...patterns);
+
+export const execInApp = ({ app, namespace }: TaskApp, command: string, container?: string): string =>
+  `kubectl exec deploy/${app} -n ${namespace}${container ? ` -c ${container}` : ''} -- ${command}`;
 
 export const pausedScript = (spec: TaskApp, solution: string): TaskScript =>
   taskScript(

@@ -15,6 +15,8 @@ export interface TaskOutline {
   title: string;
   /** The first is the main skill, which determines the task's domain and competency. */
   skills: readonly [SkillId, ...OptionalItems<SkillId>];
+  /** A skill that the task belongs to in the curriculum but does not prove. It then determines domain and competency. */
+  topic?: SkillId;
   /** The target time for a prepared candidate. */
   minutes: number;
   /** The choices that change the required commands or fields, in any order. Never names, values or the level. */

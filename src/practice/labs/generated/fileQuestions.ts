@@ -2,14 +2,20 @@
 import type { CheckCondition } from '../checks/condition.ts';
 import type { FileSpec } from '../checks/file.ts';
 import type { TaskScript } from './family.ts';
+import { script, stepComment } from './scripts.ts';
 import type { Subtask } from './subtasks.ts';
 import { presentItems } from './text.ts';
 
 /** A subtask whose result is a file. Its commands print the content, and are redirected to the file. */
-export interface FileQuestion extends Pick<Subtask, 'run' | 'also' | 'wrong' | 'hint' | 'explanation'> {
+export interface FileQuestion
+  extends Pick<Subtask, 'inspect' | 'run' | 'verify' | 'also' | 'wrong' | 'hint' | 'explanation'> {
   /** A file name in the home directory. */
   file: string;
   step: string;
+  /** Explains the command in the walkthrough. */
+  note?: string;
+  /** Hides `run`: the user copies its result from the output of `inspect`. The note can show it as `${value}`. */
+  isCopied?: boolean;
   /** A noun phrase for the content, which does not reveal it. */
   subject: string;
   why: string;
@@ -21,7 +27,7 @@ export interface FileQuestion extends Pick<Subtask, 'run' | 'also' | 'wrong' | '
   answer: string | { names: readonly string[] } | { lines: readonly string[] } | CheckCondition[];
 }
 
-function listAnswerConditions({ answer, subject }: FileQuestion): CheckCondition[] {
+export function listAnswerConditions({ answer, subject }: Pick<FileQuestion, 'answer' | 'subject'>): CheckCondition[] {
   if (Array.isArray(answer)) return answer;
   if (typeof answer === 'string')
     return [{ that: `value == ${JSON.stringify(answer)}`, expect: `only ${subject}`, found: 'value' }];
@@ -57,6 +63,7 @@ export function askForFile(question: FileQuestion): Subtask {
   const { file, step, subject, why, as, hint, explanation } = question;
   const id = file.replace(/\..*/, '');
   const redirect = (command: string): string => `${command.trimEnd()} > ${file}`;
+  const print = as === 'column' ? "printf '%s\\n' $value" : 'echo $value';
   const redirectAll = (scripts: Subtask['also']): TaskScript[] =>
     presentItems(scripts).map((each) => ({ ...each, run: redirect(each.run) }));
   return {
@@ -76,7 +83,12 @@ export function askForFile(question: FileQuestion): Subtask {
         conditions: listAnswerConditions(question),
       },
     ],
-    run: redirect(question.run),
+    ...(question.inspect && { inspect: question.inspect }),
+    run: script(
+      stepComment(`Write ${subject} to ${file}`, question.note),
+      question.isCopied ? script(`value=$(${question.run})`, redirect(print)) : redirect(question.run),
+    ),
+    verify: question.verify ?? `cat ${file}`,
     also: redirectAll(question.also),
     wrong: redirectAll(question.wrong),
     hint,

@@ -1,4 +1,5 @@
 // Turns the ID of a generated task into an ordinary lab, and finds tasks that are new to the user.
+import { withoutComments } from '../difference.ts';
 import { toPercentages } from '../exams/random.ts';
 import { maxIncidentSeed } from '../incidents/id.ts';
 import type { Lab, LabOutline } from '../lab.ts';
@@ -14,6 +15,7 @@ import { formatTaskText, presentItems } from './text.ts';
 
 interface GeneratedOutline extends LabOutline {
   goal: string;
+  topic?: string;
   /** The same for two tasks that need the same commands and fields, and unique across families. */
   shape: string;
 }
@@ -25,12 +27,13 @@ function drawTask(options: GeneratedOptions): { outline: GeneratedOutline; build
   const id = formatGeneratedId(options);
   const goal = findGoal(options);
   const { outline, build } = goal.drawTask(new TaskDraw(id), level);
-  const { title, skills, minutes, shape } = outline;
+  const { title, skills, topic, minutes, shape } = outline;
   return {
     outline: {
       id,
       title,
-      ...locateSkill(skills[0]),
+      ...locateSkill(topic ?? skills[0]),
+      ...(topic && { topic }),
       skills: [...new Set(presentItems(skills))],
       difficulty: level,
       minutes,
@@ -46,13 +49,13 @@ export const outlineGeneratedTask = (options: GeneratedOptions): GeneratedOutlin
 
 const toScriptFiles = (scripts: TaskContent['also']): Record<string, string> =>
   Object.fromEntries(
-    presentItems(scripts).map(({ name, comment, run }) => [`${name}.sh`, script(`# ${comment}`, run)]),
+    presentItems(scripts).map(({ name, comment, run }) => [`${name}.sh`, script(`# ${comment}`, withoutComments(run))]),
   );
 
 /** The same options always give the same lab, which still has the placeholders for version numbers. */
 export function generateTask(options: GeneratedOptions): Lab {
   const { outline, build } = drawTask(options);
-  const { goal: _goal, shape: _shape, ...labOutline } = outline;
+  const { goal: _goal, shape: _shape, topic: _topic, ...labOutline } = outline;
   const { setup, namespace, ...content } = build();
   const task = formatTaskText(content.task);
   const manifests = presentItems(setup);

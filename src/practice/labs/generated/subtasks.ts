@@ -1,7 +1,7 @@
 // Composes a task from subtasks, each of which has its own steps, checks, commands and typical mistakes.
 import type { TaskCheck } from './checks.ts';
 import type { TaskContent, TaskScript } from './family.ts';
-import { script } from './scripts.ts';
+import { script, stepComment } from './scripts.ts';
 import { type OptionalItems, presentItems, type TaskText } from './text.ts';
 
 /** Its `also` and `wrong` scripts replace only its own commands. */
@@ -10,7 +10,14 @@ export interface Subtask {
   id?: string;
   steps: OptionalItems<string>;
   checks: OptionalItems<TaskCheck>;
+  /** Titled steps that only investigate. The other scripts leave them out. */
+  inspect?: string;
+  /** Begins with a `stepComment`. */
   run: string;
+  /** Replaces `run` in the solution, if a candidate's steps depend on earlier subtasks or include a failed attempt. */
+  worked?: string;
+  /** Commands for the last step of the solution, which shows the result. */
+  verify?: string;
   also?: OptionalItems<TaskScript>;
   wrong: OptionalItems<TaskScript>;
   /** The pages that this subtask needs. */
@@ -24,6 +31,10 @@ type SharedContent = Omit<TaskText, 'steps'> &
   Omit<TaskContent, 'task' | 'docs' | 'hints' | 'checks' | 'solution' | 'also' | 'wrong' | 'explanation'> & {
     docs?: TaskContent['docs'];
     hints?: TaskContent['hints'];
+    /** Titled steps that investigate before all subtasks. */
+    inspect?: string;
+    /** The beginning of the last step: its `stepComment`, and commands that precede those of the subtasks. */
+    verify?: string;
     /** The protective checks. */
     checks?: OptionalItems<TaskCheck>;
     /** Complete scripts, for mistakes that concern the whole task. */
@@ -34,9 +45,10 @@ type SharedContent = Omit<TaskText, 'steps'> &
 
 /** The shared hints and links precede those of the subtasks. */
 export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent): TaskContent {
-  const { context = [], lead, constraints = [], checks = [], mistakes = [], violations, ...fields } = shared;
+  const { context = [], lead, constraints = [], checks = [], mistakes = [], violations, ...rest } = shared;
+  const { inspect, verify = stepComment('Verify the result'), ...fields } = rest;
   const subtasks = presentItems(items);
-  const solution = script(...subtasks.map(({ run }) => run));
+  const changes = script(...subtasks.map(({ run }) => run));
   const substitute = (list: 'also' | 'wrong'): TaskScript[] =>
     subtasks.flatMap((own) =>
       presentItems(own[list]).map(({ name, comment, run }) => ({
@@ -51,12 +63,17 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
     docs: [...(shared.docs ?? []), ...subtasks.flatMap(({ docs = [] }) => docs)],
     hints: [...new Set([...(shared.hints ?? []), ...subtasks.map(({ hint }) => hint)])],
     checks: [...subtasks.flatMap((subtask) => subtask.checks), ...checks],
-    solution,
+    solution: script(
+      inspect,
+      ...subtasks.flatMap((subtask) => [subtask.inspect, subtask.worked ?? subtask.run]),
+      verify,
+      ...new Set(subtasks.map((subtask) => subtask.verify)),
+    ),
     also: substitute('also'),
     wrong: [
       ...substitute('wrong'),
       ...mistakes,
-      ...presentItems(violations).map((violation) => ({ ...violation, run: script(solution, violation.run) })),
+      ...presentItems(violations).map((violation) => ({ ...violation, run: script(changes, violation.run) })),
     ],
     explanation: [...new Set(subtasks.flatMap(({ explanation }) => explanation))],
   };

@@ -2,6 +2,7 @@
 // @module-tag long
 import { beforeAll, expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
+import { coreGoals } from '#practice/labs/generated/core.ts';
 import { taskLevels } from '#practice/labs/generated/family.ts';
 import {
   domainWeights,
@@ -56,5 +57,28 @@ it('keeps the weights of the domains and about 114 minutes in every exam', () =>
     expect(Math.abs(sumOf(plan.tasks.map(({ minutes }) => minutes)) - 114), plan.title).toBeLessThanOrEqual(2);
     for (const [name, weight] of Object.entries(domainWeights))
       expect(sumOf(plan.tasks.map((task) => (task.domain === name ? task.weight : 0))), plan.title).toBe(weight);
+  }
+});
+
+const listGoals = ({ tasks }: ExamPlan): string[] =>
+  tasks
+    .flatMap(({ lab }) => parseGeneratedId(lab) ?? [])
+    .map((options) => `${options.family}/${outlineGeneratedTask(options).goal}`);
+
+it('draws at least half of the generated tasks of every exam from the core goals', () => {
+  for (const goals of plans.map(listGoals))
+    expect(2 * goals.filter((goal) => goal in coreGoals).length, goals.join()).toBeGreaterThanOrEqual(goals.length);
+});
+
+it('has every core goal in at least a quarter of 100 exams', () => {
+  const exams = plans.slice(0, 100).map(listGoals);
+  const isRare = (goal: string): boolean => exams.filter((goals) => goals.includes(goal)).length < 25;
+  expect(Object.keys(coreGoals).filter(isRare)).toEqual([]);
+});
+
+it('gives no task more than 9 points, and has at most one incident with two faults', () => {
+  for (const { title, tasks } of plans) {
+    expect(Math.max(...tasks.map(({ weight }) => weight)), title).toBeLessThanOrEqual(9);
+    expect(tasks.filter(({ lab }) => /^incident-[23]-/.test(lab)).length, title).toBeLessThanOrEqual(1);
   }
 });

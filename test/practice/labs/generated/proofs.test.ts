@@ -1,6 +1,8 @@
 // Runs the proofs of `cka-lab lab test` on generated tasks, where a warning counts as a failure: one task of each goal
-// in the CI tier, and one of each other level in the full tier. `GENERATED_SEEDS=1-200` replaces the tasks of all tiers.
+// in the CI tier, and in the full tier one of each other level and the solution of every shape. `GENERATED_SEEDS=1-200`
+// replaces the tasks of all tiers.
 import { describe, expect, it } from 'vitest';
+import { generatedProofs } from '#app/proofs/generated.ts';
 import { type LabProof, listProofs } from '#app/proofs/lab.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
@@ -20,10 +22,12 @@ import {
   withValues,
 } from '#practice/labs/index.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
+import { shareCount } from '../../../../build/tiers.mjs';
 import { ciTier, fullTier, type Tier } from '../../../sampling.ts';
+import { proveAfterIdleTime } from '../idle.ts';
 import { initialClusterState, sharedRunsOf } from '../learner.ts';
 import { runRecorded } from '../recordedRun.ts';
-import { readRequestedSeeds, readRotatingSeeds, taskOfGoal, tasksOfSeeds } from './seeds.ts';
+import { readRequestedSeeds, taskOfGoal, tasksOfSeeds, tasksOfShapes } from './seeds.ts';
 import { listContradictions } from './statedValues.ts';
 
 function fillTask(options: GeneratedOptions): Lab {
@@ -68,20 +72,45 @@ function prepareAsExamTask(options: GeneratedOptions): ProofRuns {
 }
 
 const requested = readRequestedSeeds();
-const rotating = readRotatingSeeds();
 
-function defineProofs(options: GeneratedOptions, tier: Tier, hostnamesTier: Tier = tier): void {
+/** The walkthroughs have their own test, in a later tier. */
+const scriptKinds = ['untouched', 'solution', 'also', 'wrong', ...generatedProofs.map(({ kind }) => kind)] as const;
+
+function defineProofs(options: GeneratedOptions, tier: Tier, laterTier: Tier = tier): void {
   const name = `${options.family}/${findGoal(options).id} ${formatGeneratedId(options)}`;
-  it(`${name} passes all proofs`, tier, () => expectProved(sharedRunsOf(fillTask(options))));
-  it(`${name} works with the hostnames of an exam`, hostnamesTier, () =>
+  let lab: Lab | undefined;
+  const getRuns = (): ProofRuns => {
+    lab ??= fillTask(options);
+    return sharedRunsOf(lab);
+  };
+  it(`${name} passes all proofs`, tier, () => expectProved(getRuns(), scriptKinds));
+  it(`${name} has a walkthrough that can be typed`, laterTier, () => expectProved(getRuns(), ['walkthrough']));
+  it(`${name} works with the hostnames of an exam`, laterTier, () =>
     expectProved(prepareAsExamTask(options), ['solution'], onTaskHost),
   );
 }
 
+/** Listing the shapes is slow, so each share has one test for its part of them. */
+function defineShapeProofs(family: string): void {
+  for (let share = 0; share < shareCount; share++)
+    it(`${family} is solved in every shape, part ${share + 1}`, fullTier(share), () => {
+      const tasks = tasksOfShapes(family).filter((_, i) => i % shareCount === share);
+      const failures = tasks.flatMap((options) =>
+        listFailures(sharedRunsOf(fillTask(options)), ['solution']).map((lines) => [
+          formatGeneratedId(options),
+          ...lines,
+        ]),
+      );
+      expect(failures).toEqual([]);
+    });
+}
+
 for (const { id, goals } of listTaskFamilies()) {
-  for (const options of tasksOfSeeds(id, ...(requested ?? rotating)))
-    defineProofs(options, requested ? ciTier : fullTier(options.seed));
-  if (requested) continue;
+  if (requested) {
+    for (const options of tasksOfSeeds(id, ...requested)) defineProofs(options, ciTier);
+    continue;
+  }
+  defineShapeProofs(id);
   for (const options of goals.slice(0, 1).map((goal) => taskOfGoal(id, goal))) {
     const name = formatGeneratedId(options);
     it(`${name} is solved`, () => expectProved(sharedRunsOf(fillTask(options)), ['solution']));
@@ -92,13 +121,21 @@ for (const { id, goals } of listTaskFamilies()) {
       recorded.expectRetries();
     });
   }
-  for (const goal of goals)
+  for (const goal of goals) {
+    it(`${id}/${goal.id} is solved after idle time`, fullTier(goal.id), () =>
+      expect(proveAfterIdleTime(sharedRunsOf(fillTask(taskOfGoal(id, goal))))).toEqual([]),
+    );
     for (const level of goal.levels) {
       const full = fullTier(`${id}/${goal.id}/${level}`);
       const tier = level === 2 ? ciTier : full;
       defineProofs(taskOfGoal(id, goal, level), tier, goal === goals[0] ? tier : full);
     }
+  }
 }
+
+// A drain stopped at metrics-server in the first, and a finding did not name what differs in the second.
+defineProofs({ family: 'gen-cluster', level: 2, seed: 450101 }, fullTier(1));
+defineProofs({ family: 'gen-rbac', level: 1, seed: 451209 }, fullTier(2));
 
 describe('the proofs refuse', ciTier, () => {
   const taskAt = (level: TaskLevel): Lab => fillTask(taskOfGoal('gen-scheduling', priorityGoal, level));

@@ -1,12 +1,7 @@
 // The seeds that the tests generate tasks from.
-import { execFileSync } from 'node:child_process';
-import { fnv32 } from '#lib/sim/index.ts';
-import type { TaskGoal } from '#practice/labs/generated/family.ts';
+import { type TaskGoal, taskLevels } from '#practice/labs/generated/family.ts';
 import { findGoal, rankGoal } from '#practice/labs/generated/goalSeeds.ts';
-import type { GeneratedOptions, TaskLevel } from '#practice/labs/index.ts';
-import { shareCount } from '../../../../build/tiers.mjs';
-
-const provedSeeds = 200;
+import { type GeneratedOptions, outlineGeneratedTask, type TaskLevel } from '#practice/labs/index.ts';
 
 /** The levels take turns: seed 1 has level 2, seed 2 has level 3, and seed 3 has level 1. */
 export const tasksOfSeeds = (family: string, first: number, last: number): GeneratedOptions[] =>
@@ -35,16 +30,16 @@ export function readRequestedSeeds(): [first: number, last: number] | undefined 
   return [Number(first), Number(last)];
 }
 
-function readCommit(): string {
-  try {
-    return execFileSync('git', ['rev-parse', 'HEAD'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
-  } catch {
-    return 'no repository';
-  }
-}
+/** A family's rarest shape appears within this many seeds of a level. */
+const shapeSearchLength = 5000;
 
-/** One seed for each share of the full tier. The commit selects them, so that CI covers all seeds over time. */
-export function readRotatingSeeds(): [first: number, last: number] {
-  const first = (fnv32(readCommit()) % (provedSeeds / shareCount)) * shareCount + 1;
-  return [first, first + shareCount - 1];
+/** Returns the first task of each shape of a family. */
+export function tasksOfShapes(family: string): GeneratedOptions[] {
+  const tasks = new Map<string, GeneratedOptions>();
+  for (const level of taskLevels)
+    for (let seed = 0; seed < shapeSearchLength; seed++) {
+      const { shape } = outlineGeneratedTask({ family, level, seed });
+      if (!tasks.has(shape)) tasks.set(shape, { family, level, seed });
+    }
+  return [...tasks.values()];
 }

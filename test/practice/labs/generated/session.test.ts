@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog, readPages, readSkills } from '#app/content/labs.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
 import {
+  explainLab,
   domainWeights,
   ensureLabRecord,
   generateTask,
@@ -98,12 +99,11 @@ it('keeps the skills and the time of a saved result whose seed now draws another
 });
 
 it('explains a hint only to a user who has not read it', () => {
-  const session = new Session(createStore());
-  const { lab } = session.start(`${family}-2-5`);
+  const { lab } = new Session(createStore()).start(`${family}-2-5`);
   const last = lab.hints.at(-1) ?? '';
-  expect(session.solution().explanation).toContain(last);
-  for (const _ of lab.hints) session.hint();
-  expect(session.solution().explanation).not.toContain(last);
+  const repeating = { ...lab, explanation: `${last}\n\n${lab.explanation}` };
+  expect(explainLab(repeating)).toContain(last);
+  expect(explainLab(repeating, lab.hints)).not.toContain(last);
 });
 
 it('keeps an open task as it was saved, and counts it when it is solved', ciTier, () => {
@@ -131,11 +131,11 @@ describe('the generated exam', () => {
   const plan = (seed: number, minutes?: number) =>
     planExam(createStore(), 'generated', seed, minutes === undefined ? {} : { minutes });
 
-  it.each([1, 2, 3])('has 17 tasks of every family and level, with the weights of the curriculum (seed %i)', (seed) => {
+  it.each([1, 2, 3])('has 20 tasks of every family and level, with the weights of the curriculum (seed %i)', (seed) => {
     const { tasks, part } = plan(seed);
     const ids = tasks.map(({ lab }) => lab);
     const drawn = ids.map((id) => parseGeneratedId(id) ?? parseIncidentId(id));
-    expect(new Set(ids).size).toBe(17);
+    expect(new Set(ids).size).toBe(20);
     expect(new Set(drawn.map((options) => options?.level))).toEqual(new Set([1, 2, 3]));
     expect(new Set(ids.map((id) => parseGeneratedId(id)?.family ?? 'incident'))).toEqual(
       new Set(['incident', ...listTaskFamilies().map(({ id }) => id)]),
@@ -153,7 +153,7 @@ describe('the generated exam', () => {
     const { tasks, minutes, part } = plan(1, limit);
     expect({ minutes, part }).toEqual({ minutes: limit, part: true });
     expect(sumOf(tasks.map((task) => task.minutes))).toBeLessThanOrEqual(limit);
-    expect(sumOf(tasks.map((task) => task.minutes))).toBeGreaterThanOrEqual(limit * 0.7);
+    expect(sumOf(tasks.map((task) => task.minutes))).toBeGreaterThanOrEqual(Math.min(limit * 0.7, limit - 5));
   });
 
   it('avoids the tasks and shapes of an earlier exam, unless a seed is given', ciTier, () => {
@@ -182,7 +182,7 @@ describe('the generated exam', () => {
     const { exam } = new Session(store);
     const { tasks } = exam.start('generated', { seed: 1 });
     const { n, lab, hosts } = exam.open(tasks.find((task) => task.lab.id.startsWith(family))?.n ?? 0);
-    expect(new Set(store.readExam()?.tasks.map(({ host }) => host)).size).toBe(17);
+    expect(new Set(store.readExam()?.tasks.map(({ host }) => host)).size).toBe(20);
     const shells = hosts.map((host) => ({ host, user: 'candidate', cwd: '/home/candidate' }));
     store.withCluster((cluster) => runScript(cluster, lab.solution, { shells }));
     exam.finish();

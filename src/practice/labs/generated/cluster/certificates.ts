@@ -3,7 +3,7 @@ import { expectThat, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames } from '../names.ts';
-import { adminKubectl, onHost, taskScript } from '../scripts.ts';
+import { adminKubectl, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
 import { certificateFiles, describeFile, linesOf } from './common.ts';
@@ -41,6 +41,15 @@ interface CertificatesSpec {
   dnsName: string;
 }
 
+const showExpiration = (name: string): string =>
+  withOutput(
+    onHost(host, 'sudo kubeadm certs check-expiration'),
+    '^(CERTIFICATE +EXPIRES +RESIDUAL TIME)',
+    `^(${name} .*UTC +\\w+)`,
+  );
+
+const printNames = onHost(host, `sudo openssl x509 -noout -text -in ${pki}/apiserver.crt | grep DNS:`);
+
 function renewCertificate({ certificate: { name, file, role } }: CertificatesSpec): Subtask {
   const [current, previous] = ['host.files', 'old'].map((files) => `${files}["${pki}/${file}"].certificates[0]`);
   const renewed = `${current}.notAfter`;
@@ -70,7 +79,12 @@ function renewCertificate({ certificate: { name, file, role } }: CertificatesSpe
         ],
       },
     ],
-    run: onHost(host, `sudo kubeadm certs renew ${name}`),
+    inspect: script(
+      stepComment('Find the certificate that expires soon', `kubeadm names ${role} ${code(name)}.`),
+      showExpiration(name),
+    ),
+    run: script(stepComment('Renew only that certificate'), onHost(host, `sudo kubeadm certs renew ${name}`)),
+    verify: showExpiration(name),
     wrong: [
       taskScript(
         'all',
@@ -84,7 +98,7 @@ function renewCertificate({ certificate: { name, file, role } }: CertificatesSpe
       ),
     ],
     hint: '`kubeadm certs renew --help` describes each certificate.',
-    explanation: `${code(`kubeadm certs renew ${name}`)} signs a new certificate with the existing CA, and keeps its subject and names.`,
+    explanation: '`kubeadm certs renew` signs a new certificate with the existing CA, and keeps its subject and names.',
   };
 }
 
@@ -135,12 +149,25 @@ function addName({ dnsName }: CertificatesSpec): Subtask {
       'Ensure that the API server presents the new certificate.',
     ],
     checks: listNameChecks(dnsName),
-    run: onHost(
-      host,
-      `sudo openssl x509 -noout -text -in ${pki}/apiserver.crt | grep DNS:`,
-      remove,
-      issue(all),
-      restart,
+    inspect: script(
+      stepComment(
+        'Read the current names',
+        'kubeadm adds the node and the Service `kubernetes` by itself. `localhost` and `127.0.0.1` are extra, so you must pass them again.',
+      ),
+      withOutput(printNames, '(DNS:localhost)', '(IP Address:127\\.0\\.0\\.1)'),
+    ),
+    run: script(
+      stepComment(
+        'Reissue the certificate',
+        'kubeadm creates it only if its files do not exist, so move them away first.',
+      ),
+      onHost(host, remove, issue(all)),
+      stepComment('Restart the API server', 'The kubelet starts a new container when you stop the running one.'),
+      onHost(host, restart),
+    ),
+    verify: script(
+      withOutput(printNames, `(DNS:${dnsName})`, '(DNS:localhost)'),
+      withOutput(onHost(host, `kubectl get --raw /readyz --tls-server-name ${dnsName}`), 'ok'),
     ),
     wrong: [
       taskScript(
@@ -155,14 +182,42 @@ function addName({ dnsName }: CertificatesSpec): Subtask {
       ),
     ],
     hint: '`kubeadm init phase certs apiserver` creates the certificate if its files do not exist, and has a flag for extra names.',
-    explanation:
-      '`kubeadm certs renew` copies the names from the old certificate, ' +
-      'so a new name needs `kubeadm init phase certs apiserver`. ' +
-      '`--apiserver-cert-extra-sans` must repeat the earlier extra names, here `localhost` and `127.0.0.1`.',
+    explanation: '`kubeadm certs renew` copies the names from the old certificate, so it cannot add one.',
   };
 }
 
-function reportCertificate({ certificate: { file, role, issuer }, change, report }: CertificatesSpec): Subtask {
+function readCertificate({ certificate: { file, issuer }, change, report }: CertificatesSpec, path: string): string {
+  const isExpiry = report === 'expiry';
+  const print = `sudo openssl x509 -noout -${isExpiry ? 'enddate' : 'issuer'} -in ${pki}/${file}`;
+  return script(
+    change !== 'name' &&
+      script(
+        stepComment(
+          'Find the file of the certificate',
+          'The flags in the static Pod manifest show what each file is used for.',
+        ),
+        withOutput(
+          onHost(
+            host,
+            `sudo grep crt /etc/kubernetes/manifests/${file.startsWith('etcd') ? 'etcd' : 'kube-apiserver'}.yaml`,
+          ),
+          `pki/${file}`,
+        ),
+      ),
+    stepComment(
+      `Write the ${isExpiry ? 'expiration date' : 'name of the issuer'}`,
+      isExpiry && '`cut` keeps the text after the equals sign.',
+    ),
+    onHost(host, print, isExpiry ? `${print} | cut -d= -f2 > ${path}` : `echo ${issuer} > ${path}`),
+  );
+}
+
+function reportCertificate(spec: CertificatesSpec): Subtask {
+  const {
+    certificate: { file, role, issuer },
+    change,
+    report,
+  } = spec;
   const path = `/opt/report/${report}.txt`;
   const isExpiry = report === 'expiry';
   const subject = isExpiry ? 'expiration date' : "issuer's common name (CN)";
@@ -196,7 +251,8 @@ function reportCertificate({ certificate: { file, role, issuer }, change, report
         ],
       },
     ],
-    run: save(file, isExpiry ? 'enddate' : 'issuer'),
+    run: readCertificate(spec, path),
+    verify: onHost(host, `cat ${path}`),
     wrong: [
       taskScript(
         'field',
@@ -210,7 +266,7 @@ function reportCertificate({ certificate: { file, role, issuer }, change, report
       ),
     ],
     hint: `\`openssl x509 -noout -text -in FILE\` prints a certificate. The files are in ${code(pki)}.`,
-    explanation: `The certificate is ${code(`${pki}/${file}`)}, and ${code(`openssl x509 -noout -${isExpiry ? 'enddate' : 'issuer'}`)} prints the value.`,
+    explanation: 'A kubeadm cluster has three CAs: one for Kubernetes, one for etcd, and one for the front proxy.',
   };
 }
 
@@ -282,7 +338,7 @@ export const certificatesGoal = defineGoal<CertificatesSpec>({
       name: 'Add a name to the API server certificate',
       report: 'Inspect a control plane certificate',
     }[change ?? 'report'],
-    skills: ['certificates', change && 'kubeadm'],
+    skills: ['certificates'],
     minutes: { renew: 5, name: 9, report: 3 }[change ?? 'report'],
     shape: [change, report],
   }),

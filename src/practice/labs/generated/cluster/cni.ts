@@ -3,21 +3,21 @@ import type { PodSpec } from '#kubernetes/apis/types.ts';
 import { protectObjects } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { echoContainer, type Manifest, namespaceManifest, deploymentManifest, toYaml } from '../manifests.ts';
+import { deploymentManifest, echoContainer, type Manifest, namespaceManifest, toYaml } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
-import { adminKubectl, onHost, script, taskScript } from '../scripts.ts';
+import { adminKubectl, onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, codeList, type OptionalItems, paragraph } from '../text.ts';
-import { createClusterDocs, drawPodCidr, flannelCidr, flannelUrl, prepareForKubeadm } from './newCluster.ts';
+import { code, codeList, type OptionalItems } from '../text.ts';
 import {
   type CniSpec,
+  createNetworkCheck,
+  createRequirementCheck,
   type Plugin,
   port,
   requirements,
-  createNetworkCheck,
   singlePluginCheck,
-  createRequirementCheck,
 } from './cniChecks.ts';
+import { createClusterDocs, drawPodCidr, flannelCidr, flannelUrl, prepareForKubeadm } from './newCluster.ts';
 
 const hosts = ['n1', 'n2'] as const;
 const directory = '/opt/cni-manifests';
@@ -68,22 +68,33 @@ function describeInstallation(spec: CniSpec): string {
     : 'Install Calico from `calico.yaml`, which detects the Pod CIDR of a kubeadm cluster.';
 }
 
-function explainPlugin({ plugin, requirement, usesOperator }: CniSpec): string[] {
-  return [
-    'A node becomes `Ready` when its container runtime finds a configuration in `/etc/cni/net.d`. A plugin writes that file from a DaemonSet whose Pods use the host network, so they can start before a Pod network exists.',
-    paragraph(
+function solveInstallation(spec: CniSpec): string {
+  const { plugin, requirement, usesOperator } = spec;
+  const notes = {
+    Flannel: 'Flannel exits if its `Network` does not contain the range of the node.',
+    Calico: usesOperator
+      ? 'The operator rejects a pool outside the Pod CIDR. Its CRDs are too large for `kubectl apply`, so use `create`.'
+      : 'This manifest detects the Pod CIDR of a kubeadm cluster, so it needs no change.',
+  };
+  return script(
+    stepComment(
+      `${requirement ? 'Choose the plugin, and look' : 'Look'} up the Pod CIDR`,
       requirement && requirements[requirement].note,
-      plugin === 'Flannel' &&
-        "Flannel exits if its network does not contain the node's range, although the node is then already `Ready`.",
-      plugin === 'Calico' &&
-        usesOperator &&
-        'The Calico operator rejects a pool outside the Pod CIDR, and reports that in `kubectl get tigerastatus`.',
-      plugin === 'Calico' &&
-        !usesOperator &&
-        '`CALICO_IPV4POOL_CIDR` is needed only if the cluster was not created with kubeadm.',
     ),
-  ];
+    onHost(hosts[0], 'kubectl get configmap kubeadm-config -n kube-system -o yaml | grep podSubnet'),
+    stepComment(`Install ${plugin}`, notes[plugin]),
+    install(spec, plugin),
+  );
 }
+
+const verifyNetwork = ({ namespace }: CniSpec): string =>
+  script(
+    stepComment('Verify the nodes, CoreDNS and the addresses of the Pods'),
+    'sleep 75',
+    withOutput(onHost(hosts[0], 'kubectl get nodes'), tableColumns('STATUS')),
+    onHost(hosts[0], 'kubectl get deployment coredns -n kube-system'),
+    withOutput(onHost(hosts[0], `kubectl get pods -n ${namespace} -o wide`), tableColumns('STATUS', 'IP', 'NODE')),
+  );
 
 function listPluginChecks(spec: CniSpec): Subtask['checks'] {
   const { namespace, app, requirement } = spec;
@@ -121,10 +132,7 @@ function installPlugin(spec: CniSpec): Subtask {
       'Ensure that both nodes are `Ready`, that CoreDNS is available, and that Pods on different nodes can communicate.',
     ],
     checks: listPluginChecks(spec),
-    run: script(
-      onHost(hosts[0], 'kubectl get configmap kubeadm-config -n kube-system -o yaml | grep podSubnet'),
-      install(spec, plugin),
-    ),
+    run: solveInstallation(spec),
     also: [
       needsCidr &&
         taskScript(
@@ -149,7 +157,8 @@ function installPlugin(spec: CniSpec): Subtask {
       ),
     ],
     hint: describeInstallation(spec),
-    explanation: explainPlugin(spec),
+    explanation:
+      'A node becomes `Ready` when its container runtime finds a configuration in `/etc/cni/net.d`. A plugin writes that file from a DaemonSet whose Pods use the host network, so they can start before a Pod network exists.',
   };
 }
 
@@ -175,10 +184,22 @@ const loadModule: Subtask = {
       ],
     },
   ],
-  run: onHost(
-    hosts[1],
-    'sudo modprobe br_netfilter',
-    'echo br_netfilter | sudo tee /etc/modules-load.d/br_netfilter.conf',
+  inspect: script(
+    stepComment('Check the Pods of the plugin', 'One of them crashes, and its log names a missing kernel module.'),
+    'sleep 25',
+    withOutput(onHost(hosts[0], 'kubectl get pods -n kube-flannel -o wide'), tableColumns('READY', 'STATUS', 'NODE')),
+    withOutput(
+      onHost(hosts[0], 'kubectl logs -n kube-flannel -l app=flannel -c kube-flannel'),
+      '(Failed to check br_netfilter.*)',
+    ),
+  ),
+  run: script(
+    stepComment(`Load the module on ${hosts[1]}, now and at boot`),
+    onHost(
+      hosts[1],
+      'sudo modprobe br_netfilter',
+      'echo br_netfilter | sudo tee /etc/modules-load.d/br_netfilter.conf',
+    ),
   ),
   wrong: [
     taskScript(
@@ -218,6 +239,7 @@ function buildCniTask(spec: CniSpec): TaskContent {
   const [flannelFiles, calicoFiles] = [listFiles(spec, 'Flannel'), listFiles(spec, 'Calico')];
   return composeTask([installPlugin(spec), lacksModule && loadModule], {
     profile: 'bare',
+    verify: verifyNetwork(spec),
     host: first,
     hosts: [second],
     files: { 'pods.yaml': toYaml(...listObjects(spec)) },

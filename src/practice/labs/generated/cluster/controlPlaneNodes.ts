@@ -2,9 +2,9 @@
 import { expectThat, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { onHost, script, taskScript } from '../scripts.ts';
+import { onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code } from '../text.ts';
 import { etcdctl } from './common.ts';
 import { createNodeCheck, formatJoin, tokenCheck, tokenConstraint, tokenViolation, waitForNode } from './join.ts';
 
@@ -35,18 +35,30 @@ const createMembersCheck = ({ node, action }: ControlPlaneSpec): TaskCheck => ({
   ],
 });
 
+const showMembers = withOutput(onHost('controlplane', `sudo ${etcdctl} member list`), '^(\\w+, \\w+, \\w+),');
+
 function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
   const { node, action } = spec;
   const removeMember =
     action === 'replace' &&
     script(
+      stepComment(
+        'Remove the failed member and its Node',
+        'kubeadm refuses to join while etcd has an unhealthy member. `member remove` takes the ID from the first column.',
+      ),
+      showMembers,
       `member=$(ssh controlplane "sudo ${etcdctl} member list" | grep ${node} | cut -d, -f1)`,
       `ssh controlplane "sudo ${etcdctl} member remove $member"`,
-      `kubectl delete node ${node}`,
+      onHost('controlplane', `kubectl delete node ${node}`),
     );
   const join = script(
-    'key=$(ssh controlplane "sudo kubeadm init phase upload-certs --upload-certs 2>&1" | tail -n 1)',
-    formatJoin(node, ' --certificate-key $key'),
+    stepComment(
+      'Upload the certificates',
+      'A control plane node needs the CA keys. This stores them in an encrypted Secret, and prints the key on its last line.',
+    ),
+    'key=$(ssh controlplane "sudo kubeadm init phase upload-certs --upload-certs 2>&1 | tail -n 1")',
+    stepComment('Join the host', 'Add `--control-plane` and the key to the join command of a worker node.'),
+    formatJoin(node, ' --control-plane --certificate-key $key'),
   );
   return {
     id: 'join',
@@ -66,15 +78,20 @@ function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
       ),
     ],
     hint: '`kubeadm init phase upload-certs --upload-certs` prints the key for `--certificate-key`.',
-    explanation: paragraph(
-      action === 'replace' &&
-        'kubeadm refuses to join while etcd has an unhealthy member, so `etcdctl member remove` comes first.',
-      'A control plane node needs the CA keys of the cluster. ' +
-        '`upload-certs` stores them in an encrypted Secret, ' +
-        'and `kubeadm join --control-plane --certificate-key` downloads them and adds the etcd member.',
-    ),
+    explanation:
+      'With stacked etcd, each control plane node runs an API server and an etcd member. etcd needs a majority of its registered members, so three members tolerate one failure, and two tolerate none.',
   };
 }
+
+const solveRemoval = (drain: string, reset: string, remove: string): string =>
+  script(
+    stepComment('Drain the node'),
+    drain,
+    stepComment('Reset the host', 'This also removes its etcd member, its static Pod manifests and its certificates.'),
+    reset,
+    stepComment('Delete the Node object', '`kubeadm reset` does not do this.'),
+    remove,
+  );
 
 function removeControlPlaneNode(spec: ControlPlaneSpec): Subtask {
   const { node } = spec;
@@ -118,14 +135,15 @@ function removeControlPlaneNode(spec: ControlPlaneSpec): Subtask {
         ],
       },
     ],
-    run: script(drain, reset, remove),
+    run: solveRemoval(drain, reset, remove),
+    verify: script(onHost(node, 'sudo ls -R /etc/kubernetes')),
     wrong: [
       taskScript('no-reset', 'You deleted only the Node object, which leaves the etcd member.', drain, remove),
       taskScript('no-delete', 'You reset the host, but left the Node object.', drain, reset),
     ],
     hint: '`kubeadm reset` on a control plane node also removes its etcd member.',
     explanation:
-      '`kubeadm reset` removes the local etcd member, the static Pod manifests and the certificates. The Node object must be deleted separately.',
+      'If you delete only the Node object, etcd still counts the member toward its majority, and the host keeps the CA key.',
   };
 }
 
@@ -146,6 +164,13 @@ function buildControlPlaneTask(spec: ControlPlaneSpec): TaskContent {
       : 'kubeadm reset --force --skip-phases remove-etcd-member && rm -rf /var/lib/etcd';
   return composeTask([isRemoval ? removeControlPlaneNode(spec) : addControlPlaneNode(spec)], {
     profile: 'ha',
+    verify: script(
+      stepComment('Verify the nodes and the etcd members'),
+      withOutput(onHost('controlplane', 'kubectl get nodes'), tableColumns('STATUS', 'ROLES')),
+      showMembers,
+      !isRemoval &&
+        withOutput(onHost('controlplane', `sudo ${etcdctl} endpoint health --cluster 2>&1`), '^(\\S+ is healthy)'),
+    ),
     host: 'controlplane',
     hosts: [node],
     context: [context],

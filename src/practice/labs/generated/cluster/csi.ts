@@ -1,11 +1,11 @@
 // The goal `install-csi`: install a CSI driver on the worker nodes, and provision a volume with it.
 import { expectValue, protectObjects } from '../checks.ts';
-import { awaitApp, createRolloutCheck, deploymentTarget } from '../deployment.ts';
+import { createRolloutCheck, deploymentTarget, showRollout } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Fields, namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { applyCommand, patchCommand, script, taskScript } from '../scripts.ts';
+import { applyCommand, patchCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import {
   claimManifest,
   classManifest,
@@ -17,7 +17,7 @@ import {
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
 import { workerNodes } from './common.ts';
-import { type CsiSpec, tiers, listDriverFiles } from './csiManifests.ts';
+import { type CsiSpec, listDriverFiles, tiers } from './csiManifests.ts';
 
 const classResource = 'storageclasses.storage.k8s.io';
 const defaultAnnotation = 'storageclass.kubernetes.io/is-default-class';
@@ -51,7 +51,28 @@ function listDriverChecks(driver: string): Subtask['checks'] {
   ];
 }
 
-function installDriver({ plugin, driver, obstacle, node }: CsiSpec): Subtask {
+const classDocs = kubernetesDocs(
+  'Storage Classes',
+  'concepts/storage/storage-classes',
+  'storage class',
+  'StorageClass objects',
+);
+
+const findObstacle = ({ plugin, obstacle, node, driver }: CsiSpec): string =>
+  script(
+    stepComment(
+      `Find out why ${node} has no Pod`,
+      `A DaemonSet skips a node ${obstacle === 'taint' ? 'whose taint it does not tolerate' : 'that its node selector does not match'}, and still reports a complete rollout.`,
+    ),
+    withOutput(`kubectl describe daemonset ${plugin} -n ${plugin}`, '^ +(?:Node-Selectors|Tolerations):'),
+    obstacle === 'taint'
+      ? withOutput(`kubectl describe node ${node}`, '^Taints:')
+      : withOutput(`kubectl get nodes -L ${driver}/enabled`, tableColumns('ENABLED')),
+    stepComment(obstacle === 'taint' ? 'Add a toleration to the DaemonSet' : 'Label the node'),
+  );
+
+function installDriver(spec: CsiSpec): Subtask {
+  const { plugin, driver, obstacle, node } = spec;
   const [apply, target] = ['kubectl apply -f csi', `daemonset ${plugin} -n ${plugin}`];
   const patchPods = (spec: Fields): string => patchCommand(target, { spec: { template: { spec } } });
   const [fix, alternative] =
@@ -78,7 +99,14 @@ function installDriver({ plugin, driver, obstacle, node }: CsiSpec): Subtask {
     id: 'driver',
     steps: ['Install the CSI driver. Ensure that it is registered on both worker nodes.'],
     checks: listDriverChecks(driver),
-    run: script(apply, obstacle && fix, `kubectl rollout status ${target}`, 'kubectl get csidrivers,csinodes'),
+    run: script(
+      stepComment('Apply the manifests, and see where the driver runs'),
+      apply,
+      withOutput(`kubectl rollout status ${target}`, 'successfully'),
+      withOutput(`kubectl get pods -n ${plugin} -o wide`, tableColumns('READY', 'NODE')),
+      obstacle && script(findObstacle(spec), fix, withOutput(`kubectl rollout status ${target}`, 'successfully')),
+    ),
+    verify: 'kubectl get csinodes',
     also: [obstacle && alternative],
     wrong: [
       obstacle
@@ -94,11 +122,8 @@ function installDriver({ plugin, driver, obstacle, node }: CsiSpec): Subtask {
       obstacle &&
         `Compare the ${obstacle === 'taint' ? 'tolerations of the DaemonSet with the taints' : 'node selector of the DaemonSet with the labels'} of ${code(node)}.`,
     ),
-    explanation: paragraph(
+    explanation:
       "A CSI driver runs in Pods. Its sidecar `node-driver-registrar` registers it with the kubelet, which records it in the node's CSINode object.",
-      obstacle &&
-        `A DaemonSet skips a node ${obstacle === 'taint' ? 'whose taint it does not tolerate' : 'that its node selector does not match'}, and still reports a complete rollout.`,
-    ),
   };
 }
 
@@ -163,7 +188,23 @@ function createClass(spec: CsiSpec): Subtask {
       `Ensure that the Deployment ${code(app)}, which mounts the PVC, is available.`,
     ],
     checks: listClassChecks(spec, policy),
-    run: script(apply(), awaitApp(spec)),
+    inspect: script(
+      stepComment('Look up the name of the driver'),
+      withOutput('kubectl get csidrivers', tableColumns('MODES')),
+    ),
+    run: script(
+      stepComment(
+        'Write the StorageClass',
+        'The provisioner is the name of the driver. `WaitForFirstConsumer` delays provisioning until a Pod uses the PVC.',
+        classDocs,
+      ),
+      apply(),
+    ),
+    verify: script(
+      showRollout(spec),
+      withOutput(`kubectl get pvc -n ${spec.namespace}`, tableColumns('STATUS', 'STORAGECLASS')),
+      withOutput('kubectl get storageclass', tableColumns('PROVISIONER', 'RECLAIMPOLICY')),
+    ),
     wrong: [
       taskScript(
         'provisioner',
@@ -205,10 +246,17 @@ function makeDefault({ className }: CsiSpec): Subtask {
         ],
       },
     ],
-    run: script(mark(defaultClass, false), mark(className, true)),
+    run: script(
+      stepComment(
+        'Move the default to the new class',
+        'Marking a class as the default does not unmark the previous one.',
+      ),
+      mark(defaultClass, false),
+      mark(className, true),
+    ),
     wrong: [taskScript('two', 'You left two classes marked as the default.', mark(className, true))],
     hint: `Change the annotation ${code(defaultAnnotation)} on both classes.`,
-    explanation: 'Marking a class as the default does not unmark the previous one.',
+    explanation: [],
   };
 }
 
@@ -217,6 +265,7 @@ function buildCsiTask(spec: CsiSpec): TaskContent {
   const files = listDriverFiles(spec);
   return composeTask([installDriver(spec), createClass(spec), isDefault && makeDefault(spec)], {
     namespace,
+    verify: stepComment('Verify that the driver is registered and has provisioned the volume'),
     pages: ['extension-interfaces', 'storage-classes'],
     files,
     given: Object.keys(files),
@@ -233,7 +282,7 @@ function buildCsiTask(spec: CsiSpec): TaskContent {
       `Do not modify the Deployment${obstacle === 'taint' ? ' or the taints of the nodes' : ''}, create a PersistentVolume manually, or delete an existing StorageClass.`,
     ],
     docs: [
-      kubernetesDocs('Storage Classes', 'concepts/storage/storage-classes', 'storage class', 'StorageClass objects'),
+      classDocs,
       obstacle === 'taint' &&
         kubernetesDocs(
           'Taints and Tolerations',

@@ -1,6 +1,6 @@
 // The goal `drain`: empty a node for maintenance, despite what blocks a plain `kubectl drain`.
 import { expectThat, protectObjects, type TaskCheck } from '../checks.ts';
-import { deploymentTarget } from '../deployment.ts';
+import { deploymentTarget, showRollout } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import {
@@ -12,7 +12,7 @@ import {
   toYaml,
 } from '../manifests.ts';
 import { clientNames, namespaceNames, serverNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 
@@ -27,12 +27,9 @@ interface DrainSpec {
   obstacles: (typeof obstacles)[number][];
 }
 
-const notes = {
+const flagNotes = {
   'bare-pod': 'A Pod without a controller is not recreated, so the drain needs `--force`.',
-  'local-data': 'Evicting a Pod deletes its `emptyDir` volumes, so the drain needs `--delete-emptydir-data`.',
-  cordoned: 'The other worker node was still cordoned, so the evicted Pods had no node to run on.',
-  budget:
-    'The PodDisruptionBudget allows no eviction while the Deployment has only its minimum of 2 replicas. A third replica makes room for one.',
+  'local-data': 'Evicting a Pod deletes its `emptyDir` volumes, which needs `--delete-emptydir-data`.',
 };
 
 function listDrainObjects({ node, namespace, app, barePod, obstacles: own }: DrainSpec): (Manifest | false)[] {
@@ -116,6 +113,52 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
   ];
 }
 
+function solveDrain(
+  { node, otherNode, namespace, app, obstacles: own }: DrainSpec,
+  drain: string,
+): Pick<Subtask, 'inspect' | 'run' | 'verify'> {
+  const [hasBudget, isCordoned] = [own.includes('budget'), own.includes('cordoned')];
+  const overview = script(
+    withOutput('kubectl get nodes', tableColumns('STATUS')),
+    withOutput(`kubectl get pods -n ${namespace} -o wide`, tableColumns('STATUS', 'NODE')),
+  );
+  const rollout = showRollout({ app, namespace, replicas: 2 });
+  return {
+    inspect: script(
+      stepComment('See where the Pods run, and where they can go'),
+      overview,
+      hasBudget && withOutput(`kubectl get pdb -n ${namespace}`, tableColumns('MIN AVAILABLE', 'ALLOWED DISRUPTIONS')),
+    ),
+    run: script(
+      isCordoned &&
+        script(
+          stepComment(`Uncordon ${otherNode}`, 'Otherwise, the evicted Pods have no node to run on.'),
+          `kubectl uncordon ${otherNode}`,
+        ),
+      hasBudget &&
+        script(
+          stepComment(
+            'Add a replica on another node',
+            'The PodDisruptionBudget allows no eviction while only its minimum of 2 replicas runs. Cordon the node first, so that the new Pod starts elsewhere.',
+          ),
+          `kubectl cordon ${node}`,
+          `kubectl scale deployment ${app} -n ${namespace} --replicas=3`,
+          rollout,
+        ),
+      stepComment(
+        'Drain the node',
+        paragraph(
+          'DaemonSet Pods would be recreated at once, so `--ignore-daemonsets` leaves them.',
+          flagNotes['local-data'],
+          own.includes('bare-pod') && flagNotes['bare-pod'],
+        ),
+      ),
+      withOutput(drain, ' drained$'),
+    ),
+    verify: script(rollout, overview),
+  };
+}
+
 function drainNode(spec: DrainSpec): Subtask {
   const { node, otherNode, namespace, app } = spec;
   const has = (obstacle: DrainSpec['obstacles'][number]): boolean => spec.obstacles.includes(obstacle);
@@ -125,7 +168,6 @@ function drainNode(spec: DrainSpec): Subtask {
     (has('bare-pod') || has('budget')) && '2>&1',
   );
   const uncordon = has('cordoned') && `kubectl uncordon ${otherNode}`;
-  const wait = `kubectl rollout status deployment ${app} -n ${namespace}`;
 
   return {
     id: 'drain',
@@ -134,13 +176,7 @@ function drainNode(spec: DrainSpec): Subtask {
       `Ensure that the Deployment ${code(app)} in namespace ${code(namespace)} has at least 2 ready replicas ${has('budget') ? 'at all times' : 'afterward'}.`,
     ],
     checks: listDrainChecks(spec),
-    run: script(
-      uncordon,
-      has('budget') &&
-        script(`kubectl cordon ${node}`, `kubectl scale deployment ${app} -n ${namespace} --replicas=3`, wait),
-      drain,
-      wait,
-    ),
+    ...solveDrain(spec, drain),
     wrong: [
       taskScript(
         'cordon',
@@ -166,10 +202,8 @@ function drainNode(spec: DrainSpec): Subtask {
     hint: has('budget')
       ? '`kubectl get pdb` shows how many disruptions are allowed. You may scale the Deployment.'
       : 'After the drain, check where the Pods run with `kubectl get pods -o wide`.',
-    explanation: paragraph(
-      '`kubectl drain` cordons the node and evicts its Pods. DaemonSet Pods would be recreated at once, so `--ignore-daemonsets` leaves them.',
-      ...spec.obstacles.map((obstacle) => notes[obstacle]),
-    ),
+    explanation:
+      '`kubectl drain` cordons the node and evicts its Pods, and their controllers create replacements elsewhere. Unlike a deletion, an eviction respects PodDisruptionBudgets.',
   };
 }
 
@@ -178,6 +212,7 @@ function buildDrainTask(spec: DrainSpec): TaskContent {
   const has = (obstacle: DrainSpec['obstacles'][number]): boolean => spec.obstacles.includes(obstacle);
   const subtask = drainNode(spec);
   return composeTask([subtask], {
+    verify: stepComment('Verify that the node is cordoned and the Pods run elsewhere'),
     namespace,
     context: [
       `The node ${code(node)} is due for maintenance.`,

@@ -3,9 +3,9 @@ import { expectThat, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames } from '../names.ts';
-import { onHost, taskScript } from '../scripts.ts';
+import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code } from '../text.ts';
 import { describeFile, etcdctl, linesOf } from './common.ts';
 
 export const host = 'controlplane';
@@ -20,6 +20,9 @@ export const etcdLink = (section: string) =>
     'etcd backup',
     section,
   );
+
+/** Selects the hash, the revision and the number of keys in `etcdutl snapshot status -w table`. */
+export const tableOfStatus = '^([|│](?:[^|│]+[|│]){3})';
 
 const statusFields = {
   revision: { subject: 'revision', key: 'revision', column: 2 },
@@ -60,7 +63,15 @@ function reportStatus(path: string, report: keyof typeof statusFields): Subtask 
         ],
       },
     ],
-    run: save(path, column),
+    run: script(
+      stepComment(
+        `Write the ${subject} to the file`,
+        `Without \`-w table\`, the values are separated by commas, and \`cut\` selects number ${column}. You can also copy the value.`,
+      ),
+      withOutput(onHost(host, `sudo etcdutl snapshot status ${path} -w table`), tableOfStatus),
+      save(path, column),
+    ),
+    verify: onHost(host, `sudo cat ${file}`),
     wrong: [
       taskScript(
         'hash',
@@ -108,6 +119,31 @@ function listSnapshotChecks(path: string, namespace: string): TaskCheck[] {
   ];
 }
 
+const listBackupMistakes = (path: string): Subtask['wrong'] => [
+  taskScript(
+    'old',
+    'You copied the old snapshot instead of saving a new one from the running etcd.',
+    onHost(host, `sudo cp ${directory}/last-week.db ${path}`),
+  ),
+  taskScript(
+    'copy',
+    'You copied the live database file instead of saving a snapshot with `etcdctl snapshot save`.',
+    onHost(host, `sudo cp /var/lib/etcd/member/snap/db ${path}`),
+  ),
+];
+
+const inspectEtcd = (hasOtherPort: boolean): string =>
+  script(
+    stepComment(
+      'Look up the client URL and the certificates of etcd',
+      hasOtherPort && 'This member does not listen on the default port, 2379.',
+    ),
+    withOutput(
+      onHost(host, `sudo grep -e file= -e listen-client ${manifest}`),
+      '--(?:cert-file|key-file|trusted-ca-file|listen-client-urls)',
+    ),
+  );
+
 function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec): TaskContent {
   const path = `${directory}/${name}.db`;
   const endpoint = `--endpoints https://127.0.0.1:${hasOtherPort ? 2479 : 2379}`;
@@ -115,11 +151,14 @@ function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec):
     id: 'snapshot',
     steps: [`Create a snapshot of the cluster's etcd, and save it to ${code(path)} on \`controlplane\`.`],
     checks: listSnapshotChecks(path, namespace),
-    run: onHost(
-      host,
-      `sudo grep -e file= -e listen-client ${manifest}`,
-      `sudo ${etcdctl} ${endpoint} snapshot save ${path} 2>&1`,
+    inspect: inspectEtcd(hasOtherPort),
+    run: script(
+      stepComment('Save the snapshot', undefined, etcdLink('Backing up an etcd cluster')),
+      withOutput(onHost(host, `sudo ${etcdctl} ${endpoint} snapshot save ${path} 2>&1`), '^Snapshot saved'),
     ),
+    verify: report
+      ? onHost(host, `sudo ls -lh ${path}`)
+      : withOutput(onHost(host, `sudo etcdutl snapshot status ${path} -w table`), tableOfStatus),
     also: [
       taskScript(
         'client',
@@ -130,26 +169,14 @@ function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec):
         ),
       ),
     ],
-    wrong: [
-      taskScript(
-        'old',
-        'You copied the old snapshot instead of saving a new one from the running etcd.',
-        onHost(host, `sudo cp ${directory}/last-week.db ${path}`),
-      ),
-      taskScript(
-        'copy',
-        'You copied the live database file instead of saving a snapshot with `etcdctl snapshot save`.',
-        onHost(host, `sudo cp /var/lib/etcd/member/snap/db ${path}`),
-      ),
-    ],
+    wrong: listBackupMistakes(path),
     hint: '`etcdctl snapshot save` needs `--endpoints`, `--cacert`, `--cert` and `--key`.',
-    explanation: paragraph(
-      `etcd requires a client certificate from its own CA. The flags in ${code(manifest)} show the files and the client URL.`,
-      hasOtherPort && 'This member listens on port 2479, so the default endpoint of `etcdctl` does not work.',
-    ),
+    explanation:
+      'etcd requires a client certificate from its own CA. A copy of its live database file is not a snapshot, because it can be inconsistent and has no integrity hash.',
   };
   return composeTask([save, report && reportStatus(path, report)], {
     profile: 'solo',
+    verify: stepComment(`Verify the ${report ? 'files' : 'snapshot'}`),
     host,
     context: ['A current backup of the cluster state is required before maintenance.', toolsSentence],
     docs: [etcdLink('Backing up an etcd cluster')],

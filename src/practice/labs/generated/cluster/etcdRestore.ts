@@ -3,11 +3,11 @@ import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, namespaceManifest } from '../manifests.ts';
 import { namespaceNames, neutralNames, serverNames } from '../names.ts';
-import { onHost, script, taskScript } from '../scripts.ts';
+import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code } from '../text.ts';
 import { etcdctl } from './common.ts';
-import { directory, etcdLink, host, manifest, toolsSentence } from './etcd.ts';
+import { directory, etcdLink, host, manifest, tableOfStatus, toolsSentence } from './etcd.ts';
 
 interface RestoreSpec {
   namespace: string;
@@ -91,19 +91,40 @@ function listRestoreChecks(spec: RestoreSpec): TaskCheck[] {
 
 function formatRestore({ dataDirectory }: RestoreSpec, snapshot: string, omitted?: 'switch' | 'keep'): string {
   const restore = `sudo etcdutl snapshot restore ${directory}/${snapshot}.db --data-dir ${dataDirectory ?? originalDirectory} 2>&1`;
-  const commands = dataDirectory
-    ? [
-        restore,
-        omitted !== 'switch' && `sudo sed -i "s,path: ${originalDirectory}$,path: ${dataDirectory}," ${manifest}`,
-        omitted === 'keep' && `sleep 30; sudo rm -r ${originalDirectory}`,
-      ]
-    : [
-        `sudo mv ${manifest} /root/ && sleep 30`,
-        omitted === 'keep' ? `sudo rm -r ${originalDirectory}` : `sudo mv ${originalDirectory} ${savedDirectory}`,
-        restore,
-        omitted !== 'switch' && `sudo mv /root/etcd.yaml ${manifest}`,
-      ];
-  return script(onHost(host, ...commands), 'sleep 60');
+  const [docs, switches] = [etcdLink('Restoring an etcd cluster'), omitted !== 'switch'];
+  return dataDirectory
+    ? script(
+        stepComment(
+          'Restore the snapshot to the new directory',
+          '`etcdutl` works on files, so it needs no endpoint or certificates.',
+          docs,
+        ),
+        onHost(host, restore),
+        stepComment(
+          'Mount that directory in the etcd Pod',
+          'Change only the `hostPath`. `--data-dir` is a path inside the container.',
+        ),
+        switches && onHost(host, `sudo sed -i "s,path: ${originalDirectory}$,path: ${dataDirectory}," ${manifest}`),
+        omitted === 'keep' && onHost(host, `sleep 30; sudo rm -r ${originalDirectory}`),
+        'sleep 60',
+      )
+    : script(
+        stepComment('Stop etcd', 'The kubelet stops a static Pod when its manifest is removed.'),
+        onHost(host, `sudo mv ${manifest} /root/ && sleep 30`),
+        stepComment(
+          'Move the data away, and restore the snapshot',
+          '`etcdutl` works on files, so it needs no endpoint or certificates.',
+          docs,
+        ),
+        onHost(
+          host,
+          omitted === 'keep' ? `sudo rm -r ${originalDirectory}` : `sudo mv ${originalDirectory} ${savedDirectory}`,
+          restore,
+        ),
+        stepComment('Start etcd again'),
+        switches && onHost(host, `sudo mv /root/etcd.yaml ${manifest}`),
+        'sleep 60',
+      );
 }
 
 function listRestoreMistakes(spec: RestoreSpec): Subtask['wrong'] {
@@ -144,14 +165,19 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
       'Ensure that the API server is working, and that the ConfigMap is available again.',
     ],
     checks: listRestoreChecks(spec),
-    run: script(
-      mustChoose &&
-        onHost(
-          host,
-          ...snapshots.toSorted().map((name) => `sudo etcdutl snapshot status ${directory}/${name}.db -w table`),
-        ),
-      formatRestore(spec, newer),
-    ),
+    ...(mustChoose && {
+      inspect: script(
+        stepComment('Compare the revisions of the snapshots', `${code(`${newer}.db`)} has the higher revision.`),
+        onHost(host, `sudo ls ${directory}`),
+        ...snapshots
+          .toSorted()
+          .map((name) =>
+            withOutput(onHost(host, `sudo etcdutl snapshot status ${directory}/${name}.db -w table`), tableOfStatus),
+          ),
+      ),
+    }),
+    run: formatRestore(spec, newer),
+    verify: onHost(host, `kubectl get configmap ${spec.configMap} -n ${spec.namespace}`),
     also: [
       dataDirectory !== undefined &&
         taskScript(
@@ -168,13 +194,8 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
     hint: dataDirectory
       ? `Change the \`hostPath\` of the data volume in ${code(manifest)}.`
       : 'To stop etcd, move its manifest out of `/etc/kubernetes/manifests`. Move it back after the restore.',
-    explanation: paragraph(
-      mustChoose && `\`etcdutl snapshot status\` shows that ${code(`${newer}.db`)} has the higher revision.`,
-      '`etcdutl snapshot restore` only writes a data directory.',
-      dataDirectory
-        ? 'Changing the `hostPath` volume makes the kubelet recreate the etcd Pod with it. `--data-dir` is a path inside the container, and can stay as it is.'
-        : 'etcd must be stopped while its directory is replaced, and the kubelet stops a static Pod when its manifest is removed.',
-    ),
+    explanation:
+      '`etcdutl snapshot restore` only writes a data directory, which has no effect until etcd starts with it. The whole cluster then returns to the time of the snapshot, and all later changes are lost.',
   };
 }
 
@@ -186,6 +207,7 @@ function buildRestoreTask(spec: RestoreSpec): TaskContent {
   const subtask = restoreSnapshot(spec);
   return composeTask([subtask], {
     profile: 'solo',
+    verify: stepComment('Verify that the ConfigMap is back'),
     host,
     context: [
       `The ConfigMap ${code(configMap)} in namespace ${code(namespace)} was deleted by accident.`,

@@ -3,7 +3,7 @@ import type { CheckCondition } from '../../checks/condition.ts';
 import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { onHost, taskScript } from '../scripts.ts';
+import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, codeList } from '../text.ts';
 import { createPackagesCheck, kubernetesPackages } from './common.ts';
@@ -56,7 +56,19 @@ function configureKernel({ host, parameters }: HostSpec): Subtask {
       'Pod and Service traffic depends on how the kernel forwards, filters and tracks packets.',
       conditions,
     ),
-    run: onHost(host, saveModules, load, save, 'sudo sysctl --system'),
+    run: script(
+      modules.length > 0 &&
+        script(
+          stepComment(
+            'Load the kernel modules, now and at boot',
+            `Some of the parameters exist only while ${codeList(modules)} ${modules.length > 1 ? 'are' : 'is'} loaded.`,
+          ),
+          onHost(host, load, saveModules),
+        ),
+      stepComment('Set the kernel parameters', 'The file applies at boot, and `sysctl --system` applies it now.'),
+      onHost(host, save, 'sudo sysctl --system'),
+    ),
+    verify: onHost(host, `sudo sysctl ${parameters.map(({ name }) => name).join(' ')}`),
     wrong: [
       taskScript(
         'temporary',
@@ -77,9 +89,7 @@ function configureKernel({ host, parameters }: HostSpec): Subtask {
     ],
     hint: `\`sysctl --system\` applies the files in \`/etc/sysctl.d\`.${modules.length > 0 ? ' Some parameters exist only after their kernel module is loaded.' : ''}`,
     explanation:
-      `A file in \`/etc/sysctl.d\` sets the parameters at boot, ` +
-      `and \`sysctl --system\` applies it ` +
-      `now.${modules.length > 0 ? ` They require ${codeList(modules)}. A file in \`/etc/modules-load.d\` loads a module at boot.` : ''}`,
+      'Pod and Service traffic depends on how the kernel forwards, filters and tracks packets. `sysctl -w` and `modprobe` alone last only until the next reboot.',
   };
 }
 
@@ -93,7 +103,11 @@ const disableSwap = ({ host }: HostSpec): Subtask => ({
     'By default, the kubelet does not start on a host that has swap enabled.',
     [expectThat('host.swaps == []', 'no active swap', 'swap is enabled')],
   ),
-  run: onHost(host, 'sudo swapoff -a', 'sudo sed -i /swap/d /etc/fstab'),
+  run: script(
+    stepComment('Disable swap, now and at boot'),
+    onHost(host, 'sudo swapoff -a', 'sudo sed -i /swap/d /etc/fstab'),
+  ),
+  verify: withOutput(onHost(host, 'free -m'), 'total', '^Swap'),
   wrong: [
     taskScript(
       'temporary',
@@ -107,7 +121,7 @@ const disableSwap = ({ host }: HostSpec): Subtask => ({
     ),
   ],
   hint: '`swapon --show` lists the active swap, and `/etc/fstab` enables it at boot.',
-  explanation: '`swapoff -a` disables swap now, and removing its entry from `/etc/fstab` keeps it disabled.',
+  explanation: 'By default, the kubelet does not start on a host that has swap enabled.',
 });
 
 function configureContainerd({ host }: HostSpec): Subtask {
@@ -143,7 +157,14 @@ function configureContainerd({ host }: HostSpec): Subtask {
         ],
       },
     ],
-    run: onHost(host, generate, edit, restart),
+    run: script(
+      stepComment(
+        'Select the cgroup driver of containerd',
+        'Generate the complete default configuration, and change one option. containerd reads the file only when it starts.',
+      ),
+      onHost(host, generate, edit, restart),
+    ),
+    verify: onHost(host, 'sudo containerd config dump | grep SystemdCgroup', 'systemctl is-active containerd'),
     wrong: [
       taskScript(
         'no-restart',
@@ -157,8 +178,7 @@ function configureContainerd({ host }: HostSpec): Subtask {
       ),
     ],
     hint: '`containerd config default` prints a complete configuration for `/etc/containerd/config.toml`.',
-    explanation:
-      'The runc option `SystemdCgroup = true` selects the driver. containerd reads its configuration only when it starts.',
+    explanation: 'The kubelet and the container runtime must use the same cgroup driver.',
   };
 }
 
@@ -177,7 +197,11 @@ function installCriDockerd({ host }: HostSpec): Subtask {
       'Docker Engine does not implement the CRI, so the kubelet needs cri-dockerd to use it.',
       conditions,
     ),
-    run: onHost(host, install, 'sudo systemctl enable --now cri-docker.service 2>&1'),
+    run: script(
+      stepComment('Install and start cri-dockerd', '`enable --now` starts the service now and at boot.'),
+      onHost(host, install, 'sudo systemctl enable --now cri-docker.service 2>&1'),
+    ),
+    verify: onHost(host, 'systemctl is-enabled cri-docker', 'systemctl is-active cri-docker'),
     wrong: [
       taskScript(
         'apt',
@@ -191,8 +215,7 @@ function installCriDockerd({ host }: HostSpec): Subtask {
       ),
     ],
     hint: '`dpkg -i FILE` installs a package file.',
-    explanation:
-      'cri-dockerd translates the CRI requests of the kubelet for Docker Engine. `systemctl enable --now` starts it now and at boot.',
+    explanation: 'cri-dockerd translates the CRI requests of the kubelet for Docker Engine.',
   };
 }
 
@@ -204,7 +227,16 @@ function installPackages({ host }: HostSpec): Subtask {
     id: 'packages',
     steps: [`Install version ${code(version)} of ${codeList(kubernetesPackages)}, and hold the packages.`],
     checks: [createPackagesCheck(host, version)],
-    run: onHost(host, install, hold),
+    run: script(
+      stepComment(
+        'Install and hold the packages',
+        '`apt-cache madison` shows the full version, which `PACKAGE=VERSION` needs.',
+      ),
+      onHost(host, 'sudo apt-get update'),
+      withOutput(onHost(host, 'apt-cache madison kubeadm'), `(kubeadm \\| +${version}-\\S+)`),
+      onHost(host, install.replace(/.* && /, ''), hold),
+    ),
+    verify: onHost(host, 'kubeadm version -o short', 'apt-mark showhold'),
     wrong: [
       taskScript(
         'no-hold',
@@ -219,7 +251,7 @@ function installPackages({ host }: HostSpec): Subtask {
     ],
     hint: '`apt-cache madison kubeadm` lists the versions, and `apt-mark hold` holds a package.',
     explanation:
-      'apt installs the latest version unless you write `PACKAGE=VERSION`. A hold keeps system upgrades from changing it.',
+      'Without a hold, a routine system upgrade would change the Kubernetes packages without running kubeadm.',
   };
 }
 
@@ -241,6 +273,7 @@ function buildHostTask(spec: HostSpec): TaskContent {
     steps.map((step) => create[step](spec)),
     {
       profile: 'bare',
+      verify: stepComment('Verify the host'),
       exemptions: [
         { proof: 'findings', scripts: ['kernel-modules.sh'], reason: 'The difference appears only after a reboot.' },
       ],

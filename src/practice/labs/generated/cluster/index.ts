@@ -27,6 +27,7 @@ export const clusterFamily: TaskFamily = {
     'high-availability',
     'host-preparation',
     'kubeadm',
+    'kubelet',
     'kubeconfig',
     'node-maintenance',
     'static-pods',

@@ -1,25 +1,26 @@
 // The goal `init`: create a cluster with `kubeadm init`, and make it usable.
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { mergeFields, toYaml } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
-import { heredoc, onHost, script, taskScript } from '../scripts.ts';
+import { heredoc, onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, codeList } from '../text.ts';
-import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+import { drawOptionalSettings, type InitSetting, podCidrSetting } from './initSettings.ts';
+import { createJoinCommand, runJoinCommand } from './join.ts';
 import {
   createClusterDocs,
   describeFlannelNetwork,
-  flannelConfigTarget,
   dnsIsAvailable,
   dnsTarget,
   drawPodCidr,
   flannelCidr,
+  flannelConfigTarget,
   flannelUrl,
   nodesAreReady,
   prepareForKubeadm,
 } from './newCluster.ts';
-import { drawOptionalSettings, type InitSetting, podCidrSetting } from './initSettings.ts';
 
 interface InitSpec {
   podCidr: string;
@@ -62,11 +63,17 @@ function initialize({ settings }: InitSpec): Subtask {
         conditions: settings.map(({ condition }) => condition),
       },
     ],
-    run: onHost(host, formatInit(settings)),
+    run: script(
+      stepComment(
+        'Initialize the cluster',
+        '`kubeadm init --help` lists a flag for each setting. Check them before you run it, because a correction needs `kubeadm reset`.',
+      ),
+      withOutput(onHost(host, formatInit(settings)), 'initialized successfully'),
+    ),
     also: [
       taskScript(
         'file',
-        'Uses a configuration file instead of flags.',
+        'Alternative: Write the settings to a `ClusterConfiguration`, and pass it with `kubeadm init --config`. This is required for settings that have no flag, and the file can be reused.',
         heredoc(`ssh ${host} 'cat > cluster.yaml'`, toYaml(configuration)),
         onHost(host, 'sudo kubeadm init --config cluster.yaml'),
       ),
@@ -109,7 +116,10 @@ const configureKubectl: Subtask = {
       ],
     },
   ],
-  run: onHost(host, `${copyKubeconfig} && sudo chown candidate: .kube/config`),
+  run: script(
+    stepComment('Set up kubectl for your user', '`kubeadm init` prints equivalent commands at its end.'),
+    onHost(host, `${copyKubeconfig} && sudo chown candidate: .kube/config`),
+  ),
   also: [
     taskScript(
       'variable',
@@ -163,6 +173,8 @@ function installNetwork({ podCidr }: InitSpec): Subtask {
       },
     ],
     run: onHost(host, apply),
+    worked: script(stepComment('Install the Pod network add-on'), onHost(host, `kubectl apply -f ${manifestPath}`)),
+    verify: onHost(host, 'kubectl get deployment coredns -n kube-system'),
     wrong: [
       taskScript(
         'upstream',
@@ -200,6 +212,12 @@ const allowPods: Subtask = {
     },
   ],
   run: onHost(host, `${kubectl} taint node ${host} node-role.kubernetes.io/control-plane-`),
+  worked: script(
+    stepComment('Remove the control plane taint', 'A trailing `-` removes a taint.'),
+    withOutput(onHost(host, `kubectl describe node ${host}`), '(\\S+control-plane:NoSchedule)'),
+    onHost(host, `kubectl taint node ${host} node-role.kubernetes.io/control-plane-`),
+  ),
+  verify: onHost(host, `kubectl describe node ${host} | grep Taints`),
   wrong: [
     taskScript(
       'uncordon',
@@ -236,7 +254,11 @@ const joinWorker: Subtask = {
       ],
     },
   ],
-  run: script(`join=$(ssh ${host} sudo kubeadm token create --print-join-command)`, `ssh ${worker} "sudo $join 2>&1"`),
+  run: script(
+    stepComment('Join the worker node', 'This prints the join command again, with a new token.'),
+    createJoinCommand(host),
+    runJoinCommand(worker),
+  ),
   wrong: [
     taskScript(
       'no-sudo',
@@ -262,6 +284,18 @@ function buildInitTask(spec: InitSpec): TaskContent {
     ],
     {
       profile: 'bare',
+      verify: script(
+        stepComment(
+          'Verify the nodes and the settings',
+          !installsNetwork && 'The node stays NotReady until a Pod network add-on is installed.',
+        ),
+        `sleep ${installsNetwork ? 75 : 25}`,
+        withOutput(onHost(host, 'kubectl get nodes'), tableColumns('STATUS', 'ROLES')),
+        withOutput(
+          onHost(host, 'kubectl get configmap kubeadm-config -n kube-system -o yaml'),
+          ...settings.map(({ value }) => `${value}$`),
+        ),
+      ),
       host,
       ...(finish === 'join' && { hosts: [worker] }),
       context: [

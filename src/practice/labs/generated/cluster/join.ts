@@ -3,7 +3,7 @@ import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { teamNames } from '../names.ts';
-import { onHost, script, taskScript } from '../scripts.ts';
+import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
 import { isReady, isSchedulable, workerNodes } from './common.ts';
@@ -13,17 +13,17 @@ const obstacles = {
   leftovers: {
     inject: 'kubeadm init phase certs ca && kubeadm init phase kubeconfig kubelet',
     repair: 'sudo kubeadm reset --force',
-    note: 'The host had files from another cluster, which `kubeadm reset` removes.',
+    note: 'The host has files from another cluster, which `kubeadm reset` removes.',
   },
   runtime: {
     inject: 'systemctl disable --now containerd',
     repair: 'sudo systemctl enable --now containerd 2>&1',
-    note: 'containerd was stopped and disabled, and `systemctl enable --now` fixes both.',
+    note: 'containerd is not running. `enable --now` starts it now and at boot.',
   },
   forwarding: {
     inject: 'sed -i /ip_forward/d /etc/sysctl.d/k8s.conf && sysctl -w net.ipv4.ip_forward=0',
     repair: 'echo net.ipv4.ip_forward=1 | sudo tee /etc/sysctl.d/forwarding.conf && sudo sysctl --system',
-    note: 'IP forwarding was disabled. A file in `/etc/sysctl.d` enables it persistently.',
+    note: 'IP forwarding is disabled. A file in `/etc/sysctl.d` enables it persistently.',
   },
 };
 
@@ -78,11 +78,14 @@ export const createNodeCheck = (node: string, isControlPlane: boolean): TaskChec
   ],
 });
 
+export const createJoinCommand = (host = 'controlplane'): string =>
+  `command=$(ssh ${host} sudo kubeadm token create --print-join-command)`;
+
+export const runJoinCommand = (node: string, flags = ''): string =>
+  withOutput(`ssh ${node} "sudo $command${flags} 2>&1"`, 'This node has joined the cluster');
+
 export const formatJoin = (node: string, flags = ''): string =>
-  script(
-    `join=$(ssh controlplane "sudo kubeadm token create --print-join-command${flags}")`,
-    `ssh ${node} "sudo $join 2>&1"`,
-  );
+  script(createJoinCommand(), runJoinCommand(node, flags));
 
 export const waitForNode = (node: string): string => `kubectl wait --for=condition=Ready node/${node} --timeout=90s`;
 
@@ -107,7 +110,8 @@ function markNode({ node, mark, team }: JoinSpec): Subtask {
         conditions: [expectValue(actual, [text], `the ${mark} ${text}`)],
       },
     ],
-    run: `kubectl ${mark} node ${node} ${text}`,
+    run: script(stepComment(`Add the ${mark}`), `kubectl ${mark} node ${node} ${text}`),
+    verify: withOutput(`kubectl describe node ${node}`, `(${text})`),
     wrong: [
       taskScript(
         'annotation',
@@ -119,6 +123,22 @@ function markNode({ node, mark, team }: JoinSpec): Subtask {
     explanation: `The Node object exists only after the kubelet has registered, so ${code(`kubectl ${mark}`)} comes last.`,
   };
 }
+
+const solveJoin = ({ node, obstacles: own }: JoinSpec): string =>
+  script(
+    stepComment('Create a new join command', 'The token in the saved command has expired.'),
+    createJoinCommand(),
+    own.length > 0 &&
+      script(
+        stepComment('Run it, and read the preflight errors'),
+        withOutput(`ssh ${node} "sudo $command 2>&1 || true"`, '\\[ERROR|connect.*containerd'),
+        stepComment('Fix the host', paragraph(...own.map((id) => obstacles[id].note))),
+        onHost(node, ...own.map((id) => obstacles[id].repair)),
+      ),
+    stepComment('Join the host'),
+    runJoinCommand(node),
+    waitForNode(node),
+  );
 
 function joinWorker(spec: JoinSpec): Subtask {
   const { node } = spec;
@@ -153,6 +173,8 @@ function joinWorker(spec: JoinSpec): Subtask {
       },
     ],
     run: script(repairs, formatJoin(node), waitForNode(node)),
+    worked: solveJoin(spec),
+    verify: `kubectl get node ${node}`,
     wrong: [
       taskScript(
         'expired',
@@ -172,10 +194,8 @@ function joinWorker(spec: JoinSpec): Subtask {
       present.length > 0
         ? 'The preflight errors of `kubeadm join` name what is wrong with the host.'
         : 'Run the printed command with `sudo` on the new host.',
-    explanation: paragraph(
-      'Bootstrap tokens expire, after 24 hours by default. `kubeadm token create --print-join-command` prints a new token with the address and the CA hash of the cluster.',
-      ...present.map(({ note }) => note),
-    ),
+    explanation:
+      'A join command has the address of the API server, a bootstrap token, and the hash of the CA certificate. The token expires, after 24 hours by default.',
   };
 }
 
@@ -185,6 +205,7 @@ function buildWorkerTask(spec: JoinSpec): TaskContent {
   const subtask = joinWorker(spec);
   return composeTask([subtask, mark && markNode(spec)], {
     host: node,
+    verify: stepComment('Verify the node'),
     hosts: ['controlplane'],
     context: [
       `The host ${code(node)} has a container runtime and the Kubernetes packages installed. The join command in \`/root/join.sh\` on \`controlplane\` no longer works.`,

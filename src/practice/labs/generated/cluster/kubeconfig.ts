@@ -6,7 +6,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
 import { toYaml } from '../manifests.ts';
 import { namespaceNames, neutralNames, userNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
 
@@ -58,6 +58,7 @@ function listQuestions({ contexts, clusters, users, servers }: KubeconfigSpec): 
       why,
       as: 'word',
       answer: servers[2] ?? '',
+      note: '`--minify` keeps only the entries that one context uses.',
       run: view(` --minify --context ${contexts[1]}`, '{.clusters[0].cluster.server}'),
       wrong: [
         taskScript(
@@ -68,7 +69,7 @@ function listQuestions({ contexts, clusters, users, servers }: KubeconfigSpec): 
         taskScript('name', 'You wrote the name of the cluster instead of the requested value.', `echo ${clusters[2]}`),
       ],
       hint: '`kubectl config view --minify --context NAME` shows only what one context uses.',
-      explanation: `The context ${code(contexts[1] ?? '')} refers to the cluster ${code(clusters[2] ?? '')}, whose entry has the URL.`,
+      explanation: 'A context refers to a cluster and a user by name, and these names are independent of each other.',
     }),
     contexts: askForFile({
       file: 'contexts.txt',
@@ -77,6 +78,8 @@ function listQuestions({ contexts, clusters, users, servers }: KubeconfigSpec): 
       why,
       as: 'column',
       answer: { names: contexts.filter((_, i) => i % 2 === 0) },
+      isCopied: true,
+      note: 'The column AUTHINFO shows the user of each context.',
       run: view('', `{range .contexts[?(@.context.user=="${users[0]}")]}{.name}{"\\n"}{end}`),
       wrong: [
         taskScript(
@@ -91,7 +94,7 @@ function listQuestions({ contexts, clusters, users, servers }: KubeconfigSpec): 
         ),
       ],
       hint: '`kubectl config get-contexts` shows the user of each context in the column `AUTHINFO`.',
-      explanation: '`kubectl config get-contexts` lists each context with its cluster, user and namespace.',
+      explanation: 'A context refers to a cluster and a user by name, and these names are independent of each other.',
     }),
   };
 }
@@ -124,7 +127,12 @@ function addUser({ clusters, newUser }: KubeconfigSpec): Subtask {
         ],
       },
     ],
-    run: script(credentials, context),
+    run: script(
+      stepComment('Add the user and its context', '`$(cat token.txt)` inserts the content of the file.'),
+      credentials,
+      context,
+    ),
+    verify: `${config} get-contexts`,
     wrong: [
       taskScript(
         'path',
@@ -135,7 +143,7 @@ function addUser({ clusters, newUser }: KubeconfigSpec): Subtask {
       taskScript('no-context', 'You added the user, but not its context.', credentials),
     ],
     hint: 'Use `kubectl config set-credentials` for the user, and `set-context` for the context.',
-    explanation: '`set-credentials` adds a user, which has no effect until a context refers to it.',
+    explanation: 'A user entry has no effect until a context refers to it.',
   };
 }
 
@@ -152,7 +160,8 @@ function switchContext({ contexts }: KubeconfigSpec): Subtask {
         conditions: [expectValue('value["current-context"]', other, `the current context ${other}`)],
       },
     ],
-    run: `${config} use-context ${other}`,
+    run: script(stepComment('Switch the current context'), `${config} use-context ${other}`),
+    verify: `${config} get-contexts`,
     wrong: [
       taskScript(
         'set-context',
@@ -166,7 +175,7 @@ function switchContext({ contexts }: KubeconfigSpec): Subtask {
       ),
     ],
     hint: '`kubectl config use-context` changes the current context.',
-    explanation: '`use-context` writes `current-context` to the file.',
+    explanation: '`use-context` selects a context, whereas `set-context` only edits one.',
   };
 }
 
@@ -191,7 +200,11 @@ function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switc
           ],
         },
       ],
-      run: `${config} set-context ${other} --namespace ${namespace}`,
+      run: script(
+        stepComment('Set the namespace of the context', 'Its other fields stay as they are.'),
+        `${config} set-context ${other} --namespace ${namespace}`,
+      ),
+      verify: `${config} get-contexts`,
       wrong: [
         taskScript(
           'current',
@@ -205,7 +218,7 @@ function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switc
         ),
       ],
       hint: '`kubectl config set-context NAME` changes only the fields that you pass.',
-      explanation: '`set-context --namespace` sets the namespace for commands that have no `-n`.',
+      explanation: 'The namespace of a context applies to commands that have no `-n`.',
     },
     user: addUser(spec),
     switch: switchContext(spec),
@@ -284,6 +297,13 @@ function buildKubeconfigTask(spec: KubeconfigSpec): TaskContent {
     spec.actions.map((action) => subtasks[action]),
     {
       profile: 'solo',
+      inspect: script(
+        stepComment(
+          'List the contexts of the file',
+          'Pass `--kubeconfig` to every command, or kubectl uses your own file.',
+        ),
+        `${config} get-contexts`,
+      ),
       context: [
         `Another team has sent you its kubeconfig file, ${code(`~/${file}`)}. Its clusters are not reachable from here.`,
       ],

@@ -1,12 +1,13 @@
 // The goal `settings`: change a setting of a control plane component or of a kubelet. All of them are simulated.
-import { expectThat, type TaskCheck } from '../checks.ts';
+import type { TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { onHost, script, taskScript } from '../scripts.ts';
+import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph, plainText } from '../text.ts';
-import { isReady, workerNodes } from './common.ts';
+import { workerNodes } from './common.ts';
+import { buildKubeletTask, drawKubeletSettings, type KubeletSetting, reconfigureLink } from './kubeletSettings.ts';
 
 interface FlagSetting {
   component: 'kube-apiserver' | 'kube-controller-manager';
@@ -73,56 +74,10 @@ function drawFlagSetting(draw: TaskDraw): FlagSetting {
   ]);
 }
 
-interface KubeletSetting {
-  /** The path in the KubeletConfiguration. */
-  field: string;
-  value: string;
-  effect: string;
-  /** A CEL expression for the value that the node reports as `object`. */
-  actual: string;
-  expected: number;
-}
-
-function drawKubeletSettings(draw: TaskDraw, count: number): KubeletSetting[] {
-  const [pods, cpu, memory] = [draw.pick([40, 60, 80]), draw.pick([200, 250, 500]), draw.pick([256, 512])];
-  const reserved = (resource: string): string =>
-    `quantity(object.status.capacity.${resource}).sub(quantity(object.status.allocatable.${resource})).asApproximateFloat()`;
-  return draw.sample<KubeletSetting>(
-    [
-      {
-        field: 'maxPods',
-        value: `${pods}`,
-        effect: `run at most ${pods} Pods`,
-        actual: 'int(object.status.capacity.pods)',
-        expected: pods,
-      },
-      {
-        field: 'systemReserved.cpu',
-        value: `${cpu}m`,
-        effect: `reserve ${code(`${cpu}m`)} of CPU for the daemons of the operating system`,
-        actual: `int(${reserved('cpu')} * 1000.0 + 0.5)`,
-        expected: cpu,
-      },
-      // The default hard eviction threshold of 100Mi is also subtracted from the capacity.
-      {
-        field: 'kubeReserved.memory',
-        value: `${memory}Mi`,
-        effect: `reserve ${code(`${memory}Mi`)} of memory for the Kubernetes system daemons`,
-        actual: `int(${reserved('memory')} / 1048576.0) - 100`,
-        expected: memory,
-      },
-    ],
-    count,
-  );
-}
-
 type SettingsSpec = { setting: FlagSetting; mustPersist: boolean } | { node: string; settings: KubeletSetting[] };
 
-const reconfigureLink = kubernetesDocs(
-  'Reconfiguring a kubeadm cluster',
-  'tasks/administer-cluster/kubeadm/kubeadm-reconfigure',
-  'kubeadm reconfigure',
-);
+const componentDocs = (component: string) =>
+  kubernetesDocs(component, `reference/command-line-tools-reference/${component}`, component);
 
 function listFlagChecks({ component, flag, effect, accepts }: FlagSetting, manifest: string): TaskCheck[] {
   const process = `host.processes["${component}"]`;
@@ -184,7 +139,22 @@ function setFlag(setting: FlagSetting): Subtask {
     id: 'flag',
     steps: [`Configure ${code(component)} to ${effect}.`, 'Ensure that the component is running with the new setting.'],
     checks: listFlagChecks(setting, manifest),
-    run: edit(value),
+    run: script(
+      stepComment(
+        `${isPresent ? 'Extend the flag in' : 'Add the flag to'} the static Pod manifest`,
+        paragraph(
+          'Find the flag in the reference.',
+          flag === 'cluster-signing-duration' && 'A duration has no unit for days, so multiply them by 24 hours.',
+          'The kubelet restarts the component when you save the file.',
+        ),
+        componentDocs(component),
+      ),
+      edit(value),
+    ),
+    verify: script(
+      withOutput(onHost('controlplane', `ps -ef | grep ${component}`), `(--${flag}=\\S+)`),
+      onHost('controlplane', `kubectl get pod ${component}-controlplane -n kube-system`),
+    ),
     wrong: [
       isPresent
         ? taskScript(
@@ -201,9 +171,7 @@ function setFlag(setting: FlagSetting): Subtask {
       taskScript('unsaved', 'You printed the changed manifest without saving it.', edit(value, '-e')),
     ],
     hint: `Find the flag in the reference of ${code(component)}, and set it in ${code(manifest)}.`,
-    explanation:
-      `The flag is ${code(`--${flag}=${value}`)}. The kubelet recreates the static Pod when ${code(manifest)} ` +
-      `changes. Keep backup copies outside that directory, because the kubelet reads them too.`,
+    explanation: 'Keep backup copies of a manifest outside its directory, because the kubelet reads them too.',
   };
 }
 
@@ -243,7 +211,15 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
         ],
       },
     ],
-    run: store(section),
+    run: script(
+      stepComment(
+        'Record the flag for the next upgrade',
+        'Each entry of `extraArgs` has a name without dashes in front, and a string as its value.',
+        reconfigureLink,
+      ),
+      store(section),
+    ),
+    verify: `kubectl get configmap kubeadm-config -n kube-system -o yaml | grep -A 1 ${flag}`,
     wrong: [
       taskScript(
         'manifest-only',
@@ -252,102 +228,9 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
       ),
     ],
     hint: 'kubeadm stores its `ClusterConfiguration` in the ConfigMap `kubeadm-config`. Each component has `extraArgs` there.',
-    explanation: `\`kubeadm upgrade\` overwrites the manifests, so the flag must also be under ${code(`${section}.extraArgs`)} in the ConfigMap \`kubeadm-config\`.`,
+    explanation:
+      '`kubeadm upgrade` regenerates the manifests from the ConfigMap `kubeadm-config`, which discards changes that are only in the files.',
   };
-}
-
-const kubeletConfigPath = '/var/lib/kubelet/config.yaml';
-
-function listKubeletChecks(node: string, settings: readonly KubeletSetting[]): TaskCheck[] {
-  const inFile = settings.map(({ field, value }) =>
-    expectThat(
-      `quantity(string(host.files["${kubeletConfigPath}"].yaml.?${field.replace('.', '.?')}.orValue("0"))).compareTo(quantity("${value}")) == 0`,
-      `the field for this setting with the value ${value}`,
-      'it is missing or has another value',
-    ),
-  );
-  return [
-    ...settings.map(
-      ({ value, effect, actual, expected }, i): TaskCheck => ({
-        id: `active-${i + 1}`,
-        kind: 'converge',
-        title: `The kubelet is configured to ${plainText(effect)}`,
-        why: 'The kubelet reads its configuration only when it starts, and then reports the result in the status of its node.',
-        weight: 40,
-        resource: 'nodes',
-        name: node,
-        within: 45,
-        conditions: [
-          isReady,
-          {
-            that: `${actual} == ${expected}`,
-            expect: `a kubelet that reports ${value} in the node status`,
-            found: `string(${actual}) + "${String(value).replace(/^\d+/, '')}"`,
-          },
-        ],
-      }),
-    ),
-    {
-      id: 'file',
-      kind: 'host',
-      title: "The change is in the kubelet's configuration file",
-      why: 'The kubelet flags for these settings are deprecated in favor of the configuration file.',
-      weight: 15,
-      host: node,
-      conditions: inFile,
-    },
-  ];
-}
-
-function buildKubeletTask(node: string, settings: readonly KubeletSetting[]): TaskContent {
-  const path = kubeletConfigPath;
-  const append = onHost(
-    node,
-    ...settings.map(
-      ({ field, value }) => `printf "${field.replace('.', ':\\n  ')}: ${value}\\n" | sudo tee -a ${path}`,
-    ),
-  );
-  const restart = script(onHost(node, 'sudo systemctl restart kubelet'), 'sleep 15');
-  const subtask = {
-    id: 'kubelet',
-    steps: [
-      ...settings.map(({ effect }) => `Configure the kubelet on ${code(node)} to ${effect}.`),
-      "Use the kubelet's configuration file. Ensure that the change is active and that the node is `Ready`.",
-    ],
-    checks: listKubeletChecks(node, settings),
-    run: script(append, restart),
-    wrong: [
-      taskScript(
-        'no-restart',
-        'You did not restart the kubelet, which reads its configuration only at startup.',
-        append,
-      ),
-      taskScript(
-        'wrong-file',
-        "You edited the kubelet's kubeconfig instead of its configuration.",
-        append.replaceAll(path, '/etc/kubernetes/kubelet.conf'),
-      ),
-    ],
-    hint: `Edit ${code(path)}, and restart the kubelet.`,
-    explanation: paragraph(
-      ...settings.map(({ field, value }) => `Set ${code(field)} to ${code(value)}.`),
-      'After a restart of the kubelet, `kubectl describe node` shows the effect under `Capacity` and `Allocatable`.',
-    ),
-  };
-  return composeTask([subtask], {
-    host: node,
-    context: [`The node ${code(node)} has been overloaded several times.`],
-    docs: [
-      kubernetesDocs(
-        'Kubelet Configuration (v1beta1)',
-        'reference/config-api/kubelet-config.v1beta1',
-        'kubelet configuration',
-      ),
-      reconfigureLink,
-    ],
-    hints: ['`systemctl cat kubelet` shows which configuration file the kubelet reads.'],
-    prepare: ['settle'],
-  });
 }
 
 function buildSettingsTask(spec: SettingsSpec): TaskContent {
@@ -358,14 +241,8 @@ function buildSettingsTask(spec: SettingsSpec): TaskContent {
     host: 'controlplane',
     context: ['The cluster was created with kubeadm, and its control plane runs on `controlplane`.'],
     constraints: ['Do not add, change or remove any other flag of the component.'],
-    docs: [
-      kubernetesDocs(
-        setting.component,
-        `reference/command-line-tools-reference/${setting.component}`,
-        setting.component,
-      ),
-      reconfigureLink,
-    ],
+    verify: stepComment('Verify that the component runs with the flag'),
+    docs: [componentDocs(setting.component), reconfigureLink],
     hints: ['The control plane components are static Pods, so `kubectl edit` cannot change them.'],
     prepare: ['settle'],
   });
@@ -381,13 +258,14 @@ export const settingsGoal = defineGoal<SettingsSpec>({
     'node' in spec
       ? {
           title: 'Reconfigure a kubelet',
-          skills: ['kubeadm'],
+          skills: ['kubelet'],
+          topic: 'kubeadm',
           minutes: 3 + 2 * spec.settings.length,
           shape: spec.settings.map(({ field }) => field),
         }
       : {
           title: `Reconfigure ${spec.setting.component}`,
-          skills: ['static-pods', spec.mustPersist && 'kubeadm'],
+          skills: ['static-pods'],
           minutes: spec.mustPersist ? 9 : 5,
           shape: [spec.setting.flag, spec.mustPersist && 'persist'],
         },

@@ -5,9 +5,18 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Manifest, toYaml } from '../manifests.ts';
 import { clientNames, neutralNames } from '../names.ts';
-import { applyCommand, heredoc, onHost, script, taskScript } from '../scripts.ts';
+import {
+  applyCommand,
+  heredoc,
+  onHost,
+  script,
+  stepComment,
+  tableColumns,
+  taskScript,
+  withOutput,
+} from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, plainText } from '../text.ts';
+import { code, plainText } from '../text.ts';
 
 interface StaticPodSpec {
   action: 'create' | 'remove' | 'move';
@@ -112,6 +121,15 @@ function listStaticPodChecks({ action, name, node, otherNode, image, detail }: S
   ];
 }
 
+const staticPodDocs = kubernetesDocs(
+  'Create static Pods',
+  'tasks/configure-pod-container/static-pod',
+  'static pod',
+  'Filesystem-hosted static Pod manifest',
+);
+
+const showDirectory = (node: string): string => onHost(node, 'sudo grep staticPodPath /var/lib/kubelet/config.yaml');
+
 function createStaticPod(spec: StaticPodSpec): Subtask {
   const { action, name, node, image, directory, detail } = spec;
   const { text } = details[detail];
@@ -126,7 +144,17 @@ function createStaticPod(spec: StaticPodSpec): Subtask {
         : `Create a static Pod named ${code(name)} in namespace \`default\` on ${code(node)}. It must have one container with the image ${code(image)} and ${text}.`,
     ],
     checks,
-    run: script(onHost(node, 'sudo grep staticPodPath /var/lib/kubelet/config.yaml'), write(directory)),
+    inspect: script(stepComment(`Look up the manifest directory of ${node}`), showDirectory(node)),
+    run: script(
+      stepComment(
+        'Write the manifest there',
+        action === 'move'
+          ? 'Paste the content of the original file, which has the same form as the example.'
+          : 'Adapt the example. The kubelet starts the Pod by itself.',
+        staticPodDocs,
+      ),
+      write(directory),
+    ),
     wrong: [
       taskScript(
         'regular',
@@ -146,12 +174,26 @@ function createStaticPod(spec: StaticPodSpec): Subtask {
           ),
     ],
     hint: `Write the manifest to that directory on ${code(node)}. The kubelet appends the node's name to the Pod's name.`,
-    explanation: `The kubelet on ${code(node)} reads manifests from its \`staticPodPath\`, ${code(directory)}, and creates the mirror Pod ${code(`${name}-${node}`)} in the API.`,
+    explanation:
+      'The kubelet runs static Pods without the API server. It also creates a read-only mirror Pod for each one, whose name ends with the name of the node.',
   };
 }
 
 const findSource = ({ action, node, otherNode, directory }: StaticPodSpec) =>
   action === 'move' ? { host: otherNode, directory: defaultDirectory } : { host: node, directory };
+
+function findManifest(spec: StaticPodSpec): string {
+  const { host, directory } = findSource(spec);
+  return script(
+    stepComment(
+      `Find the manifest on ${host}`,
+      'The name of the file does not have to match that of the Pod, so search the contents.',
+    ),
+    showDirectory(host),
+    onHost(host, `sudo grep -rl "name: ${spec.name}" ${directory}`),
+    spec.action === 'move' && withOutput(onHost(host, `sudo cat ${directory}/${spec.file}.yaml`), '.'),
+  );
+}
 
 function removeStaticPod(spec: StaticPodSpec): Subtask {
   const { name, file } = spec;
@@ -178,7 +220,11 @@ function removeStaticPod(spec: StaticPodSpec): Subtask {
         ],
       },
     ],
-    run: onHost(host, `sudo grep -rl "name: ${name}" ${directory}`, `sudo rm ${path}`),
+    run: script(
+      stepComment('Delete the manifest', 'The kubelet then stops the Pod, and deletes its mirror Pod.'),
+      onHost(host, `sudo rm ${path}`),
+      'sleep 25',
+    ),
     wrong: [
       taskScript(
         'mirror',
@@ -192,10 +238,8 @@ function removeStaticPod(spec: StaticPodSpec): Subtask {
       ),
     ],
     hint: 'The name of a manifest file does not have to match the name of its Pod.',
-    explanation: paragraph(
-      `The Pod is defined in ${code(path)} on ${code(host)}.`,
-      'Deleting the mirror Pod does not stop it, and the kubelet ignores only files whose names start with a dot.',
-    ),
+    explanation:
+      'Deleting the mirror Pod does not stop a static Pod. Neither does renaming its file, because the kubelet ignores only names that start with a dot.',
   };
 }
 
@@ -205,6 +249,13 @@ function buildStaticPodTask(spec: StaticPodSpec): TaskContent {
   const exists = action !== 'create';
   return composeTask([action !== 'remove' && createStaticPod(spec), exists && removeStaticPod(spec)], {
     host: node,
+    ...(exists && { inspect: findManifest(spec) }),
+    verify: script(
+      stepComment(`Verify that the mirror Pod ${action === 'remove' ? 'is gone' : `runs on ${node}`}`),
+      action === 'remove'
+        ? 'kubectl get pods 2>&1'
+        : withOutput('kubectl get pods -o wide', tableColumns('STATUS', 'NODE')),
+    ),
     ...(action === 'move' && { hosts: [otherNode] }),
     context: [
       exists
@@ -212,14 +263,7 @@ function buildStaticPodTask(spec: StaticPodSpec): TaskContent {
         : `An application must keep running on ${code(node)} even when the control plane is unavailable.`,
     ],
     constraints: ["Do not change the kubelet's configuration."],
-    docs: [
-      kubernetesDocs(
-        'Create static Pods',
-        'tasks/configure-pod-container/static-pod',
-        'static pod',
-        'Filesystem-hosted static Pod manifest',
-      ),
-    ],
+    docs: [staticPodDocs],
     hints: ['`staticPodPath` in `/var/lib/kubelet/config.yaml` is the directory of the manifests.'],
     ...(exists && {
       files: { 'static.yaml': toYaml(staticManifest(spec)) },

@@ -4,7 +4,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { deploymentManifest, idleContainer, namespaceManifest } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
-import { onHost, script, taskScript } from '../scripts.ts';
+import { onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
 import {
@@ -31,6 +31,9 @@ interface UpgradeSpec {
 
 const isControlPlane = ({ node }: UpgradeSpec): boolean => node === 'controlplane';
 
+/** A worker node can also run metrics-server, which has an emptyDir volume. */
+const mayLoseLocalData = (spec: UpgradeSpec): boolean => spec.hasLocalData || !isControlPlane(spec);
+
 const initialVersion = ({ isMinor }: UpgradeSpec): string => (isMinor ? '__K8S_PREVIOUS_VERSION__' : '__K8S_VERSION__');
 
 const switchRepository = (from: string, to: string): string =>
@@ -38,8 +41,25 @@ const switchRepository = (from: string, to: string): string =>
 
 const keepFlags = { etcd: '--etcd-upgrade=false', certificates: '--certificate-renewal=false' };
 
+const upgradeDocs = (spec: UpgradeSpec) =>
+  isControlPlane(spec)
+    ? kubernetesDocs(
+        'Upgrading kubeadm clusters',
+        'tasks/administer-cluster/kubeadm/kubeadm-upgrade',
+        'kubeadm upgrade',
+      )
+    : kubernetesDocs(
+        'Upgrading Linux nodes',
+        'tasks/administer-cluster/kubeadm/upgrading-linux-nodes',
+        'upgrading linux nodes',
+      );
+
+/** Only the control plane node has a kubeconfig. */
+const kubectlFor = (spec: UpgradeSpec, args: string): string =>
+  isControlPlane(spec) ? onHost(spec.node, `kubectl ${args}`) : `kubectl ${args}`;
+
 function formatUpgrade(spec: UpgradeSpec, omitted?: 'kubeadm' | 'drain' | 'hold' | 'uncordon' | 'flag'): string {
-  const { node, isMinor, version, mustDrain, hasLocalData, keeps } = spec;
+  const { node, isMinor, version, mustDrain, keeps } = spec;
   const install = (...names: string[]): string =>
     onHost(
       node,
@@ -52,17 +72,40 @@ function formatUpgrade(spec: UpgradeSpec, omitted?: 'kubeadm' | 'drain' | 'hold'
     : 'node';
   const drains = mustDrain && omitted !== 'drain';
   return script(
+    stepComment(
+      isMinor ? 'Switch to the new package repository' : 'Look up the package version',
+      isMinor && 'Each minor version has its own repository.',
+      upgradeDocs(spec),
+    ),
     onHost(
       node,
       isMinor && `sudo ${switchRepository('__K8S_PREVIOUS_MINOR__', '__K8S_MINOR__')}`,
       'sudo apt-get update',
     ),
+    withOutput(onHost(node, 'apt-cache madison kubeadm'), `(kubeadm \\| +${version}-\\S+)`),
+    stepComment('Upgrade kubeadm'),
     install('kubeadm'),
-    omitted !== 'kubeadm' && onHost(node, `sudo kubeadm upgrade ${upgrade}`),
-    drains && `kubectl drain ${node} --ignore-daemonsets${hasLocalData ? ' --delete-emptydir-data' : ''}`,
+    isControlPlane(spec)
+      ? stepComment(
+          'Upgrade the control plane',
+          keeps &&
+            `${code(keepFlags[keeps])} leaves ${keeps === 'etcd' ? 'etcd' : 'the certificates'} unchanged. \`--help\` lists such flags.`,
+        )
+      : stepComment(
+          'Upgrade the configuration of the node',
+          "This writes the cluster's kubelet configuration to the node.",
+        ),
+    omitted !== 'kubeadm' &&
+      withOutput(onHost(node, `sudo kubeadm upgrade ${upgrade}`), isControlPlane(spec) && 'SUCCESS'),
+    stepComment(
+      `${mustDrain ? 'Drain the node, and upgrade' : 'Upgrade'} the kubelet`,
+      'The old kubelet keeps running until you restart it.',
+    ),
+    drains &&
+      kubectlFor(spec, `drain ${node} --ignore-daemonsets${mayLoseLocalData(spec) ? ' --delete-emptydir-data' : ''}`),
     install('kubelet', 'kubectl'),
     onHost(node, 'sudo systemctl daemon-reload && sudo systemctl restart kubelet'),
-    drains && omitted !== 'uncordon' && `kubectl uncordon ${node}`,
+    drains && omitted !== 'uncordon' && kubectlFor(spec, `uncordon ${node}`),
   );
 }
 
@@ -184,7 +227,7 @@ function listUpgradeSetup(spec: UpgradeSpec): string[] {
 }
 
 function upgradeNode(spec: UpgradeSpec): Subtask {
-  const { node, isMinor, version, mustDrain, hasLocalData, keeps } = spec;
+  const { node, version, mustDrain, keeps } = spec;
   const isMain = isControlPlane(spec);
   const omit = (step: Parameters<typeof formatUpgrade>[1], comment: string) =>
     taskScript(`no-${step}`, comment, formatUpgrade(spec, step));
@@ -195,11 +238,17 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
       isMain && `Using kubeadm, upgrade the control plane to ${code(`v${version}`)}.`,
       `Upgrade \`kubeadm\`, \`kubelet\` and \`kubectl\` on ${code(node)} to ${isMain ? 'the same version' : code(version)}, and ensure that the packages are held afterward.`,
       mustDrain &&
-        `Drain the node before you upgrade its kubelet.${hasLocalData ? ' Losing `emptyDir` data is acceptable.' : ''}`,
+        `Drain the node before you upgrade its kubelet.${mayLoseLocalData(spec) ? ' Losing `emptyDir` data is acceptable.' : ''}`,
       `Ensure that the node is \`Ready\` and not cordoned, and runs the new kubelet${isMain ? '' : " with the cluster's current kubelet configuration"}.`,
     ],
     checks: listUpgradeChecks(spec),
     run: formatUpgrade(spec),
+    verify: script(
+      'sleep 15',
+      withOutput(kubectlFor(spec, 'get nodes'), tableColumns('STATUS', 'VERSION')),
+      isMain && withOutput(kubectlFor(spec, 'version'), '^Server'),
+      onHost(node, 'apt-mark showhold'),
+    ),
     wrong: [
       omit('kubeadm', 'You upgraded the packages, but did not run `kubeadm upgrade`.'),
       omit(
@@ -214,14 +263,8 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
       `Upgrade the \`kubeadm\` package first, and then run ${isMain ? '`kubeadm upgrade apply`' : '`kubeadm upgrade node`'}.`,
       keeps && 'Its `--help` lists a flag for what must not change.',
     ),
-    explanation: paragraph(
-      isMinor && 'Each minor version has its own package repository, so the apt source must change first.',
-      isMain
-        ? '`kubeadm upgrade apply` replaces the static Pod manifests and updates the add-ons.'
-        : "On a worker node, `kubeadm upgrade node` writes the cluster's kubelet configuration.",
-      keeps && `${code(keepFlags[keeps])} leaves ${keeps === 'etcd' ? 'etcd' : 'the certificates'} unchanged.`,
-      'kubeadm does not upgrade the kubelet: install its package and restart it.',
-    ),
+    explanation:
+      'kubeadm upgrades the static Pods, the add-ons and the configuration of the kubelet, but not the kubelet itself. The control plane comes first, because a kubelet must not be newer than the API server.',
   };
 }
 
@@ -246,19 +289,8 @@ function buildUpgradeTask(spec: UpgradeSpec): TaskContent {
     constraints: [
       keeps && (keeps === 'etcd' ? 'Do not upgrade etcd.' : 'Do not renew the control plane certificates.'),
     ],
-    docs: [
-      isMain
-        ? kubernetesDocs(
-            'Upgrading kubeadm clusters',
-            'tasks/administer-cluster/kubeadm/kubeadm-upgrade',
-            'kubeadm upgrade',
-          )
-        : kubernetesDocs(
-            'Upgrading Linux nodes',
-            'tasks/administer-cluster/kubeadm/upgrading-linux-nodes',
-            'upgrading linux nodes',
-          ),
-    ],
+    docs: [upgradeDocs(spec)],
+    verify: stepComment('Verify the versions and the holds'),
     hints: [
       isMinor
         ? 'If `apt-cache madison kubeadm` does not list the version, look at `/etc/apt/sources.list.d/kubernetes.list`.'

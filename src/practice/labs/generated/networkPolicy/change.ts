@@ -1,7 +1,7 @@
 // The goals that start from existing policies: extend one, repair one, and revoke access.
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, codeList, paragraph } from '../text.ts';
 import { createPolicyCheck, createTrafficChecks, policyResource } from './checks.ts';
 import {
@@ -10,6 +10,7 @@ import {
   createProtectionCheck,
   deletePolicy,
   describeEnvironment,
+  explainIsolation,
   explainRules,
   expressionsScript,
   listBluntMistakes,
@@ -19,6 +20,17 @@ import {
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
 import { describePeer, describeRules, describeSelection, oppositeOf, type Peer, type Policy } from './policy.ts';
 import { addRule, drawDnsRule, drawEmptyPolicy, drawPeer, drawPolicy, drawPort } from './rules.ts';
+import {
+  editPolicy,
+  findTargetPorts,
+  listConnections,
+  peerLines,
+  portLines,
+  showPolicy,
+  summarizeRules,
+  verifyTraffic,
+  writePolicy,
+} from './steps.ts';
 
 const inspectHint = ({ namespace }: Policy): string =>
   `${code(`kubectl describe networkpolicy -n ${namespace}`)} shows which Pods each policy selects, and what it allows.`;
@@ -49,6 +61,21 @@ interface ExtensionSpec {
   addition: Policy;
   mayEdit: boolean;
 }
+
+const solveExtension = ({ extended, addition, mayEdit }: Omit<ExtensionSpec, 'existing'>): string =>
+  script(
+    findTargetPorts(addition),
+    mayEdit
+      ? script(
+          stepComment(
+            'Add a rule to the policy',
+            paragraph("A peer in an existing rule would get that rule's ports.", summarizeRules(addition)),
+          ),
+          editPolicy(extended),
+        )
+      : writePolicy('Write a second policy with only the new rule', addition),
+    verifyTraffic(mayEdit ? extended : addition),
+  );
 
 export const extendGoal = defineGoal<ExtensionSpec>({
   id: 'extend',
@@ -101,7 +128,7 @@ export const extendGoal = defineGoal<ExtensionSpec>({
         mayEdit ? createNoNewPolicyCheck(existing) : createPolicyCheck(addition),
         createProtectionCheck([extended], mayEdit ? [] : [existing]),
       ],
-      solution: applyPolicies(answer),
+      solution: solveExtension({ extended, addition, mayEdit }),
       also: [expressionsScript(answer)],
       wrong: [
         ...listMistakes(answer, answer.rules.length - 1).map((mistake) => mistakeScript(mistake)),
@@ -116,7 +143,6 @@ export const extendGoal = defineGoal<ExtensionSpec>({
       ],
       explanation: [
         `A connection is allowed if any rule of any policy that selects the Pod matches it, so the new rule leaves the traffic that ${code(name)} allowed as it is.`,
-        paragraph(...explainRules(addition)),
       ],
     };
   },
@@ -128,6 +154,26 @@ interface RepairSpec {
   /** The policy also lists the wrong policy types. */
   hasSecondFault: boolean;
 }
+
+const portFaults = ['dns-over-tcp', 'no-ports', 'service-port', 'default-protocol', 'no-end-port', 'no-dns'];
+
+const solveRepair = ({ policy, fault }: RepairSpec, diagnosis: string): string =>
+  script(
+    findTargetPorts(policy),
+    stepComment('Compare the policy with the requirements', diagnosis),
+    showPolicy(
+      policy,
+      ...(portFaults.includes(fault.name)
+        ? [`${portLines}|^ +-{5}`]
+        : fault.name === 'one-rule'
+          ? [portLines, '^ +(?:From|To):']
+          : [peerLines]),
+      'Policy Types',
+    ),
+    stepComment('Fix the policy'),
+    editPolicy(policy),
+    verifyTraffic(policy),
+  );
 
 export const repairGoal = defineGoal<RepairSpec>({
   id: 'repair',
@@ -172,7 +218,7 @@ export const repairGoal = defineGoal<RepairSpec>({
         createNoNewPolicyCheck(policy),
         createProtectionCheck([policy], []),
       ],
-      solution: applyPolicies(policy),
+      solution: solveRepair({ policy, fault, hasSecondFault }, diagnosis),
       also: [
         taskScript(
           'recreated',
@@ -187,7 +233,7 @@ export const repairGoal = defineGoal<RepairSpec>({
         mistakeScript(bothTypesMistake(policy)),
         ...listBluntMistakes(policy),
       ],
-      explanation: [diagnosis, paragraph(...explainRules(policy))],
+      explanation: [explainIsolation(policy)],
     };
   },
 });
@@ -225,6 +271,31 @@ function listWrongRevocations({ policy, revoked, initial, hasOwnRule }: Revocati
       }),
     ...listBluntMistakes(policy),
   ];
+}
+
+function solveRevocation({ policy, revoked, initial, hasOwnRule }: RevocationSpec): string {
+  const [main, ...others] = initial;
+  const before = { ...main, rules: main.rules.slice(0, 1).map((rule) => ({ ...rule, peers: [revoked] })) };
+  return script(
+    stepComment(
+      'Find every rule that allows the connection',
+      'Policies are additive, so read all that select these Pods.',
+    ),
+    withOutput(`kubectl get networkpolicies -n ${policy.namespace}`, tableColumns('POD-SELECTOR')),
+    ...initial.map((each) => showPolicy(each, peerLines)),
+    hasOwnRule
+      ? stepComment('Remove the whole rule', 'A rule without peers would match every peer.')
+      : stepComment('Remove the peer from the rule'),
+    editPolicy(policy),
+    others.length > 0 &&
+      script(
+        stepComment(
+          `Delete the other ${others.length > 1 ? 'policies, which allow' : 'policy, which allows'} nothing else`,
+        ),
+        ...others.map(deletePolicy),
+      ),
+    verifyTraffic(policy, [], listConnections(before, false)),
+  );
 }
 
 export const revokeGoal = defineGoal<RevocationSpec>({
@@ -277,7 +348,7 @@ export const revokeGoal = defineGoal<RevocationSpec>({
         place,
       ],
       checks: [...createTrafficChecks([policy], initial), createProtectionCheck(initial, [])],
-      solution: script(applyPolicies(policy), ...others.map(deletePolicy)),
+      solution: solveRevocation({ policy, revoked, initial, hasOwnRule }),
       also: [
         others.length > 0 &&
           taskScript(
@@ -288,11 +359,7 @@ export const revokeGoal = defineGoal<RevocationSpec>({
       ],
       wrong: listWrongRevocations({ policy, revoked, initial, hasOwnRule }),
       explanation: [
-        paragraph(
-          'NetworkPolicies are additive and have no deny rules, so the connection works as long as any rule matches it.',
-          place,
-        ),
-        hasOwnRule && 'Remove the whole rule, because a rule without peers matches every peer.',
+        'NetworkPolicies have no deny rules, so the connection works as long as any rule of any policy matches it. Do not delete the last policy that selects the Pods, because all their traffic is then allowed.',
       ],
     };
   },

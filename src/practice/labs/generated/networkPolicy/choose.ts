@@ -3,7 +3,7 @@ import { expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal } from '../family.ts';
 import { toYaml } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, codeList, paragraph } from '../text.ts';
 import { createTrafficChecks, policyResource } from './checks.ts';
 import {
@@ -17,6 +17,7 @@ import {
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
 import { describeRules, type Policy, policyManifest } from './policy.ts';
 import { defaultDenyOf, drawPolicy } from './rules.ts';
+import { findTargetPorts, verifyTraffic } from './steps.ts';
 
 interface ChoiceSpec {
   correct: Policy;
@@ -41,6 +42,27 @@ const createDraftCheck = (correct: Policy, deny: Policy): TaskCheck => ({
   ],
 });
 
+const fileOf = ({ name }: Policy): string => `${name}.yaml`;
+
+const apply = (...policies: Policy[]): string =>
+  `kubectl apply ${policies.map((policy) => `-f ${fileOf(policy)}`).join(' ')}`;
+
+const solveChoice = ({ correct, rejected }: ChoiceSpec): string =>
+  script(
+    findTargetPorts(correct),
+    stepComment(
+      'Compare the drafts in pairs',
+      paragraph(
+        'Check each difference against the task.',
+        ...rejected.map(({ effect, result }) => `${code(fileOf(result))} ${effect}.`),
+      ),
+    ),
+    ...rejected.map(({ result }) => withOutput(`diff ${fileOf(correct)} ${fileOf(result)} || true`, '^[<>]   [^n]')),
+    stepComment('Apply the remaining draft'),
+    apply(correct),
+    verifyTraffic(correct),
+  );
+
 export const chooseGoal = defineGoal<ChoiceSpec>({
   id: 'choose',
   levels: [1, 2],
@@ -55,11 +77,8 @@ export const chooseGoal = defineGoal<ChoiceSpec>({
   build({ correct, rejected }) {
     const { namespace, direction } = correct;
     const deny = defaultDenyOf(correct);
-    const fileOf = ({ name }: Policy): string => `${name}.yaml`;
     const drafts = [correct, ...rejected.map(({ result }) => result)].sort((a, b) => (a.name < b.name ? -1 : 1));
     const given = drafts.map(fileOf);
-    const apply = (...policies: Policy[]): string =>
-      `kubectl apply ${policies.map((policy) => `-f ${fileOf(policy)}`).join(' ')}`;
     return {
       ...describeEnvironment([deny], [correct]),
       files: Object.fromEntries(drafts.map((draft) => [fileOf(draft), toYaml(policyManifest(draft))])),
@@ -84,7 +103,7 @@ export const chooseGoal = defineGoal<ChoiceSpec>({
         createDraftCheck(correct, deny),
         createProtectionCheck([correct], [deny], given),
       ],
-      solution: apply(correct),
+      solution: solveChoice({ correct, rejected }),
       wrong: [
         ...rejected.map(({ name, effect, result }) =>
           taskScript(name, `You applied the draft that ${effect}.`, apply(result)),
@@ -102,8 +121,7 @@ export const chooseGoal = defineGoal<ChoiceSpec>({
         ...listBluntMistakes(correct).slice(-1),
       ],
       explanation: [
-        paragraph(`${code(fileOf(correct))} is correct.`, ...explainRules(correct)),
-        paragraph(...rejected.map(({ effect, result }) => `${code(fileOf(result))} ${effect}.`)),
+        'Policies are additive, so the draft makes an exception to the default deny policy. A draft that allows too much stays in effect even if you apply a stricter one afterward.',
       ],
     };
   },

@@ -92,8 +92,16 @@ export const explainIsolation = ({ direction }: Policy): string =>
     direction === 'egress' && 'Set `policyTypes` explicitly, because the default always includes `Ingress`.',
   );
 
-const docsLink = (section: string): DocsLink =>
-  kubernetesDocs('Network Policies', 'concepts/services-networking/network-policies', 'network policy', section);
+export function policyDocs({ rules }: Policy): DocsLink {
+  const hasRange = rules.some(({ ports }) => ports.some(({ endPort }) => endPort));
+  const section = rules.length === 0 ? 'Default policies' : 'The NetworkPolicy resource';
+  return kubernetesDocs(
+    'Network Policies',
+    'concepts/services-networking/network-policies',
+    'network policy',
+    hasRange ? 'Targeting a range of ports' : section,
+  );
+}
 
 /**
  * The fields that follow from the policies at the start, and from those that the Pods must exist for. The first of the
@@ -103,12 +111,10 @@ export function describeEnvironment(
   initial: readonly Policy[],
   subjects: readonly [Policy, ...Policy[]],
 ): Pick<TaskContent, 'namespace' | 'docs' | 'setup'> {
-  const [{ namespace, rules }] = subjects;
-  const hasRange = rules.some(({ ports }) => ports.some(({ endPort }) => endPort));
-  const section = rules.length === 0 ? 'Default policies' : 'The NetworkPolicy resource';
+  const [{ namespace }] = subjects;
   return {
     namespace,
-    docs: [docsLink(hasRange ? 'Targeting a range of ports' : section)],
+    docs: subjects.flatMap((policy) => [policy, { ...policy, rules: policy.rules.slice(-1) }]).map(policyDocs),
     setup: [...listWorkloads(subjects), ...initial.map((policy) => policyManifest(policy))],
   };
 }

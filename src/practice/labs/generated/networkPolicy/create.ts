@@ -1,7 +1,7 @@
 // The goals that create policies: restrict one application, isolate a namespace, and connect two isolated namespaces.
 import { defineGoal, type TaskContent, type TaskGoal } from '../family.ts';
 import { clientNames, namespaceNames } from '../names.ts';
-import { taskScript } from '../scripts.ts';
+import { script, taskScript } from '../scripts.ts';
 import { code, codeList, paragraph } from '../text.ts';
 import { createPolicyCheck, createTrafficChecks } from './checks.ts';
 import {
@@ -30,6 +30,7 @@ import {
   type Rule,
 } from './policy.ts';
 import { addRule, defaultDenyOf, drawDnsRule, drawEmptyPolicy, drawPolicy } from './rules.ts';
+import { findTargetPorts, verifyDefaultDeny, verifyTraffic, writePolicy } from './steps.ts';
 
 export const restrictGoal = (direction: Direction): TaskGoal =>
   defineGoal<Policy>({
@@ -61,7 +62,11 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
           paragraph(...explainRules(policy)),
         ],
         checks: [...createTrafficChecks([policy], []), createPolicyCheck(policy), createProtectionCheck([policy], [])],
-        solution: applyPolicies(policy),
+        solution: script(
+          findTargetPorts(policy),
+          writePolicy('Write the NetworkPolicy', policy),
+          verifyTraffic(policy),
+        ),
         also: [
           expressionsScript(policy),
           rules.length > 1 &&
@@ -75,7 +80,7 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
           ...[...listMistakes(policy), bothTypesMistake(policy)].map((mistake) => mistakeScript(mistake)),
           ...listBluntMistakes(policy),
         ],
-        explanation: [explainIsolation(policy), paragraph(...explainRules(policy))],
+        explanation: [explainIsolation(policy)],
       };
     },
   });
@@ -178,16 +183,23 @@ export const isolateGoal = defineGoal<IsolationSpec>({
         last && paragraph(...new Set(exceptions.flatMap(explainRules))),
       ],
       checks: [...createTrafficChecks(all, []), ...all.map(createPolicyCheck), createProtectionCheck(all, [])],
-      solution: applyPolicies(...all),
+      solution: script(
+        writePolicy(
+          'Write the default deny policy',
+          deny,
+          'An empty `podSelector` selects all Pods. A policy type without rules allows nothing.',
+        ),
+        ...exceptions.map((policy) =>
+          script(findTargetPorts(policy), writePolicy(`Write the exception ${policy.name}`, policy)),
+        ),
+        last?.direction === 'ingress'
+          ? verifyTraffic(last, exceptions.slice(0, -1))
+          : verifyDefaultDeny(deny, exceptions),
+      ),
       also: [last && expressionsScript(...all)],
       wrong: listWrongIsolations(deny, exceptions),
       explanation: [
-        `An empty \`podSelector\` also selects the Pods that are created later. Without rules, the policy denies all ${directions} traffic, whereas an empty rule (\`{}\`) would allow all of it.`,
-        last &&
-          paragraph(
-            'Policies are additive, so a further policy makes an exception.',
-            ...new Set(exceptions.flatMap(explainRules)),
-          ),
+        'An empty `podSelector` also selects the Pods that are created later. Take care not to write an empty rule (`{}`), which allows all traffic. Policies are additive, so each further policy makes an exception.',
       ],
     };
   },
@@ -249,7 +261,16 @@ export const connectGoal = defineGoal<ConnectionSpec>({
         paragraph(...explainRules(egress)),
       ],
       checks: [...createTrafficChecks(intended, initial), createProtectionCheck([ingress, egress], initial)],
-      solution: applyPolicies(egress, ingress),
+      solution: script(
+        findTargetPorts(ingress),
+        writePolicy('Allow the egress traffic of the client', egress),
+        writePolicy(
+          'Allow the ingress traffic of the server',
+          ingress,
+          'Each policy belongs in the namespace of the Pods that it selects.',
+        ),
+        verifyTraffic(ingress, [egress]),
+      ),
       also: [expressionsScript(egress, ingress)],
       wrong: [
         taskScript(
@@ -271,7 +292,6 @@ export const connectGoal = defineGoal<ConnectionSpec>({
       ],
       explanation: [
         `Both ends are isolated, so the connection needs an egress rule for ${code(egress.app ?? '')} and an ingress rule for ${code(ingress.app ?? '')}. Replies are allowed automatically.`,
-        paragraph(...explainRules(egress)),
       ],
     };
   },

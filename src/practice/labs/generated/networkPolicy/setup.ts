@@ -18,8 +18,8 @@ interface Application {
 }
 
 /** No task allows this port, except with all others. */
-const adminPort = 9900;
-const bystander = 'toolbox';
+export const adminPort = 9900;
+export const bystander = 'toolbox';
 
 export const podPeersOf = ({ peers, isDns }: Rule): PodPeer[] =>
   isDns ? [] : peers.filter((peer) => peer.scope !== 'cidr');

@@ -1,13 +1,14 @@
 // The goal `definition`: write a CustomResourceDefinition.
-import type { ProofExemption } from '../../exemptions.ts';
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
 import type { CheckTarget } from '../../checks/target.ts';
+import type { ProofExemption } from '../../exemptions.ts';
 import { expectNone, expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { adminKubectl, applyCommand, taskScript } from '../scripts.ts';
+import { adminKubectl, applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code, codeList, type OptionalItems, paragraph, presentItems } from '../text.ts';
+import { code, codeList, type OptionalItems, presentItems } from '../text.ts';
 import { apiGroupNames, type CustomKind, customKinds, definitionManifest } from './customKinds.ts';
 
 const features = ['short-name', 'enum', 'range', 'required', 'default', 'column'] as const;
@@ -257,6 +258,26 @@ const exemptions: ProofExemption[] = [
   },
 ];
 
+const definitionDocs = kubernetesDocs(
+  'Extend the Kubernetes API with CustomResourceDefinitions',
+  'tasks/extend-kubernetes/custom-resources/custom-resource-definitions',
+  'customresourcedefinition',
+  'Create a CustomResourceDefinition',
+);
+
+const verifyDefinition = ({ custom, group, features: own }: DefinitionSpec): string =>
+  script(
+    stepComment('Verify that the API server serves the kind with its schema'),
+    'sleep 8',
+    `kubectl api-resources --api-group=${group}`,
+    withOutput(`kubectl explain ${custom.plural}.spec`, `^ +(?:${custom.choice.field}|${custom.amount.field}|enum:)`),
+    own.some((feature) => ['range', 'default', 'column'].includes(feature)) &&
+      withOutput(
+        `kubectl get crd ${custom.plural}.${group} -o yaml`,
+        '^[ -]+(?:minimum|maximum|default|additionalPrinterColumns|jsonPath):',
+      ),
+  );
+
 function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   const { custom, group, version, isNamespaced } = spec;
   const described = spec.features.map((feature) => describeFeatures(spec)[feature]);
@@ -267,7 +288,14 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
       ...described.map(({ step }) => step),
     ],
     checks: listDefinitionChecks(spec),
-    run: applyDefinition(spec),
+    run: script(
+      stepComment(
+        'Write the CRD',
+        `Adapt the example. The name must be \`PLURAL.GROUP\`. Search the same page for ${joinWithAnd(described.map(({ field }) => field))}.`,
+        definitionDocs,
+      ),
+      applyDefinition(spec),
+    ),
     wrong: [
       taskScript('scope', 'The CRD has the wrong `scope`.', applyDefinition({ ...spec, isNamespaced: !isNamespaced })),
       taskScript(
@@ -289,10 +317,8 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
       ),
     ],
     hint: `Search the page for ${described.map(({ field }) => field).join(', then for ')}.`,
-    explanation: paragraph(
-      `The name of a CRD is its plural name and its group, here ${code(`${custom.plural}.${group}`)}. Each version has its own \`openAPIV3Schema\`, which the API server enforces.`,
-      `This task also needs ${described.map(({ field }) => field).join(', and ')}.`,
-    ),
+    explanation:
+      'Each version of a CRD has its own `openAPIV3Schema`. The API server validates custom resources against it, applies its defaults, and drops the fields that it does not declare.',
   };
   return composeTask([subtask], {
     profile: 'solo',
@@ -302,14 +328,8 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
       `${code(custom.kind)}, with the plural name ${code(custom.plural)} and the API version ` +
       `${code(`${group}/${version}`)}:`,
     constraints: ['Do not use CEL validation rules, and do not add other restrictions or defaults.'],
-    docs: [
-      kubernetesDocs(
-        'Extend the Kubernetes API with CustomResourceDefinitions',
-        'tasks/extend-kubernetes/custom-resources/custom-resource-definitions',
-        'customresourcedefinition',
-        'Create a CustomResourceDefinition',
-      ),
-    ],
+    docs: [definitionDocs],
+    verify: verifyDefinition(spec),
     hints: ['Copy the first example from the documentation. The name of a CRD must be `PLURAL.GROUP`.'],
     prepare: ['settle'],
   });

@@ -4,8 +4,8 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { askForFile, type FileQuestion } from '../fileQuestions.ts';
 import type { Manifest } from '../manifests.ts';
-import { taskScript } from '../scripts.ts';
-import { composeTask } from '../subtasks.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
 import {
   apiGroupNames,
@@ -41,19 +41,27 @@ function describeCrdsQuestion(group: string, kinds: readonly CustomKind[]): Disc
     as: 'column',
     nameKind: 'customresourcedefinition.apiextensions.k8s.io',
     answer: { names: kinds.map(({ plural }) => `${plural}.${group}`) },
-    run: `kubectl get crds -o jsonpath='{range .items[?(@.spec.group=="${group}")]}{.metadata.name}{"\\n"}{end}'`,
+    inspect: script(
+      stepComment(
+        'List the CRDs',
+        `A CRD is named \`PLURAL.GROUP\`. ${code(`legacy.${group}`)} is a different group, although \`grep\` would match it.`,
+      ),
+      'kubectl get crds',
+    ),
+    note: 'The full name of a custom resource is also the name of its CRD.',
+    run: `kubectl api-resources --api-group=${group} -o name`,
     also: [
       taskScript(
         'resources',
-        'Lists the resources of the group, whose full names are those of the CRDs.',
-        `kubectl api-resources --api-group=${group} -o name`,
+        'Filters the CRDs by their group with JSONPath.',
+        `kubectl get crds -o jsonpath='{range .items[?(@.spec.group=="${group}")]}{.metadata.name}{"\\n"}{end}'`,
       ),
     ],
     wrong: [
       taskScript('suffix', 'You also matched a group whose name has the same ending.', `${crds} | grep ${group}`),
       taskScript('all', 'You listed all CRDs instead of only the requested ones.', crds),
     ],
-    explanation: `A CRD is named \`PLURAL.GROUP\`. ${code(`legacy.${group}`)} is a different group, although a simple \`grep\` matches it.`,
+    explanation: 'Each CRD adds one resource to an API group.',
   };
 }
 
@@ -74,6 +82,12 @@ function describeListQuestions({
       subject: `the ${scope} kinds of the group`,
       as: 'column',
       answer: { names: kinds.filter((_, i) => i < 2 === asksNamespaced).map(({ kind }) => kind) },
+      inspect: script(
+        stepComment(`List the ${scope} resources of the group`),
+        `kubectl api-resources --api-group=${group} --namespaced=${asksNamespaced}`,
+      ),
+      isCopied: true,
+      note: 'Copy the column KIND.',
       run: `${resources} --namespaced=${asksNamespaced} | ${printKind}`,
       wrong: [
         taskScript('both', 'You listed both namespaced and cluster-scoped resources.', `${resources} | ${printKind}`),
@@ -83,14 +97,18 @@ function describeListQuestions({
           `${resources} --namespaced=${asksNamespaced} | awk '{print $1}'`,
         ),
       ],
-      explanation:
-        '`kubectl api-resources` filters with `--api-group` and `--namespaced`, and shows the kind in its last column.',
+      explanation: 'A manifest names the kind of a resource, whereas URLs and RBAC rules use its plural name.',
     },
     version: {
       step: `Write only the \`apiVersion\` for a manifest of the kind ${code(subject.kind)} to \`~/version.txt\`.`,
       subject: 'the apiVersion of the kind',
       as: 'word',
       answer: `${group}/${version}`,
+      inspect: script(
+        stepComment(`Look up the API version of ${subject.kind}`),
+        withOutput(`kubectl api-resources --api-group=${group}`, tableColumns('APIVERSION', 'KIND')),
+      ),
+      isCopied: true,
       run: `${resources} | awk '$NF == "${subject.kind}" {print $(NF-2)}'`,
       wrong: [
         taskScript('no-group', 'You omitted the API group.', `echo ${version}`),
@@ -105,6 +123,15 @@ function describeListQuestions({
     },
   };
 }
+
+const listExplainMistakes = (plural: string): Subtask['wrong'] => [
+  taskScript(
+    'spec',
+    'You saved the documentation of the whole spec instead of the one field.',
+    `kubectl explain ${plural}.spec`,
+  ),
+  taskScript('recursive', 'You listed the fields without their descriptions.', `kubectl explain ${plural} --recursive`),
+];
 
 function describeFieldQuestions({ subject }: DiscoverySpec): Record<'explain' | 'field', DiscoveryQuestion> {
   const { kind, plural, choice, amount } = subject;
@@ -126,19 +153,10 @@ function describeFieldQuestions({ subject }: DiscoverySpec): Record<'explain' | 
           'the file also documents other fields',
         ),
       ],
+      note: '`kubectl explain` takes the resource, followed by the path of a field.',
+      verify: withOutput('cat explain.txt', '^FIELD', '^DESCRIPTION', choice.subject),
       run: `kubectl explain ${plural}.spec.${choice.field}`,
-      wrong: [
-        taskScript(
-          'spec',
-          'You saved the documentation of the whole spec instead of the one field.',
-          `kubectl explain ${plural}.spec`,
-        ),
-        taskScript(
-          'recursive',
-          'You listed the fields without their descriptions.',
-          `kubectl explain ${plural} --recursive`,
-        ),
-      ],
+      wrong: listExplainMistakes(plural),
       explanation: '`kubectl explain RESOURCE.PATH` prints the descriptions from the schema of the CRD.',
     },
     field: {
@@ -152,6 +170,11 @@ function describeFieldQuestions({ subject }: DiscoverySpec): Record<'explain' | 
           found: 'value',
         },
       ],
+      inspect: script(
+        stepComment('Read the descriptions of the fields'),
+        withOutput(`kubectl explain ${plural}.spec`, '<integer>', '^ +The '),
+      ),
+      isCopied: true,
       run: `kubectl explain ${plural}.spec | grep -B 1 '${amount.subject}' | awk 'NR == 1 {print $1}'`,
       wrong: [
         taskScript('integer', 'You wrote the name of a different integer field.', 'echo priority'),
@@ -161,7 +184,7 @@ function describeFieldQuestions({ subject }: DiscoverySpec): Record<'explain' | 
           `kubectl explain ${plural}.spec`,
         ),
       ],
-      explanation: `${code(`kubectl explain ${plural}.spec`)} describes each field, including ${code(amount.field)}.`,
+      explanation: '`kubectl explain RESOURCE.PATH` prints the descriptions from the schema of the CRD.',
     },
   };
 }

@@ -6,9 +6,9 @@ import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
-import { script, taskScript } from '../scripts.ts';
-import { composeTask } from '../subtasks.ts';
-import { code, codeList, paragraph, plainText, presentItems } from '../text.ts';
+import { script, stepComment, taskScript } from '../scripts.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
+import { code, paragraph, plainText, presentItems } from '../text.ts';
 import {
   addRepository,
   appVersions,
@@ -25,6 +25,9 @@ import {
   type HelmRelease,
   normalizeMemoryLimit,
   repository,
+  showRelease,
+  showValueKeys,
+  showVersions,
 } from './release.ts';
 
 interface InstallSpec {
@@ -76,6 +79,20 @@ function formatValuesFile(values: readonly ChartValue[]): string {
   return toYaml(Object.fromEntries(groups));
 }
 
+function inspectChart({ release, appVersion, flagValues }: InstallSpec): string {
+  const { chart, version } = release;
+  return script(
+    stepComment(
+      'Add the repository, and list the versions of the chart',
+      appVersion && `The chart version ${code(version)} has that app version.`,
+    ),
+    addRepository,
+    showVersions(release),
+    stepComment('Look up the keys of the values', 'For `--set`, join nested keys with dots.'),
+    showValueKeys(chart, version, flagValues),
+  );
+}
+
 function describeInstall({ release, appVersion, fileValues, flagValues }: InstallSpec) {
   const hasFile = fileValues.length > 0;
   const effects = joinWithAnd(flagValues.filter((each) => each !== withoutCrds).map(({ effect }) => effect));
@@ -102,10 +119,7 @@ function describeInstall({ release, appVersion, fileValues, flagValues }: Instal
         ),
       ),
     explanation: paragraph(
-      appVersion
-        ? `\`helm search repo --versions\` shows that chart version ${code(release.version)} has the app version ${code(appVersion)}.`
-        : 'Without `--version`, Helm uses the latest version of the chart.',
-      `\`helm show values\` lists the keys, here ${codeList(flagValues.map(({ key }) => key))}.`,
+      'Without `--version`, Helm uses the latest version of the chart. The app version is that of the packaged software, and is numbered separately.',
       hasFile && 'Values from `-f` and `--set` are merged, and `--set` takes precedence.',
     ),
     shared: {
@@ -136,6 +150,14 @@ const shapeOfInstall = ({ appVersion, fileValues, flagValues }: InstallSpec) => 
   ...flagValues.map(({ key }) => key),
 ];
 
+const listInstallAlternatives = (release: HelmRelease, flags: string): Subtask['also'] => [
+  taskScript(
+    'direct',
+    'Passes the repository with `--repo`, and uses `helm upgrade --install`.',
+    directCommand('upgrade --install', release, flags),
+  ),
+];
+
 function buildInstallTask(spec: InstallSpec): TaskContent {
   const { release, hasNamespace, fileValues } = spec;
   const { version, values, command, explanation, shared, constraints } = describeInstall(spec);
@@ -149,14 +171,13 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
       'Ensure that the Pods of the release are available.',
     ],
     checks: [createVersionCheck(release), createValuesCheck(release), createReleaseRolloutCheck(release)],
-    run: command('install', flags),
-    also: [
-      taskScript(
-        'direct',
-        'Passes the repository with `--repo`, and uses `helm upgrade --install`.',
-        directCommand('upgrade --install', release, flags),
-      ),
-    ],
+    run: script(
+      inspectChart(spec),
+      stepComment('Install the chart'),
+      command('install', flags).replace(`${addRepository}\n`, ''),
+    ),
+    verify: showRelease(release),
+    also: listInstallAlternatives(release, flags),
     wrong: [
       taskScript(
         'latest',
@@ -185,6 +206,7 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
   };
   return composeTask([subtask], {
     ...shared,
+    verify: stepComment('Verify the version, the values and the Pods'),
     constraints,
     docs: [helmLink('install')],
     setup: [hasNamespace && namespaceManifest(release.namespace)],
@@ -319,30 +341,39 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     why: 'The release name, the namespace, the version and the values all end up in the manifests that are applied later.',
     as: 'lines',
     answer: listRenderConditions(release),
-    run: command('template', ''),
+    run: command('template', '').replace(`${addRepository}\n`, ''),
+    note: '`helm template` takes the same arguments as `helm install`, but only prints the manifests.',
+    verify: script(
+      `grep ^kind: ${file}`,
+      `grep -m 1 helm.sh/chart ${file}`,
+      ...release.values.map(({ line }) => line !== '' && `grep -m 1 -w ${line.replace(/ .*/, '')} ${file}`),
+    ),
     also: [taskScript('direct', 'Passes the repository with `--repo`.', directCommand('template', release))],
     wrong: listTemplateMistakes(spec, hasCrds),
     hint: '`helm template` takes the same arguments as `helm install`, and prints the manifests.',
     explanation: paragraph(
-      '`helm template` renders a chart without changing the cluster.',
       explanation,
       hasCrds && 'The CRDs of this chart are templates, so `--skip-crds` does not remove them.',
     ),
   });
-  return composeTask([{ ...question, steps: [...question.steps, values] }], {
-    ...shared,
-    constraints: ['Do not install the chart.', ...constraints],
-    docs: [helmLink('template')],
-    prepare: ['settle'],
-    checks: [...shared.checks, createNotInstalledCheck(release)],
-    violations: [
-      taskScript(
-        'installed',
-        'You also installed the chart, although the task asks only for the rendered manifests.',
-        directCommand('install', release, '--create-namespace'),
-      ),
-    ],
-  });
+  return composeTask(
+    [{ ...question, run: script(inspectChart(spec), question.run), steps: [...question.steps, values] }],
+    {
+      ...shared,
+      verify: stepComment('Verify the kinds, the version and the values in the file'),
+      constraints: ['Do not install the chart.', ...constraints],
+      docs: [helmLink('template')],
+      prepare: ['settle'],
+      checks: [...shared.checks, createNotInstalledCheck(release)],
+      violations: [
+        taskScript(
+          'installed',
+          'You also installed the chart, although the task asks only for the rendered manifests.',
+          directCommand('install', release, '--create-namespace'),
+        ),
+      ],
+    },
+  );
 }
 
 export const templateGoal = defineGoal<InstallSpec>({

@@ -1,118 +1,23 @@
 // The goals `create-overlay` and `extend-overlay`: customize a base without modifying it, and apply the result.
 import type { CheckCondition } from '../../checks/condition.ts';
-import { expectThat, normalizeQuantity, type TaskCheck } from '../checks.ts';
+import { expectThat, type TaskCheck } from '../checks.ts';
+import { showRollout } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent, type TaskGoal } from '../family.ts';
 import { deploymentManifest, namespaceManifest, serviceManifest, toYaml } from '../manifests.ts';
 import { namespaceNames, serverNames, teamNames } from '../names.ts';
-import { heredoc, onHost, script, taskScript } from '../scripts.ts';
+import { heredoc, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
-
-const simpleFeatures = ['replicas', 'image', 'annotation', 'label'] as const;
-const advancedFeatures = ['limit', 'service', 'config'] as const;
-
-type Feature = (typeof simpleFeatures)[number] | (typeof advancedFeatures)[number];
-
-interface OverlaySpec {
-  exists: boolean;
-  app: string;
-  namespace: string;
-  environment: string;
-  hasPrefix: boolean;
-  features: Feature[];
-  replicas: number;
-  tag: string;
-  team: string;
-  limit: string;
-}
-
-interface OverlayFeature {
-  step: string;
-  /** The fields of the kustomization. */
-  fields: { patches?: unknown[]; [field: string]: unknown };
-  /** `d` is the Deployment, `s` the Service, and `maps` the list of ConfigMaps. */
-  actual: string;
-  expected: unknown;
-  expect: string;
-  note: string;
-}
-
-const container = 'd.spec.template.spec.containers.filter(c, c.name == "web")[0]';
-
-const createPatch = (name: string, kind: string, path: string, value: unknown) => ({
-  patches: [{ target: { kind, name }, patch: toYaml([{ op: 'add', path, value }]) }],
-});
-const readAll = (objects: string, field: string, key: string): string =>
-  `[${objects}].map(o, o.metadata.?${field}[?"${key}"].orValue("not set"))`;
-
-const readMemory = (kind: 'limit' | 'request', required: string): string =>
-  normalizeQuantity(`${container}.?resources.?${kind}s.?memory.orValue("no ${kind}")`, required);
-
-function describeConfigFeature(app: string): OverlayFeature {
-  return {
-    step: 'Set `LOG_LEVEL` to `debug` in the generated ConfigMap, and keep its other key.',
-    fields: { configMapGenerator: [{ name: `${app}-settings`, behavior: 'merge', literals: ['LOG_LEVEL=debug'] }] },
-    actual: `maps.filter(m, m.metadata.name == ${container}.envFrom[0].configMapRef.name).map(m, ["LOG_LEVEL", "REGION"].map(k, k + "=" + m.data[?k].orValue("(not set)"))).flatten()`,
-    expected: ['LOG_LEVEL=debug', 'REGION=west'],
-    expect: 'LOG_LEVEL=debug and REGION=west in the ConfigMap that the Pods use',
-    note: 'A `configMapGenerator` with the same name and `behavior: merge` overrides single keys of the base.',
-  };
-}
-
-function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpec): Record<Feature, OverlayFeature> {
-  return {
-    replicas: {
-      step: `Run ${replicas} replicas.`,
-      fields: { replicas: [{ name: app, count: replicas }] },
-      actual: 'd.spec.replicas',
-      expected: replicas,
-      expect: `${replicas} replicas`,
-      note: '`replicas` sets the count of a Deployment by its name in the base.',
-    },
-    image: {
-      step: `Use the image ${code(`nginx:${tag}`)}.`,
-      fields: { images: [{ name: 'nginx', newTag: tag }] },
-      actual: 'd.spec.template.spec.containers.map(c, shortImage(c.image))',
-      expected: [`nginx:${tag}`],
-      expect: `the image nginx:${tag}`,
-      note: '`images` matches the name of the image, not of the container.',
-    },
-    annotation: {
-      step: `Add the annotation ${code(`owner=${team}`)} to the Deployment and the Service.`,
-      fields: { commonAnnotations: { owner: team } },
-      actual: readAll('d, s', 'annotations', 'owner'),
-      expected: [team, team],
-      expect: `the annotation owner=${team} on the Deployment and the Service`,
-      note: '`commonAnnotations` annotates all resources.',
-    },
-    label: {
-      step: `Add the label ${code(`team=${team}`)} to the Deployment, its Pods and the Service, but not to any selector.`,
-      fields: { labels: [{ pairs: { team }, includeTemplates: true }] },
-      actual: `${readAll('d, d.spec.template, s', 'labels', 'team')} + ("team" in s.spec.selector || requirements(d.spec.selector).exists(e, e.key == "team") ? ["also in a selector"] : [])`,
-      expected: [team, team, team],
-      expect: `the label team=${team} on the Deployment, its Pods and the Service, but in no selector`,
-      note: '`labels` with `includeTemplates: true` also labels the Pods. `commonLabels` would change the selectors too.',
-    },
-    limit: {
-      step: `Set the container's memory limit to ${code(limit)}, and keep its requests.`,
-      fields: createPatch(app, 'Deployment', '/spec/template/spec/containers/0/resources/limits', { memory: limit }),
-      actual: `[${readMemory('limit', limit)}, ${readMemory('request', '16Mi')}]`,
-      expected: [limit, '16Mi'],
-      expect: `a memory limit of ${limit} and a request of 16Mi`,
-      note: 'Resource limits have no field of their own in a kustomization, so they need an entry in `patches`.',
-    },
-    service: {
-      step: 'Change the type of the Service to `NodePort`.',
-      fields: createPatch(app, 'Service', '/spec/type', 'NodePort'),
-      actual: 's.spec.?type.orValue("ClusterIP")',
-      expected: 'NodePort',
-      expect: 'a Service of type NodePort',
-      note: 'An entry in `patches` changes the type of the Service.',
-    },
-    config: describeConfigFeature(app),
-  };
-}
+import {
+  advancedFeatures,
+  builtLines,
+  describeFeatures,
+  type Feature,
+  type OverlayFeature,
+  type OverlaySpec,
+  simpleFeatures,
+} from './overlayFeatures.ts';
 
 const overlayPath = ({ environment }: OverlaySpec): string => `overlays/${environment}`;
 
@@ -261,6 +166,30 @@ function listOverlayMistakes(
   ];
 }
 
+const kustomizeDocs = ({ exists }: OverlaySpec) =>
+  kubernetesDocs(
+    'Declarative Management of Kubernetes Objects Using Kustomize',
+    'tasks/manage-kubernetes-objects/kustomization',
+    'kustomize',
+    exists ? 'Customizing' : 'Bases and Overlays',
+  );
+
+const inspectBase = script(
+  stepComment('Read the base', 'An overlay refers to its objects, images and generators by name.'),
+  'cat base/kustomization.yaml',
+  withOutput('cat base/deployment.yaml', '^  name:', '^[ -]+image:'),
+);
+
+const verifyOverlay = (spec: OverlaySpec): string =>
+  script(
+    stepComment(
+      'Verify that the cluster runs the overlay',
+      '`kubectl diff` prints nothing if the live objects match it.',
+    ),
+    showRollout({ ...spec, app: prefixOf(spec) + spec.app }),
+    `kubectl diff -k ${overlayPath(spec)}`,
+  );
+
 function writeOverlay(spec: OverlaySpec): Subtask {
   const { exists, namespace, features } = spec;
   const directory = overlayPath(spec);
@@ -277,7 +206,18 @@ function writeOverlay(spec: OverlaySpec): Subtask {
       ...described.map(({ step }) => step),
     ],
     checks: listOverlayChecks(spec),
-    run: script(write(features), apply),
+    inspect: inspectBase,
+    run: script(
+      stepComment(
+        `${exists ? 'Edit' : 'Write'} the overlay`,
+        paragraph(...described.map(({ note }) => note)),
+        kustomizeDocs(spec),
+      ),
+      write(features),
+      stepComment('Preview the result, and apply it'),
+      withOutput(`kubectl kustomize ${directory}`, '^kind:', ...features.map((feature) => builtLines[feature])),
+      apply,
+    ),
     also: [
       features.includes('limit') &&
         taskScript(
@@ -289,10 +229,8 @@ function writeOverlay(spec: OverlaySpec): Subtask {
     ],
     wrong: listOverlayMistakes(spec, write, apply),
     hint: paragraph(...described.map(({ note }) => note)),
-    explanation: paragraph(
-      'An overlay lists the base under `resources`, and changes the result without modifying the files of the base.',
-      ...described.map(({ note }) => note),
-    ),
+    explanation:
+      'An overlay lists the base under `resources`, and changes the result without modifying the files of the base. A change that you make only with kubectl is lost when the overlay is applied again.',
   };
 }
 
@@ -313,14 +251,8 @@ function buildOverlayTask(spec: OverlaySpec): TaskContent {
       ? 'Change the overlay as follows, and then apply it:'
       : `Create the overlay ${code(`~/${path}`)} as follows, and then apply it:`,
     constraints: ['Do not modify the base.'],
-    docs: [
-      kubernetesDocs(
-        'Declarative Management of Kubernetes Objects Using Kustomize',
-        'tasks/manage-kubernetes-objects/kustomization',
-        'kustomize',
-        exists ? 'Customizing' : 'Bases and Overlays',
-      ),
-    ],
+    docs: [kustomizeDocs(spec)],
+    verify: verifyOverlay(spec),
     hints: [`${code(`kubectl kustomize ${directory}`)} prints the result, and \`kubectl apply -k\` applies it.`],
     files,
     given: Object.keys(files),

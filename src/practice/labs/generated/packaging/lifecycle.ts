@@ -2,9 +2,9 @@
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code } from '../text.ts';
 import {
   addRepository,
   type ChartValue,
@@ -18,8 +18,12 @@ import {
   helmCommand,
   helmLink,
   type HelmRelease,
+  listReleases,
   prepareRelease,
   repository,
+  showRelease,
+  showValueKeys,
+  showVersions,
 } from './release.ts';
 
 const describeRelease = ({ name, namespace, chart }: HelmRelease): string =>
@@ -62,6 +66,17 @@ function listUpgradeSteps({ version, added, removed }: UpgradeSpec, target: Helm
   ];
 }
 
+const inspectUpgrade = ({ initial, version, added }: UpgradeSpec, target: HelmRelease): string =>
+  script(
+    stepComment('Read the chart version and the custom values of the release'),
+    listReleases(`-n ${initial.namespace}`),
+    `helm get values ${initial.name} -n ${initial.namespace}`,
+    stepComment(`Add the repository, and look up the ${added.length > 0 ? 'key of the value' : 'versions'}`),
+    addRepository,
+    version !== 'keep' && showVersions(initial),
+    added.length > 0 && showValueKeys(target.chart, target.version, added),
+  );
+
 function upgradeRelease(spec: UpgradeSpec): Subtask {
   const { initial, version, added, removed } = spec;
   const kept = initial.values.filter((value) => !removed.includes(value));
@@ -84,9 +99,18 @@ function upgradeRelease(spec: UpgradeSpec): Subtask {
       version !== 'keep' && createReleaseRolloutCheck(target),
     ],
     run: script(
-      `helm get values ${initial.name} -n ${initial.namespace}`,
-      removed.length > 0 ? upgrade({}, '--reset-values') : reuse(),
+      inspectUpgrade(spec, target),
+      stepComment(
+        'Upgrade the release',
+        removed.length > 0
+          ? '`--reuse-values` would keep the unwanted value, so start from the defaults and pass the other values again.'
+          : '`--reuse-values` keeps the existing custom values.',
+      ),
+      removed.length > 0
+        ? helmCommand('upgrade', target, '--reset-values')
+        : helmCommand('upgrade', { ...target, values: added }, '--reuse-values'),
     ),
+    verify: showRelease(target),
     also: [taskScript('all-values', 'Passes all values again.', directCommand('upgrade', target))],
     wrong: [
       taskScript(
@@ -108,13 +132,8 @@ function upgradeRelease(spec: UpgradeSpec): Subtask {
       removed.length > 0
         ? '`--reuse-values` keeps every custom value. To drop one, pass the others again without that flag.'
         : '`--reuse-values` keeps the custom values, and `--version` selects the chart version.',
-    explanation: paragraph(
-      '`helm upgrade` with `--set` or `-f` discards the earlier custom values, unless you pass `--reuse-values`.',
-      removed.length > 0 &&
-        'That flag would also keep the unwanted value, so the solution passes the remaining values again.',
-      version !== 'latest' &&
-        `Without ${code(`--version ${target.version}`)}, Helm would move to the latest chart version.`,
-    ),
+    explanation:
+      '`helm upgrade` with `--set` or `-f` discards the earlier custom values, unless you pass `--reuse-values`. Without `--version`, it also moves to the latest chart version.',
   };
 }
 
@@ -123,6 +142,7 @@ function buildUpgradeTask(spec: UpgradeSpec): TaskContent {
   const subtask = upgradeRelease(spec);
   return composeTask([subtask], {
     profile: 'solo',
+    verify: stepComment('Verify the version, the values and the Pods'),
     namespace: initial.namespace,
     context: [describeRelease(initial), 'It was installed with custom values.'],
     constraints: ['Do not uninstall the release.', version === 'keep' && 'Do not change its chart version.'],
@@ -193,6 +213,26 @@ const createRollbackCheck = ({ name, namespace, chart, version }: HelmRelease): 
   ],
 });
 
+function findRevision(spec: RollbackSpec): string {
+  const {
+    release: { name, namespace },
+    clue,
+    revision,
+  } = spec;
+  const notes = {
+    previous: `The last upgrade is revision ${revision + 1}, so the one before it is ${revision}.`,
+    version: `The last one with that chart version is ${revision}.`,
+    value: `The history does not show values, so read them from the newest revision backward. Revision ${revision} is the first with that key.`,
+  };
+  return script(
+    stepComment('Find the revision', notes[clue]),
+    withOutput(`helm history ${name} -n ${namespace}`, tableColumns('STATUS', 'CHART')),
+    ...(clue === 'value' ? [2, 1, 0] : [0]).map(
+      (later) => `helm get values ${name} -n ${namespace} --revision ${revision + later}`,
+    ),
+  );
+}
+
 function rollBackRelease(spec: RollbackSpec): Subtask {
   const { release, pool, clue, revision } = spec;
   const { name, namespace } = release;
@@ -216,7 +256,9 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
       { ...values, title: 'The release has the values of the required revision' },
       clue !== 'value' && createReleaseRolloutCheck(target),
     ],
-    run: script(`helm history ${name} -n ${namespace}`, rollback(revision)),
+    inspect: findRevision(spec),
+    run: script(stepComment('Roll back the release'), rollback(revision)),
+    verify: showRelease(target),
     also: [
       clue === 'previous' && taskScript('default', 'Omits the revision, which selects the previous one.', rollback('')),
     ],
@@ -240,10 +282,8 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
       reinstall(target),
     ],
     hint: '`helm rollback RELEASE REVISION` restores a revision.',
-    explanation: paragraph(
-      `${code(clue === 'value' ? 'helm get values' : 'helm history')} shows that revision ${revision} is the one to restore.`,
-      'A rollback creates a new revision with the chart and the values of the old one.',
-    ),
+    explanation:
+      'A rollback creates a new revision with the chart and the values of the old one. `kubectl rollout undo` would change only the Deployment, and the next upgrade would bring the unwanted values back.',
   };
 }
 
@@ -253,6 +293,7 @@ function buildRollbackTask(spec: RollbackSpec): TaskContent {
   const revisions = listRevisions(spec);
   return composeTask([rollBackRelease(spec)], {
     profile: 'solo',
+    verify: stepComment('Verify that the new revision has the old chart version and values'),
     namespace,
     context: [
       `The Helm release ${code(name)} in namespace ${code(namespace)} has been upgraded several times.`,

@@ -4,7 +4,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Manifest, namespaceManifest } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
-import { applyCommand, script, taskScript } from '../scripts.ts';
+import { applyCommand, patchCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
 import {
@@ -47,7 +47,10 @@ function installOperator({ release }: OperatorSpec): Subtask {
       `Install version ${code(release.version)} of the chart as the release ${code(release.name)} in the new namespace ${code(release.namespace)}.`,
     ],
     checks: [createVersionCheck(release)],
-    run: install(release.version),
+    run: script(
+      stepComment('Install the operator', '`--wait` returns when its Pod is ready.'),
+      install(release.version),
+    ),
     wrong: [taskScript('latest', 'You omitted `--version`, so Helm installed the latest chart version.', install(''))],
     hint: '`helm install` takes `--version` and `--create-namespace`. The chart also installs the CRD.',
     explanation:
@@ -80,7 +83,17 @@ function configureStore(spec: OperatorSpec): Subtask {
         ],
       },
     ],
-    run: script('kubectl explain vaultlet.spec', applyCommand(storeManifest(spec, members, seal))),
+    inspect: script(
+      stepComment('Find the kind and its fields'),
+      withOutput("kubectl api-resources | grep -E 'NAME|keeper'", tableColumns('APIVERSION', 'KIND')),
+      withOutput('kubectl explain vaultlet.spec', '^ {2}members|of members', seal && 'seal|shamir|transit|pkcs11'),
+    ),
+    run: script(
+      stepComment(`${exists ? 'Edit' : 'Write'} the custom resource`),
+      exists
+        ? patchCommand(`vaultlet ${name} -n ${namespace} --type=merge`, { spec: { members, seal } })
+        : applyCommand(storeManifest(spec, members, seal)),
+    ),
     wrong: [
       taskScript(
         'members',
@@ -100,11 +113,26 @@ function configureStore(spec: OperatorSpec): Subtask {
           ),
     ],
     hint: '`kubectl explain KIND.spec` documents the fields of a custom resource.',
-    explanation: `\`kubectl api-resources\` shows the kind \`Vaultlet\`, and \`kubectl explain vaultlet.spec\` documents \`members\`${seal ? ` and the value ${code(seal)} of \`seal\`` : ''}.`,
+    explanation: [],
   };
 }
 
-function ensureReady({ name, namespace, members, operator, release }: OperatorSpec): Subtask {
+const startOperator = ({ namespace, release }: OperatorSpec): string =>
+  script(
+    stepComment(
+      'Check whether the operator acts on the store',
+      'The status does not follow the spec, and the Deployment of the operator has no replicas.',
+    ),
+    'sleep 10',
+    `kubectl get vaultlets -n ${namespace}`,
+    `kubectl get deployments -n ${release.namespace}`,
+    `operator=$(kubectl get deployments -n ${release.namespace} -o jsonpath='{.items[0].metadata.name}')`,
+    stepComment('Start the operator'),
+    `kubectl scale deployment $operator -n ${release.namespace} --replicas=1`,
+  );
+
+function ensureReady(spec: OperatorSpec): Subtask {
+  const { name, namespace, members, operator } = spec;
   const isDown = operator === 'scaled-down';
   return {
     id: 'ready',
@@ -136,10 +164,8 @@ function ensureReady({ name, namespace, members, operator, release }: OperatorSp
         ],
       },
     ],
-    run: script(
-      isDown && `kubectl scale deployment -n ${release.namespace} -l app.kubernetes.io/name=keeper --replicas=1`,
-      `kubectl get vaultlets -n ${namespace}`,
-    ),
+    run: isDown ? startOperator(spec) : '',
+    verify: script('sleep 45', `kubectl get vaultlets -n ${namespace}`),
     wrong: [
       isDown &&
         taskScript(
@@ -149,9 +175,8 @@ function ensureReady({ name, namespace, members, operator, release }: OperatorSp
         ),
     ],
     hint: 'If the status of a custom resource does not change, check the Pod of its operator.',
-    explanation: isDown
-      ? 'The Deployment of the operator had been scaled to 0, so nothing acted on the custom resource.'
-      : 'The operator creates the Pods of the store, and reports them in the status of the custom resource.',
+    explanation:
+      'The API server only stores a custom resource. Its operator creates the Pods, and reports them in the status.',
   };
 }
 
@@ -160,6 +185,7 @@ function buildOperatorTask(spec: OperatorSpec): TaskContent {
   const isMissing = operator === 'missing';
   return composeTask([isMissing && installOperator(spec), configureStore(spec), ensureReady(spec)], {
     profile: 'solo',
+    verify: stepComment('Verify that the store becomes Ready'),
     namespace,
     context: [
       isMissing

@@ -1,9 +1,10 @@
 // What the Helm goals have in common: the practice charts, their values, and the checks of a release.
 import type { DocsLink } from '../../lab.ts';
 import { expectNone, expectThat, normalizeQuantity, type TaskCheck } from '../checks.ts';
+import { showRollout } from '../deployment.ts';
 import type { TaskDraw } from '../draw.ts';
 import { namespaceNames, serverNames, teamNames } from '../names.ts';
-import { adminKubectl } from '../scripts.ts';
+import { adminKubectl, script, tableColumns, withOutput, yamlPath } from '../scripts.ts';
 import { code, plainText } from '../text.ts';
 
 export const repository = 'http://charts.lab:8080';
@@ -92,6 +93,26 @@ export const directCommand = (verb: string, release: HelmRelease, flags = ''): s
 
 export const prepareRelease = (release: HelmRelease): string =>
   `ssh controlplane ${directCommand('upgrade --install', release, '--create-namespace --reset-values')}`;
+
+export const listReleases = (flags: string): string =>
+  withOutput(`helm list ${flags}`, '^(\\S+) +(\\S+) .* (STATUS|deployed|uninstalled) +(\\S+)');
+
+export const showVersions = ({ chart }: HelmRelease): string =>
+  withOutput(`helm search repo lab/${chart} --versions`, tableColumns('CHART VERSION', 'APP VERSION'));
+
+/** The defaults of a chart do not have the keys below an empty map, such as `resources: {}`. */
+export const showValueKeys = (chart: string, version: string, values: readonly ChartValue[]): string =>
+  withOutput(
+    `helm show values lab/${chart} --version ${version}`,
+    ...new Set(values.flatMap(({ key }) => yamlPath(key.replace(/^(resources|podLabels)\..*/, '$1')))),
+  );
+
+export const showRelease = ({ name, namespace, chart }: HelmRelease): string =>
+  script(
+    listReleases(`-n ${namespace}`),
+    `helm get values ${name} -n ${namespace}`,
+    showRollout({ app: `${name}-${chart}`, namespace, replicas: 1 }),
+  );
 
 export const helmLink = (verb: string): DocsLink => ({
   title: `helm ${verb}`,

@@ -2,10 +2,10 @@
 import { expectThat, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
-import { chartVersions, drawRelease, helmLink, type HelmRelease, prepareRelease } from './release.ts';
+import { chartVersions, drawRelease, helmLink, type HelmRelease, listReleases, prepareRelease } from './release.ts';
 
 interface UninstallSpec {
   /** The first must be uninstalled. The second has the same name, and the third is in the same namespace. */
@@ -69,7 +69,6 @@ function uninstallRelease(spec: UninstallSpec): Subtask {
   const [target, namesake] = releases;
   const uninstall = ({ name, namespace }: HelmRelease, keep = keepsHistory): string =>
     `helm uninstall ${name} -n ${namespace}${keep ? ' --keep-history' : ''}`;
-  const find = clue === 'version' ? 'helm list -A' : 'kubectl get deployments -A -o wide';
   return {
     id: 'uninstall',
     steps: [
@@ -79,7 +78,26 @@ function uninstallRelease(spec: UninstallSpec): Subtask {
       ),
     ],
     checks: listUninstallChecks(spec),
-    run: script(find, uninstall(target)),
+    inspect: script(
+      stepComment(
+        'Find the release',
+        paragraph(
+          clue === 'image' && 'Helm does not list images, but each Deployment is named after its release.',
+          'Note its namespace, because another one has a release with the same name.',
+        ),
+      ),
+      listReleases('-A'),
+      clue === 'image' &&
+        withOutput("kubectl get deployments -A -o wide | grep -E 'NAME|nginx'", tableColumns('NAME', 'IMAGES')),
+    ),
+    run: script(
+      stepComment('Uninstall it', keepsHistory && '`--keep-history` deletes the resources but keeps the revisions.'),
+      uninstall(target),
+    ),
+    verify: script(
+      listReleases('-A'),
+      keepsHistory && withOutput(`helm history ${target.name} -n ${target.namespace}`, tableColumns('STATUS', 'CHART')),
+    ),
     wrong: [
       taskScript(
         'namesake',
@@ -102,10 +120,8 @@ function uninstallRelease(spec: UninstallSpec): Subtask {
     hint: keepsHistory
       ? '`helm uninstall` deletes the history unless you pass `--keep-history`.'
       : '`helm uninstall` needs the namespace of the release.',
-    explanation: paragraph(
-      `${code(find)} leads to the release ${code(target.name)} in namespace ${code(target.namespace)}. Another namespace has a release with the same name.`,
-      keepsHistory && '`--keep-history` deletes the resources but keeps the revisions.',
-    ),
+    explanation:
+      'A release name is unique only within its namespace. Helm stores a release in Secrets there, so deleting its objects with kubectl does not uninstall it.',
   };
 }
 
@@ -114,6 +130,7 @@ function buildUninstallTask(spec: UninstallSpec): TaskContent {
   const [target] = releases;
   return composeTask([uninstallRelease(spec)], {
     profile: 'solo',
+    verify: stepComment('Verify that the other releases remain'),
     context: [
       'Helm releases are installed in several namespaces.',
       clue === 'version'

@@ -4,7 +4,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest, podManifest } from '../manifests.ts';
 import { clientNames, namespaceNames, serverNames } from '../names.ts';
-import { onHost, taskScript } from '../scripts.ts';
+import { onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
 import { createReadOnlyCheck, readOnlyConstraint } from './common.ts';
@@ -73,6 +73,26 @@ function describeFact({ pod, container }: CrictlSpec, fact: Fact) {
   }[fact];
 }
 
+/** The worked solution copies the short IDs from the tables of crictl. */
+function lookUpFact(spec: CrictlSpec, fact: Fact, path: string): string {
+  const { node, pod, container } = spec;
+  const { subject, query, note } = describeFact(spec, fact);
+  const run = (command: string): string => `ssh ${node} "${command}"`;
+  const title = `Write ${subject}`;
+  if (fact === 'container')
+    return script(stepComment(title, 'The short form of an ID is enough.'), run(`echo $id > ${path}`));
+  if (fact === 'log') return script(stepComment(title, note), run(`sudo crictl logs $id > ${path} 2>&1`));
+  return script(
+    stepComment(`Look up ${subject}`, note),
+    fact === 'pid'
+      ? withOutput(run('sudo crictl inspect $id | grep pid'), '^ {4}"pid":')
+      : withOutput(run(`sudo crictl pods --name ${pod}`), tableColumns('NAME', 'NAMESPACE')),
+    `${fact}=$(${onHost(node, query(container))} | cut -c1-13)`,
+    stepComment('Write it to the file'),
+    run(`echo $${fact} > ${path}`),
+  );
+}
+
 function askForFact(spec: CrictlSpec, fact: Fact): Subtask {
   const { node, container, sidecar } = spec;
   const { subject, file, query, mistake, note } = describeFact(spec, fact);
@@ -108,6 +128,8 @@ function askForFact(spec: CrictlSpec, fact: Fact): Subtask {
       },
     ],
     run: save(query(container)),
+    worked: lookUpFact(spec, fact, path),
+    verify: onHost(node, `cat ${path}`),
     wrong: [
       { ...mistake, run: save(mistake.run, false) },
       fact === 'sandbox'
@@ -119,7 +141,8 @@ function askForFact(spec: CrictlSpec, fact: Fact): Subtask {
         : taskScript('sidecar', 'You read the other container of the Pod.', save(query(sidecar))),
     ],
     hint: note,
-    explanation: note,
+    explanation:
+      '`crictl` queries the container runtime of one node directly, so it also works while the API server is down. It knows containers and Pod sandboxes, and each has its own ID.',
   };
 }
 
@@ -149,6 +172,12 @@ function buildCrictlTask(spec: CrictlSpec): TaskContent {
     {
       namespace,
       host: node,
+      inspect: script(
+        stepComment('Find the container on its node', 'The Pod has two containers.'),
+        withOutput(onHost(node, 'sudo crictl ps'), `Running +(${container}|${sidecar}) .* (${pod}) `),
+        `id=$(${onHost(node, `sudo crictl ps -q --name ${container}`)} | cut -c1-13)`,
+      ),
+      verify: stepComment('Verify the report'),
       context: [
         `An audit requires details of the container ${code(container)} in the Pod ${code(pod)} in namespace ${code(namespace)}. The Pod runs on ${code(node)}, where \`crictl\` is installed.`,
       ],

@@ -7,7 +7,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
 import { coreManifest, idleContainer, namespaceManifest, podManifest, toYaml } from '../manifests.ts';
 import { clientNames, namespaceNames, neutralNames } from '../names.ts';
-import { heredoc, taskScript } from '../scripts.ts';
+import { heredoc, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, plainText } from '../text.ts';
 import { createReadOnlyCheck, quickReference } from './common.ts';
@@ -46,6 +46,9 @@ const findPod = ({ failing }: EventsSpec, reason: Reason): string =>
 const queryEvents = ({ namespace }: EventsSpec, selector: string, field: string): string =>
   `kubectl get events -n ${namespace} --field-selector ${selector} -o custom-columns=:${field} --no-headers | sort -u`;
 
+const showEvents = ({ namespace }: EventsSpec, selector: string): string =>
+  withOutput(`kubectl get events -n ${namespace} --field-selector ${selector}`, tableColumns('REASON', 'OBJECT'));
+
 const askForPods = (spec: EventsSpec): Subtask =>
   askForFile({
     file: 'pods.txt',
@@ -55,6 +58,15 @@ const askForPods = (spec: EventsSpec): Subtask =>
     as: 'column',
     nameKind: 'pod',
     answer: { names: spec.failing.filter(({ reason }) => reason === spec.reason).map(({ name }) => name) },
+    inspect: script(
+      stepComment(
+        'List the Events with that reason',
+        'A field selector matches the whole reason, whereas `grep` would also match longer ones.',
+      ),
+      showEvents(spec, `reason=${spec.reason}`),
+    ),
+    isCopied: true,
+    note: 'Copy each name once, without the prefix `pod/`.',
     run: queryEvents(spec, `reason=${spec.reason}`, '.involvedObject.name'),
     wrong: [
       taskScript(
@@ -69,8 +81,7 @@ const askForPods = (spec: EventsSpec): Subtask =>
       ),
     ],
     hint: '`--field-selector reason=REASON` selects Events by their reason.',
-    explanation:
-      'An Event names its Pod in `involvedObject.name`. A Pod can have several Events with the same reason, and `sort -u` removes the duplicates.',
+    explanation: 'The status of a Pod shows only that it is waiting. Its Events show which step failed.',
   });
 
 function askForReason(spec: EventsSpec): Subtask {
@@ -83,6 +94,11 @@ function askForReason(spec: EventsSpec): Subtask {
     why: 'The status of a Pod shows that it is waiting, and the reason of its Event shows which step failed.',
     as: 'word',
     answer: reason,
+    inspect: script(
+      stepComment(`Read the Events of ${pod}`),
+      withOutput(`kubectl describe pod ${pod} -n ${spec.namespace}`, '^ +(Type +Reason)', '^ +(Warning +\\w+)'),
+    ),
+    isCopied: true,
     run: queryEvents(spec, `type=Warning,involvedObject.name=${pod}`, '.reason'),
     wrong: [
       taskScript(
@@ -93,7 +109,7 @@ function askForReason(spec: EventsSpec): Subtask {
       taskScript('all', 'You wrote the reasons for all Pods.', queryEvents(spec, 'type=Warning', '.reason')),
     ],
     hint: '`kubectl describe pod` ends with the Events of the Pod.',
-    explanation: `The Events at the end of \`kubectl describe pod ${pod}\` have the reason ${code(reason)}.`,
+    explanation: 'The status of a Pod shows only that it is waiting. Its Events show which step failed.',
   });
 }
 
@@ -108,13 +124,18 @@ function askForVolume(spec: EventsSpec): Subtask {
     as: 'names',
     nameKind: 'secret',
     answer: { names: spec.secrets.slice(1) },
+    inspect: script(
+      stepComment(`Read the Events of ${pod}`, 'The message names the volume first, and then the missing object.'),
+      withOutput(`kubectl describe pod ${pod} -n ${spec.namespace}`, '(MountVolume.*not found)'),
+    ),
+    isCopied: true,
     run: `${messages} | grep 'not found' | cut -d '"' -f 4`,
     wrong: [
       taskScript('volume', 'You wrote the name of the volume instead of its Secret.', `${messages} | cut -d '"' -f 2`),
       taskScript('first', 'You wrote the first Secret of the Pod, which exists.', `echo ${spec.secrets[0]}`),
     ],
     hint: 'The message of a `FailedMount` Event names both the volume and its source.',
-    explanation: `The \`FailedMount\` Event of ${code(pod)} reports that the Secret ${code(spec.secrets[1] ?? '')} was not found.`,
+    explanation: 'The kubelet starts no container until it has mounted all volumes of the Pod, and keeps retrying.',
   });
 }
 
@@ -186,17 +207,29 @@ function askForScript(spec: EventsSpec): Subtask {
         ],
       },
     ],
-    run: save(command),
+    inspect: script(
+      stepComment('Try the command', 'The field selector makes the API server filter the Events.'),
+      withOutput(command, tableColumns('TYPE', 'REASON', 'OBJECT')),
+    ),
+    run: script(
+      stepComment(
+        'Write the command to the script',
+        'Spell out `kubectl`, because aliases such as `k` do not exist in a script.',
+      ),
+      save(command),
+    ),
+    verify: withOutput('bash events.sh', tableColumns('TYPE', 'REASON', 'OBJECT')),
     also: [
       taskScript(
         'events',
-        'Uses `kubectl events`, which has its own flags for filtering.',
+        'Alternative: `kubectl events` filters with `--types=Warning` or `--for pod/NAME`, and sorts by time. It is shorter if you need no other filter.',
         save(`kubectl events -n ${namespace} ${isByType ? '--types=Warning' : `--for pod/${pod}`}`),
       ),
     ],
     wrong: listScriptMistakes(namespace, command, isByType),
     hint: 'Events support the field selectors `type`, `reason` and `involvedObject.name`.',
-    explanation: `${code(command)} lets the API server filter the Events. Aliases such as \`k\` do not exist in a script.`,
+    explanation:
+      'A script must contain the command and not its output, because Events are added and expire continuously.',
   };
 }
 

@@ -10,7 +10,7 @@ import {
   serviceManifest,
 } from '../manifests.ts';
 import { containerPorts, namespaceNames, neutralNames, serverNames, userNames } from '../names.ts';
-import { taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript, withOutput, yamlPath } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
 import { code, plainText } from '../text.ts';
 import { createReadOnlyCheck, jsonPathReference, readOnlyConstraint } from './common.ts';
@@ -145,12 +145,36 @@ function describeFields(spec: FieldsSpec): Record<FieldsSpec['fields'][number], 
   };
 }
 
+function inspectField({ namespace, app }: FieldsSpec, field: FieldsSpec['fields'][number]): string {
+  const containers = 'spec.template.spec.containers';
+  const [kind, ...paths] = {
+    image: ['deployment', `${containers}.image`, `${containers}.name`],
+    port: ['service', 'spec.ports.name', 'spec.ports.targetPort'],
+    annotation: ['deployment', 'metadata.annotations.example\\.com/owner'],
+    password: [
+      'deployment',
+      `${containers}.env.valueFrom.secretKeyRef.name`,
+      `${containers}.env.valueFrom.secretKeyRef.key`,
+      `${containers}.env.name`,
+    ],
+    address: ['service', 'spec.clusterIP'],
+  }[field];
+  return script(
+    stepComment(field === 'password' ? 'Find the source of the variable' : `Find the path of the ${field}`),
+    withOutput(`kubectl get ${kind} ${app} -n ${namespace} -o yaml`, ...new Set(paths.flatMap(yamlPath))),
+  );
+}
+
 function buildFieldsTask(spec: FieldsSpec): TaskContent {
   const { namespace, app } = spec;
   const subtasks = spec.fields.map((field) => {
     const question = describeFields(spec)[field];
     return askForFile({
       ...question,
+      inspect: inspectField(spec, field),
+      note: String(question.explanation),
+      explanation:
+        '`-o jsonpath` prints exactly one field, which suits scripts. For a single short value, copying it from `-o yaml` is just as valid.',
       file: `${field}.txt`,
       step: `Write only ${question.subject} to ${code(`~/${field}.txt`)}.`,
       subject: plainText(question.subject),

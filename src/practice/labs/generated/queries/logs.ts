@@ -5,9 +5,9 @@ import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
 import { type Manifest, namespaceManifest, podManifest } from '../manifests.ts';
 import { clientNames, namespaceNames, serverNames } from '../names.ts';
-import { taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code } from '../text.ts';
 import { createReadOnlyCheck, quickReference, readOnlyConstraint } from './common.ts';
 
 interface LogsSpec {
@@ -186,6 +186,18 @@ function createSourceMistake({ namespace, pod, source }: LogsSpec, pipe: string)
   );
 }
 
+function inspectSource({ namespace, pod, container, other, source }: LogsSpec, logs: string): string {
+  const describe = `kubectl describe pod ${pod} -n ${namespace}`;
+  const lookups = {
+    pod: undefined,
+    container: withOutput(describe, '^Containers:', `^  (?:${container}|${other}):`),
+    init: withOutput(describe, '^(?:Init )?Containers:', `^  (?:${container}|${pod}):`),
+    previous: `kubectl get pod ${pod} -n ${namespace}`,
+    selector: `kubectl get pods -n ${namespace} -l app=${pod}`,
+  };
+  return script(lookups[source], `${logs} | head -n 3`);
+}
+
 function buildLogsTask(spec: LogsSpec): TaskContent {
   const { namespace, source } = spec;
   const { context, log, logs, note } = describeSource(spec);
@@ -211,7 +223,10 @@ function buildLogsTask(spec: LogsSpec): TaskContent {
           answer: source === 'selector' ? { names: lines } : { lines },
         }),
     why: 'Lines from another log, or an incomplete selection, point an investigation to the wrong cause.',
+    inspect: script(stepComment('Find the log, and look at its format', note), inspectSource(spec, logs)),
+    note: filter.note,
     run: `${logs} | ${filter.pipe}`,
+    ...(!isCount && { verify: script('wc -l extract.log', 'tail -n 4 extract.log') }),
     also: [
       spec.filter === 'tail' &&
         taskScript('flag', 'Lets kubectl select the last lines.', `${logs} --tail=${spec.tail}`),
@@ -221,7 +236,8 @@ function buildLogsTask(spec: LogsSpec): TaskContent {
       createSourceMistake(spec, filter.pipe),
     ],
     hint: filter.note,
-    explanation: paragraph(note, filter.note),
+    explanation:
+      'Each container has its own log, and each restart begins a new one. The kubelet keeps only the current log and the one before it.',
   });
   return composeTask([subtask], {
     profile: 'solo',

@@ -4,7 +4,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
 import { idleContainer, type Manifest, namespaceManifest, podManifest } from '../manifests.ts';
 import { clientNames, namespaceNames, teamNames } from '../names.ts';
-import { taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
 import { createReadOnlyCheck, jsonPathReference, readOnlyConstraint } from './common.ts';
@@ -107,9 +107,33 @@ function formatQuery(spec: SelectSpec, { everywhere = spec.isClusterWide, byTeam
   );
 }
 
+function inspectTeam(spec: SelectSpec): string {
+  const { namespaces, isClusterWide, team, criterion } = spec;
+  const { column } = describeCriterion(spec);
+  const custom = `-o custom-columns='NAME:.metadata.name,VALUE:${column}'`;
+  const [flags, header] = {
+    values: [' -L env', 'ENV'],
+    'no-label': [' -L owner', 'OWNER'],
+    node: [' -o wide', 'NODE'],
+    phase: ['', 'STATUS'],
+    qos: [` ${custom}`, 'VALUE'],
+    image: [` ${custom}`, 'VALUE'],
+  }[criterion];
+  return script(
+    stepComment(
+      'List the Pods of the team',
+      column && describeCriterion(spec).note.replace(' and filter the lines', ''),
+    ),
+    withOutput(
+      `kubectl get pods ${isClusterWide ? '-A' : `-n ${namespaces[0]}`} -l team=${team}${flags}`,
+      tableColumns('NAME', header),
+    ),
+  );
+}
+
 function buildSelectTask(spec: SelectSpec): TaskContent {
   const { namespaces, isClusterWide, isCount, team, pods } = spec;
-  const { text, note } = describeCriterion(spec);
+  const { text, note, column } = describeCriterion(spec);
   const names = pods
     .filter((pod) => pod.isInTeam && pod.matches && (isClusterWide || !pod.isElsewhere))
     .map(({ name }) => name);
@@ -132,6 +156,13 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
           answer: { names },
         }),
     why: 'A query that is too wide or too narrow makes the next command act on the wrong Pods.',
+    inspect: inspectTeam(spec),
+    isCopied: column !== undefined,
+    note: column
+      ? isCount
+        ? '${value} of them match.'
+        : 'With so few Pods, copying the names is faster than a pipeline.'
+      : `${note} The last two flags print only the names.`,
     run: formatQuery(spec, {}),
     wrong: [
       taskScript('any-team', 'You ignored the label `team`.', formatQuery(spec, { byTeam: false })),
@@ -145,11 +176,8 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
       ),
     ],
     hint: note,
-    explanation: paragraph(
-      `${code(`-l team=${team}`)} selects the Pods of the team${isClusterWide ? ', and `-A` searches all namespaces' : ''}.`,
-      note,
-      isCount && 'Pass `--no-headers` before you count lines.',
-    ),
+    explanation:
+      'The API server can filter by any label, but only by a few fields, such as `spec.nodeName` and `status.phase`. For other fields, print them as columns.',
   });
   return composeTask([subtask], {
     profile: spec.criterion === 'node' ? 'standard' : 'solo',

@@ -10,7 +10,7 @@ import {
   serviceManifest,
 } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
-import { taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript, withOutput, yamlPath } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, codeList, paragraph } from '../text.ts';
 import { createReadOnlyCheck, jsonPathReference, quickReference, readOnlyConstraint } from './common.ts';
@@ -134,6 +134,19 @@ function describeTable({ table, namespace, columns, order, hasHeader }: TableSpe
 const formatGet = ({ table, namespace }: TableSpec): string =>
   `kubectl get ${table.resource}${table.kind === 'PersistentVolume' ? '' : ` -n ${namespace}`}`;
 
+const findPaths = ({ table, names, columns, order }: TableSpec, get: string, key: Column): string =>
+  script(
+    stepComment(
+      'Find the paths of the fields in one object',
+      'A path follows the keys from the top. `[0]` selects the first item of a list.',
+    ),
+    withOutput(
+      `${get} ${names[0]} -o yaml`,
+      ...new Set([...(order === 'name' ? [] : [key]), ...columns].flatMap(({ path }) => yamlPath(path))),
+      table.kind !== 'PersistentVolume' && '^status:',
+    ),
+  );
+
 function askForTable(spec: TableSpec): Subtask {
   const { table, columns, order, hasHeader } = spec;
   const key = table.columns[0];
@@ -151,6 +164,12 @@ function askForTable(spec: TableSpec): Subtask {
     why: 'A program that reads the report depends on its exact columns and order.',
     as: 'lines',
     answer: { lines: listRows(spec) },
+    inspect: findPaths(spec, get, key),
+    note: paragraph(
+      'Each column is `TITLE:PATH`.',
+      order === 'name' ? 'kubectl sorts by name by default.' : '`--sort-by` sorts in ascending order.',
+      order === 'descending' && '`tac` reverses the lines.',
+    ),
     run: `${get}${sortBy} ${format}${header}${reverse}`,
     also: [
       !hasHeader &&
@@ -177,13 +196,8 @@ function askForTable(spec: TableSpec): Subtask {
         taskScript('unsorted', 'You kept the default order, which is by name.', `${get} ${format}${header}${reverse}`),
     ],
     hint: `\`-o custom-columns=TITLE:PATH,...\` selects the columns${order === 'name' ? '' : ', and `--sort-by=PATH` sorts in ascending order'}.`,
-    explanation: paragraph(
-      `\`-o custom-columns\` takes a title and a path for each column, here ${codeList(columns.map(({ path }) => path))}.`,
-      order === 'name'
-        ? 'kubectl lists objects by name by default.'
-        : '`--sort-by` compares numbers and quantities by value, whereas a plain `sort` compares text.',
-      order === 'descending' && 'It has no descending order, so `tac` reverses the lines.',
-    ),
+    explanation:
+      '`-o custom-columns` and `--sort-by` take the same paths, and the sort key does not have to be a column. `--sort-by` compares numbers and quantities by value, whereas a plain `sort` compares text.',
   });
 }
 

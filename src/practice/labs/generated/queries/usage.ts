@@ -5,7 +5,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
 import { type Manifest, namespaceManifest, podManifest } from '../manifests.ts';
 import { namespaceNames, neutralNames, teamNames } from '../names.ts';
-import { taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
 import { createReadOnlyCheck, quickReference, readOnlyConstraint } from './common.ts';
@@ -121,6 +121,15 @@ function askForExtreme(spec: UsageSpec, metric: Metric): Subtask {
     as: 'names',
     nameKind: scope === 'nodes' ? 'node' : 'pod',
     answer: { names: [answer] },
+    inspect: script(
+      stepComment(
+        `List the ${noun}s by ${metricNames[metric]} usage`,
+        `${flags}, and \`--sort-by\` puts the highest value first.`,
+      ),
+      `kubectl top ${top} --sort-by=${metric}`,
+    ),
+    isCopied: true,
+    note: `Copy the name from the ${isLowest ? 'last' : 'first'} row.`,
     run: query(metric, isLowest),
     wrong: [
       taskScript('metric', `You sorted by ${metricNames[other]} instead.`, query(other, isLowest)),
@@ -137,7 +146,8 @@ function askForExtreme(spec: UsageSpec, metric: Metric): Subtask {
         ),
     ],
     hint: `\`--sort-by\` accepts \`cpu\` or \`memory\`, and ${flags}.`,
-    explanation: `\`kubectl top\` shows the current usage, which is independent of the requests. \`--sort-by\` puts the highest value first, and ${flags}.`,
+    explanation:
+      '`kubectl top` shows the current usage from metrics-server, which is independent of the requests and limits.',
   });
 }
 

@@ -1,18 +1,21 @@
 // The goal that gives a workload its own ServiceAccount.
+import type { DocsLink } from '../../lab.ts';
 import type { TaskCheck } from '../checks.ts';
 import {
   appManifest,
-  awaitApp,
+  awaitNewPods,
   createRolloutCheck,
   describeApp,
   drawTaskApp,
+  execInApp,
   expectOfPods,
   patchApp,
+  showApp,
   type TaskApp,
 } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 import {
   type Access,
@@ -31,7 +34,9 @@ import {
   createBinding,
   createExcessCheck,
   createRole,
+  rbacDocs,
 } from './roles.ts';
+import { createRoleSteps, testAccesses } from './steps.ts';
 
 interface AccountSpec extends TaskApp {
   subject: Subject;
@@ -124,19 +129,47 @@ const listAccountSteps = (spec: AccountSpec) => [
     `Mount a token of the ServiceAccount as the file ${code(`${tokenDirectory}/token`)}. It must have the audience ${code(spec.audience)} and be valid for ${spec.hours} hours.`,
 ];
 
-function listAccountDocs({ token }: AccountSpec): TaskContent['docs'] {
+function tokenDocs({ token }: AccountSpec): DocsLink {
   const section = {
     default: 'Use more than one ServiceAccount',
     projected: 'Launch a Pod using service account token projection',
   };
-  return [
-    kubernetesDocs(
-      'Configure Service Accounts for Pods',
-      'tasks/configure-pod-container/configure-service-account',
-      'service account',
-      token === 'default' || token === 'projected' ? section[token] : 'Opt out of API credential automounting',
+  return kubernetesDocs(
+    'Configure Service Accounts for Pods',
+    'tasks/configure-pod-container/configure-service-account',
+    'service account',
+    token === 'default' || token === 'projected' ? section[token] : 'Opt out of API credential automounting',
+  );
+}
+
+function solveAccount(spec: AccountSpec, account: string, setAccount: string): string {
+  const { namespace, subject, token, accesses, hours } = spec;
+  const role = { name: subject.name, namespace };
+  const hasToken = accesses.length > 0;
+  const note = paragraph(tokenNotes[token], token === 'projected' && `${hours} hours are ${hours * 3600} seconds.`);
+  return script(
+    stepComment('Create the ServiceAccount'),
+    account,
+    hasToken &&
+      script(
+        createRoleSteps(role, accesses),
+        stepComment('Bind the Role to the ServiceAccount'),
+        createBinding({ ...role, role, subjects: [subject] }),
+      ),
+    stepComment('Run the Pods with the ServiceAccount', note, token !== 'default' && tokenDocs(spec)),
+    token === 'default' ? setAccount : patchApp(spec, templateOf(spec)),
+    stepComment(
+      `Verify the account and the token${hasToken ? ', and the permissions' : ''}`,
+      hasToken
+        ? 'The last request is for another namespace, and must be denied.'
+        : 'The directory of the API token must be missing.',
     ),
-  ];
+    awaitNewPods(spec),
+    showApp(spec, 'Service Account:'),
+    `${execInApp(spec, `ls ${defaultMount}`)}${hasToken ? '' : ' 2>&1 || true'}`,
+    token === 'projected' && execInApp(spec, `ls ${tokenDirectory}`),
+    hasToken && testAccesses(subject, accesses, [namespace]),
+  );
 }
 
 function createAccountChecks(spec: AccountSpec): TaskContent['checks'] {
@@ -182,7 +215,7 @@ export const accountGoal = defineGoal<AccountSpec>({
     const disable = `kubectl patch serviceaccount ${subject.name} -n ${namespace} -p '{"automountServiceAccountToken":false}'`;
     return {
       namespace,
-      docs: listAccountDocs(spec),
+      docs: [tokenDocs(spec), accesses.length > 1 && rbacDocs('Role example')],
       setup: [
         ...listPrerequisites([namespace], [], accesses),
         appManifest(spec, token === 'restored' ? { automountServiceAccountToken: false } : {}),
@@ -197,10 +230,16 @@ export const accountGoal = defineGoal<AccountSpec>({
         paragraph(tokenNotes[token], ...explainAccesses(accesses)),
       ],
       checks: createAccountChecks(spec),
-      solution: script(account, grant, token === 'default' ? setAccount : patch, awaitApp(spec)),
+      solution: solveAccount(spec, account, setAccount),
       also: [
         token === 'none' &&
-          taskScript('on-account', 'Disables the token on the ServiceAccount.', account, disable, setAccount),
+          taskScript(
+            'on-account',
+            'Alternative: Set `automountServiceAccountToken: false` on the ServiceAccount. It then applies to every Pod that uses the account and does not override it.',
+            account,
+            disable,
+            setAccount,
+          ),
       ],
       wrong: [
         taskScript('unused', 'You created the ServiceAccount, but did not use it in the Deployment.', account, grant),
@@ -221,8 +260,7 @@ export const accountGoal = defineGoal<AccountSpec>({
           ),
       ],
       explanation: [
-        `The ServiceAccount of a Pod is immutable, so changing the template replaces the Pods. ${tokenNotes[token]}`,
-        accesses.length > 0 && paragraph(...explainAccesses(accesses)),
+        'A process acts as its ServiceAccount only through a token, and gets only the permissions that are bound to that account. The ServiceAccount of a Pod is immutable, so changing the template replaces the Pods.',
       ],
     };
   },

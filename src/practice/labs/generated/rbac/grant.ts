@@ -1,21 +1,18 @@
-// The goals that grant permissions: with a new role, with an existing one, and by aggregation.
-import { expectNone, objectCheck, type TaskCheck } from '../checks.ts';
+// The goals that grant permissions, with a new role or with an existing one.
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
-import { applyCommand, script, taskScript } from '../scripts.ts';
+import { applyCommand, script, stepComment, taskScript } from '../scripts.ts';
 import { code, codeList, paragraph } from '../text.ts';
 import {
   type Access,
   describeAccesses,
   describeSubject,
-  drawAccess,
   drawAccesses,
   drawSubject,
   explainAccesses,
   listPrerequisites,
-  nameSubject,
   ruleOf,
   shapeOfAccesses,
   type Subject,
@@ -37,13 +34,13 @@ import {
   type GrantScope,
   hintCanI,
   rbacDocs,
-  rbacKinds,
   type RbacName,
   roleKindOf,
   roleKinds,
   roleManifest,
   withAllVerbs,
 } from './roles.ts';
+import { createRoleSteps, showRules, verifyAccesses } from './steps.ts';
 
 interface GrantSpec {
   namespace: string;
@@ -89,6 +86,15 @@ const explainScope = (spec: GrantSpec): string =>
   spec.scope[0]
     ? `A RoleBinding grants its role only in its own namespace${spec.role.namespace ? '' : ', even if that is a ClusterRole'}.`
     : 'Only a ClusterRoleBinding grants access to cluster-scoped resources and to all namespaces.';
+
+const bindRoleStep = (spec: GrantSpec): string =>
+  script(
+    stepComment(
+      `Bind the ${roleKindOf(spec.role)}${spec.scope.length > 1 ? ' in each namespace' : ''}`,
+      paragraph(explainScope(spec), spec.subject.namespace && 'Name a ServiceAccount as `NAMESPACE:NAME`.'),
+    ),
+    bindAll(spec),
+  );
 
 function listSetup(spec: GrantSpec, subjects: readonly Subject[]): Manifest[] {
   const { namespace, subject, accesses } = spec;
@@ -157,7 +163,12 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
         ...createAllowChecks(subject, accesses, scope),
         createExcessCheck(subject, accesses, scope),
       ],
-      solution: script(prepare, bindAll(spec)),
+      solution: script(
+        account && script(stepComment('Create the ServiceAccount'), account),
+        createRoleSteps(role, accesses),
+        bindRoleStep(spec),
+        verifyAccesses(subject, accesses, scope),
+      ),
       also: [
         taskScript(
           'manifests',
@@ -180,7 +191,9 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
         ),
         ...listBindingMistakes(spec, prepare),
       ],
-      explanation: [paragraph(...explainAccesses(accesses)), explainScope(spec)],
+      explanation: [
+        'The role says what is allowed, and the binding says for whom and where. A rule allows each of its verbs on each of its resources, so resources with different verbs need separate rules.',
+      ],
     };
   },
 });
@@ -234,7 +247,15 @@ export const bindGoal = defineGoal<GrantSpec & { rejected: { name: string; flaw:
         createExcessCheck(subject, accesses, scope),
         createRbacProtection('The roles are unchanged', roleKinds, { forbidNew: true }),
       ],
-      solution: bindAll(spec),
+      solution: script(
+        stepComment(
+          'Compare the rules of the ClusterRoles',
+          paragraph(...rejected.map(({ name, flaw }) => `${code(name)} ${flaw}.`), `That leaves ${code(role.name)}.`),
+        ),
+        ...candidates.map((each) => showRules(each)),
+        bindRoleStep(spec),
+        verifyAccesses(subject, accesses, scope),
+      ),
       wrong: [
         ...rejected.map(({ name, flaw }) =>
           taskScript(name, `You bound the ClusterRole that ${flaw}.`, bindAll({ ...spec, role: { name } })),
@@ -242,127 +263,7 @@ export const bindGoal = defineGoal<GrantSpec & { rejected: { name: string; flaw:
         ...listBindingMistakes(spec),
       ],
       explanation: [
-        paragraph(`${code(role.name)} is correct.`, ...rejected.map(({ name, flaw }) => `${code(name)} ${flaw}.`)),
-        explainScope(spec),
-      ],
-    };
-  },
-});
-
-interface AggregationSpec {
-  namespace: string;
-  subject: Subject;
-  accesses: Access[];
-  parent: string;
-  labels: Record<string, string>;
-}
-
-function listAggregationSetup({ namespace, subject, accesses, parent, labels }: AggregationSpec): Manifest[] {
-  const base = roleManifest({ name: `${parent}-events` }, [
-    { apiGroups: [''], resources: ['events'], verbs: ['list'] },
-  ]);
-  return [
-    ...listPrerequisites([namespace], [subject], accesses),
-    {
-      ...roleManifest({ name: parent }, []),
-      rules: undefined,
-      aggregationRule: { clusterRoleSelectors: [{ matchLabels: labels }] },
-    },
-    { ...base, metadata: { ...base.metadata, labels } },
-    bindingManifest({ name: parent, namespace, role: { name: parent }, subjects: [subject] }),
-  ];
-}
-
-const createAggregationCheck = (name: string): TaskCheck => ({
-  ...objectCheck(
-    { resource: 'clusterroles.rbac.authorization.k8s.io', name },
-    'aggregation',
-    'The new ClusterRole extends no default role',
-    'The default roles `admin`, `edit` and `view` also aggregate rules, and many subjects can be bound to them.',
-    expectNone(
-      'object.metadata.?labels.orValue({}).filter(key, key.startsWith("rbac.authorization.k8s.io/aggregate-to-") && object.metadata.labels[key] == "true")',
-      'no label that a default role selects',
-    ),
-  ),
-  weight: 5,
-});
-
-export const aggregateGoal = defineGoal<AggregationSpec>({
-  id: 'aggregate',
-  levels: [2, 3],
-  draw(draw, level) {
-    const namespace = draw.name(namespaceNames);
-    const parent = draw.pick(['operations', 'on-call', 'release-team']);
-    const features = draw.sample(['group', 'subresource', 'custom'], level - 1);
-    return {
-      namespace,
-      subject: drawSubject(draw, namespace),
-      accesses: features.map((feature) => drawAccess(draw, feature)),
-      parent,
-      labels: draw.pick<Record<string, string>>([
-        { [`example.com/aggregate-to-${parent}`]: 'true' },
-        { 'example.com/role': parent, stage: 'approved' },
-      ]),
-    };
-  },
-  outline: ({ accesses }) => ({
-    title: 'Extend an aggregated ClusterRole',
-    skills: ['rbac'],
-    minutes: 6,
-    shape: shapeOfAccesses(accesses),
-  }),
-  build(spec) {
-    const { namespace, subject, accesses, parent, labels } = spec;
-    const role = { name: `${parent}-extra` };
-    const pairs = Object.entries(labels).map((pair) => pair.join('='));
-    const label = `kubectl label clusterrole ${role.name} ${pairs.join(' ')}`;
-    const create = createRole(role, accesses);
-    return {
-      namespace,
-      docs: [rbacDocs('Aggregated ClusterRoles')],
-      setup: listAggregationSetup(spec),
-      task: {
-        context: [
-          `The ${nameSubject(subject)} is bound to the aggregated ClusterRole ${code(parent)} in namespace ${code(namespace)}.`,
-        ],
-        steps: [
-          `Create a ClusterRole named ${code(role.name)} that allows only ${describeAccesses(accesses)}.`,
-          `Ensure that ${code(parent)} includes the rules of the new ClusterRole.`,
-        ],
-        constraints: ['Do not create any other role or binding, and do not modify the existing ones.'],
-      },
-      hints: [
-        `Read the \`aggregationRule\` in \`kubectl get clusterrole ${parent} -o yaml\`.`,
-        paragraph(...explainAccesses(accesses)),
-      ],
-      checks: [
-        createRoleCheck(role, accesses),
-        ...createAllowChecks(subject, accesses, [namespace]),
-        createAggregationCheck(role.name),
-        createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {
-          forbidNew: true,
-          except: [`clusterroles/${role.name}`],
-        }),
-      ],
-      solution: script(create, label),
-      wrong: [
-        taskScript('no-label', 'You omitted the labels, so the rules are not aggregated.', create),
-        taskScript(
-          'binding',
-          'You bound the new ClusterRole instead of aggregating it.',
-          create,
-          createBinding({ ...role, namespace, role, subjects: [subject] }),
-        ),
-        taskScript(
-          'all-verbs',
-          'You allowed every verb on the resources.',
-          applyRole(role, withAllVerbs(accesses)),
-          label,
-        ),
-      ],
-      explanation: [
-        `A controller fills ${code(parent)} with the rules of every ClusterRole that has ${codeList(pairs)}, and overwrites rules that you add to it directly.`,
-        paragraph(...explainAccesses(accesses)),
+        'A ClusterRole is only a set of rules, which can be reused in any namespace. The kind of the binding decides where they apply.',
       ],
     };
   },

@@ -1,7 +1,8 @@
 // The family `gen-rbac`: grant, narrow, revoke, repair and audit permissions, and create identities.
 import type { TaskFamily } from '../family.ts';
 import { accountGoal } from './account.ts';
-import { aggregateGoal, bindGoal, grantGoal } from './grant.ts';
+import { aggregateGoal } from './aggregate.ts';
+import { bindGoal, grantGoal } from './grant.ts';
 import { auditGoal, repairGoal } from './inspect.ts';
 import { kubeconfigGoal } from './kubeconfig.ts';
 import { narrowGoal, revokeGoal } from './reduce.ts';

@@ -1,9 +1,10 @@
 // The goals that analyze existing roles and bindings: to repair them, or to report which subjects have a permission.
 import type { PolicyRule } from '#kubernetes/apis/types.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
+import { listAnswerConditions } from '../fileQuestions.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
-import { applyCommand, script, taskScript } from '../scripts.ts';
+import { applyCommand, heredoc, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 import {
   type Access,
@@ -28,12 +29,16 @@ import {
   createExcessCheck,
   createRbacProtection,
   deleteBinding,
+  editRules,
+  editSubjects,
   hintCanI,
   rbacDocs,
   rbacKinds,
+  type RbacName,
   roleManifest,
   withAllVerbs,
 } from './roles.ts';
+import { askCanI, explainImpersonation, showApiResource, showRules, verifyAccesses } from './steps.ts';
 
 const bindingFaults = {
   'subject-kind': 'The subject of the RoleBinding has the wrong `kind`, so it is a different identity.',
@@ -81,6 +86,43 @@ const describeRepairTask = (
   constraints: ['Do not create or modify other roles or bindings.'],
 });
 
+function investigateAccess(
+  { namespace, subject, accesses, bindingFault, ruleFault }: RepairSpec,
+  role: RbacName,
+): string {
+  const first = accesses.slice(0, 1);
+  const needsNames = ruleFault === 'api-group' || ruleFault === 'kind-name';
+  return script(
+    stepComment('Reproduce the failure', explainImpersonation(subject)),
+    ...first.map((access) => askCanI(subject, access, namespace)),
+    stepComment(
+      'Compare the Role with the required permissions',
+      ruleFault ? ruleFaults[ruleFault] : 'The rules are correct.',
+    ),
+    showRules(role),
+    ...first.map(({ resource }) => needsNames && showApiResource(`^${resource.replace(/\..*/, '')} `)),
+    stepComment(
+      'Check the role and the subject of the RoleBinding',
+      bindingFault ? bindingFaults[bindingFault] : 'Both are correct.',
+    ),
+    withOutput(`kubectl describe rolebinding ${role.name} -n ${namespace}`, '^(?:Role|Subjects):', '^  \\w'),
+  );
+}
+
+const createRepairChecks = (
+  { namespace, subject, accesses, bindingFault }: RepairSpec,
+  binding: Binding,
+  role: RbacName,
+): TaskContent['checks'] => [
+  ...createAllowChecks(subject, accesses, [namespace]),
+  bindingFault && createBindingCheck(binding),
+  createExcessCheck(subject, accesses, [namespace]),
+  createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {
+    forbidNew: true,
+    except: [`roles/${role.name}`, `rolebindings/${role.name}`],
+  }),
+];
+
 export const repairGoal = defineGoal<RepairSpec>({
   id: 'repair',
   draw(draw, level) {
@@ -111,10 +153,9 @@ export const repairGoal = defineGoal<RepairSpec>({
     const role = { name: `${subject.name}-access`, namespace };
     const binding: Binding = { ...role, role, subjects: [subject] };
     const rules = accesses.map((access, i) => breakRule(ruleOf(access), i === 0 ? ruleFault : undefined));
-    const fixRole = ruleFault && applyRole(role, accesses);
+    const fixRole = ruleFault && editRules(role, accesses);
     const recreate = script(deleteBinding(binding), createBinding(binding));
-    const fixBinding =
-      bindingFault && (bindingFault === 'role-ref' ? recreate : applyCommand(bindingManifest(binding)));
+    const fixBinding = bindingFault && (bindingFault === 'role-ref' ? recreate : editSubjects(binding));
     const causes = paragraph(ruleFault && ruleFaults[ruleFault], bindingFault && bindingFaults[bindingFault]);
     return {
       namespace,
@@ -130,16 +171,14 @@ export const repairGoal = defineGoal<RepairSpec>({
         'Compare the rules with `kubectl api-resources`. Then check each field of `subjects` and `roleRef`.',
         causes,
       ],
-      checks: [
-        ...createAllowChecks(subject, accesses, [namespace]),
-        bindingFault && createBindingCheck(binding),
-        createExcessCheck(subject, accesses, [namespace]),
-        createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {
-          forbidNew: true,
-          except: [`roles/${role.name}`, `rolebindings/${role.name}`],
-        }),
-      ],
-      solution: script(fixRole, fixBinding),
+      checks: createRepairChecks(spec, binding, role),
+      solution: script(
+        investigateAccess(spec, role),
+        fixRole && script(stepComment('Fix the rule'), fixRole),
+        fixBinding &&
+          script(stepComment(bindingFault === 'role-ref' ? 'Recreate the RoleBinding' : 'Fix the subject'), fixBinding),
+        verifyAccesses(subject, accesses, [namespace]),
+      ),
       also: [taskScript('recreate', 'Writes both objects again.', applyRole(role, accesses), recreate)],
       wrong: [
         taskScript('cluster-admin', 'You granted `cluster-admin`, which allows everything.', bindAdmin(subject)),
@@ -161,7 +200,6 @@ export const repairGoal = defineGoal<RepairSpec>({
           : undefined,
       ],
       explanation: [
-        causes,
         'The API server accepts rules and bindings that match nothing, so test them with `kubectl auth can-i`.',
       ],
     };
@@ -207,16 +245,37 @@ const createAuditChecks = (answer: readonly string[]): TaskContent['checks'] => 
     path: 'accounts.txt',
     as: 'column',
     nameKind: 'serviceaccount',
-    conditions: [
-      {
-        that: `size(value) == ${answer.length} && ${JSON.stringify(answer)}.all(name, name in value)`,
-        expect: 'every matching ServiceAccount, and no other',
-        found: 'value',
-      },
-    ],
+    conditions: listAnswerConditions({ answer: { names: answer }, subject: 'the matching ServiceAccounts' }),
   },
   createRbacProtection('The roles and bindings are unchanged', rbacKinds, { forbidNew: true }),
 ];
+
+const solveAudit = ({ namespace, access, accounts, isInverted }: AuditSpec, answer: readonly string[]): string =>
+  script(
+    stepComment('List the ServiceAccounts'),
+    `kubectl get serviceaccounts -n ${namespace}`,
+    stepComment(
+      'Test the permission of each one',
+      'This covers all bindings at once. Recall the command with the Up key, and change only the name at its end.',
+    ),
+    ...['default', ...accounts.map(({ subject }) => subject.name)]
+      .sort()
+      .map((name) => askCanI({ kind: 'ServiceAccount', name, namespace }, access, namespace)),
+    stepComment(`Write the names for which the answer is ${isInverted ? 'no' : 'yes'}`),
+    heredoc('cat > accounts.txt', answer.join('\n')),
+    stepComment('Verify the file'),
+    'cat accounts.txt',
+  );
+
+const describeAuditTask = ({ namespace, access, isInverted }: AuditSpec): TaskContent['task'] => ({
+  steps: [
+    paragraph(
+      `Find all ServiceAccounts in namespace ${code(namespace)} that are ${isInverted ? 'not ' : ''}allowed to ${code(access.verbs.join())} ${access.noun} in that namespace.`,
+      'Write their names to `~/accounts.txt`, one per line.',
+    ),
+  ],
+  constraints: ['Do not create, modify or delete any role or binding.'],
+});
 
 export const auditGoal = defineGoal<AuditSpec>({
   id: 'audit',
@@ -272,15 +331,7 @@ export const auditGoal = defineGoal<AuditSpec>({
         ),
         ...listAuditObjects(spec),
       ],
-      task: {
-        steps: [
-          paragraph(
-            `Find all ServiceAccounts in namespace ${code(namespace)} that are ${isInverted ? 'not ' : ''}allowed to ${code(access.verbs.join())} ${access.noun} in that namespace.`,
-            'Write their names to `~/accounts.txt`, one per line.',
-          ),
-        ],
-        constraints: ['Do not create, modify or delete any role or binding.'],
-      },
+      task: describeAuditTask(spec),
       hints: [
         '`kubectl auth can-i` with `--as` tests the permissions of another identity.',
         `The username of a ServiceAccount is \`system:serviceaccount:${namespace}:NAME\`.`,
@@ -288,7 +339,14 @@ export const auditGoal = defineGoal<AuditSpec>({
           'Name a subresource with `--subresource`. What follows a slash is an object name.',
       ],
       checks: createAuditChecks(answer),
-      solution: loop(`-n ${namespace} ${account}`),
+      solution: solveAudit(spec, answer),
+      also: [
+        taskScript(
+          'loop',
+          'Alternative: Run `kubectl auth can-i` in a `for` loop over the names. This is faster if there are many accounts.',
+          loop(`-n ${namespace} ${account}`),
+        ),
+      ],
       wrong: [
         taskScript(
           'short-name',

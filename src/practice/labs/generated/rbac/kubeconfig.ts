@@ -2,8 +2,9 @@
 import type { TaskCheck } from '../checks.ts';
 import { kubeconfigDocs, kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
+import { type Manifest, toYaml } from '../manifests.ts';
 import { namespaceNames, teamNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { heredoc, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code } from '../text.ts';
 import { describeSubject, drawSubject, listPrerequisites, type Subject, usernameOf } from './access.ts';
 
@@ -18,42 +19,55 @@ interface KubeconfigSpec {
 const host = 'controlplane';
 const directory = '/opt/access';
 const pathOf = ({ subject }: KubeconfigSpec): string => `${directory}/${subject.name}.conf`;
-const onHost = (...commands: string[]): string =>
-  `ssh ${host} bash <<'SCRIPT'\n${script(`cd ${directory}`, ...commands)}SCRIPT\n`;
+const signingRequest = ({ subject: { name }, days }: KubeconfigSpec): Manifest => ({
+  apiVersion: 'certificates.k8s.io/v1',
+  kind: 'CertificateSigningRequest',
+  metadata: { name },
+  spec: { signerName: 'kubernetes.io/kube-apiserver-client', expirationSeconds: days * 86400, usages: ['client auth'] },
+});
 
-const requestCertificate = ({
-  subject: { name },
-  group,
-  days,
-}: KubeconfigSpec): string => `openssl genrsa -out ${name}.key 2048
-openssl req -new -key ${name}.key -subj /CN=${name}/O=${group} -out ${name}.csr
-kubectl apply -f - <<EOF
-apiVersion: certificates.k8s.io/v1
-kind: CertificateSigningRequest
-metadata:
-  name: ${name}
-spec:
-  request: $(base64 -w0 ${name}.csr)
-  signerName: kubernetes.io/kube-apiserver-client
-  expirationSeconds: ${days * 86400}
-  usages: [client auth]
-EOF
-kubectl certificate approve ${name}
-kubectl wait csr ${name} --for=jsonpath='{.status.certificate}'
-kubectl get csr ${name} -o jsonpath='{.status.certificate}' | base64 -d > ${name}.crt`;
+function requestCertificate(spec: KubeconfigSpec): string {
+  const {
+    subject: { name },
+    group,
+    days,
+  } = spec;
+  return script(
+    stepComment('Create a key and a certificate request', 'CN becomes the username, and O the group.'),
+    onHost(
+      host,
+      `openssl genrsa -out ${name}.key 2048`,
+      `openssl req -new -key ${name}.key -subj /CN=${name}/O=${group} -out ${name}.csr`,
+    ),
+    stepComment(
+      'Submit a CertificateSigningRequest',
+      `${days} days are ${days * 86400} seconds. \`request\` is the encoded file on one line, so append it with a command instead of pasting it.`,
+      credentialDocs('certificate'),
+    ),
+    heredoc(onHost(host, 'cat > csr.yaml'), toYaml(signingRequest(spec))),
+    onHost(host, `echo "  request: $(base64 -w0 ${name}.csr)" >> csr.yaml`, 'kubectl apply -f csr.yaml'),
+    stepComment('Approve it, and save the certificate'),
+    onHost(host, `kubectl certificate approve ${name}`),
+    'sleep 5',
+    onHost(host, `kubectl get csr ${name} -o jsonpath='{.status.certificate}' | base64 -d > ${name}.crt`),
+  );
+}
 
-const requestSecret = ({ subject: { name }, namespace }: KubeconfigSpec): string => `kubectl apply -f - <<EOF
-apiVersion: v1
-kind: Secret
-metadata:
-  name: ${name}-token
-  namespace: ${namespace}
-  annotations:
-    kubernetes.io/service-account.name: ${name}
-type: kubernetes.io/service-account-token
-EOF
-kubectl wait secret ${name}-token -n ${namespace} --for=jsonpath='{.data.token}'
-token=$(kubectl get secret ${name}-token -n ${namespace} -o jsonpath='{.data.token}' | base64 -d)`;
+function requestSecret({ subject: { name }, namespace }: KubeconfigSpec): string {
+  const metadata = { name: `${name}-token`, namespace, annotations: { 'kubernetes.io/service-account.name': name } };
+  return script(
+    stepComment(
+      'Create a token Secret',
+      '`kubectl create token` issues only tokens that expire. A controller adds a permanent one to this Secret.',
+      credentialDocs('secret'),
+    ),
+    heredoc(
+      onHost(host, 'kubectl apply -f -'),
+      toYaml({ apiVersion: 'v1', kind: 'Secret', metadata, type: 'kubernetes.io/service-account-token' }),
+    ),
+    'sleep 5',
+  );
+}
 
 function writeKubeconfig(spec: KubeconfigSpec, contextNamespace = spec.namespace): string {
   const {
@@ -62,25 +76,49 @@ function writeKubeconfig(spec: KubeconfigSpec, contextNamespace = spec.namespace
     credential,
     days,
   } = spec;
-  const config = `kubectl config --kubeconfig=${name}.conf`;
-  const requests = {
-    token: `token=$(kubectl create token ${name} -n ${namespace} --duration=${days * 24}h)`,
-    secret: requestSecret(spec),
-    certificate: requestCertificate(spec),
-  };
-  const flags =
-    credential === 'certificate'
-      ? `--client-certificate=${name}.crt --client-key=${name}.key --embed-certs`
-      : '--token="$token"';
-  return onHost(
-    requests[credential],
-    `server=$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}')`,
-    `${config} set-cluster kubernetes --server="$server" --certificate-authority=/etc/kubernetes/pki/ca.crt --embed-certs`,
-    `${config} set-credentials ${name} ${flags}`,
-    `${config} set-context ${name} --cluster=kubernetes --user=${name} --namespace=${contextNamespace}`,
-    `${config} use-context ${name}`,
+  const config = `kubectl config --kubeconfig=${pathOf(spec)}`;
+  const [flags, note] = {
+    token: [
+      `--token=$(kubectl create token ${name} -n ${namespace} --duration=${days * 24}h)`,
+      `\`$(…)\` inserts a new token. Its duration is ${days} × 24 = ${days * 24} hours.`,
+    ],
+    secret: [
+      `--token=$(kubectl get secret ${name}-token -n ${namespace} -o jsonpath='{.data.token}' | base64 -d)`,
+      '`$(…)` inserts the decoded token from the Secret.',
+    ],
+    certificate: [`--client-certificate=${name}.crt --client-key=${name}.key --embed-certs`],
+  }[credential];
+  return script(
+    credential === 'secret' && requestSecret(spec),
+    credential === 'certificate' && requestCertificate(spec),
+    stepComment(
+      'Add the cluster to a new kubeconfig',
+      'Copy the server address from your own kubeconfig. `--embed-certs` stores the certificate itself instead of its path.',
+      kubeconfigDocs,
+    ),
+    onHost(host, 'kubectl config view --minify | grep server'),
+    `server=$(ssh ${host} kubectl config view --minify -o 'jsonpath={.clusters[0].cluster.server}')`,
+    `ssh ${host} "${config} set-cluster kubernetes --server=$server --certificate-authority=/etc/kubernetes/pki/ca.crt --embed-certs"`,
+    stepComment('Add the user and the context', note),
+    onHost(
+      host,
+      `${config} set-credentials ${name} ${flags}`,
+      `${config} set-context ${name} --cluster=kubernetes --user=${name} --namespace=${contextNamespace}`,
+      `${config} use-context ${name}`,
+    ),
   );
 }
+
+const verifyKubeconfig = (spec: KubeconfigSpec): string =>
+  script(
+    stepComment('Verify the identity and the context'),
+    withOutput(onHost(host, `kubectl --kubeconfig=${pathOf(spec)} auth whoami`), '^(?:Username|Groups)'),
+    onHost(
+      host,
+      `kubectl --kubeconfig=${pathOf(spec)} config get-contexts`,
+      spec.credential === 'certificate' && `openssl x509 -in ${spec.subject.name}.crt -noout -dates`,
+    ),
+  );
 
 /** Prints how long the credential of the kubeconfig is valid: in hours from its issue, or "unlimited". */
 function printLifetime(spec: KubeconfigSpec): string {
@@ -266,12 +304,12 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
         'Run `kubectl config --kubeconfig=FILE` with `set-cluster`, `set-credentials`, `set-context` and `use-context`. `--embed-certs` copies certificates into the file.',
       ],
       checks: createKubeconfigChecks(spec),
-      solution: writeKubeconfig(spec),
+      solution: script(writeKubeconfig(spec), verifyKubeconfig(spec)),
       wrong: [
         taskScript(
           'admin-copy',
           'You copied your own kubeconfig, which has the credentials of an administrator.',
-          onHost(`kubectl config view --raw > ${subject.name}.conf`),
+          onHost(host, `kubectl config view --raw > ${pathOf(spec)}`),
         ),
         taskScript(
           'default-namespace',
@@ -285,8 +323,7 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
         ),
       ],
       explanation: [
-        credentialNotes[credential],
-        `A context combines a cluster, a user and a namespace. \`kubectl --kubeconfig=${pathOf(spec)} auth whoami\` shows the identity that the API server sees.`,
+        'A context combines a cluster, a user and a namespace. The identity comes from the credential, not from the name of the user entry, and it has no permissions until a binding grants some.',
       ],
     };
   },

@@ -3,7 +3,7 @@ import type { TaskCheck } from '../checks.ts';
 import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
-import { applyCommand, script, taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript } from '../scripts.ts';
 import { code, paragraph, plainText, presentItems } from '../text.ts';
 import {
   type Access,
@@ -12,7 +12,6 @@ import {
   drawAccess,
   drawAccesses,
   drawSubject,
-  explainAccesses,
   identityOf,
   listPrerequisites,
   nameSubject,
@@ -30,11 +29,15 @@ import {
   createBinding,
   createRole,
   deleteBinding,
+  editRules,
+  editSubjects,
   hintCanI,
   rbacDocs,
+  type RbacName,
   roleManifest,
   withAllVerbs,
 } from './roles.ts';
+import { askCanI, createRoleSteps, explainImpersonation, showBindings, showRules, testAccesses } from './steps.ts';
 
 interface ReductionSpec {
   namespace: string;
@@ -49,7 +52,7 @@ const findBindings =
   '`kubectl get rolebindings,clusterrolebindings -A -o wide` lists the subjects and the role of each binding.';
 
 const withoutSubject = (binding: Binding, subject: Subject): string =>
-  applyCommand(bindingManifest({ ...binding, subjects: binding.subjects.filter((each) => each !== subject) }));
+  editSubjects({ ...binding, subjects: binding.subjects.filter((each) => each !== subject) });
 
 const createOthersCheck = (subject: Subject, title: string, lost: string): TaskCheck => ({
   id: 'others',
@@ -80,7 +83,7 @@ function planNarrowing({ namespace, subject, peer, accesses, source, name }: Nar
     script(createRole(own, granted), createBinding({ ...own, role: own, subjects: [subject] }));
   const unbind = source === 'shared-binding' ? withoutSubject(binding, subject) : deleteBinding(binding);
   const shortcuts: Partial<Record<NarrowingSpec['source'], string>> = {
-    'own-role': applyRole(role, accesses),
+    'own-role': editRules(role, accesses),
     'cluster-binding': script(unbind, createBinding({ ...binding, namespace })),
   };
   const objects = presentItems([
@@ -88,7 +91,7 @@ function planNarrowing({ namespace, subject, peer, accesses, source, name }: Nar
     bindingManifest(binding),
     source === 'shared-role' && bindingManifest({ ...binding, name: `${name}-${peer.name}`, subjects: [peer] }),
   ]);
-  return { role, objects, grant, unbind, shortcut: shortcuts[source] };
+  return { role, own, objects, grant, unbind, shortcut: shortcuts[source] };
 }
 
 const narrowingReasons: Record<NarrowingSpec['source'], string> = {
@@ -128,6 +131,39 @@ function createNarrowingChecks({ namespace, subject, accesses, source }: Narrowi
     },
     createOthersCheck(subject, 'Other subjects are not affected', '*.*'),
   ];
+}
+
+function solveNarrowing(spec: NarrowingSpec): string {
+  const { namespace, subject, accesses, source } = spec;
+  const { role, own, unbind, shortcut } = planNarrowing(spec);
+  const isClusterWide = source === 'cluster-binding';
+  const excess = accesses.slice(0, 1).map((access) => ({ ...access, verbs: ['deletecollection'] }));
+  return script(
+    stepComment('Find the bindings of the subject', 'Check both kinds. `-o wide` adds the subjects.'),
+    showBindings(subject, namespace, { local: !isClusterWide, cluster: isClusterWide }),
+    stepComment('Read the rules of its role', narrowingReasons[source]),
+    showRules(role),
+    source === 'own-role' && stepComment('List only the required verbs'),
+    isClusterWide && stepComment('Replace the ClusterRoleBinding with a RoleBinding'),
+    shortcut ??
+      script(
+        stepComment(source === 'shared-binding' ? 'Remove the subject from the RoleBinding' : 'Delete its RoleBinding'),
+        unbind,
+        createRoleSteps(own, accesses),
+        stepComment('Bind the new Role'),
+        createBinding({ ...own, role: own, subjects: [subject] }),
+      ),
+    stepComment(
+      'Verify the permissions',
+      paragraph(
+        `The last request ${isClusterWide ? 'is for another namespace' : 'has another verb'}, and must now be denied.`,
+        explainImpersonation(subject),
+      ),
+    ),
+    isClusterWide
+      ? testAccesses(subject, accesses, [namespace])
+      : script(...[...accesses, ...excess].map((access) => askCanI(subject, access, namespace))),
+  );
 }
 
 export const narrowGoal = defineGoal<NarrowingSpec>({
@@ -170,7 +206,7 @@ export const narrowGoal = defineGoal<NarrowingSpec>({
       },
       hints: [`${hintCanI(subject, namespace)} ${findBindings}`, narrowingReasons[source]],
       checks: createNarrowingChecks(spec),
-      solution: shortcut ?? replace,
+      solution: solveNarrowing(spec),
       also: [shortcut !== undefined && taskScript('new-role', 'Replaces the binding with one to a new Role.', replace)],
       wrong: [
         taskScript(
@@ -187,7 +223,9 @@ export const narrowGoal = defineGoal<NarrowingSpec>({
             )
           : taskScript('other-subject', 'You also granted permissions to another subject.', replace, bindAdmin(peer)),
       ],
-      explanation: [narrowingReasons[source], source !== 'cluster-binding' && paragraph(...explainAccesses(accesses))],
+      explanation: [
+        'RBAC has no deny rules, so adding a narrow role removes nothing. Before you edit a role or a binding, check which other subjects depend on it.',
+      ],
     };
   },
 });
@@ -211,7 +249,7 @@ function planPath({ namespace, subject, peer, accesses, revoked }: RevocationSpe
     return {
       binding,
       objects,
-      fix: applyRole(role, accesses),
+      fix: editRules(role, accesses),
       reason: `The Role ${code(name)} also grants other permissions, so remove only that rule.`,
     };
   return isShared
@@ -250,6 +288,25 @@ const createRevocationChecks = ({ namespace, subject, accesses, revoked, paths }
     },
     createOthersCheck(subject, 'All other permissions are unchanged', revoked.resource),
   ]);
+
+function solveRevocation(
+  { namespace, subject, accesses, revoked, paths }: RevocationSpec,
+  plans: readonly ReturnType<typeof planPath>[],
+  daily: RbacName | false,
+): string {
+  const roles = presentItems([daily, ...plans.map(({ binding }) => binding.role)]);
+  return script(
+    stepComment('Find the bindings of the subject', 'Check both kinds. `-o wide` adds the subjects.'),
+    showBindings(subject, namespace, { local: true, cluster: paths.some(({ path }) => path === 'cluster-binding') }),
+    stepComment(`See which of their roles allow access to ${revoked.noun}`),
+    ...roles.map((role) => showRules(role)),
+    ...plans.map(({ binding, fix, reason }) =>
+      script(stepComment(`Remove the access through ${binding.name}`, reason), fix),
+    ),
+    stepComment(`Verify that only the access to ${revoked.noun} is gone`, explainImpersonation(subject)),
+    ...[revoked, ...accesses].map((access) => askCanI(subject, access, namespace)),
+  );
+}
 
 export const revokeGoal = defineGoal<RevocationSpec>({
   id: 'revoke',
@@ -307,7 +364,7 @@ export const revokeGoal = defineGoal<RevocationSpec>({
       },
       hints: [findBindings, `More than one binding can grant the same permission. ${hintCanI(subject, namespace)}`],
       checks: createRevocationChecks(spec),
-      solution: script(...fixes),
+      solution: solveRevocation(spec, plans, kept.subjects.includes(subject) && daily),
       wrong: [
         taskScript(
           'all-bindings',
@@ -324,10 +381,7 @@ export const revokeGoal = defineGoal<RevocationSpec>({
           createBinding({ name: 'lister', namespace, role: { name: 'lister', namespace }, subjects: [subject] }),
         ),
       ],
-      explanation: [
-        'RBAC has no deny rules, so you must change everything that grants the permission.',
-        paragraph(...plans.map(({ reason }) => reason)),
-      ],
+      explanation: ['RBAC has no deny rules, so you must change everything that grants the permission.'],
     };
   },
 });

@@ -4,7 +4,7 @@ import type { ProtectedSelection } from '../../checks/protection/spec.ts';
 import { expectThat, protectObjects, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { Manifest } from '../manifests.ts';
-import { applyCommand } from '../scripts.ts';
+import { applyCommand, patchCommand } from '../scripts.ts';
 import { plainText } from '../text.ts';
 import {
   type Access,
@@ -56,6 +56,14 @@ export const bindingManifest = (binding: Binding): Manifest => ({
 
 export const applyRole = (role: RbacName, accesses: readonly Access[]): string =>
   applyCommand(roleManifest(role, accesses.map(ruleOf)));
+
+export const editRules = (role: RbacName, rules: readonly Access[]): string =>
+  patchCommand(`${roleKindOf(role).toLowerCase()} ${argumentsOf(role)}`, { rules: rules.map(ruleOf) });
+
+export const editSubjects = (binding: Binding): string =>
+  patchCommand(`${bindingKindOf(binding).toLowerCase()} ${argumentsOf(binding)}`, {
+    subjects: bindingManifest(binding).subjects,
+  });
 
 /** `kubectl create role` gives every resource the same verbs, so several rules need a manifest. */
 export function createRole(role: RbacName, accesses: readonly Access[]): string {

@@ -4,7 +4,7 @@ import { protectObjects, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { type Fields, namespaceManifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
-import { applyCommand, script, taskScript } from '../scripts.ts';
+import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 import { createRuleChecks, resourceOf } from './checks.ts';
 import {
@@ -20,6 +20,7 @@ import {
   siteManifest,
 } from './objects.ts';
 import { drawSite, type Site } from './site.ts';
+import { verifySite } from './steps.ts';
 
 interface Reference {
   from: { kind: 'HTTPRoute' | 'Gateway'; namespace: string };
@@ -36,6 +37,7 @@ interface SharingSpec {
 interface Obstacle {
   step: string;
   note: string;
+  title: string;
   check: TaskCheck;
   fix: string;
   mistake: TaskScript;
@@ -64,6 +66,7 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
     : `n.from == "All" || n.from == "Selector" && size(${terms}) == 0`;
   const scope = isLabeled ? `only from namespaces labeled ${label}` : 'from all namespaces';
   return {
+    title: 'Allow the route to attach to the Gateway',
     step: isLabeled
       ? `Configure the Gateway to accept routes only from namespaces labeled ${code(label)}, and add this label to ${code(site.namespace)}.`
       : 'Configure the Gateway to accept routes from all namespaces.',
@@ -108,6 +111,7 @@ function describeGrant({ from, to }: Reference): Obstacle {
     );
   const id = to.kind.toLowerCase();
   return {
+    title: `Grant access to the ${to.kind}`,
     step: `Allow ${from.kind}s in ${code(from.namespace)} to reference the ${to.kind} ${code(to.name)} in namespace ${code(to.namespace)}. Allow no other references to objects there.`,
     note: `A reference to a ${to.kind} in another namespace needs a ReferenceGrant in the namespace of the ${to.kind}. Without a \`name\` in \`to\`, it covers every ${to.kind} there.`,
     check: {
@@ -148,19 +152,29 @@ const createProtectionCheck = ({ access }: SharingSpec): TaskCheck =>
     },
   );
 
-const crossNamespaceDocs = [
-  {
-    ...gatewayGuide('Cross-Namespace routing', 'user-guides/multiple-ns'),
-    search: 'cross-namespace routing',
-    section: 'Shared Gateway',
-  },
-  {
-    title: 'ReferenceGrant',
-    url: 'https://gateway-api.sigs.k8s.io/reference/api-types/referencegrant/',
-    search: 'referencegrant',
-    section: 'Example',
-  },
-];
+const accessDocs = {
+  ...gatewayGuide('Cross-Namespace routing', 'user-guides/multiple-ns'),
+  search: 'cross-namespace routing',
+  section: 'Shared Gateway',
+};
+
+const grantDocs = {
+  title: 'ReferenceGrant',
+  url: 'https://gateway-api.sigs.k8s.io/reference/api-types/referencegrant/',
+  search: 'referencegrant',
+  section: 'Example',
+};
+
+const solveSharing = ({ site, access }: SharingSpec, obstacles: readonly Obstacle[]): string =>
+  script(
+    stepComment('Read why the route does not work', 'The conditions in the status name what is not permitted.'),
+    withOutput(`kubectl describe httproute ${site.name} -n ${site.namespace}`, '^ +Reason:'),
+    site.secret && withOutput(`kubectl describe gateway ${site.parent.name} -n ${gatewayNamespace}`, 'RefNotPermitted'),
+    ...obstacles.map(({ title, note, fix }, i) =>
+      script(stepComment(title, note, access && i === 0 ? accessDocs : grantDocs), fix),
+    ),
+    verifySite(site, 20),
+  );
 
 const listViolations = (site: Site, solution: string): TaskScript[] => [
   taskScript(
@@ -221,7 +235,7 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
     return {
       profile: 'gw',
       namespace,
-      docs: crossNamespaceDocs,
+      docs: [accessDocs, grantDocs],
       setup: [
         ...listBackendObjects(site),
         secret !== undefined && namespaceManifest(secretNamespace),
@@ -250,7 +264,7 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
         ...createRuleChecks(site, () => false, 30),
         createProtectionCheck(spec),
       ],
-      solution,
+      solution: solveSharing(spec, obstacles),
       wrong: [
         ...obstacles.map((missed) => ({
           ...missed.mistake,
@@ -258,7 +272,9 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
         })),
         ...listViolations(site, solution),
       ],
-      explanation: [notes],
+      explanation: [
+        'Each reference across namespaces needs the consent of the side that is referenced: `allowedRoutes` for a Gateway, and a ReferenceGrant for a Service or a Secret.',
+      ],
     };
   },
 });

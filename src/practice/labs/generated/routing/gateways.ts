@@ -2,7 +2,7 @@
 import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
-import { applyCommand, script, taskScript } from '../scripts.ts';
+import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 import { createRuleChecks, createSiteCheck, forbidOtherRules, protectSite, requestTo, resourceOf } from './checks.ts';
 import { listAdditionScripts, listMistakeScripts } from './mistakes.ts';
@@ -19,6 +19,7 @@ import {
   siteManifest,
 } from './objects.ts';
 import { controllerClass, describeRule, drawSite, explainSite, shapeOfSite, type Site } from './site.ts';
+import { createSite, findServicePorts, verifySite } from './steps.ts';
 
 interface GatewaySpec {
   site: Site;
@@ -130,6 +131,38 @@ function listRedirectChecks(site: Site): TaskCheck[] {
   ];
 }
 
+function solveGateway(spec: GatewaySpec, cleanup?: string): string {
+  const { site, hostname, redirects } = spec;
+  const note = paragraph(
+    site.secret && 'An HTTPS listener names its Secret in `tls.certificateRefs`.',
+    hostname?.startsWith('*') && 'The wildcard accepts routes for any subdomain.',
+  );
+  return script(
+    findServicePorts(site),
+    stepComment('Write the Gateway', note || undefined, gatewayDocs('Gateway')),
+    applyCommand(gatewayManifest(site, listListeners(spec))),
+    createSite(site),
+    redirects &&
+      script(
+        stepComment(
+          'Write the route for the redirect',
+          'A `RequestRedirect` filter needs no backend. Its status defaults to 302. See `kubectl explain httproute.spec.rules.filters`.',
+        ),
+        applyCommand(redirectManifest(site, 301)),
+      ),
+    cleanup && script(stepComment('Delete the Ingress'), cleanup),
+    verifySite(site, 20),
+    redirects && withOutput(`curl -sSI -H 'Host: ${site.host}' $address`, '^HTTP/|^[Ll]ocation:'),
+  );
+}
+
+const listGatewayDocs = ({ site, redirects }: GatewaySpec): TaskContent['docs'] => [
+  gatewayDocs('Gateway'),
+  gatewayDocs('HTTPRoute'),
+  site.secret !== undefined && gatewayGuide('TLS configuration', 'user-guides/tls'),
+  redirects && gatewayGuide('HTTP redirects and rewrites', 'user-guides/http-redirect-rewrite'),
+];
+
 /** `cleanup` runs after the objects are applied. */
 function buildGatewayTask(spec: GatewaySpec, cleanup?: string): Omit<TaskContent, 'task'> {
   const { site, hostname, redirects } = spec;
@@ -146,12 +179,7 @@ function buildGatewayTask(spec: GatewaySpec, cleanup?: string): Omit<TaskContent
   return {
     profile: 'gw',
     namespace: site.namespace,
-    docs: [
-      gatewayDocs('Gateway'),
-      gatewayDocs('HTTPRoute'),
-      site.secret !== undefined && gatewayGuide('TLS configuration', 'user-guides/tls'),
-      redirects && gatewayGuide('HTTP redirects and rewrites', 'user-guides/http-redirect-rewrite'),
-    ],
+    docs: listGatewayDocs(spec),
     setup: listBackendObjects(site),
     prepare: [createSecretStep(site)],
     hints: [
@@ -165,7 +193,7 @@ function buildGatewayTask(spec: GatewaySpec, cleanup?: string): Omit<TaskContent
       ...(redirects ? listRedirectChecks(site) : []),
       protectSite(site, false).check,
     ],
-    solution: render(gateway, site),
+    solution: solveGateway(spec, cleanup),
     wrong: [
       taskScript(
         'gateway-class',
@@ -187,7 +215,9 @@ function buildGatewayTask(spec: GatewaySpec, cleanup?: string): Omit<TaskContent
       ...listMistakeScripts(site, (route) => render(gateway, route)).slice(-2),
       ...listAdditionScripts(site, render(gateway, site)),
     ],
-    explanation: [paragraph(...notes)],
+    explanation: [
+      'A Gateway defines where traffic enters: the ports, the hostnames and the certificates. An HTTPRoute attaches to it through `parentRefs`, and defines where the requests go.',
+    ],
   };
 }
 
@@ -236,6 +266,20 @@ export const gatewayGoal = defineGoal<GatewaySpec>({
   },
 });
 
+const solveMigration = ({ name, namespace }: Site, content: Pick<TaskContent, 'solution'>): string =>
+  script(
+    stepComment(
+      'Read the rules of the Ingress',
+      'It refers to the ports by name, but an HTTPRoute needs their numbers. The path type `Prefix` becomes `PathPrefix`.',
+    ),
+    withOutput(
+      `kubectl get ingress ${name} -n ${namespace} -o yaml`,
+      '^[ -]+(?:host|secretName|path|pathType):',
+      '^ {12}name:',
+    ),
+    content.solution,
+  );
+
 export const migrateGoal = defineGoal<{ site: Site; deletesIngress: boolean }>({
   id: 'migrate',
   levels: [2, 3],
@@ -263,6 +307,7 @@ export const migrateGoal = defineGoal<{ site: Site; deletesIngress: boolean }>({
     const why = 'An Ingress that is left behind exposes the application again if its controller is installed.';
     return {
       ...content,
+      solution: solveMigration(site, content),
       docs: [...content.docs, gatewayGuide('Migrating from Ingress', 'getting-started/migrating-from-ingress')],
       setup: [
         ...listBackendObjects(site),

@@ -50,14 +50,17 @@ export const gatewayManifest = (
 ): Manifest =>
   gatewayApiManifest('Gateway', parent.name, parent.namespace ?? namespace, { gatewayClassName, listeners });
 
-function toRouteRule({ path, isExact, condition, backend, canary, rewrite }: Rule): Fields {
+/** With `hasDefaults`, the rule is as the API server stores it. */
+export function toRouteRule({ path, isExact, condition, backend, canary, rewrite }: Rule, hasDefaults = false): Fields {
   const field = condition?.type === 'header' ? 'headers' : 'queryParams';
   const urlRewrite = { path: { type: 'ReplacePrefixMatch', replacePrefixMatch: rewrite } };
   return {
     matches: [
       {
         path: { type: isExact ? 'Exact' : 'PathPrefix', value: path },
-        ...(condition && { [field]: [{ name: condition.name, value: condition.value }] }),
+        ...(condition && {
+          [field]: [{ name: condition.name, ...(hasDefaults && { type: 'Exact' }), value: condition.value }],
+        }),
       },
     ],
     ...(rewrite && { filters: [{ type: 'URLRewrite', urlRewrite }] }),
@@ -66,9 +69,15 @@ function toRouteRule({ path, isExact, condition, backend, canary, rewrite }: Rul
           { ...backend, weight: 100 - canary.percent },
           { ...canary.backend, weight: canary.percent },
         ]
-      : [backend],
+      : [hasDefaults ? { group: '', kind: 'Service', ...backend, weight: 1 } : backend],
   };
 }
+
+export const parentRefOf = ({ parent }: Site): Fields => ({
+  name: parent.name,
+  namespace: parent.namespace,
+  sectionName: parent.listener,
+});
 
 function toIngressSpec(site: Site, usesPortNames: boolean): IngressSpec {
   const { parent, secret, defaultBackend, rules } = site;
@@ -95,15 +104,15 @@ function toIngressSpec(site: Site, usesPortNames: boolean): IngressSpec {
 }
 
 export function siteManifest(site: Site, usesPortNames = false): Manifest {
-  const { kind, name, namespace, parent, rules } = site;
+  const { kind, name, namespace, rules } = site;
   if (kind === 'Ingress') {
     const spec = toIngressSpec(site, usesPortNames);
     return { apiVersion: 'networking.k8s.io/v1', kind, metadata: { name, namespace }, spec };
   }
   return gatewayApiManifest(kind, name, namespace, {
-    parentRefs: [{ name: parent.name, namespace: parent.namespace, sectionName: parent.listener }],
+    parentRefs: [parentRefOf(site)],
     hostnames: hostsOf(site),
-    rules: rules.map(toRouteRule),
+    rules: rules.map((rule) => toRouteRule(rule)),
   });
 }
 

@@ -2,7 +2,7 @@
 import type { TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskLevel, type TaskOutline } from '../family.ts';
-import { applyCommand, taskScript } from '../scripts.ts';
+import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, codeList, type OptionalItems, paragraph, presentItems, type TaskText } from '../text.ts';
 import { createRuleChecks, createSiteCheck, forbidOtherRules, protectSite, requestTo } from './checks.ts';
 import { listAdditionScripts, listMistakes, listMistakeScripts, type SiteMistake } from './mistakes.ts';
@@ -27,6 +27,18 @@ import {
   type Site,
   type SiteKind,
 } from './site.ts';
+import {
+  createSite,
+  editSite,
+  explainRequest,
+  findAddress,
+  findServicePorts,
+  requestRule,
+  showServices,
+  showSite,
+  summarizeSite,
+  verifySite,
+} from './steps.ts';
 
 const featuresOf = (kind: SiteKind): readonly RuleFeature[] =>
   kind === 'Ingress' ? ['prefix', 'exact', 'host'] : ['exact', 'header', 'query', 'split', 'rewrite'];
@@ -76,10 +88,10 @@ interface SiteTask {
   text: TaskText;
   hint: string;
   ruleChecks: TaskCheck[];
-  diagnosis?: string;
+  solution: string;
 }
 
-function buildSiteTask({ site, initial, text, hint, ruleChecks, diagnosis }: SiteTask): TaskContent {
+function buildSiteTask({ site, initial, text, hint, ruleChecks, solution }: SiteTask): TaskContent {
   const { kind, namespace, host, secret } = site;
   const isIngress = kind === 'Ingress';
   const { constraint, check } = protectSite(site, !isIngress);
@@ -102,7 +114,7 @@ function buildSiteTask({ site, initial, text, hint, ruleChecks, diagnosis }: Sit
       `Get the address from ${code(address)}, and test with ${code(`curl ${options}--resolve ${host}:${port}:ADDRESS ${scheme}://${host}${site.rules[0]?.path}`)}.`,
     ],
     checks: [...ruleChecks, createDefaultCheck(site), createSiteCheck(site), check],
-    solution: applyCommand(siteManifest(site)),
+    solution,
     also: [
       isIngress &&
         taskScript(
@@ -112,7 +124,11 @@ function buildSiteTask({ site, initial, text, hint, ruleChecks, diagnosis }: Sit
         ),
     ],
     wrong: [...listMistakeScripts(site), ...listAdditionScripts(site, applyCommand(siteManifest(site)))],
-    explanation: [diagnosis, paragraph(...explainSite(site))],
+    explanation: [
+      isIngress
+        ? 'The controller of the IngressClass selects a rule by the host and the path of a request. It responds with 404 if none matches, and with 503 if the backend has no endpoints.'
+        : 'An HTTPRoute takes effect only if the Gateway in `parentRefs` accepts it. The conditions in its status show that, and whether its backends exist.',
+    ],
   };
 }
 
@@ -147,6 +163,7 @@ export const createGoal = (kind: SiteKind): TaskGoal =>
           `${code(`kubectl get services -n ${namespace}`)} shows the ports. ` +
           `${isIngress ? '`kubectl create ingress --help` has examples.' : '`kubectl explain httproute.spec.rules` describes the fields.'}`,
         ruleChecks: createRuleChecks(site),
+        solution: script(!showsPorts && findServicePorts(site), createSite(site), verifySite(site)),
       });
     },
   });
@@ -184,6 +201,12 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
         hint: `Use ${code(`kubectl edit ${kind.toLowerCase()} ${name} -n ${namespace}`)}, and start from a copy of the existing rule.`,
         // The controller serves HTTPS with a default certificate, so the existing rule also works before TLS is added.
         ruleChecks: createRuleChecks(site, (rule) => rule === rules[0]),
+        solution: script(
+          findServicePorts(site),
+          stepComment(`Extend the ${kind}`, summarizeSite({ ...site, rules: rules.slice(1) })),
+          editSite(site, 1),
+          verifySite(site),
+        ),
       });
       const replaced = applyCommand(siteManifest({ ...site, rules: rules.slice(1) }));
       const withoutTls = applyCommand(siteManifest({ ...initial, rules }));
@@ -197,6 +220,26 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
       };
     },
   });
+
+function solveRepair(site: Site, faults: readonly SiteMistake[]): string {
+  const { kind } = site;
+  const broken = site.rules.filter((rule) => faults.some((fault) => fault.broken.includes(rule)));
+  return script(
+    stepComment('Reproduce the failure', `${explainRequest(site)} A backend responds with its name.`),
+    findAddress(site),
+    ...broken.slice(0, 1).map((rule) => withOutput(requestRule(site, rule, 'i'), '^HTTP/|^[a-z-]+(?: received .*)?$')),
+    stepComment(
+      `Compare the ${kind} with the task and the Services`,
+      paragraph(...faults.map(({ effect }, i) => `${i === 0 ? `The ${kind}` : 'It also'} ${effect}.`)),
+    ),
+    showSite(site),
+    showServices(site),
+    faults.some(({ name }) => name === 'class') && withOutput('kubectl get ingressclasses', tableColumns('CONTROLLER')),
+    stepComment(`Fix the ${kind}`),
+    editSite(site, site.rules.length),
+    verifySite(site, 10, true),
+  );
+}
 
 export const repairGoal = (kind: SiteKind): TaskGoal =>
   defineGoal<{ site: Site; faults: SiteMistake[] }>({
@@ -238,7 +281,7 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
         },
         hint: `Compare ${code(`kubectl describe ${kind.toLowerCase()} ${name} -n ${namespace}`)} with the task, the Services and the ${kind === 'Ingress' ? 'IngressClasses' : 'Gateway'}.`,
         ruleChecks: createRuleChecks(site, (rule) => !faults.some(({ broken }) => broken.includes(rule))),
-        diagnosis: paragraph(...faults.map(({ effect }, i) => `${i === 0 ? `The ${kind}` : 'It also'} ${effect}.`)),
+        solution: solveRepair(site, faults),
       });
     },
   });

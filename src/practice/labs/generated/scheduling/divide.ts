@@ -1,12 +1,12 @@
 // The goal that divides the allocatable resources of a node among the replicas of a Deployment.
 import type { CheckCondition } from '../../checks/condition.ts';
 import type { TaskCheck } from '../checks.ts';
-import { awaitApp, createRolloutCheck, describeApp, expectOfPods } from '../deployment.ts';
+import { appArguments, createRolloutCheck, describeApp, expectOfPods } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
-import { script, taskScript } from '../scripts.ts';
-import { code } from '../text.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { code, paragraph } from '../text.ts';
 import {
   createPlacedCheck,
   drawPlacement,
@@ -16,6 +16,7 @@ import {
   protectNodes,
   recreatedApp,
   scaleApp,
+  showPlacement,
 } from './placement.ts';
 
 type NodeResource = 'cpu' | 'memory';
@@ -32,24 +33,58 @@ const oversized = { cpu: '1200m', memory: '2560Mi' };
 const describeResources = ({ resources }: DivisionSpec): string =>
   resources.map((name) => (name === 'cpu' ? 'CPU' : name)).join(' and ');
 
+const units = { cpu: 'm', memory: 'Mi' };
+
 /** Reads the node's figures from `kubectl describe`, in millicores or MiB. */
 function computeShare({ target, replicas }: DivisionSpec, name: NodeResource, percent: number): string {
-  const [total, used] = name === 'cpu' ? ['$2 * 1000', '($2 ~ /m$/ ? $2 + 0 : $2 * 1000)'] : ['$2 / 1024', '($2 + 0)'];
-  const program = `$1 == "${name}:" {total = ${total}} $1 == "${name}" {print int((total * ${percent / 100} - ${used}) / ${replicas})}`;
-  return `${name}=$(kubectl describe node ${target} | awk '${program}')`;
+  const [total, used] = name === 'cpu' ? ['$2 * 1000', '($2 ~ /m$/ ? $2 + 0 : $2 * 1000)'] : ['$2 / 1024', '$2 + 0'];
+  const read = (program: string): string => `$(kubectl describe node ${target} | awk '${program}')`;
+  return script(
+    `${name}_total=${read(`$1 == "${name}:" {total = ${total}} END {print int(total)}`)}`,
+    `${name}_used=${read(`$1 == "${name}" {print ${used}}`)}`,
+    `${name}=$(((${name}_total * ${percent} / 100 - ${name}_used) / ${replicas}))`,
+  );
 }
 
+function describeShare({ replicas }: DivisionSpec, name: NodeResource, percent: number): string {
+  const amount = (variable: string): string => `\${${variable}}${units[name]}`;
+  return `${name === 'cpu' ? 'CPU' : 'Memory (1Mi is 1024Ki)'}: (${percent}% of ${amount(`${name}_total`)} − ${amount(`${name}_used`)}) / ${replicas} = ${amount(name)}.`;
+}
+
+const showRequests = ({ target, resources }: DivisionSpec): string =>
+  withOutput(
+    `kubectl describe node ${target} | grep -A 5 'Allocated resources'`,
+    'Resource +Requests',
+    `^ +(?:${resources.join('|')}) `,
+  );
+
 function divide(spec: DivisionSpec, percent: number, includesInit = spec.hasInitContainer): string {
-  const { app, namespace, resources, replicas } = spec;
-  const requests = resources.map((name) => `${name}: \${${name}}${name === 'cpu' ? 'm' : 'Mi'}`).join(', ');
-  const list = (field: string, name: string): string =>
-    `      ${field}:\n      - {name: ${name}, resources: {requests: {${requests}}}}\n`;
+  const { app, resources, replicas, target, spare } = spec;
+  const requests = resources.map((name) => `${name}=\${${name}}${units[name]}`).join(',');
+  const container = spec.hasInitContainer && !includesInit ? ` -c ${app}` : '';
   return script(
+    stepComment('Scale the Deployment to zero', 'The node then shows only the requests of the other Pods.'),
     scaleApp(spec, 0),
-    `kubectl wait pod -n ${namespace} -l app=${app} --for=delete --timeout=1m`,
-    `# Take ${percent}% of Allocatable, subtract the requests of the other Pods, and divide by ${replicas}.`,
+    'sleep 10',
+    stepComment(
+      'Calculate the share of one Pod',
+      paragraph(
+        `The requests must total ${100 - spare - range}% to ${100 - spare}% of Allocatable, so aim for ${percent}%. Subtract the current requests, and divide by the number of replicas.`,
+        ...resources.map((name) => describeShare(spec, name, percent)),
+      ),
+    ),
+    withOutput(
+      `kubectl describe node ${target} | grep -A 6 Allocatable:`,
+      'Allocatable:',
+      `^ +(?:${resources.join('|')}):`,
+    ),
+    showRequests(spec),
     ...resources.map((name) => computeShare(spec, name, percent)),
-    `kubectl patch deployment ${app} -n ${namespace} --patch "\nspec:\n  template:\n    spec:\n${list('containers', app)}${includesInit ? list('initContainers', 'setup') : ''}"`,
+    stepComment(
+      'Set the requests, and scale up again',
+      includesInit && 'Without `-c`, the command changes all containers, including the init container.',
+    ),
+    `kubectl set resources ${appArguments(spec)}${container} --requests=${requests}`,
     scaleApp(spec, replicas),
   );
 }
@@ -176,10 +211,15 @@ export const divideGoal = defineGoal<DivisionSpec>({
         hasInitContainer && initNote,
       ],
       checks: createDivisionChecks(spec),
-      solution: script(divide(spec, percent), awaitApp(spec)),
+      solution: script(
+        divide(spec, percent),
+        stepComment('Verify that all Pods run and leave the reserve'),
+        showPlacement(spec),
+        showRequests(spec),
+      ),
       wrong: listDivisionMistakes(spec, percent),
       explanation: [
-        'The scheduler compares requests with the allocatable resources of the node, regardless of actual usage. System Pods have requests too, so subtract those first.',
+        'The scheduler compares requests with the allocatable resources of the node, regardless of actual usage.',
         hasInitContainer && initNote,
       ],
     };

@@ -1,13 +1,15 @@
 // The family `gen-scheduling`: where Pods run, which resources they get, and what admission demands of them.
 import type { TaskFamily } from '../family.ts';
-import { securityGoal } from './podSecurity.ts';
-import { priorityGoal } from './priority.ts';
 import { divideGoal } from './divide.ts';
 import { preferGoal, requireGoal } from './nodeRules.ts';
-import { affinityGoal, spreadGoal } from './podRules.ts';
+import { pendingGoal } from './pending.ts';
+import { affinityGoal } from './podRules.ts';
+import { securityGoal } from './podSecurity.ts';
+import { priorityGoal } from './priority.ts';
 import { quotaFitGoal } from './quotaFit.ts';
 import { limitsGoal } from './quotas.ts';
-import { pendingGoal, taintGoal } from './taints.ts';
+import { spreadGoal } from './spread.ts';
+import { taintGoal } from './taints.ts';
 
 export const schedulingFamily: TaskFamily = {
   id: 'gen-scheduling',

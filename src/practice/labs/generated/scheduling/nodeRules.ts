@@ -1,9 +1,10 @@
 // The goals that select nodes by their labels, as a requirement or as a preference.
 import { objectCheck, type TaskCheck } from '../checks.ts';
-import { awaitApp, deploymentTarget, describeApp, patchApp } from '../deployment.ts';
+import { deploymentTarget, describeApp, patchApp } from '../deployment.ts';
+import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code } from '../text.ts';
 import {
   describeRule,
@@ -18,17 +19,18 @@ import {
 } from './labelRules.ts';
 import {
   createPlacedCheck,
-  expectOnlyRules,
-  otherRulesConstraint,
   drawNodeLabel,
   drawPlacement,
   ensureAvailable,
+  expectOnlyRules,
   labelNode,
   nodeSelectorDocs,
+  otherRulesConstraint,
   pinTo,
   placementDocs,
   type PlacementSpec,
   protectNodes,
+  showPlacement,
   startOnOtherNode,
 } from './placement.ts';
 
@@ -143,6 +145,33 @@ const selectorOf = ({ rule }: NodeRuleSpec) => ({
   nodeSelector: Object.fromEntries(rule.matching.map((pair) => pair.split('='))),
 });
 
+const nodeAffinityDocs = kubernetesDocs(
+  'Assign Pods to Nodes using Node Affinity',
+  'tasks/configure-pod-container/assign-pods-nodes-using-node-affinity',
+  'node affinity',
+  'Schedule a Pod using required node affinity',
+);
+
+function solveNodeRule(spec: NodeRuleSpec, comment: string, pod: object): string {
+  const { label } = describeStart(spec);
+  const keys = new Set(spec.rule.terms.flat().map(({ key }) => key));
+  return script(
+    label && script(stepComment('Label the node'), label),
+    stepComment(
+      'See which nodes match',
+      `\`-L\` shows a label as a column. Of the worker nodes, only ${code(spec.target)} matches today.`,
+    ),
+    withOutput(
+      `kubectl get nodes -L ${[...keys].join(',')}`,
+      tableColumns(...[...keys].map((key) => key.toUpperCase())),
+    ),
+    comment,
+    patchApp(spec, pod),
+    stepComment(`Verify that the new ${spec.replicas === 1 ? 'Pod runs' : 'Pods run'} on ${spec.target}`),
+    showPlacement(spec),
+  );
+}
+
 export const requireGoal = defineGoal<NodeRuleSpec>({
   id: 'require-node',
   draw: (draw, level) =>
@@ -161,9 +190,10 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
     const { environment, label, labelStep, constraints, checks } = describeStart(spec);
     const isSelector = form === 'equals' || form === 'both';
     const edit = (pod: object): string => script(label, patchApp(spec, pod));
+    const docs = isSelector ? nodeSelectorDocs : nodeAffinityDocs;
     return {
       ...environment,
-      docs: [isSelector ? nodeSelectorDocs : placementDocs('Node affinity')],
+      docs: [docs, !isSelector && placementDocs('Node affinity')],
       task: {
         steps: [
           labelStep,
@@ -177,7 +207,15 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
         rule.note,
       ],
       checks: [createEligibilityCheck(spec), ...checks],
-      solution: script(edit(isSelector ? selectorOf(spec) : requireNodes(rule.terms)), awaitApp(spec)),
+      solution: solveNodeRule(
+        spec,
+        stepComment(
+          `Add a ${isSelector ? 'node selector' : 'required node affinity'} to the Pod template`,
+          rule.note,
+          docs,
+        ),
+        isSelector ? selectorOf(spec) : requireNodes(rule.terms),
+      ),
       also: [
         isSelector &&
           taskScript(
@@ -197,10 +235,7 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
           taskScript('one-label', 'You selected only the label that the node has today.', edit(selectorOf(spec))),
         ...listWideningScripts(spec, edit),
       ],
-      explanation: [
-        rule.note,
-        `Today, only ${code(target)} matches. The scheduler checks the rule when it places a Pod, and does not evict Pods when labels change.`,
-      ],
+      explanation: ['The scheduler checks the rule when it places a Pod, and does not evict Pods when labels change.'],
     };
   },
 });
@@ -273,7 +308,15 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
         form !== 'equals' && rule.note,
       ],
       checks: [...createPreferenceChecks(spec), ...checks],
-      solution: script(edit(preferNodes(rule.terms, weight)), awaitApp(spec)),
+      solution: solveNodeRule(
+        spec,
+        stepComment(
+          'Add a preferred node affinity to the Pod template',
+          form !== 'equals' && rule.note,
+          placementDocs('Node affinity weight'),
+        ),
+        preferNodes(rule.terms, weight),
+      ),
       wrong: [
         taskScript(
           'required',
@@ -293,8 +336,7 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
           ),
       ],
       explanation: [
-        `${note} A matching node gets a higher score, but the other nodes remain eligible.`,
-        form !== 'equals' && rule.note,
+        'The weight is added to the score of each matching node. The other nodes remain eligible, and one of them can still get the highest score.',
       ],
     };
   },

@@ -3,11 +3,19 @@ import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
 import type { ProtectedSelection } from '../../checks/protection/spec.ts';
 import { expectNone, protectObjects, type TaskCheck } from '../checks.ts';
-import { appManifest, createRolloutCheck, drawTaskApp, expectOfPods, type TaskApp } from '../deployment.ts';
+import {
+  appManifest,
+  createRolloutCheck,
+  drawTaskApp,
+  expectOfPods,
+  showRollout,
+  type TaskApp,
+} from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import type { TaskContent } from '../family.ts';
 import { type Manifest, namespaceManifest, toYaml } from '../manifests.ts';
+import { script, tableColumns, withOutput } from '../scripts.ts';
 import { type OptionalItems, presentItems } from '../text.ts';
 
 export interface PlacementSpec extends TaskApp {
@@ -90,6 +98,11 @@ export const stopApp = ({ app, namespace }: Omit<TaskApp, 'replicas'>): string[]
 
 export const scaleApp = ({ app, namespace }: TaskApp, replicas: number): string =>
   `kubectl scale deployment ${app} -n ${namespace} --replicas=${replicas}`;
+
+export const showNodesOfPods = ({ app, namespace }: TaskApp): string =>
+  withOutput(`kubectl get pods -n ${namespace} -l app=${app} -o wide`, tableColumns('READY', 'STATUS', 'NODE'));
+
+export const showPlacement = (spec: TaskApp): string => script(showRollout(spec), showNodesOfPods(spec));
 
 export const controlPlaneRole = 'node-role.kubernetes.io/control-plane';
 

@@ -1,39 +1,36 @@
-// The goals that place Pods relative to other Pods: inter-Pod affinity and topology spread constraints.
-import type { TopologySpreadConstraint } from '#kubernetes/apis/types.ts';
+// The goal that places Pods relative to other Pods, with inter-Pod affinity or anti-affinity.
 import { expectThat, type TaskCheck } from '../checks.ts';
 import {
   appManifest,
-  awaitApp,
   createRolloutCheck,
   deploymentTarget,
   describeApp,
-  expectOfPods,
   livePods,
   patchApp,
   type TaskApp,
 } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript } from '../scripts.ts';
 import { code, paragraph } from '../text.ts';
 import {
   createPlacedCheck,
-  expectOnlyRules,
-  otherRulesConstraint,
-  schedulingRules,
   drawPlacement,
   ensureAvailable,
-  labelNode,
+  expectOnlyRules,
+  otherRulesConstraint,
   pinTo,
   placementDocs,
   type PlacementSpec,
   protectNodes,
+  schedulingRules,
+  showNodesOfPods,
+  showPlacement,
   startOnOtherNode,
 } from './placement.ts';
 
-const hostname = 'kubernetes.io/hostname';
+export const hostname = 'kubernetes.io/hostname';
 
 interface AffinitySpec extends PlacementSpec {
   relation: 'near' | 'apart' | 'one-per-node';
@@ -57,7 +54,7 @@ function affinityOf(
   return { affinity: { [relation === 'near' ? 'podAffinity' : 'podAntiAffinity']: rule } };
 }
 
-const distinctNodes = `${livePods}.filter(p, has(p.spec.nodeName)).map(p, p.spec.nodeName)`;
+export const distinctNodes = `${livePods}.filter(p, has(p.spec.nodeName)).map(p, p.spec.nodeName)`;
 
 /** CEL for whether a label selector matches all Pods with the label `app`, whatever other labels they have. */
 const selectsAllOf = (selector: string, app: string): string =>
@@ -150,6 +147,24 @@ function listAffinityMistakes(spec: AffinitySpec): TaskContent['wrong'] {
   ];
 }
 
+const affinityDocs = placementDocs('Inter-pod affinity and anti-affinity');
+
+function solveAffinity(spec: AffinitySpec, note: string): string {
+  const { relation, anchor } = spec;
+  const outcomes = {
+    near: `on the node of ${anchor.app}`,
+    apart: `on another node than ${anchor.app}`,
+    'one-per-node': 'on different nodes',
+  };
+  return script(
+    stepComment(`Add a Pod ${relation === 'near' ? '' : 'anti-'}affinity to the Pod template`, note, affinityDocs),
+    patchApp(spec, affinityOf(spec)),
+    stepComment(`Verify that the Pods run ${outcomes[relation]}`),
+    showPlacement(spec),
+    relation !== 'one-per-node' && showNodesOfPods(anchor),
+  );
+}
+
 export const affinityGoal = defineGoal<AffinitySpec>({
   id: 'pod-affinity',
   levels: [2, 3],
@@ -186,7 +201,7 @@ export const affinityGoal = defineGoal<AffinitySpec>({
         isForeign && namespaceManifest(anchor.namespace),
         hasAnchor && appManifest(anchor, pinTo(relation === 'near' ? target : other)),
       ]),
-      docs: [placementDocs('Inter-pod affinity and anti-affinity')],
+      docs: [affinityDocs],
       task: {
         steps: [
           `Add one affinity or anti-affinity rule to the ${describeApp(spec)}, so that ${describeAffinity(spec)}.${hasAnchor ? ' This must also hold if that Pod moves to another node.' : ''}`,
@@ -205,177 +220,11 @@ export const affinityGoal = defineGoal<AffinitySpec>({
           ? protectNodes(spec, [], { resource: 'deployments.apps', namespace: anchor.namespace, name: anchor.app })
           : protectNodes(spec),
       ],
-      solution: script(patchApp(spec, affinityOf(spec)), awaitApp(spec)),
+      solution: solveAffinity(spec, notes),
       wrong: listAffinityMistakes(spec),
-      explanation: [notes],
-    };
-  },
-});
-
-interface SpreadSpec extends PlacementSpec {
-  topologyKey: string;
-  maxSkew: number;
-  isStrict: boolean;
-}
-
-/** The tainted control plane node counts as a domain without Pods, unless the constraint honors taints. */
-const needsTaintPolicy = ({ topologyKey, isStrict }: SpreadSpec): boolean => topologyKey === hostname && isStrict;
-
-const constraintOf = (spec: SpreadSpec): TopologySpreadConstraint => ({
-  maxSkew: spec.maxSkew,
-  topologyKey: spec.topologyKey,
-  whenUnsatisfiable: spec.isStrict ? 'DoNotSchedule' : 'ScheduleAnyway',
-  labelSelector: { matchLabels: { app: spec.app } },
-  ...(needsTaintPolicy(spec) && { nodeTaintsPolicy: 'Honor' }),
-});
-
-function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
-  const { app, namespace, topologyKey, maxSkew, isStrict, target, other } = spec;
-  const all = schedulingRules['a topology spread constraint'];
-  const own = `${all}.filter(c, c.topologyKey == "${topologyKey}")`;
-  const selects = `has(c.labelSelector) && selects(c.labelSelector, object.spec.template.metadata.labels) && ("app" in c.?matchLabelKeys.orValue([]) || !selects(c.labelSelector, {"app": "another"}))`;
-  return [
-    {
-      id: 'constraint',
-      kind: 'object',
-      title: 'The Pod template has the right spread constraint',
-      why: 'A constraint counts only the Pods that its labelSelector matches, in the domains of its topologyKey.',
-      weight: 50,
-      resource: 'deployments.apps',
-      namespace,
-      name: app,
-      conditions: [
-        {
-          that: `size(${own}) == 1 && size(${all}) == 1`,
-          expect: `one constraint, for ${topologyKey}`,
-          found: `${all}.map(c, c.topologyKey)`,
-        },
-        {
-          that: `${own}.all(c, c.maxSkew == ${maxSkew})`,
-          expect: `a maximum difference of ${maxSkew}`,
-          found: `${own}.map(c, c.maxSkew)`,
-        },
-        {
-          that: `${own}.all(c, c.whenUnsatisfiable == "${constraintOf(spec).whenUnsatisfiable}")`,
-          expect: `a constraint that ${isStrict ? 'is enforced' : 'never blocks a Pod'}`,
-          found: `${own}.map(c, c.whenUnsatisfiable)`,
-        },
-        expectThat(
-          `${own}.all(c, ${selects})`,
-          `a selector for the Pods labeled app=${app}`,
-          'a missing or different labelSelector',
-        ),
+      explanation: [
+        'An inter-Pod rule refers to Pods instead of nodes, so it still holds for new Pods after the others have moved. The scheduler checks it only when it places a Pod.',
       ],
-    },
-    createRolloutCheck(
-      spec,
-      {
-        title: 'All replicas run, on both worker nodes',
-        why: 'A domain that cannot run Pods still counts as empty, and can keep further Pods Pending.',
-        weight: 35,
-      },
-      expectOfPods(
-        `nodeName(p) in ["${target}", "${other}"]`,
-        'Pods on worker nodes only',
-        'p.spec.?nodeName.orValue("not scheduled")',
-      ),
-      { that: `size(${distinctNodes}.distinct()) == 2`, expect: 'Pods on both worker nodes', found: distinctNodes },
-    ),
-    protectNodes(spec),
-  ];
-}
-
-function describeSpreadTask(spec: SpreadSpec): TaskContent['task'] {
-  const { topologyKey, maxSkew, isStrict } = spec;
-  const isZonal = topologyKey !== hostname;
-  return {
-    context: [
-      `All Pods of the ${describeApp(spec)} run on one node.`,
-      isZonal && `The worker nodes have the label ${code(topologyKey)}.`,
-    ],
-    steps: [
-      paragraph(
-        `Add a topology spread constraint that spreads these Pods across ${isZonal ? 'zones' : 'worker nodes'}, with a maximum difference of ${maxSkew} between their Pod counts.`,
-        `If the constraint cannot be satisfied, a new Pod must ${isStrict ? 'stay Pending' : 'be scheduled anyway'}.`,
-      ),
-      `${ensureAvailable(spec).slice(0, -1)} on the worker nodes.`,
-    ],
-    constraints: ['Do not add a second constraint, and do not modify the nodes.'],
-  };
-}
-
-export const spreadGoal = defineGoal<SpreadSpec>({
-  id: 'spread',
-  levels: [2, 3],
-  draw(draw, level) {
-    const topologyKey = draw.pick(
-      level === 3 ? [hostname] : [hostname, 'topology.kubernetes.io/zone', 'topology.kubernetes.io/zone'],
-    );
-    const isStrict = level === 3 || (topologyKey !== hostname && draw.chance(0.7));
-    return { ...drawPlacement(draw, draw.int(5, 6)), topologyKey, isStrict, maxSkew: draw.int(1, 2) };
-  },
-  outline: (spec) => ({
-    title: 'Spread the replicas of a Deployment',
-    skills: ['pod-placement'],
-    minutes: needsTaintPolicy(spec) ? 9 : 6,
-    shape: [
-      spec.topologyKey !== hostname && 'zones',
-      spec.isStrict && 'strict',
-      needsTaintPolicy(spec) && 'taint-policy',
-    ],
-  }),
-  build(spec) {
-    const { topologyKey, isStrict, target, other } = spec;
-    const isZonal = topologyKey !== hostname;
-    const edit = (change: object = {}): string =>
-      patchApp(spec, { topologySpreadConstraints: [{ ...constraintOf(spec), ...change }] });
-    const notes = paragraph(
-      `\`maxSkew\` is the allowed difference, and \`whenUnsatisfiable: ${constraintOf(spec).whenUnsatisfiable}\` makes it a ${isStrict ? 'requirement' : 'preference'}.`,
-      'Without a `labelSelector`, no Pods are counted.',
-      needsTaintPolicy(spec) &&
-        'The tainted control plane node counts as a node with 0 Pods, unless you set `nodeTaintsPolicy: Honor`.',
-    );
-    return {
-      ...startOnOtherNode(
-        spec,
-        [],
-        isZonal && labelNode(target, `${topologyKey}=zone-a`),
-        isZonal && labelNode(other, `${topologyKey}=zone-b`),
-      ),
-      docs: [
-        kubernetesDocs(
-          'Pod Topology Spread Constraints',
-          'concepts/scheduling-eviction/topology-spread-constraints',
-          'topology spread',
-          'Topology spread constraint examples',
-        ),
-      ],
-      task: describeSpreadTask(spec),
-      hints: [
-        `See \`kubectl explain pod.spec.topologySpreadConstraints\`. The topology key is ${code(topologyKey)}.`,
-        notes,
-      ],
-      checks: createSpreadChecks(spec),
-      solution: script(edit(), awaitApp(spec)),
-      wrong: [
-        taskScript(
-          'no-selector',
-          'You omitted the `labelSelector`, so the constraint counts no Pods.',
-          edit({ labelSelector: undefined }),
-        ),
-        taskScript(
-          'action',
-          `You made the constraint a ${isStrict ? 'preference' : 'requirement'}.`,
-          edit({ whenUnsatisfiable: isStrict ? 'ScheduleAnyway' : 'DoNotSchedule' }),
-        ),
-        needsTaintPolicy(spec) &&
-          taskScript(
-            'tainted-node',
-            'You counted the control plane node, so some Pods stay Pending.',
-            edit({ nodeTaintsPolicy: undefined }),
-          ),
-      ],
-      explanation: [notes],
     };
   },
 });

@@ -2,11 +2,11 @@
 import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
 import { protectObjects, type TaskCheck } from '../checks.ts';
-import { awaitApp, createRolloutCheck, describeApp, drawTaskApp, patchApp, type TaskApp } from '../deployment.ts';
+import { createRolloutCheck, describeApp, drawTaskApp, patchApp, showRollout, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 import { ensureAvailable, recreatedApp, scaleApp, stopApp } from './placement.ts';
 
@@ -122,20 +122,33 @@ function createSecurityChecks(spec: SecuritySpec): TaskCheck[] {
   ];
 }
 
-const podSecurityDocs = [
-  kubernetesDocs(
-    'Enforce Pod Security Standards with Namespace Labels',
-    'tasks/configure-pod-container/enforce-standards-namespace-labels',
-    'pod security namespace labels',
-    'Applying to a single namespace',
-  ),
-  kubernetesDocs(
-    'Configure a Security Context for a Pod or Container',
-    'tasks/configure-pod-container/security-context',
-    'security context',
-    'Set the security context for a Container',
-  ),
-];
+const labelDocs = kubernetesDocs(
+  'Enforce Pod Security Standards with Namespace Labels',
+  'tasks/configure-pod-container/enforce-standards-namespace-labels',
+  'pod security namespace labels',
+  'Applying to a single namespace',
+);
+const contextDocs = kubernetesDocs(
+  'Configure a Security Context for a Pod or Container',
+  'tasks/configure-pod-container/security-context',
+  'security context',
+  'Set the security context for a Container',
+);
+
+const solveSecurity = (spec: SecuritySpec, note: string): string =>
+  script(
+    stepComment(
+      'Label the namespace',
+      'The warning lists what the running Pods violate. They keep running, but could not be replaced.',
+      labelDocs,
+    ),
+    withOutput(`${labelNamespace(spec.namespace, labelsOf(spec))} 2>&1`, '^Warning: .*\\): '),
+    stepComment('Fix these violations in the Pod template', note, spec.standard === 'restricted' && contextDocs),
+    `${complyWith(spec)} 2>&1`,
+    stepComment('Verify the labels, and that the new Pods are admitted'),
+    withOutput(`kubectl describe namespace ${spec.namespace}`, `(${securityLabel}/\\S+)`),
+    showRollout(spec),
+  );
 
 export const securityGoal = defineGoal<SecuritySpec>({
   id: 'pod-security',
@@ -168,7 +181,7 @@ export const securityGoal = defineGoal<SecuritySpec>({
     );
     return {
       namespace,
-      docs: podSecurityDocs,
+      docs: [labelDocs, contextDocs],
       setup: [
         namespaceManifest(namespace),
         recreatedApp(
@@ -192,7 +205,7 @@ export const securityGoal = defineGoal<SecuritySpec>({
         notes,
       ],
       checks: createSecurityChecks(spec),
-      solution: script(complyWith(spec), awaitApp(spec), label),
+      solution: solveSecurity(spec, notes),
       wrong: [
         taskScript('label-only', 'You only labeled the namespace, so the running Pods cannot be replaced.', label),
         taskScript(
@@ -203,7 +216,6 @@ export const securityGoal = defineGoal<SecuritySpec>({
         ),
       ],
       explanation: [
-        notes,
         'Enforcement applies to new Pods only. A Deployment that violates the standard is accepted, but its ReplicaSet cannot create Pods.',
       ],
     };

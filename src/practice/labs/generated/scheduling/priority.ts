@@ -3,7 +3,7 @@ import { objectCheck, protectObjects } from '../checks.ts';
 import {
   appArguments,
   appManifest,
-  awaitApp,
+  awaitNewPods,
   createRolloutCheck,
   describeApp,
   drawTaskApp,
@@ -15,7 +15,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { type Manifest, namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph, plainText, presentItems } from '../text.ts';
 import { ensureAvailable } from './placement.ts';
@@ -36,12 +36,12 @@ const references = {
   highest: {
     text: 'a value that is one less than that of the highest existing user-defined PriorityClass',
     filter: 'tail -n 1',
-    value: '$((highest - 1))',
+    offset: '- 1',
   },
   lowest: {
     text: 'a value that is one more than that of the lowest existing PriorityClass',
     filter: 'head -n 1',
-    value: '$((lowest + 1))',
+    offset: '+ 1',
   },
 };
 
@@ -64,19 +64,40 @@ const priorityDocs = (section: string) =>
 
 function createClass({ name, value, reference, neverPreempts, isDefault }: PrioritySpec): string {
   const flags = presentItems([
-    `--value=${reference ? references[reference].value : value}`,
+    `--value=${reference ? '$value' : value}`,
     neverPreempts && '--preemption-policy=Never',
     isDefault && '--global-default',
   ]);
   const listClasses = "kubectl get priorityclasses --sort-by=.value --no-headers | grep -v '^system-'";
   return script(
+    stepComment(
+      'Create the PriorityClass',
+      paragraph(
+        reference && `The value is \${${reference}} ${references[reference].offset} = \${value}.`,
+        neverPreempts && 'With the policy `Never`, its Pods wait for free resources instead of evicting others.',
+      ) || undefined,
+    ),
     reference && `${reference}=$(${listClasses} | ${references[reference].filter} | awk '{print $2}')`,
+    reference && `value=$((${reference} ${references[reference].offset}))`,
     `kubectl create priorityclass ${name} ${flags.join(' ')}`,
   );
 }
 
+const listClassMistakes = (spec: PrioritySpec): Subtask['wrong'] => [
+  taskScript(
+    'preemption',
+    'You used the opposite preemption policy.',
+    createClass({ ...spec, neverPreempts: !spec.neverPreempts }),
+  ),
+  taskScript(
+    'value',
+    'The value of the PriorityClass is off by one.',
+    createClass({ ...spec, reference: undefined, value: spec.value + 1 }),
+  ),
+];
+
 function defineClass(spec: PrioritySpec): Subtask {
-  const { name, classes, value, reference, neverPreempts, isDefault } = spec;
+  const { name, value, reference, neverPreempts, isDefault } = spec;
   const valueText = reference ? references[reference].text : `the value ${code(value)}`;
   const check = objectCheck(
     { resource: priorityResource, name },
@@ -102,30 +123,25 @@ function defineClass(spec: PrioritySpec): Subtask {
       ),
     ],
     checks: [{ ...check, weight: 45 }],
+    ...(reference && {
+      inspect: script(
+        stepComment('List the existing classes by value', 'The classes whose names start with `system-` are built in.'),
+        withOutput('kubectl get priorityclasses --sort-by=.value', tableColumns('VALUE')),
+      ),
+    }),
     run: createClass(spec),
-    wrong: [
-      taskScript(
-        'preemption',
-        'You used the opposite preemption policy.',
-        createClass({ ...spec, neverPreempts: !neverPreempts }),
-      ),
-      taskScript(
-        'value',
-        'The value of the PriorityClass is off by one.',
-        createClass({ ...spec, reference: undefined, value: value + 1 }),
-      ),
-    ],
+    verify: withOutput(
+      `kubectl get priorityclass ${name}`,
+      tableColumns('VALUE', 'GLOBAL-DEFAULT', 'PREEMPTIONPOLICY'),
+    ),
+    wrong: listClassMistakes(spec),
     docs: [priorityDocs(neverPreempts ? 'Example Non-preempting PriorityClass' : 'Example PriorityClass')],
     hint: paragraph(
       reference && '`kubectl get priorityclasses` lists the classes. Those that start with `system-` are built in.',
       'See `kubectl create priorityclass --help`.',
     ),
     explanation: paragraph(
-      reference
-        ? `The user-defined classes have the values ${classes.map((each) => each.value).join(', ')}, so the new value is ${code(value)}.`
-        : 'The scheduler takes Pods with a higher value first.',
-      neverPreempts &&
-        'With `preemptionPolicy: Never`, Pods move ahead in the scheduling queue, but wait for free resources.',
+      'The scheduler takes Pods with a higher value first.',
       isDefault && '`globalDefault` affects only Pods that are created later.',
     ),
   };
@@ -153,7 +169,11 @@ const assignClass = (spec: PrioritySpec): Subtask => ({
       ),
     ),
   ],
-  run: script(patchApp(spec, { priorityClassName: spec.name }), awaitApp(spec)),
+  run: script(stepComment('Name the class in the Pod template'), patchApp(spec, { priorityClassName: spec.name })),
+  verify: script(
+    awaitNewPods(spec),
+    `kubectl get pods -n ${spec.namespace} -o custom-columns=NAME:.metadata.name,PRIORITY:.spec.priority`,
+  ),
   also: [
     spec.isDefault &&
       taskScript(
@@ -165,7 +185,7 @@ const assignClass = (spec: PrioritySpec): Subtask => ({
   wrong: [taskScript('unused', 'You created the class, but left the running Pods with their old priority.')],
   docs: [priorityDocs('Pod priority')],
   hint: 'Set `priorityClassName` in the Pod template.',
-  explanation: 'Changing the Pod template replaces the Pods, and the new ones get the priority.',
+  explanation: 'A Pod gets its priority when it is created, so only new Pods have it.',
 });
 
 export const priorityGoal = defineGoal<PrioritySpec>({
@@ -195,6 +215,7 @@ export const priorityGoal = defineGoal<PrioritySpec>({
   build: (spec) =>
     composeTask([defineClass(spec), assignClass(spec)], {
       namespace: spec.namespace,
+      verify: stepComment('Verify the class and the priority of the Pods'),
       setup: [namespaceManifest(spec.namespace), ...spec.classes.map(priorityManifest), appManifest(spec)],
       constraints: [
         !spec.isDefault && `Do not make ${code(spec.name)} the global default.`,

@@ -1,20 +1,19 @@
 // The goal that fits a Deployment into the quota of its namespace.
-import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { protectObjects, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
-  awaitApp,
   containerNamed,
   createRolloutCheck,
   deploymentTarget,
   describeApp,
   drawTaskApp,
+  showRollout,
   type TaskApp,
 } from '../deployment.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
 import { clientNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 import { ensureAvailable, recreatedApp } from './placement.ts';
@@ -39,11 +38,11 @@ const amountsOf = ({ shares }: QuotaFitSpec, field: string, factor: number): Amo
 /** The size of the quota, in shares. */
 const countShares = ({ replicas, neighbor }: QuotaFitSpec): number => replicas + (neighbor ? 2 : 0);
 
-/** `convert` turns the correct amount into the one to set, which may be a shell expression. */
-function setResources(spec: QuotaFitSpec, convert: (amount: number) => number | string): string {
+/** `convert` returns the amount to set, which may be a shell variable. */
+function setResources(spec: QuotaFitSpec, convert: (share: QuotaFitSpec['shares'][number]) => number | string): string {
   const flags = ['requests', 'limits'].flatMap((field) => {
     const own = spec.shares.filter((share) => share.field === field);
-    const pairs = own.map(({ name, amount }) => `${name}=${formatAmount(name, convert(amount))}`);
+    const pairs = own.map((share) => `${share.name}=${formatAmount(share.name, convert(share))}`);
     return own.length > 0 ? `--${field}=${pairs.join(',')}` : [];
   });
   return `kubectl set resources ${appArguments(spec)} ${flags.join(' ')}`;
@@ -89,11 +88,11 @@ function createFitChecks(spec: QuotaFitSpec): TaskCheck[] {
 
 function fitQuota(spec: QuotaFitSpec): Subtask {
   const { namespace, replicas, shares, neighbor } = spec;
-  const calculate = (amount: number): string => {
-    const total = amount * countShares(spec);
-    return `$((${neighbor ? `(${total} - ${amount * 2})` : total} / ${replicas}))`;
-  };
-  const amounts = shares.map(({ field, name, amount }) => code(`${field}.${name}: ${formatAmount(name, amount)}`));
+  const calculations = shares.map(({ field, name, amount }) => {
+    const [total, used] = [countShares(spec), 2].map((factor) => formatAmount(name, amount * factor));
+    return `${code(`${field}.${name}`)}: ${neighbor ? `(${total} − ${used})` : total} / ${replicas} = ${formatAmount(name, `\${${field}_${name}}`)}`;
+  });
+  const showQuota = withOutput(`kubectl describe quota -n ${namespace}`, '^(?:Resource|requests|limits)');
   return {
     steps: [
       paragraph(
@@ -103,25 +102,38 @@ function fitQuota(spec: QuotaFitSpec): Subtask {
       ensureAvailable(spec),
     ],
     checks: createFitChecks(spec),
-    run: script(`kubectl describe quota -n ${namespace}`, setResources(spec, calculate), awaitApp(spec)),
+    inspect: script(
+      stepComment('See what the quota covers', 'Each Pod must set every request and limit in this list.'),
+      showQuota,
+    ),
+    run: script(
+      stepComment(
+        'Give each replica an equal share',
+        `Divide what is unused by ${replicas}, with 1 CPU = 1000m and 1Gi = 1024Mi. ${calculations.join('; ')}.`,
+      ),
+      ...shares.map(
+        ({ field, name, amount }) =>
+          `${field}_${name}=$(((${amount * countShares(spec)} - ${neighbor ? amount * 2 : 0}) / ${replicas}))`,
+      ),
+      setResources(spec, ({ field, name }) => `\${${field}_${name}}`),
+    ),
+    verify: script(showRollout(spec), showQuota),
     wrong: [
       taskScript(
         'too-high',
         'You gave each Pod twice its share, so only some Pods are created.',
-        setResources(spec, (amount) => amount * 2),
+        setResources(spec, ({ amount }) => amount * 2),
       ),
       taskScript(
         'too-low',
         'You gave each Pod half of its share.',
-        setResources(spec, (amount) => amount / 2),
+        setResources(spec, ({ amount }) => amount / 2),
       ),
     ],
     docs: [quotaDocs],
     hint: 'Divide each unused amount by the number of replicas. See `kubectl set resources --help`.',
-    explanation: paragraph(
-      'A quota rejects Pods that omit a request or limit that it covers.',
-      `${neighbor ? `After subtracting what ${code(neighbor)} uses, each` : 'Each'} Pod gets ${joinWithAnd(amounts)}.`,
-    ),
+    explanation:
+      'A quota rejects Pods that omit a request or limit that it covers. The Deployment itself is accepted, so the error appears only in the events of its ReplicaSet.',
   };
 }
 
@@ -164,6 +176,7 @@ export const quotaFitGoal = defineGoal<QuotaFitSpec>({
     ];
     return composeTask([fitQuota(spec)], {
       namespace,
+      verify: stepComment('Verify that all replicas run and the quota is used up'),
       setup: [namespaceManifest(namespace), quotaManifest('budget', namespace, hard)],
       files: { 'app.yaml': toYaml(...presentItems(apps)) },
       prepare: ['settle', 'kubectl apply -f app.yaml'],

@@ -6,7 +6,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
-import { applyCommand, taskScript } from '../scripts.ts';
+import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, codeList, paragraph } from '../text.ts';
 
@@ -17,6 +17,15 @@ export const quotaDocs = kubernetesDocs(
   'tasks/administer-cluster/manage-resources/quota-memory-cpu-namespace',
   'memory cpu quota',
   'Create a ResourceQuota',
+);
+
+const quotaKeysDocs = kubernetesDocs('Resource Quotas', 'concepts/policy/resource-quotas', 'resource quotas');
+
+const rangeDocs = kubernetesDocs(
+  'Limit Ranges',
+  'concepts/policy/limit-range',
+  'limit range',
+  'LimitRange and admission checks for Pods',
 );
 
 export const quotaManifest = (name: string, namespace: string, hard: Amounts): Manifest =>
@@ -127,7 +136,23 @@ function setQuota(spec: LimitsSpec): Subtask {
     id: 'quota',
     steps: [`Create a ResourceQuota named \`budget\` in namespace ${code(namespace)}. Limit ${joinWithAnd(limits)}.`],
     checks: [createQuotaCheck(spec)],
-    run: create(quota),
+    run: script(
+      stepComment(
+        'Create the ResourceQuota',
+        paragraph(
+          '`--hard` takes all limits as `KEY=AMOUNT`.',
+          quota.some(({ key }) => key.startsWith('count/')) &&
+            'A key of the form `count/RESOURCE.GROUP` limits the number of objects.',
+        ),
+        quotaKeysDocs,
+      ),
+      create(quota),
+    ),
+    verify: withOutput(
+      `kubectl describe quota budget -n ${namespace}`,
+      '^Resource',
+      `^(?:${quota.map(({ key }) => key).join('|')}) `,
+    ),
     also: [
       taskScript(
         'manifest',
@@ -139,7 +164,7 @@ function setQuota(spec: LimitsSpec): Subtask {
       taskScript('namespace', 'You created the ResourceQuota in the `default` namespace.', create(quota, 'default')),
       taskScript('missing-key', 'The ResourceQuota lacks one of the required keys.', create(quota.slice(1))),
     ],
-    docs: [quotaDocs],
+    docs: [quotaDocs, quotaKeysDocs],
     hint: `Use \`kubectl create quota\`, and pass ${codeList(quota.map(({ key }) => key))} to \`--hard\`.`,
     explanation: 'A ResourceQuota limits the totals of a namespace, and rejects a new object that would exceed one.',
   };
@@ -160,7 +185,15 @@ function setRange(namespace: string, range: NonNullable<LimitsSpec['range']>): S
       ),
     ],
     checks: [createRangeCheck(namespace, range)],
-    run: create(range),
+    run: script(
+      stepComment(
+        'Write the LimitRange',
+        '`defaultRequest` is the default request, and `default` is the default limit.',
+        rangeDocs,
+      ),
+      create(range),
+    ),
+    verify: withOutput(`kubectl describe limitrange containers -n ${namespace}`, '^(?:Type|Container) '),
     wrong: [
       taskScript('namespace', 'You created the LimitRange in the `default` namespace.', create(range, 'default')),
       taskScript(
@@ -169,19 +202,9 @@ function setRange(namespace: string, range: NonNullable<LimitsSpec['range']>): S
         create({ ...range, defaultRequest: {} }),
       ),
     ],
-    docs: [
-      kubernetesDocs(
-        'Limit Ranges',
-        'concepts/policy/limit-range',
-        'limit range',
-        'LimitRange and admission checks for Pods',
-      ),
-    ],
+    docs: [rangeDocs],
     hint: `Write a LimitRange with one item of the type \`Container\`, and set ${codeList(Object.keys(range))}.`,
-    explanation: paragraph(
-      'In a LimitRange, `defaultRequest` is the default request, and `default` is the default limit.',
-      'Admission adds them to new Pods only.',
-    ),
+    explanation: 'A LimitRange applies to each container. Admission adds its defaults to new Pods only.',
   };
 }
 
@@ -218,6 +241,7 @@ export const limitsGoal = defineGoal<LimitsSpec>({
     composeTask([spec.quota.length > 0 && setQuota(spec), spec.range && setRange(spec.namespace, spec.range)], {
       namespace: spec.namespace,
       setup: [namespaceManifest(spec.namespace)],
+      verify: stepComment('Verify the limits'),
       constraints: ['Do not set any other limits or defaults in the namespace.'],
       hints: [
         paragraph(

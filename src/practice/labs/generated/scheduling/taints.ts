@@ -1,49 +1,45 @@
-// The goals about tainted nodes: reserve one, run on one, or find out why Pods are not scheduled on one.
-import type { PodSpec, Toleration } from '#kubernetes/apis/types.ts';
+// The goal about tainted nodes: reserve one, or run Pods on one.
+import type { Toleration } from '#kubernetes/apis/types.ts';
 import { expectThat, type TaskCheck } from '../checks.ts';
-import { awaitApp, createRolloutCheck, describeApp, expectOfPods, patchApp } from '../deployment.ts';
+import { createRolloutCheck, describeApp, expectOfPods, patchApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
-import { defineGoal, type TaskContent } from '../family.ts';
-import { namespaceManifest, toYaml } from '../manifests.ts';
+import { defineGoal } from '../family.ts';
 import { teamNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
-import { code, codeList, paragraph } from '../text.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { code, paragraph } from '../text.ts';
 import { expectNoOtherNodes, isIn } from './labelRules.ts';
-import { requireNodes } from './nodeRules.ts';
 import {
-  createPlacedCheck,
   controlPlaneRole,
-  podTemplate,
+  createPlacedCheck,
   drawNodeLabel,
   drawPlacement,
   ensureAvailable,
   labelNode,
-  type NodeLabel,
   pairOf,
   type PlacementSpec,
+  podTemplate,
   protectNodes,
-  recreatedApp,
+  showPlacement,
   startOnOtherNode,
-  nodeSelectorDocs,
 } from './placement.ts';
 
-interface Taint {
+export interface Taint {
   key: string;
   value?: string;
   effect: 'NoSchedule' | 'NoExecute';
 }
 
 const formatTaint = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`;
-const taintNode = (node: string, ...taints: Taint[]): string =>
+export const taintNode = (node: string, ...taints: Taint[]): string =>
   `kubectl taint node ${node} ${taints.map(formatTaint).join(' ')}`;
-const tolerate = ({ key, value, effect }: Taint): Toleration =>
+export const tolerate = ({ key, value, effect }: Taint): Toleration =>
   value ? { key, operator: 'Equal', value, effect } : { key, operator: 'Exists', effect };
-const flipEffect = (taint: Taint): Taint => ({
+export const flipEffect = (taint: Taint): Taint => ({
   ...taint,
   effect: taint.effect === 'NoSchedule' ? 'NoExecute' : 'NoSchedule',
 });
 
-const taintDocs = kubernetesDocs(
+export const taintDocs = kubernetesDocs(
   'Taints and Tolerations',
   'concepts/scheduling-eviction/taint-and-toleration',
   'taints',
@@ -57,7 +53,7 @@ interface TaintSpec extends PlacementSpec {
   taints: [Taint, ...Taint[]];
 }
 
-const createConfinementCheck = (spec: PlacementSpec, { key, value }: TaintSpec['label']): TaskCheck =>
+export const createConfinementCheck = (spec: PlacementSpec, { key, value }: TaintSpec['label']): TaskCheck =>
   createRolloutCheck(
     spec,
     {
@@ -137,6 +133,37 @@ function describeTaintTask(spec: TaintSpec) {
   };
 }
 
+const showNode = (node: string, key: string, taints: readonly Taint[]): string =>
+  withOutput(`kubectl describe node ${node}`, `^(?:Labels:)? +${key}=`, taints.map(formatTaint).join('|'));
+
+function solveTaint(spec: TaintSpec, pod: object): string {
+  const { target, mode, label, taints } = spec;
+  const effect =
+    taints[0].effect === 'NoExecute'
+      ? '`NoExecute` also evicts running Pods.'
+      : '`NoSchedule` keeps new Pods away, and leaves running Pods alone.';
+  return script(
+    mode === 'reserve'
+      ? script(stepComment('Taint the node', effect), taintNode(target, ...taints))
+      : script(
+          stepComment('Read the label and the taints of the node', 'The Pods must tolerate every taint.'),
+          showNode(target, label.key, taints),
+        ),
+    stepComment(
+      `Add ${taints.length > 1 ? 'the tolerations' : 'a toleration'} and a node selector`,
+      paragraph(
+        'A toleration only allows the node. The selector keeps the Pods off the other nodes.',
+        mode === 'control-plane' && 'The role label has an empty value.',
+      ),
+      taintDocs,
+    ),
+    patchApp(spec, pod),
+    stepComment(`Verify that the Pods run on ${target}`),
+    showPlacement(spec),
+    mode === 'reserve' && withOutput(`kubectl describe node ${target}`, '^Taints:'),
+  );
+}
+
 export const taintGoal = defineGoal<TaintSpec>({
   id: 'taint',
   draw(draw, level) {
@@ -191,7 +218,7 @@ export const taintGoal = defineGoal<TaintSpec>({
         `The Pod template needs a toleration for each taint, and a \`nodeSelector\`${mode === 'control-plane' ? ' with the empty value `""`' : ''}.`,
       ],
       checks: createTaintChecks(spec),
-      solution: script(edit({ nodeSelector, tolerations }), awaitApp(spec)),
+      solution: solveTaint(spec, { nodeSelector, tolerations }),
       also: [
         taskScript(
           'exists',
@@ -218,122 +245,8 @@ export const taintGoal = defineGoal<TaintSpec>({
         ),
       ],
       explanation: [
-        `The Pods must tolerate ${codeList(taints.map(formatTaint))}. A toleration does not attract Pods, so they also need a \`nodeSelector\` or a node affinity for ${code(label.key)}.`,
+        'A taint repels Pods, and a toleration does not attract them. A dedicated node therefore needs both a taint and a label that its Pods select.',
       ],
-    };
-  },
-});
-
-const pendingCauses = {
-  selector: 'The `nodeSelector` has a value that no node has.',
-  toleration: 'The toleration has a different effect than the taint, so it does not match.',
-  request: 'The CPU request lacks the suffix `m`, so it asks for whole CPUs.',
-  scheduler: '`schedulerName` names a scheduler that does not run, so the Pods have no scheduling events.',
-};
-
-interface PendingSpec extends PlacementSpec {
-  label: NodeLabel;
-  cpu: number;
-  causes: (keyof typeof pendingCauses)[];
-}
-
-const reservation: Taint = { key: 'reserved', value: 'true', effect: 'NoSchedule' };
-
-/** Returns the fields of the Pod template that the causes are about, with the faults that are listed. */
-function templateWith({ app, label, cpu, causes }: PendingSpec, faults: PendingSpec['causes']) {
-  const pod: Partial<PodSpec> = {
-    nodeSelector: { [label.key]: faults.includes('selector') ? label.value.toUpperCase() : label.value },
-    ...(causes.includes('toleration') && {
-      tolerations: [tolerate(faults.includes('toleration') ? flipEffect(reservation) : reservation)],
-    }),
-    ...(causes.includes('scheduler') && {
-      schedulerName: faults.includes('scheduler') ? 'batch-scheduler' : 'default-scheduler',
-    }),
-  };
-  return {
-    pod,
-    container: { name: app, resources: { requests: { cpu: `${cpu}${faults.includes('request') ? '' : 'm'}` } } },
-  };
-}
-
-function describePendingTask(spec: PendingSpec): TaskContent['task'] {
-  const { label, cpu } = spec;
-  return {
-    context: [
-      `The Pods of the ${describeApp(spec)} are Pending.`,
-      `They must run only on nodes with the label ${code(pairOf(label))}, and each must request ${code(`${cpu}m`)} CPU.`,
-    ],
-    steps: [`Fix the Deployment. ${ensureAvailable(spec)}`],
-    constraints: ['Do not modify the nodes.', 'Do not bypass the scheduler.'],
-  };
-}
-
-export const pendingGoal = defineGoal<PendingSpec>({
-  id: 'pending',
-  draw: (draw, level) => ({
-    ...drawPlacement(draw),
-    label: drawNodeLabel(draw),
-    cpu: draw.pick([50, 100, 150]),
-    causes: draw.sample(['selector', 'toleration', 'request', 'scheduler'], level),
-  }),
-  outline: ({ causes }) => ({
-    title: 'The Pods of a Deployment stay Pending',
-    skills: ['pod-placement', causes.includes('toleration') && 'taints', causes.includes('request') && 'resources'],
-    minutes: 2 + causes.length * 2,
-    shape: causes,
-  }),
-  build(spec) {
-    const { namespace, target, other, label, cpu, causes } = spec;
-    const [broken, fixed] = [templateWith(spec, causes), templateWith(spec, [])];
-    const edit = ({ pod, container }: typeof fixed, more = {}): string =>
-      patchApp(spec, { ...pod, containers: [container], ...more });
-    const reserved = 'podRequest(p, "cpu")';
-    const requests = expectOfPods(`${reserved} == quantity("${cpu}m")`, `a CPU request of ${cpu}m`, reserved);
-    const requestCheck = createRolloutCheck(
-      spec,
-      {
-        id: 'request',
-        title: `The Pods run with a CPU request of ${cpu}m`,
-        why: 'The scheduler reserves only what a Pod requests.',
-        weight: 15,
-      },
-      requests,
-    );
-    const reasons = paragraph(...causes.map((cause) => pendingCauses[cause]));
-    return {
-      namespace,
-      docs: [nodeSelectorDocs, taintDocs],
-      setup: [namespaceManifest(namespace)],
-      files: { 'app.yaml': toYaml(recreatedApp(spec, broken.pod, broken.container)) },
-      prepare: [
-        labelNode(target, pairOf(label)),
-        labelNode(other, `${label.key}=${label.third}`),
-        causes.includes('toleration') && taintNode(target, reservation),
-        'kubectl apply -f app.yaml',
-      ],
-      task: describePendingTask(spec),
-      hints: [
-        'Read the events in `kubectl describe pod`. They show only the first reason for each node, so read them again after each change.',
-        reasons,
-      ],
-      checks: [createPlacedCheck(spec), createConfinementCheck(spec, label), requestCheck, protectNodes(spec)],
-      solution: script(edit(fixed), awaitApp(spec)),
-      wrong: [
-        taskScript(
-          'no-selector',
-          'You removed the `nodeSelector`, so the Pods can run on any node.',
-          edit(fixed, { nodeSelector: null }),
-        ),
-        taskScript('node-name', 'You set `nodeName`, which bypasses the scheduler.', edit(fixed, { nodeName: target })),
-        taskScript(
-          'any-value',
-          'You accepted the label with any value.',
-          edit(fixed, { nodeSelector: null, ...requireNodes([[{ key: label.key, operator: 'Exists' }]]) }),
-        ),
-        causes.length > 1 &&
-          taskScript('one-cause', 'You fixed only some of the causes.', edit(templateWith(spec, causes.slice(-1)))),
-      ],
-      explanation: [reasons],
     };
   },
 });

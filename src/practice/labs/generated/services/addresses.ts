@@ -4,7 +4,7 @@ import { protectObjects, type TaskCheck } from '../checks.ts';
 import { defineGoal } from '../family.ts';
 import { idleContainer, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph } from '../text.ts';
 import { dnsDocs, drawServer, type Server, serviceTarget } from './server.ts';
 
@@ -19,6 +19,8 @@ interface Answer {
   step: string;
   why: string;
   command: string;
+  /** The command of the worked solution, in which `$ip` is the address of the Pod. */
+  typed?: string;
   wrong: [comment: string, command: string];
   condition: Omit<CheckCondition, 'found'>;
 }
@@ -33,6 +35,7 @@ function answerOf({ name, namespace, podPort, client }: AddressSpec, question: Q
       step: `Write the IP address of the Pod ${code(name)}`,
       why: 'Each Pod has its own IP address, which Pods in all namespaces can reach without a Service.',
       command: podIp,
+      typed: 'echo $ip',
       wrong: ['You wrote the IP address of the node.', podIp.replace('podIP', 'hostIP')],
       condition: { that: 'value == server.status.podIP', expect: `the IP address of Pod ${name}` },
     },
@@ -40,6 +43,7 @@ function answerOf({ name, namespace, podPort, client }: AddressSpec, question: Q
       step: `The Pod ${code(name)} serves the path \`/clientip\`. Request it from inside the Pod ${code(client.name)}. Write the response`,
       why: 'Pods connect to each other without NAT, so the server sees the IP address of the client Pod.',
       command: `kubectl exec ${client.name} -n ${client.namespace} -- wget -qO- ${url}`,
+      typed: `kubectl exec ${client.name} -n ${client.namespace} -- wget -qO- $ip:${podPort}/clientip`,
       wrong: [
         'You sent the request from the server Pod itself.',
         `kubectl exec ${name} -n ${namespace} -- curl -s ${url}`,
@@ -60,6 +64,7 @@ function answerOf({ name, namespace, podPort, client }: AddressSpec, question: Q
       step: `Write the fully qualified DNS name that the Pod ${code(name)} has based on its IP address`,
       why: 'A Pod has the DNS name `ADDRESS.NAMESPACE.pod.cluster.local`, with dashes instead of the dots in its address.',
       command: `echo "$(${podIp} | tr . -).${namespace}.pod.cluster.local"`,
+      typed: `echo $dashed.${namespace}.pod.cluster.local`,
       wrong: ['You used the name of the Pod, which has no DNS record.', `echo ${name}.${namespace}.pod.cluster.local`],
       condition: {
         that: [`${namespace}.pod.cluster.local`, domain]
@@ -93,6 +98,40 @@ function listObjects({ name, namespace, podPort, client }: AddressSpec): Manifes
     serviceManifest(name, namespace, { ports: [{ name: 'api', port: 80, targetPort: podPort }] }),
     podManifest(client.name, client.namespace, { containers: [idleContainer(client.name)] }),
   ];
+}
+
+function solveAddresses(spec: AddressSpec): string {
+  const { name, namespace, client, questions } = spec;
+  const titles: Record<Question, string> = {
+    'pod-ip': 'Write the IP address',
+    response: 'Request the path from the client Pod',
+    'service-name': 'Write the DNS name of the Service',
+    'pod-name': 'Write the DNS name of the Pod',
+    'srv-name': 'Write the name of the SRV record',
+  };
+  const lookUp = (question: Question): string | false =>
+    question.endsWith('-name') &&
+    withOutput(
+      `kubectl exec ${client.name} -n ${client.namespace} -- nslookup ${question === 'srv-name' ? '-type=srv ' : ''}$(cat ${question}.txt)`,
+      question === 'srv-name' ? 'service =' : '^Name:|^Address: [\\d.]+$',
+    );
+  const hasDashes = questions.includes('pod-name');
+  return script(
+    stepComment(
+      'Look up the address and the ports',
+      hasDashes && 'With dashes instead of dots, the address is `${dashed}`.',
+    ),
+    withOutput(`kubectl get pod ${name} -n ${namespace} -o wide`, tableColumns('IP')),
+    withOutput(`kubectl describe service ${name} -n ${namespace}`, '^(?:Port|TargetPort):'),
+    `ip=$(${answerOf(spec, 'pod-ip').command})`,
+    hasDashes && 'dashed=$(echo $ip | tr . -)',
+    ...questions.map((question) => {
+      const { why, typed, command } = answerOf(spec, question);
+      return script(stepComment(titles[question], why), `${typed ?? command} > ${question}.txt`);
+    }),
+    stepComment('Verify the files, and that the names resolve'),
+    ...questions.map((question) => script(`cat ${question}.txt`, lookUp(question))),
+  );
 }
 
 export const addressesGoal = defineGoal<AddressSpec>({
@@ -162,9 +201,11 @@ export const addressesGoal = defineGoal<AddressSpec>({
           serviceTarget(name, namespace),
         ),
       ],
-      solution: render(),
+      solution: solveAddresses(spec),
       wrong: answers.map(({ id, wrong }) => taskScript(id, wrong[0], render(id))),
-      explanation: [notes],
+      explanation: [
+        'The address of a Pod changes when the Pod is replaced, and so does a DNS name that is based on it. Only the name of the Service is stable.',
+      ],
     };
   },
 });

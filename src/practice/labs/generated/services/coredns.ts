@@ -1,11 +1,12 @@
 // The goal that adds a zone, a record or an alias to the configuration of CoreDNS.
 import type { DnsSpec } from '../../checks/dns.ts';
 import { expectThat, objectCheck, type TaskCheck } from '../checks.ts';
+import { showRollout } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { runInTestPod, script, stepComment, taskScript } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 import { drawServer, type Server, serverPod, serviceTarget } from './server.ts';
 
@@ -254,6 +255,29 @@ const listMistakes = (spec: CorednsSpec, edits: readonly string[]): TaskContent[
   ),
 ];
 
+const corednsDocs = kubernetesDocs(
+  'Customizing DNS Service',
+  'tasks/administer-cluster/dns-custom-nameservers',
+  'customizing dns',
+  'CoreDNS ConfigMap options',
+);
+
+function solveCoredns({ name, namespace, needsBackup }: CorednsSpec, changes: readonly CorefileChange[]): string {
+  const show = 'kubectl get configmap coredns -n kube-system -o yaml';
+  const hosts = [...changes.map(({ lookups }) => lookups[0]?.[0]), `${name}.${namespace}.svc.cluster.local`];
+  return script(
+    needsBackup && script(stepComment('Save the ConfigMap'), `${show} > coredns-backup.yaml`),
+    stepComment('Edit the Corefile', paragraph(...changes.map(({ why }) => why)), corednsDocs),
+    `${show} | sed ${changes.map(({ edit }) => `-e '${edit}'`).join(' ')} | kubectl replace -f -`,
+    stepComment('Restart CoreDNS', 'This applies the change at once.'),
+    'kubectl rollout restart deployment coredns -n kube-system',
+    showRollout({ app: 'coredns', namespace: 'kube-system', replicas: 2 }),
+    stepComment('Verify the lookups from a Pod', 'The last one shows that the usual names of Services still resolve.'),
+    'sleep 10',
+    ...hosts.map((host) => runInTestPod('default', `nslookup ${host}`, '^Name:|^Address: [\\d.]+$')),
+  );
+}
+
 export const corednsGoal = defineGoal<CorednsSpec>({
   id: 'coredns',
   levels: [2, 3],
@@ -277,14 +301,7 @@ export const corednsGoal = defineGoal<CorednsSpec>({
     const notes = paragraph(...changes.map(({ why }) => why));
     return {
       namespace: 'kube-system',
-      docs: [
-        kubernetesDocs(
-          'Customizing DNS Service',
-          'tasks/administer-cluster/dns-custom-nameservers',
-          'customizing dns',
-          'CoreDNS ConfigMap options',
-        ),
-      ],
+      docs: [corednsDocs],
       setup: [
         namespaceManifest(namespace),
         serverPod(spec),
@@ -306,7 +323,7 @@ export const corednsGoal = defineGoal<CorednsSpec>({
         notes,
       ],
       checks: [needsBackup && backupCheck, ...listChecks(spec), createOtherNamesCheck(spec), protectOtherRules(spec)],
-      solution: editCorefile(spec, edits),
+      solution: solveCoredns(spec, changes),
       also: [
         taskScript(
           'reload',
@@ -315,7 +332,9 @@ export const corednsGoal = defineGoal<CorednsSpec>({
         ),
       ],
       wrong: listMistakes(spec, edits),
-      explanation: [notes, 'CoreDNS reloads a changed Corefile within about two minutes. A restart applies it sooner.'],
+      explanation: [
+        'CoreDNS selects the server block with the longest matching zone, and runs its plugins in a fixed order. It also reloads a changed Corefile by itself, within about two minutes.',
+      ],
     };
   },
 });

@@ -4,59 +4,27 @@ import { expectValue, objectCheck, protectObjects, selectExistingPods, type Task
 import { deploymentTarget } from '../deployment.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskOutline, type TaskScript } from '../family.ts';
-import {
-  deploymentManifest,
-  echoContainer,
-  type Fields,
-  type Manifest,
-  mergeFields,
-  namespaceManifest,
-  podManifest,
-  serviceManifest,
-} from '../manifests.ts';
+import { type Fields, mergeFields } from '../manifests.ts';
 import { combineRequirements, requireFields, type Requirement, requireSetting } from '../requirements.ts';
 import { applyFields, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code, presentItems } from '../text.ts';
+import { code, paragraph } from '../text.ts';
+import { listObjects, manifestOf } from './exposeSetup.ts';
+import {
+  editService,
+  exposeDeployment,
+  type ExposureSpec,
+  type Feature,
+  inspectPorts,
+  metricsPort,
+  type ServiceType,
+  verifyService,
+} from './exposeSolution.ts';
 import { drawServer, protectObject, type Server, serviceDocs, serviceTarget } from './server.ts';
 
-type ServiceType = 'ClusterIP' | 'NodePort' | 'LoadBalancer';
-type Feature = 'port-name' | 'metrics' | 'affinity' | 'node-port' | 'source-ip' | 'node-local';
-
-interface ExposureSpec extends Server {
-  type: ServiceType;
-  nodePort: number;
-  features: Feature[];
-  /** Another Pod has the same `app` label, so the selector needs both labels of the Deployment. */
-  hasLookalike: boolean;
-}
-
-const metricsPort = 9102;
-const selectorOf = ({ name }: Server) => ({ app: name, track: 'stable' });
 const targetOf = ({ name, namespace }: Server) => serviceTarget(name, namespace);
 const portFields = (port: Partial<ServicePort>): Fields => ({ spec: { ports: [{ name: 'http', ...port }] } });
 const mainPort = 'object.spec.ports.filter(p, p.port == 80)[0]';
-
-function listObjects(spec: ExposureSpec): Manifest[] {
-  const { name, namespace, podPort, features, hasLookalike } = spec;
-  const main = { ...echoContainer(name, podPort), ports: [{ name: 'web', containerPort: podPort }] };
-  const containers = presentItems([main, features.includes('metrics') && echoContainer('metrics', metricsPort)]);
-  const deployment = deploymentManifest(name, namespace, { containers }, 2);
-  const labels = selectorOf(spec);
-  return presentItems([
-    namespaceManifest(namespace),
-    {
-      ...deployment,
-      spec: {
-        replicas: 2,
-        selector: { matchLabels: labels },
-        template: { metadata: { labels }, spec: { containers } },
-      },
-    },
-    podManifest(`${name}-cache`, namespace, { containers: [main] }, { ...labels, app: `${name}-cache` }),
-    hasLookalike && podManifest(`${name}-debug`, namespace, { containers: [main] }, { ...labels, track: 'debug' }),
-  ]);
-}
 
 const createRequestCheck = (
   { name, namespace }: Server,
@@ -238,12 +206,6 @@ const outlineExposure = (title: string, { type, features }: ExposureSpec): TaskO
   shape: [type, ...features],
 });
 
-const manifestOf = (spec: ExposureSpec): Manifest =>
-  serviceManifest(spec.name, spec.namespace, {
-    selector: selectorOf(spec),
-    ports: [{ name: 'http', port: 80, targetPort: spec.podPort }],
-  });
-
 /** A single node has every Pod, so the traffic policy Local cannot drop the requests of a check. */
 function describeEnvironment(spec: ExposureSpec): Pick<TaskContent, 'profile' | 'namespace' | 'docs'> {
   const section = spec.features.includes('metrics')
@@ -286,7 +248,7 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
     draw: (draw, level) => drawExposure(draw, type, level === 1 ? 0 : level),
     outline: (spec) => outlineExposure(`Expose a Deployment with a ${type} Service`, spec),
     build(spec) {
-      const { name, namespace, podPort, features, hasLookalike } = spec;
+      const { name, namespace, features, hasLookalike } = spec;
       const task = combineRequirements(
         [
           requireType(
@@ -297,19 +259,21 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
         ],
         (fields) => applyFields(manifestOf(spec), fields),
       );
-      const expose = `kubectl expose deployment ${name} -n ${namespace} --type=${type} --port=80`;
       const subtask = {
         ...task,
-        run: features.length === 0 ? `${expose} --target-port=${podPort}` : task.run,
-        also: [features.length === 0 && taskScript('manifest', 'Writes the manifest of the Service.', task.run)],
-        explanation: [
-          `\`port\` is the port of the Service, and \`targetPort\` is that of the container, ` +
-            `${code(podPort)}.${hasLookalike ? ` The Pod ${code(`${name}-debug`)} has the same \`app\` label, so the selector needs \`track=stable\`.` : ''}`,
-          task.explanation,
-        ],
+        inspect: inspectPorts(spec),
+        run: exposeDeployment(spec),
+        also: [taskScript('manifest', 'Writes the manifest of the Service.', task.run)],
+        explanation: paragraph(
+          'A Service sends traffic to every ready Pod that matches its selector.',
+          hasLookalike &&
+            `The Pod ${code(`${name}-debug`)} has the same \`app\` label, so the selector needs both labels of the Deployment.`,
+          requireType(spec, '').explanation,
+        ),
       };
       return composeTask([subtask], {
         ...describeEnvironment(spec),
+        verify: verifyService(spec),
         setup: listObjects(spec),
         lead: `In namespace ${code(namespace)}, create a Service named ${code(name)} that selects the current and future Pods of the Deployment ${code(name)}, and no others.`,
         constraints: ['Do not modify the Deployment or any existing Pod.'],
@@ -355,9 +319,17 @@ export const changeGoal = defineGoal<ExposureSpec>({
       ],
       (fields) => applyFields(manifestOf(spec), fields),
     );
-    const subtask = { ...task, explanation: `The type of a Service can be changed in place. ${task.explanation}` };
+    const subtask = {
+      ...task,
+      ...(features.some((feature) => feature === 'metrics' || feature === 'port-name') && {
+        inspect: inspectPorts(spec),
+      }),
+      run: editService(spec, features, true),
+      explanation: `The type of a Service can be changed in place, which keeps its cluster IP. ${requireType(spec, '').explanation}`,
+    };
     return composeTask([subtask], {
       ...describeEnvironment(spec),
+      verify: verifyService(spec),
       setup: [...listObjects(spec), manifestOf(spec)],
       context: [
         `The Service ${code(name)} in namespace ${code(namespace)} exposes the Deployment ${code(name)} on port \`80\`, but only inside the cluster.`,

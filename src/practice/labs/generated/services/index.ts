@@ -2,8 +2,9 @@
 import type { TaskFamily } from '../family.ts';
 import { addressesGoal } from './addresses.ts';
 import { corednsGoal } from './coredns.ts';
-import { externalGoal, headlessGoal } from './endpoints.ts';
+import { headlessGoal } from './endpoints.ts';
 import { changeGoal, exposeGoal } from './expose.ts';
+import { externalGoal } from './external.ts';
 import { podDnsGoal } from './podDns.ts';
 import { serviceCidrGoal } from './serviceCidr.ts';
 

@@ -1,10 +1,13 @@
 // The goal that changes how the Pods of a Deployment resolve names.
 import type { ProofExemption } from '../../exemptions.ts';
+import type { DocsLink } from '../../lab.ts';
 import { expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
+  awaitNewPods,
   deploymentTarget,
   describeApp,
+  execInApp,
   listUpdateChecks,
   otherSettingsConstraint,
   pausedScript,
@@ -16,9 +19,9 @@ import { defineGoal } from '../family.ts';
 import { deploymentManifest, idleContainer, type Manifest, namespaceManifest, serviceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { combineRequirements, requireFields, type Requirement } from '../requirements.ts';
-import { adminKubectl, patchCommand, taskScript } from '../scripts.ts';
+import { adminKubectl, patchCommand, script, stepComment, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code } from '../text.ts';
+import { code, presentItems } from '../text.ts';
 import { dnsDocs, drawServer, type Server, serverPod } from './server.ts';
 
 type Feature = 'host-network' | 'search' | 'ndots' | 'host-alias';
@@ -183,6 +186,33 @@ const exemptions: ProofExemption[] = [
   },
 ];
 
+function verifyPodDns(spec: PodDnsSpec): string {
+  const { server, features } = spec;
+  const host = features.includes('search')
+    ? server.name
+    : features.includes('host-network') && `${server.name}.${domainOf(server)}`;
+  return script(
+    stepComment('Verify the settings in the new Pod'),
+    awaitNewPods(spec),
+    features.some((feature) => feature !== 'host-alias') && execInApp(spec, 'cat /etc/resolv.conf'),
+    features.includes('host-alias') && execInApp(spec, `grep ${aliasOf(server)} /etc/hosts`),
+    host && execInApp(spec, `wget -qO- ${host}`),
+  );
+}
+
+const listPodDnsDocs = ({ features }: PodDnsSpec): DocsLink[] =>
+  presentItems([
+    features.includes('host-network') && dnsDocs("Pod's DNS Policy"),
+    (features.includes('search') || features.includes('ndots')) && dnsDocs("Pod's DNS Config"),
+    features.includes('host-alias') &&
+      kubernetesDocs(
+        'Adding entries to Pod /etc/hosts with HostAliases',
+        'tasks/network/customize-hosts-file-for-pods',
+        'hostaliases',
+        'Adding additional entries with hostAliases',
+      ),
+  ]);
+
 export const podDnsGoal = defineGoal<PodDnsSpec>({
   id: 'pod-dns',
   draw: (draw, level) => ({
@@ -206,23 +236,18 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
       features.map((feature) => requirements[feature](spec)),
       (fields) => patchCommand(subject, fields),
     );
-    const hostsPage = 'tasks/network/customize-hosts-file-for-pods';
+    const docs = listPodDnsDocs(spec);
+    const run = script(stepComment('Edit the Pod template', task.explanation, ...docs), task.run);
+    const explanation =
+      'The kubelet writes `/etc/resolv.conf` and `/etc/hosts` from the spec of a Pod when it starts the Pod, so these settings affect only new Pods.';
     const changed = new Set(features.flatMap((feature) => changedFields[feature]));
     const hostNetwork = features.includes('host-network');
-    return composeTask([task], {
+    return composeTask([{ ...task, run, explanation }], {
       profile: 'solo',
       exemptions,
       namespace,
-      docs: [
-        dnsDocs(hostNetwork ? "Pod's DNS Policy" : "Pod's DNS Config"),
-        features.includes('host-alias') &&
-          kubernetesDocs(
-            'Adding entries to Pod /etc/hosts with HostAliases',
-            hostsPage,
-            'hostaliases',
-            'Adding additional entries with hostAliases',
-          ),
-      ],
+      docs,
+      verify: verifyPodDns(spec),
       setup: listObjects(spec),
       lead: `Update the ${describeApp(spec)}:`,
       constraints: [otherSettingsConstraint],

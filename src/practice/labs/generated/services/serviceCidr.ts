@@ -1,94 +1,39 @@
 // The goal `service-cidr`: add a range of Service IP addresses, and give Services addresses from it.
 import { expectValue, protectObjects, type TaskCheck } from '../checks.ts';
+import { showApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { deploymentManifest, echoContainer, type Manifest, namespaceManifest, serviceManifest } from '../manifests.ts';
-import { applyCommand, onHost, script, taskScript } from '../scripts.ts';
+import {
+  applyCommand,
+  onHost,
+  runInTestPod,
+  script,
+  stepComment,
+  tableColumns,
+  taskScript,
+  withOutput,
+} from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code } from '../text.ts';
-import { drawServer, type Server, serviceTarget } from './server.ts';
+import { code, paragraph } from '../text.ts';
+import { drawServer, serviceTarget } from './server.ts';
+import {
+  cidrOf,
+  createRange,
+  extendDocs,
+  rangeManifest,
+  resource,
+  retireRange,
+  type ServiceCidrSpec,
+} from './serviceRanges.ts';
 
-interface ServiceCidrSpec extends Server {
-  range: string;
-  /** The first three octets of the new range. */
-  network: string;
-  length: number;
-  /** The task gives a number of Services instead of the prefix length. */
-  capacity?: number;
-  /** `fixed` and `any` create a Service. `move` and `retire` recreate one, and `retire` also deletes its old range. */
-  use: 'fixed' | 'any' | 'move' | 'retire';
-  port: number;
-  lastOctet: number;
-  /** The ServiceCIDR that `retire` deletes. */
-  oldRange: string;
-  setsFlags: boolean;
-}
-
-const resource = 'servicecidrs.networking.k8s.io';
 const oldNetwork = '10.200.0';
 const components = ['kube-apiserver', 'kube-controller-manager'];
 
-const cidrOf = ({ network, length }: ServiceCidrSpec): string => `${network}.0/${length}`;
 const isRecreated = ({ use }: ServiceCidrSpec): boolean => use === 'move' || use === 'retire';
-
-const rangeManifest = (name: string, cidr: string): Manifest => ({
-  apiVersion: 'networking.k8s.io/v1',
-  kind: 'ServiceCIDR',
-  metadata: { name },
-  spec: { cidrs: [cidr] },
-});
 
 const ownService = ({ name, namespace, port, podPort }: ServiceCidrSpec, clusterIP?: string): Manifest =>
   serviceManifest(name, namespace, { ...(clusterIP && { clusterIP }), ports: [{ port, targetPort: podPort }] });
-
-function createRange(spec: ServiceCidrSpec): Subtask {
-  const { range, network, length, capacity } = spec;
-  const cidr = cidrOf(spec);
-  const extent =
-    capacity === undefined
-      ? `the range ${code(cidr)}`
-      : `the smallest range that starts at ${code(`${network}.0`)} and has addresses for ${capacity} Services`;
-  return {
-    id: 'range',
-    steps: [`Create a ServiceCIDR named ${code(range)} for ${extent}.`],
-    checks: [
-      {
-        id: 'range',
-        kind: 'converge',
-        title: `The ServiceCIDR ${range} has the required range`,
-        why: 'The API server allocates cluster IPs only from ServiceCIDRs, and their ranges cannot be changed later.',
-        weight: 30,
-        resource,
-        name: range,
-        within: spec.setsFlags ? 90 : 5,
-        hold: 0,
-        conditions: [
-          expectValue(
-            'object.spec.cidrs',
-            [cidr],
-            capacity ? `the smallest range for ${capacity} Services` : `the range ${cidr}`,
-          ),
-          {
-            that: '!has(object.metadata.deletionTimestamp)',
-            expect: 'a ServiceCIDR that is not being deleted',
-            found: '"it is terminating"',
-            why: 'A deleted ServiceCIDR remains while its addresses are in use, but provides no new ones.',
-          },
-        ],
-      },
-    ],
-    run: applyCommand(rangeManifest(range, cidr)),
-    wrong: [
-      taskScript(
-        'size',
-        'You chose a range that is half the required size.',
-        applyCommand(rangeManifest(range, `${network}.0/${length + 1}`)),
-      ),
-    ],
-    hint: `A ServiceCIDR (\`networking.k8s.io/v1\`) has only the field \`spec.cidrs\`.${capacity ? ' A /24 has 254 usable addresses, and each shorter prefix doubles the range.' : ''}`,
-    explanation: `A ServiceCIDR adds addresses without a restart of the API server. The first and the last address of a range are not used, so ${code(cidr)} has room for ${2 ** (32 - length) - 2} Services.`,
-  };
-}
 
 function listServiceChecks(spec: ServiceCidrSpec): TaskCheck[] {
   const { name, namespace, port, use, network, lastOctet, range } = spec;
@@ -129,6 +74,28 @@ function listServiceChecks(spec: ServiceCidrSpec): TaskCheck[] {
   ];
 }
 
+function inspectService(spec: ServiceCidrSpec): string {
+  const { name, namespace, use, oldRange } = spec;
+  if (!isRecreated(spec))
+    return script(
+      stepComment('Look up the port of the container'),
+      showApp({ app: name, namespace, replicas: 1 }, '^ +Port:'),
+    );
+  return script(
+    use === 'retire' &&
+      script(
+        stepComment(`Find the Service with an address from ${oldRange}`),
+        `kubectl get servicecidr ${oldRange}`,
+        withOutput('kubectl get services -A', tableColumns('NAME', 'CLUSTER-IP')),
+      ),
+    stepComment(
+      'Note the ports and the selector of the Service',
+      'It has the selector of the Deployment, which `kubectl expose` copies.',
+    ),
+    withOutput(`kubectl describe service ${name} -n ${namespace}`, '^(?:Selector|Port|TargetPort):'),
+  );
+}
+
 function assignAddress(spec: ServiceCidrSpec): Subtask {
   const { name, namespace, port, podPort, use, network, lastOctet } = spec;
   const address = `${network}.${lastOctet}`;
@@ -151,7 +118,21 @@ function assignAddress(spec: ServiceCidrSpec): Subtask {
     id: 'address',
     steps: [steps[use]],
     checks: listServiceChecks(spec),
-    run: script(use === 'retire' && 'kubectl get ipaddresses', expose(address)),
+    inspect: inspectService(spec),
+    run: script(
+      stepComment(
+        `${remove ? 'Recreate' : 'Create'} the Service with an address from the new range`,
+        paragraph(
+          remove && 'The cluster IP is immutable.',
+          use !== 'fixed' && 'A Service cannot select a range by name, so pick any free address in it.',
+        ) || undefined,
+      ),
+      expose(address),
+    ),
+    verify: script(
+      withOutput(`kubectl get service ${name} -n ${namespace}`, tableColumns('CLUSTER-IP', 'PORT')),
+      runInTestPod(namespace, `wget -qO- ${name}:${port}`, `^${name}$`),
+    ),
     also: [
       taskScript(
         'manifest',
@@ -171,43 +152,9 @@ function assignAddress(spec: ServiceCidrSpec): Subtask {
       ),
     ],
     hint: `${use === 'retire' ? '`kubectl get ipaddresses` shows the Service of each address. ' : ''}Request an address with \`spec.clusterIP\` or \`kubectl expose --cluster-ip\`${isRecreated(spec) ? ', after you delete the old Service' : ''}.`,
-    explanation: `A Service cannot select a ServiceCIDR by name, so only an explicit cluster IP guarantees the range.${isRecreated(spec) ? ' That field is immutable, so an existing Service must be recreated.' : ''}`,
+    explanation: 'Unless a Service requests a cluster IP, it can get one from any ServiceCIDR.',
   };
 }
-
-const retireRange = ({ oldRange }: ServiceCidrSpec): Subtask => ({
-  id: 'retire',
-  steps: [`Delete the ServiceCIDR ${code(oldRange)}.`],
-  checks: [
-    {
-      id: 'retired',
-      kind: 'converge',
-      title: `The ServiceCIDR ${oldRange} is deleted`,
-      why: 'A ServiceCIDR provides addresses until it is deleted, and remains until none of them is in use.',
-      weight: 20,
-      resource,
-      within: 90,
-      hold: 0,
-      conditions: [
-        {
-          that: `!objects.exists(o, o.metadata.name == "${oldRange}")`,
-          expect: `no ServiceCIDR ${oldRange}`,
-          found: `objects.filter(o, o.metadata.name == "${oldRange}").map(o, "${oldRange} " + (has(o.metadata.deletionTimestamp) ? "is terminating" : "still exists"))`,
-        },
-      ],
-    },
-  ],
-  run: `kubectl delete servicecidr ${oldRange} --timeout=30s`,
-  wrong: [
-    taskScript(
-      'kept',
-      'You left the old ServiceCIDR, so new Services can still get addresses from it.',
-      'kubectl get servicecidrs',
-    ),
-  ],
-  hint: 'If `kubectl delete` does not return, a Service still has an address from that range.',
-  explanation: 'A finalizer keeps a deleted ServiceCIDR until its last address is released.',
-});
 
 function setFlags(spec: ServiceCidrSpec): Subtask {
   const cidr = cidrOf(spec);
@@ -215,7 +162,10 @@ function setFlags(spec: ServiceCidrSpec): Subtask {
     script(
       onHost(
         'controlplane',
-        `cd /etc/kubernetes/manifests && sudo sed -i "s,service-cluster-ip-range=.*,service-cluster-ip-range=${cidr}," ${names.map((name) => `${name}.yaml`).join(' ')}`,
+        ...names.map(
+          (name) =>
+            `sudo sed -i "s,service-cluster-ip-range=.*,service-cluster-ip-range=${cidr}," /etc/kubernetes/manifests/${name}.yaml`,
+        ),
       ),
       'sleep 60',
     );
@@ -241,7 +191,17 @@ function setFlags(spec: ServiceCidrSpec): Subtask {
         })),
       },
     ],
-    run: edit(components),
+    run: script(
+      stepComment(
+        'Change the flag in both static Pods',
+        'The kubelet restarts them, and the API is unavailable for a moment.',
+      ),
+      edit(components),
+    ),
+    verify: withOutput(
+      onHost('controlplane', 'ps -ef | grep service-cluster-ip-range'),
+      '(kube-apiserver|kube-controller-manager) .*(--service-cluster-ip-range=\\S+)',
+    ),
     wrong: [
       taskScript('apiserver-only', 'You did not change the flag of kube-controller-manager.', edit(['kube-apiserver'])),
     ],
@@ -253,13 +213,6 @@ function setFlags(spec: ServiceCidrSpec): Subtask {
 
 function listDocs({ use, setsFlags }: ServiceCidrSpec): TaskContent['docs'] {
   const isRetired = use === 'retire';
-  const extendDocs = (section: string) =>
-    kubernetesDocs(
-      'Extend Service IP Ranges',
-      'tasks/network/extend-service-ip-ranges',
-      'extend service ip ranges',
-      section,
-    );
   return [
     extendDocs('Adding a new ServiceCIDR'),
     isRetired && extendDocs('Deleting a ServiceCIDR'),
@@ -296,6 +249,7 @@ function buildServiceCidrTask(spec: ServiceCidrSpec): TaskContent {
       ],
       constraints: ['Do not delete the ServiceCIDR `kubernetes`, or modify other Services.'],
       docs: listDocs(spec),
+      verify: stepComment('Verify the ranges, and that the Service responds'),
       hints: ['`kubectl get servicecidr kubernetes -o yaml` shows the existing range, and can serve as a template.'],
       checks: [
         protectObjects(

@@ -1,11 +1,11 @@
 // The goals that bind a PVC to an available volume: a particular one, or one that a faulty PVC misses.
 import type { CheckCondition } from '../../checks/condition.ts';
 import { expectNone, expectValue, type TaskCheck } from '../checks.ts';
-import { awaitApp, deploymentTarget, describeApp } from '../deployment.ts';
+import { deploymentTarget, describeApp, showRollout } from '../deployment.ts';
 import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames, teamNames } from '../names.ts';
-import { applyCommand, script, taskScript } from '../scripts.ts';
+import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, formatLabels, paragraph } from '../text.ts';
 import {
   applyClaim,
@@ -23,10 +23,12 @@ import {
   hostPathSource,
   mountedApp,
   protectStorage,
+  showClaim,
   type StorageApp,
   type Volume,
   volumeDocs,
   volumeManifest,
+  writeClaim,
 } from './volumes.ts';
 
 export const volumeFor = ({ size, mode, className, isBlock = false }: Claim, name: string): Volume => ({
@@ -131,6 +133,26 @@ const reserveVolume = (claim: Claim, volume: string): TaskScript =>
     applyClaim(claim),
   );
 
+const solveSelection = (spec: SelectionSpec, own: Claim): string =>
+  script(
+    stepComment(
+      'Find the volume, its class and its access mode',
+      paragraph(
+        `The task describes ${code(spec.names[0])}.`,
+        `Its access mode, ${own.mode === 'ReadWriteOnce' ? 'RWO' : 'RWOP'}, is short for ${code(own.mode)}.`,
+        !own.className && 'It has no class.',
+      ),
+    ),
+    withOutput(
+      `kubectl get pv${own.isBlock ? ' -o wide' : ''}${own.selector ? ' --show-labels' : ''}`,
+      tableColumns('ACCESS MODES', 'STORAGECLASS', own.isBlock && 'VOLUMEMODE', own.selector && 'LABELS'),
+    ),
+    writeClaim(own, selectionNotes[spec.criterion]),
+    stepComment('Verify that the PVC is bound to that volume'),
+    'sleep 5',
+    showClaim(own),
+  );
+
 export const selectGoal = defineGoal<SelectionSpec>({
   id: 'select',
   levels: [1, 2],
@@ -184,7 +206,7 @@ export const selectGoal = defineGoal<SelectionSpec>({
         },
         protectVolumes(),
       ],
-      solution: applyClaim(own),
+      solution: solveSelection(spec, own),
       also: [
         criterion !== 'name' &&
           taskScript('volume-name', 'Also names the volume.', applyClaim({ ...own, volumeName: name })),
@@ -199,8 +221,7 @@ export const selectGoal = defineGoal<SelectionSpec>({
         reserveVolume(own, name),
       ],
       explanation: [
-        notes,
-        `A less specific PVC binds to ${code(rival)} instead of ${code(name)}, because that is the smallest volume that matches it.`,
+        `The class and the access mode must always match. A less specific PVC binds to ${code(rival)} instead of ${code(name)}, because that is the smallest volume that matches it.`,
       ],
     };
   },
@@ -238,6 +259,38 @@ function describeRepairTask(spec: ClaimRepairSpec): TaskContent['task'] {
     ],
     constraints: ['Do not modify the Deployment.', 'Do not create, modify or delete any PersistentVolume.'],
   };
+}
+
+function solveRepair(spec: ClaimRepairSpec): string {
+  const { claim, volume, faults } = spec;
+  const hasSelector = faults.includes('selector');
+  return script(
+    stepComment(
+      'Compare the PVC with the volume',
+      paragraph(
+        'A PVC binds only if its class, access modes, size and selector all fit.',
+        ...faults.map((fault) => claimFaults[fault]),
+      ),
+    ),
+    withOutput(
+      `kubectl get pvc ${claim.name} -n ${claim.namespace} -o yaml`,
+      '^  (?:accessModes|storageClassName|selector):',
+      '^  - Read',
+      '^ +(?:resources|requests|storage):',
+      hasSelector && '^ +(?:matchLabels|tier):',
+    ),
+    withOutput(
+      `kubectl get pv ${volume}${hasSelector ? ' --show-labels' : ''}`,
+      tableColumns('CAPACITY', 'ACCESS MODES', 'STORAGECLASS', hasSelector && 'LABELS'),
+    ),
+    stepComment('Delete the PVC', 'These fields are immutable. The PVC was never bound, so no data is lost.'),
+    deleteClaim(claim),
+    writeClaim(claim, 'Use the values of the volume.'),
+    stepComment('Verify that the PVC is bound and the Pod runs'),
+    showRollout(spec),
+    showClaim(claim),
+    `kubectl get pods -n ${claim.namespace}`,
+  );
 }
 
 export const repairGoal = defineGoal<ClaimRepairSpec>({
@@ -282,7 +335,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
           deploymentTarget(app, namespace),
         ),
       ],
-      solution: script(replace(claim), awaitApp(spec)),
+      solution: solveRepair(spec),
       also: [taskScript('volume-name', 'Names the volume in the new PVC.', replace({ ...claim, volumeName: volume }))],
       wrong: [
         taskScript(
@@ -305,8 +358,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
           ),
       ],
       explanation: [
-        causes,
-        'These fields are immutable in an unbound PVC, so it must be recreated. The Pod is scheduled as soon as the PVC is bound.',
+        'A PVC stays Pending if a single one of its requirements does not fit, and its events do not say which. The Pod needs no change: it is scheduled as soon as the PVC is bound.',
       ],
     };
   },

@@ -1,13 +1,14 @@
 // The goal that creates a StorageClass for dynamic provisioning.
 import type { TaskCheck } from '../checks.ts';
-import { appManifest, awaitApp } from '../deployment.ts';
+import { appManifest } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
-import { applyCommand, script, taskScript } from '../scripts.ts';
+import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 import {
   applyClaim,
+  claimDocs,
   classManifest,
   createBoundCheck,
   createMountCheck,
@@ -20,9 +21,13 @@ import {
   expectMode,
   expectRequest,
   mountClaim,
+  mountClaimStep,
+  mountDocs,
   protectStorage,
   provisioner,
+  showMountedClaim,
   type StorageApp,
+  writeClaim,
 } from './volumes.ts';
 
 interface ClassSpec extends StorageApp {
@@ -109,6 +114,43 @@ const explainClass = ({ retains, expands, isDefault }: ClassSpec): string =>
       `The annotation ${code(defaultAnnotation)} marks a default class. Set it to \`false\` on ${code(defaultClass)}.`,
   );
 
+const classDocs = kubernetesDocs(
+  'Storage Classes',
+  'concepts/storage/storage-classes',
+  'storage class',
+  'StorageClass objects',
+);
+
+const solveClass = (spec: ClassSpec): string =>
+  script(
+    stepComment(
+      'Write the StorageClass',
+      paragraph(
+        '`WaitForFirstConsumer` delays provisioning until a Pod uses the PVC.',
+        spec.retains ? '`Retain` keeps a released volume.' : 'The reclaim policy defaults to `Delete`.',
+      ),
+      classDocs,
+    ),
+    applyClass(spec),
+    spec.isDefault &&
+      script(
+        stepComment(
+          'Move the default to the new class',
+          'An annotation marks the default class. `kubectl describe` shows its key, which you can copy.',
+        ),
+        withOutput(`kubectl describe storageclass ${defaultClass}`, '^IsDefaultClass', `(${defaultAnnotation}=true)`),
+        markDefault(defaultClass, false),
+        markDefault(spec.name, true),
+      ),
+    spec.isUsed && script(writeClaim(spec.claim, 'It stays Pending until a Pod uses it.'), mountClaimStep(spec)),
+    stepComment(`Verify the class${spec.isUsed ? ' and the mounted volume' : ' and the default'}`),
+    withOutput(
+      'kubectl get storageclass',
+      tableColumns('RECLAIMPOLICY', 'VOLUMEBINDINGMODE', spec.expands && 'ALLOWVOLUMEEXPANSION'),
+    ),
+    spec.isUsed && showMountedClaim(spec),
+  );
+
 export const classGoal = defineGoal<ClassSpec>({
   id: 'class',
   draw(draw, level) {
@@ -135,9 +177,7 @@ export const classGoal = defineGoal<ClassSpec>({
     const use = isUsed && script(applyClaim(claim), mountClaim(spec));
     return {
       ...(isUsed && { namespace, setup: [namespaceManifest(namespace), appManifest(spec)] }),
-      docs: [
-        kubernetesDocs('Storage Classes', 'concepts/storage/storage-classes', 'storage class', 'StorageClass objects'),
-      ],
+      docs: [classDocs, isUsed && claimDocs, isUsed && mountDocs],
       task: {
         steps: [
           `Create a StorageClass named ${code(name)} with the provisioner ${code(provisioner)}. ` +
@@ -159,7 +199,7 @@ export const classGoal = defineGoal<ClassSpec>({
         explainClass(spec),
       ],
       checks: createClassChecks(spec),
-      solution: script(applyClass(spec), switchDefault, use, isUsed && awaitApp(spec)),
+      solution: solveClass(spec),
       wrong: [
         taskScript(
           'immediate',
@@ -183,7 +223,9 @@ export const classGoal = defineGoal<ClassSpec>({
           use,
         ),
       ],
-      explanation: [explainClass(spec)],
+      explanation: [
+        'A volume gets the settings of its class when it is provisioned. The provisioner, the reclaim policy and the binding mode of a class are immutable. If several classes are marked as the default, a PVC that names none gets the newest.',
+      ],
     };
   },
 });

@@ -2,10 +2,10 @@
 import type { TaskCheck } from '../checks.ts';
 import { describeApp } from '../deployment.ts';
 import { defineGoal } from '../family.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph, presentItems } from '../text.ts';
-import { drawNeighbors, findVolume, listNeighbors, type NeighborsSpec } from './lifecycle.ts';
+import { drawNeighbors, findClaimStep, findVolume, listNeighbors, type NeighborsSpec } from './lifecycle.ts';
 import {
   type Claim,
   classManifest,
@@ -72,8 +72,24 @@ function createExpansionChecks({
   ]);
 }
 
+const solveExpansion = ({ claim, className, isAllowed, isTemporary }: ExpansionSpec, size: number): string =>
+  script(
+    !isAllowed &&
+      script(
+        stepComment('Allow expansion in the class', 'Otherwise, the API server rejects a larger request.'),
+        allowExpansion(className, true),
+      ),
+    stepComment('Raise the request of the PVC'),
+    resize(claim, size),
+    isTemporary &&
+      script(
+        stepComment('Disallow further expansions', 'The request that was already accepted stays.'),
+        allowExpansion(className, false),
+      ),
+  );
+
 function expandClaim(spec: ExpansionSpec): Subtask {
-  const { app, claim, neighbor, className, isAllowed, isTemporary, growth } = spec;
+  const { claim, neighbor, className, isAllowed, isTemporary, growth } = spec;
   const size = claim.size + growth;
   const expand = (...claims: Claim[]): string =>
     script(
@@ -90,7 +106,16 @@ function expandClaim(spec: ExpansionSpec): Subtask {
       isTemporary && 'Afterward, ensure that the StorageClass does not allow further expansions.',
     ],
     checks: createExpansionChecks(spec),
-    run: expand(claim),
+    inspect: script(
+      findClaimStep(spec),
+      withOutput(`kubectl get pvc -n ${claim.namespace}`, tableColumns('CAPACITY', 'STORAGECLASS')),
+      withOutput(`kubectl get storageclass ${className}`, tableColumns('ALLOWVOLUMEEXPANSION')),
+    ),
+    run: solveExpansion(spec, size),
+    verify: script(
+      `kubectl get pvc ${claim.name} -n ${claim.namespace} -o jsonpath='{.spec.resources.requests.storage}'`,
+      isTemporary && withOutput(`kubectl get storageclass ${className}`, tableColumns('ALLOWVOLUMEEXPANSION')),
+    ),
     wrong: [
       taskScript(
         'both-claims',
@@ -117,7 +142,6 @@ function expandClaim(spec: ExpansionSpec): Subtask {
       'Edit `spec.resources.requests.storage` of the PVC.',
     ),
     explanation: paragraph(
-      `${code(app)} uses the PVC ${code(claim.name)}.`,
       'The API server accepts a larger request only if the class has `allowVolumeExpansion: true`.',
       'The volume keeps its data, and a request cannot be lowered below the capacity.',
     ),
@@ -161,5 +185,9 @@ export const expandGoal = defineGoal<ExpansionSpec>({
         `Do not modify the other PVC${spec.isAllowed ? ', the StorageClasses' : ''} or any PersistentVolume.`,
       ],
       hints: ['The Deployment names its PVC under `volumes`.'],
+      verify: stepComment(
+        'Verify the request',
+        '`kubectl get pvc` shows the capacity, which changes only after the resizer has run.',
+      ),
     }),
 });

@@ -1,17 +1,18 @@
 // The goal that keeps a dynamically provisioned volume beyond its PVC.
 import { expectThat, type TaskCheck } from '../checks.ts';
-import { describeApp } from '../deployment.ts';
+import { describeApp, showApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal } from '../family.ts';
 import { type Manifest, namespaceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames, neutralNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code } from '../text.ts';
 import {
   applyClaim,
   type Claim,
+  claimDocs,
   claimManifest,
   clearClaimRef,
   createBoundCheck,
@@ -40,6 +41,15 @@ export const listNeighbors = (spec: NeighborsSpec): Manifest[] => [
   namespaceManifest(spec.namespace),
   ...[spec, spec.neighbor].flatMap((each) => [claimManifest(each.claim), mountedApp(each)]),
 ];
+
+export const findClaimStep = (spec: NeighborsSpec): string =>
+  script(
+    stepComment(
+      'Find the PVC that the Deployment uses',
+      'The namespace has two PVCs, and their names do not show which application uses them.',
+    ),
+    showApp(spec, 'ClaimName:'),
+  );
 
 interface ReclaimSpec extends NeighborsSpec {
   /** What follows the change of the policy. */
@@ -105,7 +115,7 @@ const protectNeighbor = ({ app, claim }: ReclaimSpec['neighbor']): TaskCheck => 
 const ownVolumeCheck = (claim: Claim) =>
   ({ kind: 'converge', resource: 'persistentvolumes', with: { own: atStart(claim) }, hold: 5 }) as const;
 
-const retainOwnVolume = ({ app, claim, neighbor }: ReclaimSpec): Subtask => ({
+const retainOwnVolume = (spec: ReclaimSpec): Subtask => ({
   steps: ['Ensure that this PersistentVolume still exists after its PersistentVolumeClaim (PVC) is deleted.'],
   checks: [
     {
@@ -113,24 +123,41 @@ const retainOwnVolume = ({ app, claim, neighbor }: ReclaimSpec): Subtask => ({
       title: 'The right volume is retained',
       why: 'With the reclaim policy Delete, the volume and its data are deleted as soon as the PVC is.',
       weight: 50,
-      ...ownVolumeCheck(claim),
+      ...ownVolumeCheck(spec.claim),
       within: 0,
       conditions: [
         {
           that: `${ownPolicy} == ["Retain"]`,
-          expect: `the volume of ${app} with the reclaim policy Retain`,
+          expect: `the volume of ${spec.app} with the reclaim policy Retain`,
           found: `(${ownPolicy} + ["the volume " + own.spec.volumeName + " was deleted"])[0]`,
         },
       ],
     },
-    protectNeighbor(neighbor),
+    protectNeighbor(spec.neighbor),
   ],
-  run: script(findVolume(claim), retainVolume),
+  inspect: script(
+    findClaimStep(spec),
+    withOutput(
+      `kubectl get pvc ${spec.claim.name} -n ${spec.namespace}`,
+      spec.sequel === 'move'
+        ? tableColumns('VOLUME', 'CAPACITY', 'ACCESS MODES', 'STORAGECLASS')
+        : tableColumns('VOLUME'),
+    ),
+  ),
+  run: script(
+    stepComment(
+      'Change the reclaim policy of its volume',
+      spec.sequel !== 'nothing' && 'Do this first. With `Delete`, the volume is deleted together with the PVC.',
+    ),
+    findVolume(spec.claim),
+    retainVolume,
+  ),
+  verify: script('sleep 5', withOutput('kubectl get pv "$volume"', tableColumns('RECLAIM POLICY', 'STATUS', 'CLAIM'))),
   wrong: [
     taskScript(
       'both-volumes',
       'You also changed the volume of the other application.',
-      ...[neighbor.claim, claim].flatMap((each) => [findVolume(each), retainVolume]),
+      ...[spec.neighbor.claim, spec.claim].flatMap((each) => [findVolume(each), retainVolume]),
     ),
   ],
   docs: [
@@ -142,10 +169,8 @@ const retainOwnVolume = ({ app, claim, neighbor }: ReclaimSpec): Subtask => ({
     ),
   ],
   hint: 'Change `persistentVolumeReclaimPolicy` on the PersistentVolume before you delete the PVC.',
-  explanation: paragraph(
-    `${code(app)} uses the PVC ${code(claim.name)}.`,
+  explanation:
     'A volume copies the reclaim policy of its class when it is provisioned, so a change to the class does not affect it.',
-  ),
 });
 
 const removeApp = ({ app, namespace, claim }: ReclaimSpec): string =>
@@ -157,10 +182,13 @@ const deleteApp = (spec: ReclaimSpec): Subtask => ({
     createDeletionCheck(spec.namespace, 'no-app', 'deployments.apps', spec.app, `Deployment ${spec.app} is deleted`),
     createDeletionCheck(spec.namespace, 'no-claim', 'persistentvolumeclaims', spec.claim.name, 'Its PVC is deleted'),
   ],
-  run: removeApp(spec),
+  run: script(
+    stepComment('Delete the Deployment, and then the PVC', 'A PVC stays Terminating as long as a Pod uses it.'),
+    removeApp(spec),
+  ),
   wrong: [],
   hint: 'Delete the Deployment first.',
-  explanation: 'A finalizer keeps a PVC until no Pod uses it. A retained volume then has the status Released.',
+  explanation: 'After its PVC is deleted, a retained volume has the status Released.',
 });
 
 const releasedNote = 'A released volume still refers to the deleted PVC, so no other PVC can bind to it.';
@@ -184,7 +212,13 @@ const freeVolume = ({ claim }: ReclaimSpec): Subtask => ({
       ],
     },
   ],
-  run: clearClaimRef('"$volume"'),
+  run: script(
+    stepComment(
+      'Remove the reference to the deleted PVC',
+      'The volume stays Released as long as it has this `claimRef`.',
+    ),
+    clearClaimRef('"$volume"'),
+  ),
   wrong: [taskScript('still-released', 'You left the old `claimRef`, so the volume stays Released.')],
   docs: [volumeDocs('Reserving a PersistentVolume')],
   hint: 'Remove the `claimRef` of the released volume.',
@@ -201,9 +235,21 @@ function moveVolume({ claim, destination }: ReclaimSpec): Subtask {
   return {
     steps: [`Create a PVC with the same name in namespace ${code(destination)}, and bind it to that volume.`],
     checks: [{ ...check, title: `The volume is bound in namespace ${destination}`, with: { own: atStart(claim) } }],
-    run: script(clearClaimRef('"$volume"'), create),
+    run: script(
+      stepComment(
+        'Remove the reference to the deleted PVC',
+        'The volume stays Released as long as it has this `claimRef`.',
+      ),
+      clearClaimRef('"$volume"'),
+      stepComment(
+        'Write the new PVC',
+        'Use the class, size and access mode of the old PVC, and name the volume in `volumeName`.',
+        claimDocs,
+      ),
+      create,
+    ),
     wrong: [taskScript('still-released', 'You left the old `claimRef`, so the new PVC stays Pending.', create)],
-    docs: [volumeDocs('Reserving a PersistentVolume')],
+    docs: [claimDocs, volumeDocs('Reserving a PersistentVolume')],
     hint: 'Remove the `claimRef` of the released volume, and set `volumeName` and the same class in the new PVC.',
     explanation: `${releasedNote} Without \`volumeName\`, the new PVC could get another volume.`,
   };
@@ -255,6 +301,7 @@ export const reclaimGoal = defineGoal<ReclaimSpec>({
         `Do not modify the StorageClass, other volumes, or ${sequel === 'nothing' ? 'any' : 'other'} PVCs and Deployments in namespace ${code(namespace)}.`,
       ],
       hints: ['The Deployment names its PVC under `volumes`, and `kubectl get pvc` shows the volume of each PVC.'],
+      verify: stepComment('Verify the reclaim policy and the status of the volume'),
       checks: [protectOthers(spec)],
       mistakes: [
         taskScript('data-lost', 'You deleted the PVC while the reclaim policy is still `Delete`.', removeApp(spec)),

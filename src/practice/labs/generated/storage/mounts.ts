@@ -1,19 +1,22 @@
 // The goal that adds volumes of several types to a Deployment with two containers.
 import type { PersistentVolumeClaimSpec, Volume as PodVolume, VolumeMount } from '#kubernetes/apis/types.ts';
+import type { DocsLink } from '../../lab.ts';
 import { expectNone, type TaskCheck } from '../checks.ts';
 import {
   appImage,
   appManifest,
-  awaitApp,
+  awaitNewPods,
   createRolloutCheck,
   deploymentTarget,
   describeApp,
+  execInApp,
   patchApp,
+  showApp,
 } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest } from '../manifests.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph } from '../text.ts';
 import { claimManifest, defaultClass, drawStorageApp, expectMount, type StorageApp, usesClaim } from './volumes.ts';
 
@@ -204,6 +207,34 @@ const listMountScripts = (spec: MountSpec): Pick<TaskContent, 'also' | 'wrong'> 
   ],
 });
 
+const solveMounts = (spec: MountSpec, plans: readonly MountPlan[], docs: readonly DocsLink[], notes: string): string =>
+  script(
+    stepComment(
+      `Add the ${plans.length > 1 ? 'volumes and their mounts' : `volume and its mount${spec.isShared ? 's' : ''}`}`,
+      notes,
+      ...docs,
+    ),
+    addVolumes(spec),
+    stepComment(
+      spec.isShared
+        ? 'Verify that the second container can read the files, but not write'
+        : 'Verify that the new Pod can write to the volume',
+    ),
+    awaitNewPods(spec),
+    ...plans
+      .slice(0, 1)
+      .map(({ mount: { mountPath } }) =>
+        script(
+          showApp(spec, ...plans.map(({ mount }) => `${mount.mountPath} from`), spec.isShared && `${readerPath} from`),
+          execInApp(spec, `touch ${mountPath}/test`, spec.isShared ? spec.app : undefined),
+          spec.isShared ? execInApp(spec, `ls ${readerPath}`, reader) : execInApp(spec, `ls ${mountPath}`),
+          spec.isShared &&
+            withOutput(`${execInApp(spec, `touch ${readerPath}/other`, reader)} 2>&1 || true`, 'Read-only'),
+          execInApp(spec, `rm ${mountPath}/test`, spec.isShared ? spec.app : undefined),
+        ),
+      ),
+  );
+
 export const mountGoal = defineGoal<MountSpec>({
   id: 'mount',
   draw(draw, level) {
@@ -231,13 +262,14 @@ export const mountGoal = defineGoal<MountSpec>({
       { name: app, image: appImage },
       { ...idleContainer(reader), command: ['sh', '-c', 'trap exit TERM; sleep infinity & wait'] },
     ];
+    const docs = plans.map(({ section }, i) =>
+      types[i] === 'ephemeral'
+        ? kubernetesDocs('Ephemeral Volumes', 'concepts/storage/ephemeral-volumes', 'ephemeral volumes', section)
+        : kubernetesDocs('Volumes', 'concepts/storage/volumes', 'volumes', section),
+    );
     return {
       namespace,
-      docs: plans.map(({ section }, i) =>
-        types[i] === 'ephemeral'
-          ? kubernetesDocs('Ephemeral Volumes', 'concepts/storage/ephemeral-volumes', 'ephemeral volumes', section)
-          : kubernetesDocs('Volumes', 'concepts/storage/volumes', 'volumes', section),
-      ),
+      docs,
       setup: [
         namespaceManifest(namespace),
         types.includes('sub-path') && claimManifest(claim),
@@ -260,9 +292,11 @@ export const mountGoal = defineGoal<MountSpec>({
         notes,
       ],
       checks: createMountChecks(spec),
-      solution: script(addVolumes(spec), awaitApp(spec)),
+      solution: solveMounts(spec, plans, docs, notes),
       ...listMountScripts(spec),
-      explanation: [notes],
+      explanation: [
+        'The volume decides where the data is stored and how long it lasts. Each mount decides where one container sees it, which part, and whether it is writable.',
+      ],
     };
   },
 });

@@ -1,12 +1,14 @@
 // The goal that binds a new PVC to a released volume.
-import { appManifest, awaitApp } from '../deployment.ts';
+import { appManifest } from '../deployment.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { script, taskScript } from '../scripts.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
+import { volumeFor } from './bind.ts';
 import {
   applyClaim,
+  claimDocs,
   claimManifest,
   clearClaimRef,
   createBoundCheck,
@@ -19,12 +21,15 @@ import {
   expectRequest,
   expectVolume,
   mountClaim,
+  mountClaimStep,
+  mountDocs,
   protectStorage,
+  showMountedClaim,
   type StorageApp,
   volumeDocs,
   volumeManifest,
+  writeClaim,
 } from './volumes.ts';
-import { volumeFor } from './bind.ts';
 
 interface RebindSpec extends StorageApp {
   volume: string;
@@ -64,6 +69,30 @@ function createRebindChecks(spec: RebindSpec): TaskContent['checks'] {
   ];
 }
 
+const solveRebind = (spec: RebindSpec): string =>
+  script(
+    stepComment(
+      'Find the released volume',
+      paragraph(
+        'The CLAIM column shows the deleted PVC that a volume still refers to.',
+        spec.rival && `Only ${code(spec.volume)} belonged to a PVC in ${code(spec.namespace)}.`,
+      ),
+    ),
+    withOutput('kubectl get pv', tableColumns('CAPACITY', 'ACCESS MODES', 'STATUS', 'CLAIM', 'STORAGECLASS')),
+    stepComment(
+      'Remove the reference to the deleted PVC',
+      'The `claimRef` contains the UID of that PVC, so not even a new one with the same name could bind.',
+    ),
+    clearClaimRef(spec.volume),
+    writeClaim(
+      { ...spec.claim, volumeName: spec.volume },
+      'Use the values of the volume, and name it in `volumeName`.',
+    ),
+    mountClaimStep(spec),
+    stepComment('Verify that the Pod runs with the old volume'),
+    showMountedClaim(spec),
+  );
+
 export const rebindGoal = defineGoal<RebindSpec>({
   id: 'rebind',
   levels: [2, 3],
@@ -90,7 +119,7 @@ export const rebindGoal = defineGoal<RebindSpec>({
       'A released volume keeps the UID of the deleted PVC in `spec.claimRef`, so not even a PVC with the same name can bind to it. Remove the `claimRef`, or only its `uid`.';
     return {
       namespace,
-      docs: [volumeDocs('Reserving a PersistentVolume')],
+      docs: [volumeDocs('Reserving a PersistentVolume'), claimDocs, mountDocs],
       setup: [
         namespaceManifest(namespace),
         ...former.flatMap((each) => [volumeManifest(volumeFor(claim, each.volumeName)), claimManifest(each)]),
@@ -103,11 +132,11 @@ export const rebindGoal = defineGoal<RebindSpec>({
         paragraph(note, !claim.className && emptyClassNote),
       ],
       checks: createRebindChecks(spec),
-      solution: script(clearClaimRef(volume), use(volume), awaitApp(spec)),
+      solution: solveRebind(spec),
       also: [
         taskScript(
           'uid-only',
-          'Removes only the UID, which keeps the volume reserved for this PVC.',
+          'Alternative: Remove only `uid` from the `claimRef`. The volume then stays reserved for a PVC with that name, which is safer if other PVCs are waiting for a volume.',
           clearClaimRef(volume).replace('claimRef', 'claimRef/uid'),
           use(volume),
         ),
@@ -128,11 +157,7 @@ export const rebindGoal = defineGoal<RebindSpec>({
           ),
       ],
       explanation: [
-        paragraph(
-          rival && `The \`claimRef\` of ${code(volume)} names the namespace ${code(namespace)}.`,
-          note,
-          !claim.className && emptyClassNote,
-        ),
+        'With the reclaim policy `Retain`, a volume keeps its data and becomes Released. Kubernetes never reuses it by itself, because the data may belong to another application.',
       ],
     };
   },

@@ -1,16 +1,18 @@
 // The goal that creates a static PersistentVolume and binds a PVC to it.
 import type { CheckCondition } from '../../checks/condition.ts';
 import { expectThat, type TaskCheck } from '../checks.ts';
-import { appManifest, awaitApp } from '../deployment.ts';
+import { appManifest } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { applyCommand, script, taskScript } from '../scripts.ts';
+import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
 import {
   type AccessMode,
   applyClaim,
+  type Claim,
+  claimDocs,
   createBoundCheck,
   createMountCheck,
   describeClass,
@@ -26,11 +28,16 @@ import {
   expectVolume,
   hostPathSource,
   mountClaim,
+  mountClaimStep,
+  mountDocs,
   protectStorage,
+  showClaim,
+  showMountedClaim,
   type StorageApp,
   type Volume,
   volumeDocs,
   volumeManifest,
+  writeClaim,
 } from './volumes.ts';
 
 interface StaticSpec extends StorageApp {
@@ -155,6 +162,36 @@ function createStaticChecks(spec: StaticSpec): TaskContent['checks'] {
   ];
 }
 
+const sourceDocs = ({ type }: StaticSpec) =>
+  type === 'local'
+    ? kubernetesDocs('Volumes', 'concepts/storage/volumes', 'volumes', 'local')
+    : volumeDocs('Persistent Volumes');
+
+function solveStatic(spec: StaticSpec, own: Claim): string {
+  const { type, claim, rival, isMounted } = spec;
+  const note = paragraph(
+    'Adapt the example. `Retain` keeps the data of a released volume.',
+    type === 'local' && 'A `local` volume requires `nodeAffinity`, which also places the Pods that use it.',
+    type === 'nfs' && `${code(claim.mode)} lets many nodes mount it ${modeEffects[claim.mode]}.`,
+  );
+  return script(
+    rival &&
+      script(
+        stepComment(
+          'Look at the existing volume',
+          'It also fits the PVC and is smaller than the new volume, so the PVC would bind to it.',
+        ),
+        withOutput('kubectl get pv', tableColumns('CAPACITY', 'ACCESS MODES', 'STATUS', 'STORAGECLASS')),
+      ),
+    stepComment('Write the PersistentVolume', note, sourceDocs(spec)),
+    applyCommand(volumeManifest(volumeOf(spec))),
+    writeClaim(own, `Use the class and the access mode of the volume${rival ? ', and name it in `volumeName`' : ''}.`),
+    isMounted && mountClaimStep(spec),
+    stepComment(`Verify that the PVC is bound${isMounted ? ' and mounted' : ''}`),
+    isMounted ? showMountedClaim(spec) : script('sleep 5', showClaim(claim)),
+  );
+}
+
 export const staticGoal = defineGoal<StaticSpec>({
   id: 'static',
   draw(draw, level) {
@@ -185,12 +222,7 @@ export const staticGoal = defineGoal<StaticSpec>({
       script(applyCommand(volumeManifest(changed)), applyClaim(request), isMounted && mountClaim(spec));
     return {
       namespace,
-      docs: [
-        type === 'local'
-          ? kubernetesDocs('Volumes', 'concepts/storage/volumes', 'volumes', 'local')
-          : volumeDocs('Persistent Volumes'),
-        volumeDocs('PersistentVolumeClaims'),
-      ],
+      docs: [sourceDocs(spec), claimDocs, isMounted && mountDocs],
       setup: [
         namespaceManifest(namespace),
         isMounted && appManifest(spec),
@@ -203,7 +235,7 @@ export const staticGoal = defineGoal<StaticSpec>({
         explainStatic(spec),
       ],
       checks: createStaticChecks(spec),
-      solution: script(create(), isMounted && awaitApp(spec)),
+      solution: solveStatic(spec, own),
       also: [
         taskScript(
           'volume-name',
@@ -232,7 +264,9 @@ export const staticGoal = defineGoal<StaticSpec>({
             create(volume, { ...claim, volumeName: undefined }),
           ),
       ],
-      explanation: [explainStatic(spec)],
+      explanation: [
+        'A PVC binds to the smallest available volume that has its class, its access modes and enough capacity. For a static volume, the class is only a name that must match: no StorageClass object is needed.',
+      ],
     };
   },
 });

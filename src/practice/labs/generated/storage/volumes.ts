@@ -3,12 +3,21 @@ import type { Labels } from '#kubernetes/apimachinery/labels.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
 import type { ProtectedSelection } from '../../checks/protection/spec.ts';
 import { protectObjects, type TaskCheck } from '../checks.ts';
-import { appManifest, createRolloutCheck, drawTaskApp, expectOfPods, patchApp, type TaskApp } from '../deployment.ts';
+import {
+  appManifest,
+  createRolloutCheck,
+  drawTaskApp,
+  expectOfPods,
+  patchApp,
+  showApp,
+  showRollout,
+  type TaskApp,
+} from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import { coreManifest, type Manifest } from '../manifests.ts';
-import { applyCommand } from '../scripts.ts';
-import { code, type OptionalItems, plainText, presentItems } from '../text.ts';
+import { applyCommand, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
+import { code, type OptionalItems, paragraph, plainText, presentItems } from '../text.ts';
 
 export type AccessMode = 'ReadWriteOnce' | 'ReadWriteMany' | 'ReadOnlyMany' | 'ReadWriteOncePod';
 
@@ -133,6 +142,31 @@ export const emptyClassNote =
 
 export const volumeDocs = (section: string) =>
   kubernetesDocs('Persistent Volumes', 'concepts/storage/persistent-volumes', 'persistent volumes', section);
+
+export const claimDocs = volumeDocs('PersistentVolumeClaims');
+export const mountDocs = volumeDocs('Claims As Volumes');
+
+export const writeClaim = (claim: Claim, note: string): string =>
+  script(
+    stepComment(
+      'Write the PVC',
+      paragraph(
+        note,
+        !claim.className && 'Set `storageClassName: ""`, because a PVC without the field gets the default class.',
+      ),
+      claimDocs,
+    ),
+    applyClaim(claim),
+  );
+
+export const mountClaimStep = (spec: StorageApp): string =>
+  script(stepComment('Mount the PVC in the Deployment', undefined, mountDocs), mountClaim(spec));
+
+export const showClaim = ({ name, namespace }: Claim): string =>
+  withOutput(`kubectl get pvc ${name} -n ${namespace}`, tableColumns('STATUS', 'VOLUME'));
+
+export const showMountedClaim = (spec: StorageApp): string =>
+  script(showRollout(spec), showClaim(spec.claim), showApp(spec, `${spec.mountPath} from`, 'ClaimName:'));
 
 export const expectSize = (expression: string, size: number, noun: string): CheckCondition => ({
   that: `quantity(${expression}) == quantity("${size}Gi")`,

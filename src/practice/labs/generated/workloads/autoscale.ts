@@ -12,11 +12,11 @@ import {
 } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
-import { type Fields, fieldsAt, namespaceManifest } from '../manifests.ts';
+import { type Fields, fieldsAt, mergeFields, namespaceManifest } from '../manifests.ts';
 import { combineRequirements, requireFields, type Requirement, requireSetting } from '../requirements.ts';
-import { applyFields, script, taskScript } from '../scripts.ts';
+import { applyFields, patchCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code } from '../text.ts';
 import { webContainer } from './application.ts';
 
 interface AutoscaleSpec extends TaskApp {
@@ -217,8 +217,49 @@ const walkthroughDocs = kubernetesDocs(
   'HorizontalPodAutoscaler Walkthrough',
   'tasks/run-application/horizontal-pod-autoscale-walkthrough',
   'hpa walkthrough',
-  'Autoscaling on multiple metrics and custom metrics',
+  'Create the HorizontalPodAutoscaler',
 );
+
+const behaviorDocs = kubernetesDocs(
+  'Horizontal Pod Autoscaling',
+  'concepts/workloads/autoscaling/horizontal-pod-autoscale',
+  'horizontal pod autoscaling',
+  'Configurable scaling behavior',
+);
+
+function solveAutoscale(spec: AutoscaleSpec, request: string | false): Pick<Subtask, 'run' | 'verify'> {
+  const { app, namespace, metric, percent, maximum, behaviors } = spec;
+  const target = `hpa ${app} -n ${namespace}`;
+  const fields = behaviors.map((behavior) => requireBehavior(spec, behavior).fields);
+  return {
+    run: script(
+      request &&
+        script(
+          stepComment(
+            'Set the request',
+            'Utilization is a percentage of the request, so the autoscaler cannot work without one.',
+          ),
+          request,
+        ),
+      stepComment(
+        'Create the autoscaler',
+        'With a percent sign, the target is a utilization. The autoscaler gets the name of the Deployment.',
+      ),
+      `kubectl autoscale ${appArguments(spec)} --min=2 --max=${maximum} --${metric}=${percent}%`,
+      behaviors.length > 0 &&
+        script(
+          stepComment('Add the scaling behavior', '`kubectl autoscale` has no flags for it.', behaviorDocs),
+          patchCommand(target, mergeFields(...fields)),
+        ),
+    ),
+    verify: script(
+      'sleep 50',
+      withOutput(`kubectl get ${target}`, tableColumns('TARGETS', 'MINPODS', 'MAXPODS', 'REPLICAS')),
+      behaviors.length > 0 &&
+        withOutput(`kubectl describe ${target}`, 'Scale (?:Up|Down):|Stabilization Window|Type: '),
+    ),
+  };
+}
 
 export const autoscaleGoal = defineGoal<AutoscaleSpec>({
   id: 'autoscale',
@@ -251,6 +292,7 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
     const container = { ...webContainer(app), ...(!lacksRequest && { resources: { requests } }) };
     const subtask = {
       ...task,
+      ...solveAutoscale(spec, request),
       also,
       wrong: [...task.wrong, ...wrong],
       steps: [
@@ -258,20 +300,17 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
         lacksRequest &&
           `Make the Deployment's container request ${code(requests[metric])} of ${metric === 'cpu' ? 'CPU' : 'memory'}.`,
       ],
-      explanation: paragraph(task.explanation, lacksRequest && why),
+      explanation:
+        'The autoscaler compares the average usage of the Pods with their requests, and changes `replicas` of the Deployment within the range. Scaling up and scaling down each have their own `behavior`.',
     };
     return composeTask([subtask], {
       profile: 'solo',
       namespace,
-      docs: [
-        walkthroughDocs,
-        kubernetesDocs(
-          'Horizontal Pod Autoscaling',
-          'concepts/workloads/autoscaling/horizontal-pod-autoscale',
-          'horizontal pod autoscaling',
-          behaviors.length > 0 ? 'Configurable scaling behavior' : 'Support for resource metrics',
-        ),
-      ],
+      docs: [walkthroughDocs, behaviors.length > 0 && behaviorDocs],
+      verify: stepComment(
+        'Verify that the autoscaler reads the metric',
+        'TARGETS shows the current and the target utilization. It shows `<unknown>` until the first metrics arrive.',
+      ),
       setup: [namespaceManifest(namespace), appManifest(spec, {}, container)],
       lead: `Create a HorizontalPodAutoscaler named ${code(app)} for the ${describeApp(spec)}:`,
       constraints: [

@@ -1,24 +1,41 @@
 // The goal `config-file`: change the NGINX configuration in a ConfigMap, so that the running Pods behave differently.
 import type { CheckCondition } from '../../checks/condition.ts';
 import { expectNone, expectValue, objectCheck, protectObjects, type TaskCheck } from '../checks.ts';
-import { appArguments, awaitApp, deploymentTarget, describeApp, drawTaskApp, type TaskApp } from '../deployment.ts';
+import {
+  appArguments,
+  awaitApp,
+  deploymentTarget,
+  describeApp,
+  drawTaskApp,
+  showRollout,
+  type TaskApp,
+} from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
 import { clientNames, containerPorts } from '../names.ts';
-import { adminKubectl, onHost, script, taskScript } from '../scripts.ts';
-import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, presentItems } from '../text.ts';
 import {
+  adminKubectl,
+  onHost,
+  patchCommand,
+  script,
+  stepComment,
+  tableColumns,
+  taskScript,
+  withOutput,
+} from '../scripts.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
+import { code, paragraph } from '../text.ts';
+import {
+  type ConfigFileSpec,
+  createBackendChange,
+  type DirectiveChange,
+  drawCacheChange,
+  drawTlsChange,
   fileName,
   httpsPort,
-  drawTlsChange,
-  drawCacheChange,
-  createBackendChange,
   listChanges,
   listObjects,
-  type DirectiveChange,
-  type ConfigFileSpec,
 } from './nginxSite.ts';
 
 /** Tests each Pod behind the Service. With `restarts`, it first replaces the Pods, which then read the ConfigMap. */
@@ -68,17 +85,17 @@ function createBehaviorCheck(spec: ConfigFileSpec, restarts: boolean): TaskCheck
   };
 }
 
-/** Edits a saved copy, so that the scripts also work for an immutable ConfigMap. */
+/** An immutable ConfigMap is recreated from a saved copy. */
 function editConfigMap(spec: ConfigFileSpec, changes: readonly DirectiveChange[], ...edits: string[]): string {
   const expressions = [
     ...changes.map(({ directive, value }) => `s,${directive} .*;,${directive} ${value};,`),
     ...edits,
   ];
-  return script(
-    `kubectl get configmap ${spec.configMap} -n ${spec.namespace} -o yaml > configmap.yaml`,
-    `sed -i ${expressions.map((each) => `-e '${each}'`).join(' ')} configmap.yaml`,
-    `kubectl replace ${spec.immutable === 'already' ? '--force ' : ''}-f configmap.yaml`,
-  );
+  const get = `kubectl get configmap ${spec.configMap} -n ${spec.namespace} -o yaml`;
+  const options = expressions.map((each) => `-e '${each}'`).join(' ');
+  return spec.immutable === 'already'
+    ? script(`${get} > configmap.yaml`, `sed -i ${options} configmap.yaml`, 'kubectl replace --force -f configmap.yaml')
+    : `${get} | sed ${options} | kubectl replace -f -`;
 }
 
 const restartApp = (spec: TaskApp): string => script(`kubectl rollout restart ${appArguments(spec)}`, awaitApp(spec));
@@ -86,14 +103,49 @@ const restartApp = (spec: TaskApp): string => script(`kubectl rollout restart ${
 const formatCurl = ({ nodePort }: ConfigFileSpec, [options, path]: DirectiveChange['verify']): string =>
   `curl -k ${options}https://controlplane:${nodePort}${path}`;
 
-function explainRefresh({ immutable, usesSubPath }: ConfigFileSpec, isRefreshed: boolean): string[] {
-  return presentItems([
-    immutable === 'already' &&
-      'The data of an immutable ConfigMap cannot be edited, and `immutable` cannot be unset, so the object must be deleted and created again.',
-    isRefreshed
-      ? 'The kubelet updates the files of a ConfigMap volume within about a minute, but NGINX does not watch them. It needs a reload in every Pod, or new Pods.'
-      : `The kubelet never updates ${usesSubPath ? 'a file that is mounted with `subPath`' : 'the files of an immutable ConfigMap'}, so only new Pods get the new configuration. A change to a ConfigMap does not start a rollout.`,
-  ]);
+const explainRefresh = ({ usesSubPath }: ConfigFileSpec, isRefreshed: boolean): string =>
+  isRefreshed
+    ? 'The kubelet updates the files of a ConfigMap volume within about a minute, but NGINX does not watch them. It needs a reload in every Pod, or new Pods.'
+    : `The kubelet never updates ${usesSubPath ? 'a file that is mounted with `subPath`' : 'the files of an immutable ConfigMap'}, so only new Pods get the new configuration.`;
+
+function testChange(spec: ConfigFileSpec, { id, value, verify: [options, path] }: DirectiveChange): string {
+  const curl = (flags: string): string => formatCurl(spec, [flags, path]).replace('-k', '-sSk');
+  if (value === 'TLSv1.3') return script(`${curl(options)} 2>&1 || true`, curl('--tlsv1.3 '));
+  return withOutput(curl(options), id === 'cache' && 'Cache-Control');
+}
+
+function solveConfigFile(spec: ConfigFileSpec, edit: string): Pick<Subtask, 'inspect' | 'run' | 'verify'> {
+  const { namespace, immutable, changed } = spec;
+  const isKept = immutable === 'already';
+  const note = paragraph(
+    isKept &&
+      'An immutable ConfigMap cannot be edited. `replace --force` deletes it and creates it again from the file.',
+    changed.includes('tls') && '`ssl_protocols` lists every accepted version.',
+    changed.includes('cache') && 'For `max-age`, multiply the minutes by 60.',
+  );
+  return {
+    ...(changed.includes('backend') && {
+      inspect: script(
+        stepComment('Look up the port of the new Service'),
+        withOutput(`kubectl get services -n ${namespace}`, tableColumns('PORT')),
+      ),
+    }),
+    run: script(
+      stepComment(
+        isKept ? 'Recreate the ConfigMap with the new configuration' : 'Edit the configuration',
+        note || undefined,
+      ),
+      edit,
+      stepComment(
+        'Restart the Deployment',
+        'NGINX reads the file when it starts, and a change to a ConfigMap does not start a rollout.',
+      ),
+      `kubectl rollout restart ${appArguments(spec)}`,
+      showRollout(spec),
+      'sleep 10',
+    ),
+    verify: script(...listChanges(spec).map((change) => testChange(spec, change))),
+  };
 }
 
 function describeEdit(spec: ConfigFileSpec): string {
@@ -119,7 +171,7 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
       `Ensure that all running Pods use the new configuration. One way to test it is ${code(formatCurl(spec, changes[0]?.verify ?? ['', '']))}${changes[0]?.value === 'TLSv1.3' ? ', which must fail' : ''}.`,
     ],
     checks: [createBehaviorCheck(spec, true), createBehaviorCheck(spec, false)],
-    run: script(edit, restart),
+    ...solveConfigFile(spec, edit),
     also: [
       taskScript(
         'delete-pods',
@@ -130,7 +182,7 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
       isRefreshed &&
         taskScript(
           'reload',
-          'Waits until the kubelet has updated the file, and reloads NGINX in each Pod.',
+          'Alternative: Wait about a minute until the kubelet has updated the file, and run `nginx -s reload` in each Pod with `kubectl exec`. Use this if the Pods must not be replaced.',
           edit,
           'sleep 90',
           reload,
@@ -185,8 +237,15 @@ function requireImmutable({ configMap, namespace, immutable }: ConfigFileSpec): 
     steps: [isKept ? 'Ensure that the ConfigMap is still immutable when you finish.' : 'Make the ConfigMap immutable.'],
     checks: [{ ...check, ...(isKept && { kept: true, weight: 10 }) }],
     run: isKept
-      ? `kubectl get ${target} -o jsonpath='{.immutable}'`
-      : `kubectl patch ${target} -p '{"immutable":true}'`,
+      ? ''
+      : script(
+          stepComment(
+            'Make the ConfigMap immutable',
+            'Do this last, because any later correction requires recreating the ConfigMap.',
+          ),
+          patchCommand(target, { immutable: true }),
+        ),
+    verify: `kubectl get ${target} -o yaml | grep immutable`,
     wrong: [
       isKept
         ? taskScript(
@@ -201,7 +260,7 @@ function requireImmutable({ configMap, namespace, immutable }: ConfigFileSpec): 
           ),
     ],
     hint: '`immutable: true` is a top-level field of the ConfigMap, next to `data`.',
-    explanation: isKept ? [] : 'Set `immutable` last, because any later correction requires recreating the ConfigMap.',
+    explanation: [],
   };
 }
 
@@ -246,6 +305,13 @@ function buildConfigFileTask(spec: ConfigFileSpec): TaskContent {
   return composeTask([changeConfiguration(spec), immutable && requireImmutable(spec)], {
     profile: 'solo',
     host: 'controlplane',
+    verify: stepComment(
+      'Verify the behavior of the server',
+      spec.changed.includes('tls') &&
+        (spec.directives.tls.value === 'TLSv1.3'
+          ? 'A client that is limited to TLS 1.2 must fail, and one with TLS 1.3 must succeed.'
+          : 'The request is limited to a TLS version that the server refused before.'),
+    ),
     namespace,
     setup: [namespaceManifest(namespace)],
     files: { 'application.yaml': toYaml(...listObjects(spec)) },

@@ -1,12 +1,15 @@
 // The goals that create a ConfigMap or a Secret, and pass it to a Deployment as variables or files.
+import type { DocsLink } from '../../lab.ts';
 import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
+  awaitNewPods,
   containerFields,
   containerNamed,
   deploymentTarget,
   describeApp,
   drawTaskApp,
+  execInApp,
   listUpdateChecks,
   otherSettingsConstraint,
   pausedScript,
@@ -19,9 +22,9 @@ import { defineGoal, type TaskGoal } from '../family.ts';
 import { type Fields, mergeFields } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { combineRequirements, type Requirement } from '../requirements.ts';
-import { adminKubectl, patchCommand, script, taskScript } from '../scripts.ts';
-import { composeTask } from '../subtasks.ts';
-import { code, codeList, paragraph } from '../text.ts';
+import { adminKubectl, patchCommand, script, stepComment, taskScript } from '../scripts.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
+import { code, codeList } from '../text.ts';
 import { listApplicationObjects } from './application.ts';
 
 type Kind = 'ConfigMap' | 'Secret';
@@ -228,17 +231,58 @@ function createDataCheck(spec: ConfigurationSpec): TaskCheck {
   );
 }
 
-const docsOf = (kind: Kind, usage: Usage) =>
-  kind === 'Secret'
-    ? kubernetesDocs(
-        'Distribute Credentials Securely Using Secrets',
-        'tasks/inject-data-application/distribute-credentials-secure',
-        'distribute credentials',
-        changedLists[usage][0] === 'volumeMounts'
-          ? 'Create a Pod that has access to the secret data through a Volume'
-          : 'Define container environment variables using Secret data',
-      )
-    : kubernetesDocs('ConfigMaps', 'concepts/configuration/configmap', 'configmap', 'ConfigMaps and Pods');
+function docsOf(kind: Kind, usage: Usage): DocsLink {
+  const isMount = changedLists[usage][0] === 'volumeMounts';
+  if (kind === 'ConfigMap')
+    return kubernetesDocs(
+      'ConfigMaps',
+      'concepts/configuration/configmap',
+      'configmap',
+      `Using ConfigMaps as ${isMount ? 'files from a Pod' : 'environment variables'}`,
+    );
+  const variables =
+    usage === 'variable'
+      ? 'Define container environment variables using Secret data'
+      : 'Configure all key-value pairs in a Secret as container environment variables';
+  return kubernetesDocs(
+    'Distribute Credentials Securely Using Secrets',
+    'tasks/inject-data-application/distribute-credentials-secure',
+    'distribute credentials',
+    isMount ? 'Create a Pod that has access to the secret data through a Volume' : variables,
+  );
+}
+
+function solveConfiguration(
+  spec: ConfigurationSpec,
+  create: string,
+  freeze: string | false,
+  { fields, explanation }: Pick<Requirement, 'fields' | 'explanation'>,
+): Pick<Subtask, 'run' | 'verify'> {
+  const { app, kind, source, usages, entries } = spec;
+  const notes = {
+    literal: undefined,
+    file: '`--from-file=KEY=FILE` sets the key. Without `KEY=`, the file name becomes the key.',
+    'env-file':
+      '`--from-env-file` creates one key for each line. `--from-file` would store the whole file under one key.',
+  };
+  const [[key], [otherKey]] = entries;
+  const tests: Record<Usage, string> = {
+    variable: `printenv APP_${key}`,
+    'all-variables': `printenv ${key} ${otherKey}`,
+    directory: `ls /etc/${app}`,
+    'single-file': `cat /etc/nginx/${app}.txt`,
+  };
+  return {
+    run: script(
+      stepComment(`Create the ${kind}`, notes[source]),
+      create,
+      freeze && script(stepComment('Make it immutable', '`immutable` is a top-level field, next to `data`.'), freeze),
+      stepComment('Use it in the Deployment', explanation, ...usages.map((usage) => docsOf(kind, usage))),
+      patchCommand(appArguments(spec), fields),
+    ),
+    verify: script(awaitNewPods(spec), ...usages.map((usage) => execInApp(spec, tests[usage]))),
+  };
+}
 
 export const configureGoal = (kind: Kind): TaskGoal =>
   defineGoal<ConfigurationSpec>({
@@ -280,13 +324,12 @@ export const configureGoal = (kind: Kind): TaskGoal =>
       const subtask = {
         ...task,
         checks: [createDataCheck(spec), ...task.checks],
-        explanation: paragraph(
-          task.explanation,
-          isImmutable && `With \`immutable: true\`, the data of the ${kind} can no longer be changed.`,
-        ),
+        ...solveConfiguration(spec, `${create} ${subject} ${flags}`, freeze, task),
+        explanation: `A container reads its variables only when it starts. The kubelet updates the files of a mounted ${kind} when its data changes, unless the mount has a \`subPath\`.`,
       };
       return composeTask([subtask], {
         profile: 'solo',
+        verify: stepComment('Verify what the container sees'),
         namespace,
         docs: usages.map((usage) => docsOf(kind, usage)),
         files,

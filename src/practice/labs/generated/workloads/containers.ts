@@ -1,152 +1,26 @@
-// The goals that add probes, a sidecar or an init container to a Deployment.
+// The goal that adds a sidecar or an init container to a Deployment.
 import type { PodSpec } from '#kubernetes/apis/types.ts';
 import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
-  containerFields,
+  awaitNewPods,
   containerNamed,
   createKeptRolloutCheck,
   deploymentTarget,
   describeApp,
   drawTaskApp,
-  listUpdateChecks,
-  otherSettingsConstraint,
+  execInApp,
   pausedScript,
   podFields,
-  scaledScript,
+  showApp,
   type TaskApp,
 } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
-import { deploymentManifest, type Fields, namespaceManifest } from '../manifests.ts';
-import { combineRequirements, requireFields, type Requirement } from '../requirements.ts';
-import { adminKubectl, patchCommand, taskScript } from '../scripts.ts';
-import { composeTask } from '../subtasks.ts';
+import { deploymentManifest, namespaceManifest } from '../manifests.ts';
+import { adminKubectl, patchCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph } from '../text.ts';
-import { expectCommand, listApplicationObjects } from './application.ts';
-
-interface ProbeChoice {
-  type: 'startup' | 'readiness' | 'liveness';
-  handler: 'httpGet' | 'tcpSocket' | 'exec';
-  period: number;
-  threshold: number;
-}
-
-const pageFile = '/usr/share/nginx/html/index.html';
-
-const probeEffects = {
-  startup: 'A `startupProbe` delays the other probes, and allows `periodSeconds` times `failureThreshold` seconds.',
-  readiness: 'A failing `readinessProbe` removes the Pod from its Services, but does not restart the container.',
-  liveness: 'A `livenessProbe` restarts the container after `failureThreshold` consecutive failures.',
-};
-
-/** The page has an example of each handler only for a liveness probe. */
-const probeSections = {
-  startup: 'Protect slow starting containers with startup probes',
-  readiness: 'Define readiness probes',
-  exec: 'Define a liveness command',
-  httpGet: 'Define a liveness HTTP request',
-  tcpSocket: 'Define a TCP liveness probe',
-};
-
-function requireProbe({ app, namespace }: TaskApp, { type, handler, period, threshold }: ProbeChoice): Requirement {
-  const probe = `${containerNamed(app)}.${type}Probe`;
-  const endpoint = `${probe}.${handler}.?host.orValue("") + ":" + string(${probe}.${handler}.port)`;
-  const handlers = {
-    httpGet: [
-      'requests `/index.html` over HTTP on port `80`',
-      { path: '/index.html', port: 80 },
-      expectValue(
-        `${probe}.httpGet.scheme.lowerAscii() + "://" + ${endpoint} + ("/" + ${probe}.httpGet.path).replace("//", "/")`,
-        'http://:80/index.html',
-        'an HTTP request to port 80 of the Pod for /index.html',
-      ),
-    ],
-    tcpSocket: [
-      'opens a TCP connection to port `80`',
-      { port: 80 },
-      expectValue(endpoint, ':80', 'a TCP connection to port 80 of the Pod'),
-    ],
-    exec: [
-      `runs ${code(`cat ${pageFile}`)}`,
-      { command: ['cat', pageFile] },
-      expectCommand(`${probe}.exec.command`, `cat ${pageFile}`),
-    ],
-  } as const;
-  const [action, settings, handlerCondition] = handlers[handler];
-  const outcome = {
-    startup: `Allow the application ${period * threshold} seconds to start, without an initial delay.`,
-    readiness: `Mark the Pod as not ready after ${threshold} consecutive failures.`,
-    liveness: `Restart the container after ${threshold} consecutive failures.`,
-  }[type];
-  const withThreshold = (failureThreshold: number): Fields =>
-    containerFields(app, { [`${type}Probe`]: { [handler]: settings, periodSeconds: period, failureThreshold } });
-  return requireFields(deploymentTarget(app, namespace), {
-    id: type,
-    step: `Add a ${type} probe that ${action} every ${period} seconds. ${outcome}`,
-    title: `The container has the required ${type} probe`,
-    why: probeEffects[type],
-    conditions: [
-      handlerCondition,
-      expectValue(`${probe}.periodSeconds`, period, `a period of ${period} seconds`),
-      expectValue(`${probe}.failureThreshold`, threshold, `a failure threshold of ${threshold}`),
-      {
-        that: `${probe}.?initialDelaySeconds.orValue(0) <= ${type === 'startup' ? 0 : 60}`,
-        expect: type === 'startup' ? 'no initial delay' : 'no initial delay that disables the probe for over a minute',
-      },
-    ],
-    fields: withThreshold(threshold),
-    mistake: { comment: `You kept the default failure threshold of the ${type} probe.`, fields: withThreshold(3) },
-  });
-}
-
-export const probesGoal = defineGoal<TaskApp & { probes: ProbeChoice[] }>({
-  id: 'probes',
-  draw: (draw, level) => ({
-    ...drawTaskApp(draw),
-    probes: draw.sample(['startup', 'readiness', 'liveness'], level).map((type) => ({
-      type,
-      handler: draw.pick(['httpGet', 'httpGet', 'tcpSocket', 'exec']),
-      period: draw.pick([4, 5, 6]),
-      threshold: draw.pick(type === 'startup' ? [15, 20, 30] : [2, 4, 5]),
-    })),
-  }),
-  outline: ({ probes }) => ({
-    title: 'Add probes to a Deployment',
-    skills: ['probes', 'manifests'],
-    minutes: 2 + 2 * probes.length,
-    shape: [...new Set(probes.flatMap(({ type, handler }) => [type, handler]))],
-  }),
-  build(spec) {
-    const { namespace, probes } = spec;
-    const task = combineRequirements(
-      probes.map((probe) => requireProbe(spec, probe)),
-      (fields) => patchCommand(appArguments(spec), fields),
-    );
-    const page = 'tasks/configure-pod-container/configure-liveness-readiness-startup-probes';
-    return composeTask([task], {
-      profile: 'solo',
-      namespace,
-      docs: probes.map(({ type, handler }) =>
-        kubernetesDocs(
-          'Configure Liveness, Readiness and Startup Probes',
-          page,
-          'configure probes',
-          probeSections[type === 'liveness' ? handler : type],
-        ),
-      ),
-      setup: listApplicationObjects(spec),
-      lead: `Update the container of the ${describeApp(spec)}:`,
-      constraints: [otherSettingsConstraint],
-      hints: ['All probes have the same fields, which `kubectl explain pod.spec.containers.livenessProbe` lists.'],
-      checks: listUpdateChecks(
-        spec,
-        probes.map(({ type }) => `spec.template.spec.containers.*.${type}Probe`),
-      ),
-      mistakes: [pausedScript(spec, task.run), scaledScript(spec, task.run)],
-    });
-  },
-});
+import { expectCommand } from './application.ts';
 
 interface SidecarSpec extends TaskApp {
   role: 'sidecar' | 'container' | 'init';
@@ -310,6 +184,38 @@ const listSidecarMistakes = (spec: SidecarSpec): TaskScript[] => [
       ),
 ];
 
+const helperDocs = ({ role }: SidecarSpec) =>
+  role === 'init'
+    ? kubernetesDocs(
+        'Init Containers',
+        'concepts/workloads/pods/init-containers',
+        'init containers',
+        'Init containers in use',
+      )
+    : kubernetesDocs(
+        'Sidecar Containers',
+        'concepts/workloads/pods/sidecar-containers',
+        'sidecar',
+        'Example application',
+      );
+
+function solveSidecar(spec: SidecarSpec): string {
+  const { app, namespace, role, hasVolume } = spec;
+  return script(
+    hasVolume && script(stepComment('Look up the name of the volume'), showApp(spec, `${directoryOf(spec)} from`)),
+    stepComment(`Add the container${hasVolume ? '' : ' and the shared volume'}`, roles[role][1], helperDocs(spec)),
+    addHelper(spec, role),
+    stepComment(
+      role === 'init' ? 'Verify that the main container sees the file' : 'Verify that the new container prints the log',
+    ),
+    awaitNewPods(spec),
+    `kubectl get pods -n ${namespace}`,
+    role === 'init'
+      ? execInApp(spec, `cat ${directoryOf(spec)}/status`, app)
+      : withOutput(`kubectl logs deploy/${app} -n ${namespace} -c ${helperName}`, '^request'),
+  );
+}
+
 export const sidecarGoal = defineGoal<SidecarSpec>({
   id: 'sidecar',
   levels: [1, 2],
@@ -334,21 +240,7 @@ export const sidecarGoal = defineGoal<SidecarSpec>({
     return {
       profile: 'solo',
       namespace,
-      docs: [
-        role === 'init'
-          ? kubernetesDocs(
-              'Init Containers',
-              'concepts/workloads/pods/init-containers',
-              'init containers',
-              'Init containers in use',
-            )
-          : kubernetesDocs(
-              'Sidecar Containers',
-              'concepts/workloads/pods/sidecar-containers',
-              'sidecar',
-              'Example application',
-            ),
-      ],
+      docs: [helperDocs(spec)],
       setup: [namespaceManifest(namespace), deploymentManifest(app, namespace, initialPodOf(spec))],
       task: {
         context: [
@@ -369,9 +261,11 @@ export const sidecarGoal = defineGoal<SidecarSpec>({
         notes,
       ],
       checks: listSidecarChecks(spec),
-      solution: addHelper(spec, role),
+      solution: solveSidecar(spec),
       wrong: listSidecarMistakes(spec),
-      explanation: [notes],
+      explanation: [
+        'Each container has its own file system. Containers share files only through a volume that both mount, and an `emptyDir` lasts as long as the Pod.',
+      ],
     };
   },
 });

@@ -12,7 +12,6 @@ import { applyFields, taskScript } from '../scripts.ts';
 import type { SkillId } from '../skills.ts';
 import { composeTask } from '../subtasks.ts';
 import { code } from '../text.ts';
-import { createRunningCheck, type WorkloadKind as Kind } from './running.ts';
 import { expectCommand } from './application.ts';
 import {
   drawCronSettings,
@@ -22,6 +21,8 @@ import {
   onDeleteSetting,
   parallelPodsSetting,
 } from './controls.ts';
+import { type CreationSpec, type Extra, verifyWorkload, writeWorkload } from './createSolution.ts';
+import { createRunningCheck, type WorkloadKind as Kind } from './running.ts';
 
 interface KindFacts {
   group: string;
@@ -49,16 +50,6 @@ const kinds: Readonly<Record<Kind, KindFacts>> = {
     pod: 'spec.jobTemplate.spec.template.spec',
   },
 };
-
-type Extra = 'variable' | 'downward-api' | 'port' | 'second-container' | 'control-plane';
-
-interface CreationSpec extends TaskApp {
-  kind: Kind;
-  image: string;
-  time: { hour: number; minute: number };
-  extras: Extra[];
-  settings: Setting[];
-}
 
 const isBatch = (kind: Kind): boolean => kinds[kind].group === 'batch';
 
@@ -310,20 +301,19 @@ export const createGoal = (kind: Kind): TaskGoal =>
     build(spec) {
       const { app, namespace, extras } = spec;
       const settings = [...(kind === 'StatefulSet' ? [serviceNameSetting(spec)] : []), ...spec.settings];
-      const task = combineRequirements(
-        [
-          requireBasics(spec),
-          kind === 'CronJob' && requireSchedule(spec),
-          ...extras.map((extra) => requireExtra(spec, extra)),
-          ...settings.map((setting) => requireSetting(targetOf(spec), setting)),
-        ],
-        applyFields,
-      );
+      const added = [
+        ...extras.map((extra) => requireExtra(spec, extra)),
+        ...settings.map((setting) => requireSetting(targetOf(spec), setting)),
+      ];
+      const basics = requireBasics(spec);
+      const task = combineRequirements([basics, kind === 'CronJob' && requireSchedule(spec), ...added], applyFields);
+      const run = writeWorkload(spec, added, kinds[kind], task.run);
       const generator = kind === 'Pod' ? 'run' : `create ${isBatch(kind) ? kind.toLowerCase() : 'deployment'}`;
       const peers = { clusterIP: 'None', selector: { app }, ports: [{ port: 80 }] };
-      return composeTask([task], {
+      return composeTask([{ ...task, run, explanation: basics.explanation }], {
         profile: kind === 'DaemonSet' ? 'standard' : 'solo',
         namespace,
+        verify: verifyWorkload(spec, settings),
         docs: [kinds[kind].docs],
         setup: [
           namespaceManifest(namespace),

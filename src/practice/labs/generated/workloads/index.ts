@@ -3,10 +3,12 @@ import type { TaskFamily } from '../family.ts';
 import { autoscaleGoal } from './autoscale.ts';
 import { configFileGoal } from './configFile.ts';
 import { configureGoal } from './configure.ts';
-import { probesGoal, sidecarGoal } from './containers.ts';
+import { sidecarGoal } from './containers.ts';
 import { createGoal } from './create.ts';
+import { probesGoal } from './probes.ts';
 import { resizeGoal } from './resize.ts';
-import { rollbackGoal, updateGoal } from './rollouts.ts';
+import { rollbackGoal } from './rollback.ts';
+import { updateGoal } from './rollouts.ts';
 import { verticalAutoscaleGoal } from './verticalAutoscale.ts';
 
 export const workloadsFamily: TaskFamily = {

@@ -4,7 +4,7 @@ import { appImage, drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest, podManifest } from '../manifests.ts';
-import { taskScript } from '../scripts.ts';
+import { patchCommand, script, stepComment, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
 
@@ -17,7 +17,7 @@ const page = 'tasks/configure-pod-container/resize-container-resources';
 function resizeContainer({ app, namespace }: ResizeSpec, { field, resource, amount }: Change): Subtask {
   const [id, name] = [`${resource}-${field}`, `${resource === 'cpu' ? 'CPU' : resource} ${field.slice(0, -1)}`];
   const patch = { spec: { containers: [{ name: app, resources: { [field]: { [resource]: amount } } }] } };
-  const update = `kubectl patch pod ${app} -n ${namespace} -p '${JSON.stringify(patch)}'`;
+  const update = patchCommand(`pod ${app} -n ${namespace}`, patch);
   const that = `sameQuantity(containerStatuses(object)[0].resources.${field}.${resource}, "${amount}")`;
   const why = 'The container runs with the values in its status, which the kubelet sets after a resize.';
   const check = { id, title: `The container has the new ${name}`, why, weight: 30, resource: 'pods', namespace };
@@ -25,10 +25,13 @@ function resizeContainer({ app, namespace }: ResizeSpec, { field, resource, amou
     id,
     steps: [`Set the container's ${name} to ${code(amount)}.`],
     checks: [{ ...check, kind: 'converge', name: app, conditions: [{ that, expect: `a ${name} of ${amount}` }] }],
-    run: `${update} --subresource=resize`,
+    run: script(
+      stepComment(`Change the ${name} through the resize subresource`),
+      patchCommand(`pod ${app} -n ${namespace} --subresource=resize`, patch),
+    ),
     wrong: [taskScript('update', 'You sent a regular update, which cannot change the resources of a Pod.', update)],
     hint: '`kubectl edit` and `kubectl patch` accept `--subresource=resize`.',
-    explanation: 'A resize sets the desired values in the spec, and `status.containerStatuses` has those in effect.',
+    explanation: 'The kubelet applies a resize to the running container, so the Pod keeps its state.',
   };
 }
 
@@ -46,10 +49,25 @@ function buildResizeTask(spec: ResizeSpec): TaskContent {
     setup: [namespaceManifest(namespace), podManifest(app, namespace, { containers })],
     context: [`The only container of the Pod ${code(app)} in namespace ${code(namespace)} keeps its state in memory.`],
     constraints: ['Do not recreate the Pod or change its other settings.'],
-    docs: [kubernetesDocs('Resize CPU and Memory Resources assigned to Containers', page, 'resize container')],
+    docs: [
+      kubernetesDocs(
+        'Resize CPU and Memory Resources assigned to Containers',
+        page,
+        'resize container',
+        'Example 1: Resizing CPU without restart',
+      ),
+    ],
     pages: ['resources'],
     hints: ['The resources of a running Pod can be changed only through a subresource.'],
     checks: [protectObjects('The Pod is otherwise unchanged', why, 40 * changes.length, pod)],
+    verify: script(
+      stepComment(
+        'Verify the resources in the status',
+        'The spec has the desired values, and the status has those in effect.',
+      ),
+      'sleep 5',
+      `kubectl get pod ${app} -n ${namespace} -o jsonpath='{.status.containerStatuses[0].resources}'`,
+    ),
     violations: [taskScript('recreated', 'You recreated the Pod, which discards its state.', recreate)],
   });
 }
@@ -67,7 +85,8 @@ export const resizeGoal = defineGoal<ResizeSpec>({
   },
   outline: ({ changes }) => ({
     title: 'Resize a running Pod',
-    skills: ['autoscaling', 'resources'],
+    skills: ['resources'],
+    topic: 'autoscaling',
     minutes: 2 + changes.length,
     shape: changes.map(({ field, resource }) => `${resource}-${field}`),
   }),

@@ -1,33 +1,31 @@
-// The goals that roll out a new version of a Deployment, or roll it back.
-import { expectValue, objectCheck, protectObjects, type TaskCheck } from '../checks.ts';
+// The goal that rolls out a new version of a Deployment.
+import { expectValue } from '../checks.ts';
 import {
   appArguments,
   containerFields,
   containerNamed,
-  createKeptRolloutCheck,
   deploymentTarget,
   describeApp,
   drawTaskApp,
   listUpdateChecks,
   otherSettingsConstraint,
   pausedScript,
-  scaledScript,
+  showRollout,
   type TaskApp,
 } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
-import { deploymentManifest, type Fields, fieldsAt, namespaceManifest, toYaml } from '../manifests.ts';
-import { neutralNames } from '../names.ts';
+import { type Fields, fieldsAt, mergeFields } from '../manifests.ts';
 import { combineRequirements, requireFields, type Requirement, requireSetting, type Setting } from '../requirements.ts';
-import { patchCommand, script, taskScript } from '../scripts.ts';
-import { composeTask } from '../subtasks.ts';
-import { code, paragraph, plainText, presentItems } from '../text.ts';
-import { listApplicationObjects, webContainer } from './application.ts';
+import { patchCommand, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
+import { code, paragraph, presentItems } from '../text.ts';
+import { listApplicationObjects } from './application.ts';
 import { drawRolloutSettings } from './controls.ts';
 
-const docsOf = (section: string) =>
+export const docsOf = (section: string) =>
   kubernetesDocs('Deployments', 'concepts/workloads/controllers/deployment', 'deployment', section);
-const causeKey = 'kubernetes.io/change-cause';
+export const causeKey = 'kubernetes.io/change-cause';
 
 interface UpdateSpec extends TaskApp {
   strategy: 'surge' | 'no-surge' | 'recreate' | undefined;
@@ -117,6 +115,78 @@ function requireImage({ app, namespace, recordsCause }: UpdateSpec): Requirement
   ]);
 }
 
+function solveInEditor(spec: UpdateSpec, replicas: number): Pick<Subtask, 'run' | 'verify'> {
+  const subject = appArguments(spec);
+  const template = { spec: { containers: [{ name: spec.app, image: 'nginx:1.29' }] } };
+  return {
+    run: script(
+      stepComment(
+        'Change the replicas and the image',
+        '`kubectl scale` and `kubectl set image` do the same without an editor.',
+      ),
+      patchCommand(subject, { spec: { replicas, template } }),
+    ),
+    verify: script(
+      showRollout(spec),
+      withOutput(`kubectl get ${subject} -o wide`, tableColumns('READY', 'UP-TO-DATE', 'IMAGES')),
+    ),
+  };
+}
+
+function solveUpdate(spec: UpdateSpec): Pick<Subtask, 'run' | 'verify'> {
+  const { app, namespace, strategy, settings, recordsCause } = spec;
+  const subject = appArguments(spec);
+  const scaling = settings.find(({ path }) => path === 'spec.replicas');
+  const others = settings.filter((setting) => setting !== scaling);
+  const edited = presentItems([
+    strategy && requireStrategy(spec, strategy),
+    ...others.map((setting) => requireSetting(deploymentTarget(app, namespace), setting)),
+  ]);
+  const keys = others.map(({ path }) => `^  ${path.replace('spec.', '')}:`);
+  // The easiest task follows the tutorial on the editor, which comes before `kubectl scale` and `kubectl set`.
+  if (scaling && edited.length === 0 && !recordsCause) return solveInEditor(spec, Number(scaling.value));
+  return {
+    run: script(
+      edited.length > 0 &&
+        script(
+          stepComment(
+            'Change the rollout settings first',
+            paragraph('They then apply to the rollout of the new image.', edited[0]?.explanation),
+            docsOf('Strategy'),
+          ),
+          patchCommand(subject, mergeFields(...edited.map(({ fields }) => fields))),
+        ),
+      scaling && script(stepComment('Scale the Deployment'), `kubectl scale ${subject} --replicas=${scaling.value}`),
+      stepComment(
+        'Set the new image',
+        'The argument has the form `CONTAINER=IMAGE`. `-o wide` shows the name of the container.',
+      ),
+      withOutput(`kubectl get ${subject} -o wide`, tableColumns('CONTAINERS', 'IMAGES')),
+      `kubectl set image ${subject} ${app}=nginx:1.29`,
+      recordsCause &&
+        script(
+          stepComment(
+            'Record the change cause',
+            'Do this after the change, because the annotation is copied to the current revision.',
+          ),
+          `kubectl annotate ${subject} ${causeKey}='security update'`,
+        ),
+    ),
+    verify: script(
+      showRollout(spec),
+      withOutput(`kubectl get ${subject} -o wide`, tableColumns('READY', 'UP-TO-DATE', 'IMAGES')),
+      edited.length > 0 &&
+        withOutput(
+          `kubectl get ${subject} -o yaml`,
+          '^  strategy:',
+          '^    (?:rollingUpdate|  max\\w+|type: R\\w+)',
+          ...keys,
+        ),
+      recordsCause && `kubectl rollout history ${subject}`,
+    ),
+  };
+}
+
 export const updateGoal = defineGoal<UpdateSpec>({
   id: 'update',
   draw(draw, level) {
@@ -158,136 +228,29 @@ export const updateGoal = defineGoal<UpdateSpec>({
       'spec.template.spec.containers.*.image',
       `metadata.annotations.${causeKey}`,
     ]);
-    return composeTask([task], {
-      profile: 'solo',
-      namespace,
-      docs: [docsOf(strategy ? 'Strategy' : 'Updating a Deployment')],
-      setup: listApplicationObjects(spec),
-      lead: `Update the ${describeApp(spec)}:`,
-      constraints: [otherSettingsConstraint],
-      hints: ['`kubectl explain deployment.spec` lists the settings, and `kubectl rollout status` follows the update.'],
-      checks: listUpdateChecks(spec, changed),
-      mistakes: [pausedScript(spec, task.run)],
-    });
-  },
-});
-
-interface RollbackSpec extends TaskApp {
-  /** The value of a variable that differs in each revision. */
-  editions: string[];
-  revision: number;
-  clue: 'previous' | 'cause' | 'template';
-  isPaused: boolean;
-}
-
-function revisionManifest({ app, namespace }: TaskApp, edition: string, index: number): string {
-  const env = [
-    { name: 'EDITION', value: edition },
-    { name: 'WORKERS', value: String(index + 2) },
-  ];
-  const manifest = deploymentManifest(app, namespace, { containers: [{ ...webContainer(app), env }] }, 1);
-  return toYaml({
-    ...manifest,
-    metadata: { ...manifest.metadata, annotations: { [causeKey]: `ticket ${edition.length * 100 + index * 7}` } },
-  });
-}
-
-const rollbackEffect =
-  'A rollback restores the whole Pod template of a revision, including settings that are easy to overlook.';
-
-function listRollbackChecks(spec: RollbackSpec, wanted: string): TaskCheck[] {
-  const { app, namespace, editions, revision } = spec;
-  const target = deploymentTarget(app, namespace);
-  const variables = [`EDITION=${editions[revision - 1]}`, `WORKERS=${revision + 1}`];
-  return [
-    {
-      ...objectCheck(target, 'revision', 'The Deployment has the template of the required revision', rollbackEffect, {
-        that: `object.spec.template.spec.containers.map(c, [c.image] + c.env.map(e, e.name + "=" + e.value)) == ${JSON.stringify([['nginx:1.28', ...variables]])}`,
-        expect: `the Pod template of ${plainText(wanted)}`,
-        found: 'object.spec.template.spec.containers.map(c, [c.image] + c.env.map(e, e.name + "=" + e.value))',
-      }),
-      weight: 60,
-    },
-    createKeptRolloutCheck(spec),
-    protectObjects(
-      'The Deployment was not recreated, scaled or otherwise changed',
-      'Recreating a Deployment deletes its history, and any other change to the template creates an untested revision.',
-      8,
-      // The revisions differ only in their variables.
-      { ...target, fields: ['spec.replicas', 'spec.template'], ignore: ['spec.template.spec.containers.*.env'] },
-    ),
-  ];
-}
-
-export const rollbackGoal = defineGoal<RollbackSpec>({
-  id: 'rollback',
-  draw: (draw, level) => ({
-    ...drawTaskApp(draw),
-    editions: Array.from({ length: 4 }, () => draw.name(neutralNames)),
-    revision: level === 1 ? 3 : draw.int(1, 2),
-    clue: level === 1 ? 'previous' : draw.pick(['cause', 'template']),
-    isPaused: level === 3 || (level === 2 && draw.chance(0.3)),
-  }),
-  outline: ({ clue, isPaused }) => ({
-    title: 'Roll back a Deployment',
-    skills: ['rollouts', 'deployments'],
-    minutes: clue === 'previous' ? 2 : isPaused ? 6 : 4,
-    shape: [clue, isPaused && 'resume'],
-  }),
-  build(spec) {
-    const { namespace, editions, revision, clue, isPaused } = spec;
-    const [subject, edition = ''] = [appArguments(spec), editions[revision - 1]];
-    const files = Object.fromEntries(
-      editions.map((each, i) => [`revision-${i + 1}.yaml`, revisionManifest(spec, each, i)]),
-    );
-    const wanted = {
-      previous: 'its previous revision',
-      cause: `the revision with the change cause ${code(`ticket ${edition.length * 100 + (revision - 1) * 7}`)}`,
-      template: `the revision in which the environment variable \`EDITION\` was ${code(edition)}`,
-    }[clue];
-    const resume = isPaused && `kubectl rollout resume ${subject}`;
-    const undo = (to: number): string =>
-      script(resume, `kubectl rollout undo ${subject}${to === 3 ? '' : ` --to-revision=${to}`}`);
-    const notes = paragraph(
-      '`kubectl rollout undo` returns to the previous revision, unless `--to-revision` selects another one.',
-      isPaused && 'A paused Deployment must be resumed before it can be rolled back.',
-    );
-    return {
-      profile: 'solo',
-      namespace,
-      docs: [docsOf('Rolling Back a Deployment')],
-      files,
-      setup: [namespaceManifest(namespace)],
-      prepare: [
-        ...Object.keys(files).flatMap((file, i) => [`kubectl ${i === 0 ? 'create' : 'replace'} -f ${file}`, 'settle']),
-        isPaused && `kubectl rollout pause ${subject}`,
+    return composeTask(
+      [
+        {
+          ...task,
+          ...solveUpdate(spec),
+          explanation:
+            'Only a change to the Pod template starts a rollout and creates a revision. Scaling and the rollout settings do not.',
+        },
       ],
-      task: {
-        context: [`The current version of the ${describeApp(spec)} returns incorrect results.`],
-        steps: [`Roll the Deployment back to ${wanted}, and ensure that the rollout completes.`],
-        constraints: ['Do not recreate or scale the Deployment, or change any other settings of its Pods.'],
+      {
+        profile: 'solo',
+        verify: stepComment('Verify the rollout'),
+        namespace,
+        docs: [docsOf(strategy ? 'Strategy' : 'Updating a Deployment')],
+        setup: listApplicationObjects(spec),
+        lead: `Update the ${describeApp(spec)}:`,
+        constraints: [otherSettingsConstraint],
+        hints: [
+          '`kubectl explain deployment.spec` lists the settings, and `kubectl rollout status` follows the update.',
+        ],
+        checks: listUpdateChecks(spec, changed),
+        mistakes: [pausedScript(spec, task.run)],
       },
-      hints: [
-        `${code(`kubectl rollout history ${subject}`)} lists the revisions, and \`--revision=N\` shows the Pod template of one.`,
-        notes,
-      ],
-      checks: listRollbackChecks(spec, wanted),
-      solution: undo(revision),
-      wrong: [
-        taskScript(
-          'other-revision',
-          'You rolled back to a different revision than the one that the task describes.',
-          undo(revision === 3 ? 1 : 3),
-        ),
-        taskScript(
-          'one-variable',
-          'You restored one variable while the Deployment is paused, instead of rolling back.',
-          !isPaused && `kubectl rollout pause ${subject}`,
-          `kubectl set env ${subject} EDITION=${edition}`,
-        ),
-        scaledScript(spec, undo(revision)),
-      ],
-      explanation: [paragraph(`The required revision is number ${revision}.`, notes, rollbackEffect)],
-    };
+    );
   },
 });

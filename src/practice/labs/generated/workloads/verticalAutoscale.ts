@@ -5,10 +5,10 @@ import { appImage, drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Fields, idleContainer, type Manifest, mergeFields, namespaceManifest } from '../manifests.ts';
-import { combineRequirements, type Requirement, requireFields, requireSetting } from '../requirements.ts';
-import { applyFields, taskScript } from '../scripts.ts';
-import { composeTask } from '../subtasks.ts';
-import { code, presentItems } from '../text.ts';
+import { combineRequirements, requireFields, type Requirement, requireSetting } from '../requirements.ts';
+import { applyFields, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
+import { code, paragraph, presentItems } from '../text.ts';
 
 const updateModes = {
   Off: 'Only calculate recommendations, and never apply them.',
@@ -242,6 +242,39 @@ function listAlternatives(spec: VerticalSpec, fields: Fields): TaskContent['wron
   ];
 }
 
+const resourcePolicyDocs = kubernetesDocs(
+  'Vertical Pod Autoscaling',
+  'concepts/workloads/autoscaling/vertical-pod-autoscale',
+  'vertical pod autoscaling',
+  'Resource policies',
+);
+
+function solveVertical(spec: VerticalSpec, apply: string): Pick<Subtask, 'run' | 'verify' | 'explanation'> {
+  const { name, namespace, sidecar } = spec;
+  return {
+    run: script(
+      stepComment(
+        'Write the VerticalPodAutoscaler',
+        paragraph(
+          'kubectl cannot generate one, so adapt the example.',
+          sidecar && 'A container without a policy is scaled too, so turn the second one off explicitly.',
+          (sidecar || spec.mode === 'Off') && 'Quote `"Off"`, which YAML would read as a boolean.',
+        ),
+        resourcePolicyDocs,
+      ),
+      apply,
+    ),
+    verify: script(
+      withOutput(`kubectl get vpa ${name} -n ${namespace}`, tableColumns('MODE')),
+      withOutput(
+        `kubectl get vpa ${name} -n ${namespace} -o yaml`,
+        '^ +(?:- )?(?:containerName|m..Allowed|cpu|memory|mode|controlled\\w+)\\b',
+      ),
+    ),
+    explanation: requireMode(spec).explanation,
+  };
+}
+
 function buildVerticalTask(spec: VerticalSpec): TaskContent {
   const { kind, app, namespace, name, bounds, sidecar, minReplicas } = spec;
   const [bound] = bounds;
@@ -259,14 +292,7 @@ function buildVerticalTask(spec: VerticalSpec): TaskContent {
   );
   const also = listAlternatives(spec, autoscaler.fields);
   const workload = { resource: `${kind.toLowerCase()}s.apps`, namespace, name: app };
-  const docs = (section: string) =>
-    kubernetesDocs(
-      'Vertical Pod Autoscaling',
-      'concepts/workloads/autoscaling/vertical-pod-autoscale',
-      'vertical pod autoscaling',
-      section,
-    );
-  return composeTask([{ ...autoscaler, also }], {
+  return composeTask([{ ...autoscaler, ...solveVertical(spec, autoscaler.run), also }], {
     profile: 'solo',
     namespace,
     setup: [namespaceManifest(namespace), workloadManifest(spec)],
@@ -274,7 +300,11 @@ function buildVerticalTask(spec: VerticalSpec): TaskContent {
     context: ['The CRDs of the Vertical Pod Autoscaler are installed. Its controllers will be installed later.'],
     lead: `Create a VerticalPodAutoscaler named ${code(name)} in namespace ${code(namespace)}:`,
     constraints: [`Do not modify the ${kind}.`],
-    docs: [docs('Resource policies')],
+    docs: [resourcePolicyDocs],
+    verify: stepComment(
+      'Verify the stored settings',
+      'There are no recommendations until the controllers are installed.',
+    ),
     hints: ['`kubectl explain vpa.spec --recursive` lists the fields, and `kubectl explain` describes each of them.'],
     checks: [
       protectObjects(

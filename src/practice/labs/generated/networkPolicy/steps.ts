@@ -1,0 +1,140 @@
+// The steps of solutions that write and edit policies, and test connections between the Pods of a task.
+import { patchCommand, runInTestPod, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
+import { paragraph, presentItems } from '../text.ts';
+import { applyPolicies, explainRules, policyDocs } from './content.ts';
+import { type PodPeer, type Policy, policySpec, type Rule } from './policy.ts';
+import { adminPort, bystander, podPeersOf } from './setup.ts';
+
+interface PodName {
+  namespace: string;
+  app: string;
+}
+
+interface Connection {
+  from: PodName;
+  to: PodName;
+  port: number;
+  isAllowed: boolean;
+}
+
+export const findTargetPorts = (...policies: readonly Policy[]): string =>
+  script(
+    ...policies.flatMap(({ namespace, direction, rules }) =>
+      rules.map(
+        ({ service }) =>
+          direction === 'ingress' &&
+          service &&
+          script(
+            stepComment(
+              'Look up the target port of the Service',
+              'Policies apply after the address of a Service is translated, so a rule needs the port of the Pod.',
+            ),
+            withOutput(`kubectl describe service ${service} -n ${namespace}`, '^(?:Port|TargetPort):'),
+          ),
+      ),
+    ),
+  );
+
+/** The first sentences of `explainRules` are about the peers, which are the hardest part. */
+export const summarizeRules = (policy: Policy): string => paragraph(...explainRules(policy).slice(0, 2));
+
+export const writePolicy = (title: string, policy: Policy, note = summarizeRules(policy)): string =>
+  script(stepComment(title, note || undefined, policyDocs(policy)), applyPolicies(policy));
+
+export const editPolicy = (policy: Policy): string =>
+  patchCommand(`networkpolicy ${policy.name} -n ${policy.namespace}`, { spec: policySpec(policy) });
+
+export const showPolicy = ({ name, namespace }: Policy, ...patterns: string[]): string =>
+  withOutput(`kubectl describe networkpolicy ${name} -n ${namespace}`, ...patterns);
+
+export const peerLines = '^ +(?:From|To):|^ {6,}(?:\\w+Selector|CIDR|Except):';
+export const portLines = '^ +To Port';
+
+const firstPortOf = ({ ports }: Rule): number => ports.find(({ protocol }) => protocol === 'TCP')?.port ?? adminPort;
+
+function connectPeer(policy: Policy, other: PodName, port: number, isAllowed: boolean): Connection {
+  const own = { namespace: policy.namespace, app: policy.app ?? bystander };
+  return { ...(policy.direction === 'ingress' ? { from: other, to: own } : { from: own, to: other }), port, isAllowed };
+}
+
+const podOf = ({ namespace, labels }: PodPeer): PodName => ({ namespace, app: labels?.app ?? bystander });
+
+/** One connection for each peer in the cluster. */
+export const listConnections = (policy: Policy, isAllowed = true): Connection[] =>
+  policy.rules.flatMap((rule) =>
+    podPeersOf(rule).map((peer) => connectPeer(policy, podOf(peer), firstPortOf(rule), isAllowed)),
+  );
+
+/** A connection with a Pod in the policy's namespace that no rule matches. The setup has one for each peer. */
+function findDeniedConnection(policy: Policy): Connection {
+  const rule = policy.rules.find((each) => podPeersOf(each).length > 0);
+  const [peer] = rule ? podPeersOf(rule) : [];
+  const app = peer?.scope === 'named' || peer?.scope === 'team' ? podOf(peer).app : bystander;
+  return connectPeer(policy, { namespace: policy.namespace, app }, rule ? firstPortOf(rule) : adminPort, false);
+}
+
+const findAddress = ({ namespace, app }: PodName): string =>
+  `ip=$(kubectl get pod ${app} -n ${namespace} -o jsonpath='{.status.podIP}')`;
+
+const showAddress = ({ namespace, app }: PodName): string =>
+  withOutput(`kubectl get pod ${app} -n ${namespace} -o wide`, tableColumns('IP'));
+
+const execInPod = ({ namespace, app }: PodName, command: string): string =>
+  `kubectl exec ${app} -n ${namespace} -c shell -- ${command}`;
+
+function testConnections(connections: readonly Connection[]): string {
+  const tests = connections.map(({ from, to, port, isAllowed }, i) => {
+    const previous = connections[i - 1]?.to;
+    const request = execInPod(from, `wget -qO- -T 2 $ip:${port}`);
+    return script(
+      (previous?.app !== to.app || previous.namespace !== to.namespace) && script(showAddress(to), findAddress(to)),
+      isAllowed ? withOutput(request, '^http-') : withOutput(`${request} 2>&1 || true`, 'timed out'),
+    );
+  });
+  return script(...tests);
+}
+
+const testDns = ({ namespace, app = bystander, rules }: Policy): string | false =>
+  rules.some(({ isDns }) => isDns) &&
+  withOutput(execInPod({ namespace, app }, 'nslookup kubernetes.default.svc.cluster.local'), '^Name:');
+
+/** `denied` defaults to a connection that resembles an allowed one. `others` may have further rules for DNS. */
+export function verifyTraffic(
+  policy: Policy,
+  others: readonly Policy[] = [],
+  denied = [findDeniedConnection(policy)],
+): string {
+  const hasRange = policy.rules.some(({ peers }) => peers.some(({ scope }) => scope === 'cidr'));
+  return script(
+    stepComment(
+      'Verify what is allowed and what is denied',
+      paragraph(
+        hasRange && 'No Pod has an address in the IP range, so read that rule instead of testing it.',
+        'The last request must time out, because no rule matches it.',
+      ),
+    ),
+    hasRange && showPolicy(policy, portLines, '^ +(?:CIDR|Except):'),
+    ...presentItems([policy, ...others].map(testDns)),
+    testConnections([...listConnections(policy), ...denied]),
+  );
+}
+
+/** For a namespace whose only exception, if any, is DNS. */
+export function verifyDefaultDeny(deny: Policy, exceptions: readonly Policy[]): string {
+  const pod = { namespace: deny.namespace, app: bystander };
+  const deniesEgress = deny.hasBothTypes || deny.direction === 'egress';
+  return script(
+    stepComment(
+      `Verify that ${exceptions.length > 0 ? 'only DNS is allowed' : 'the traffic is denied'}`,
+      paragraph('A denied connection times out.', deniesEgress && '10.96.0.1 is the Service of the API server.'),
+    ),
+    ...exceptions.map(testDns),
+    deniesEgress && withOutput(`${execInPod(pod, 'wget -qO- -T 2 10.96.0.1:443')} 2>&1 || true`, 'timed out'),
+    (deny.hasBothTypes || !deniesEgress) &&
+      script(
+        showAddress(pod),
+        findAddress(pod),
+        runInTestPod('default', `wget -qO- -T 2 $ip:${adminPort} 2>&1 || true`, 'timed out'),
+      ),
+  );
+}

@@ -1,0 +1,172 @@
+// The goal that extends an aggregated ClusterRole.
+import { expectNone, objectCheck, type TaskCheck } from '../checks.ts';
+import { defineGoal } from '../family.ts';
+import type { Manifest } from '../manifests.ts';
+import { namespaceNames } from '../names.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { code, paragraph } from '../text.ts';
+import {
+  type Access,
+  describeAccesses,
+  drawAccess,
+  drawSubject,
+  explainAccesses,
+  listPrerequisites,
+  nameSubject,
+  shapeOfAccesses,
+  type Subject,
+} from './access.ts';
+import {
+  applyRole,
+  bindingManifest,
+  createAllowChecks,
+  createBinding,
+  createRbacProtection,
+  createRole,
+  createRoleCheck,
+  rbacDocs,
+  rbacKinds,
+  type RbacName,
+  roleManifest,
+  withAllVerbs,
+} from './roles.ts';
+import { askCanI, createRoleSteps, explainImpersonation, showRules } from './steps.ts';
+
+interface AggregationSpec {
+  namespace: string;
+  subject: Subject;
+  accesses: Access[];
+  parent: string;
+  labels: Record<string, string>;
+}
+
+function listAggregationSetup({ namespace, subject, accesses, parent, labels }: AggregationSpec): Manifest[] {
+  const base = roleManifest({ name: `${parent}-events` }, [
+    { apiGroups: [''], resources: ['events'], verbs: ['list'] },
+  ]);
+  return [
+    ...listPrerequisites([namespace], [subject], accesses),
+    {
+      ...roleManifest({ name: parent }, []),
+      rules: undefined,
+      aggregationRule: { clusterRoleSelectors: [{ matchLabels: labels }] },
+    },
+    { ...base, metadata: { ...base.metadata, labels } },
+    bindingManifest({ name: parent, namespace, role: { name: parent }, subjects: [subject] }),
+  ];
+}
+
+const createAggregationCheck = (name: string): TaskCheck => ({
+  ...objectCheck(
+    { resource: 'clusterroles.rbac.authorization.k8s.io', name },
+    'aggregation',
+    'The new ClusterRole extends no default role',
+    'The default roles `admin`, `edit` and `view` also aggregate rules, and many subjects can be bound to them.',
+    expectNone(
+      'object.metadata.?labels.orValue({}).filter(key, key.startsWith("rbac.authorization.k8s.io/aggregate-to-") && object.metadata.labels[key] == "true")',
+      'no label that a default role selects',
+    ),
+  ),
+  weight: 5,
+});
+
+const solveAggregation = (
+  { namespace, subject, accesses, parent, labels }: AggregationSpec,
+  role: RbacName,
+  label: string,
+): string =>
+  script(
+    stepComment('Read which labels the aggregated ClusterRole selects'),
+    withOutput(
+      `kubectl get clusterrole ${parent} -o yaml`,
+      '^aggregationRule:|^ +clusterRoleSelectors:|^ +- matchLabels:',
+      `^ +(?:${Object.keys(labels).join('|')}):`,
+    ),
+    createRoleSteps(role, accesses),
+    stepComment(`Add ${Object.keys(labels).length > 1 ? 'these labels' : 'that label'} to it`),
+    label,
+    stepComment('Verify that the rules are aggregated and apply', explainImpersonation(subject)),
+    'sleep 5',
+    showRules({ name: parent }),
+    ...accesses.map((access) => askCanI(subject, access, namespace)),
+  );
+
+export const aggregateGoal = defineGoal<AggregationSpec>({
+  id: 'aggregate',
+  levels: [2, 3],
+  draw(draw, level) {
+    const namespace = draw.name(namespaceNames);
+    const parent = draw.pick(['operations', 'on-call', 'release-team']);
+    const features = draw.sample(['group', 'subresource', 'custom'], level - 1);
+    return {
+      namespace,
+      subject: drawSubject(draw, namespace),
+      accesses: features.map((feature) => drawAccess(draw, feature)),
+      parent,
+      labels: draw.pick<Record<string, string>>([
+        { [`example.com/aggregate-to-${parent}`]: 'true' },
+        { 'example.com/role': parent, stage: 'approved' },
+      ]),
+    };
+  },
+  outline: ({ accesses }) => ({
+    title: 'Extend an aggregated ClusterRole',
+    skills: ['rbac'],
+    minutes: 6,
+    shape: shapeOfAccesses(accesses),
+  }),
+  build(spec) {
+    const { namespace, subject, accesses, parent, labels } = spec;
+    const role = { name: `${parent}-extra` };
+    const pairs = Object.entries(labels).map((pair) => pair.join('='));
+    const label = `kubectl label clusterrole ${role.name} ${pairs.join(' ')}`;
+    const create = createRole(role, accesses);
+    return {
+      namespace,
+      docs: [rbacDocs('Aggregated ClusterRoles'), accesses.length > 1 && rbacDocs('ClusterRole example')],
+      setup: listAggregationSetup(spec),
+      task: {
+        context: [
+          `The ${nameSubject(subject)} is bound to the aggregated ClusterRole ${code(parent)} in namespace ${code(namespace)}.`,
+        ],
+        steps: [
+          `Create a ClusterRole named ${code(role.name)} that allows only ${describeAccesses(accesses)}.`,
+          `Ensure that ${code(parent)} includes the rules of the new ClusterRole.`,
+        ],
+        constraints: ['Do not create any other role or binding, and do not modify the existing ones.'],
+      },
+      hints: [
+        `Read the \`aggregationRule\` in \`kubectl get clusterrole ${parent} -o yaml\`.`,
+        paragraph(...explainAccesses(accesses)),
+      ],
+      checks: [
+        createRoleCheck(role, accesses),
+        ...createAllowChecks(subject, accesses, [namespace]),
+        createAggregationCheck(role.name),
+        createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {
+          forbidNew: true,
+          except: [`clusterroles/${role.name}`],
+        }),
+      ],
+      solution: solveAggregation(spec, role, label),
+      wrong: [
+        taskScript('no-label', 'You omitted the labels, so the rules are not aggregated.', create),
+        taskScript(
+          'binding',
+          'You bound the new ClusterRole instead of aggregating it.',
+          create,
+          createBinding({ ...role, namespace, role, subjects: [subject] }),
+        ),
+        taskScript(
+          'all-verbs',
+          'You allowed every verb on the resources.',
+          applyRole(role, withAllVerbs(accesses)),
+          label,
+        ),
+      ],
+      explanation: [
+        'A controller fills an aggregated ClusterRole with the rules of every ClusterRole that its selector matches, and overwrites rules that you add to it directly.',
+      ],
+    };
+  },
+});

@@ -1,0 +1,120 @@
+// The steps of solutions that create, edit, inspect and test an Ingress or an HTTPRoute.
+import { applyCommand, patchCommand, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
+import { paragraph, presentItems } from '../text.ts';
+import { gatewayDocs, gatewayGroup, parentRefOf, siteManifest, toRouteRule } from './objects.ts';
+import { backendsOf, explainSite, type Rule, type Site } from './site.ts';
+
+export const showServices = ({ namespace }: Site): string =>
+  withOutput(`kubectl get services -n ${namespace}`, tableColumns('PORT'));
+
+export const findServicePorts = (site: Site): string =>
+  script(
+    stepComment(
+      'Look up the ports of the Services',
+      'A backend refers to the port of the Service, not to that of its Pods.',
+    ),
+    showServices(site),
+  );
+
+/** Leaves out the ports, which `findServicePorts` explains. */
+export const summarizeSite = (site: Site): string => paragraph(...explainSite(site).slice(1).slice(-3));
+
+export function createSite(site: Site): string {
+  const { kind, name, namespace, parent, rules, secret, defaultBackend } = site;
+  if (kind === 'HTTPRoute')
+    return script(
+      stepComment('Write the HTTPRoute', summarizeSite(site), gatewayDocs('HTTPRoute')),
+      applyCommand(siteManifest(site)),
+    );
+  const flags = presentItems([
+    `--class=${parent.name}`,
+    ...rules.map(
+      ({ host, path, isExact, backend }) =>
+        `--rule='${host}${path}${isExact ? '' : '*'}=${backend.name}:${backend.port}${secret ? `,tls=${secret}` : ''}'`,
+    ),
+    defaultBackend && `--default-backend=${defaultBackend.name}:${defaultBackend.port}`,
+  ]);
+  return script(
+    stepComment(
+      'Create the Ingress',
+      'A rule has the form `HOST/PATH=SERVICE:PORT`. A `*` after the path selects the type `Prefix`, and a path without one is `Exact`.',
+    ),
+    `kubectl create ingress ${name} -n ${namespace} ${flags.join(' ')}`,
+  );
+}
+
+/** A patch replaces whole lists, so the first `existing` rules repeat the defaults that the API server has added. */
+export function editSite(site: Site, existing: number): string {
+  const target = `${site.kind.toLowerCase()} ${site.name} -n ${site.namespace} --type=merge`;
+  if (site.kind === 'Ingress') return patchCommand(target, { spec: siteManifest(site).spec });
+  return patchCommand(target, {
+    spec: {
+      parentRefs: [{ group: gatewayGroup, kind: 'Gateway', ...parentRefOf(site) }],
+      hostnames: [site.host],
+      rules: site.rules.map((rule, i) => toRouteRule(rule, i < existing)),
+    },
+  });
+}
+
+export function showSite(site: Site): string {
+  const { kind, name, namespace } = site;
+  const get = `kubectl get ${kind.toLowerCase()} ${name} -n ${namespace}`;
+  const services = `^ +name: (?:${backendsOf(site)
+    .map((backend) => backend.name)
+    .join('|')})(?:-svc)?$`;
+  return kind === 'Ingress'
+    ? withOutput(`${get} -o yaml`, '^[ -]+(?:ingressClassName|host|number|path|pathType):', services)
+    : script(
+        withOutput(get, tableColumns('HOSTNAMES')),
+        withOutput(
+          `${get} -o yaml`,
+          '^  parentRefs:|^    (?:name|namespace):',
+          services,
+          '^[ -]+(?:port|value|replacePrefixMatch):|^ {8}type: (?:Exact|PathPrefix)',
+        ),
+      );
+}
+
+/** Shows the address of the Gateway or the Ingress controller, and stores it for `requestRule`. */
+export function findAddress({ kind, namespace, parent, secret }: Site): string {
+  const [get, column, path] =
+    kind === 'Ingress'
+      ? ['kubectl get service ingress-nginx-controller -n ingress-nginx', 'EXTERNAL-IP', 'loadBalancer.ingress[0].ip']
+      : [`kubectl get gateway ${parent.name} -n ${parent.namespace ?? namespace}`, 'ADDRESS', 'addresses[0].value'];
+  const hasPort = kind === 'Ingress' && secret !== undefined;
+  return script(
+    withOutput(get, tableColumns(column, hasPort && 'PORT')),
+    `address=$(${get} -o jsonpath='{.status.${path}}')`,
+    hasPort && `port=$(${get} -o jsonpath='{.spec.ports[?(@.name=="https")].port}')`,
+  );
+}
+
+/** Requests a subpath, unless the rule is exact. */
+export function requestRule({ kind, secret }: Site, { host, path, isExact, condition }: Rule, flags = ''): string {
+  const query = condition?.type === 'query parameter' ? `?${condition.name}=${condition.value}` : '';
+  const header = condition?.type === 'header' ? ` -H '${condition.name}: ${condition.value}'` : '';
+  const url = `${secret ? `https://${host}` : '$address'}${isExact ? path : `${path.replace(/\/$/, '')}/test`}${query}`;
+  const target = secret ? `-k --resolve ${host}:${kind === 'Ingress' ? '$port' : 443}:$address` : `-H 'Host: ${host}'`;
+  return `curl -sS${flags} ${target}${header} ${query ? `"${url}"` : url}`;
+}
+
+export const explainRequest = ({ secret }: Site): string =>
+  `The host has no DNS record, so ${secret ? '`--resolve` supplies the address. `-k` accepts the self-signed certificate' : 'send its name in the `Host` header'}.`;
+
+export const verifySite = (site: Site, seconds = 10, isAddressKnown = false): string =>
+  script(
+    stepComment(
+      'Verify each rule with a request',
+      paragraph(
+        !isAddressKnown && explainRequest(site),
+        'Each backend responds with its name.',
+        site.rules.some(({ canary }) => canary) && 'Repeat the request for the split rule to see both backends.',
+      ),
+    ),
+    `sleep ${seconds}`,
+    !isAddressKnown && findAddress(site),
+    ...site.rules.map((rule) => withOutput(requestRule(site, rule), `^${rule.backend.name}`)),
+    ...site.rules
+      .slice(0, 1)
+      .map((rule) => site.defaultBackend && requestRule(site, { ...rule, path: '/other', isExact: true })),
+  );

@@ -1,0 +1,195 @@
+// The goal that spreads the Pods of a Deployment with a topology spread constraint.
+import type { TopologySpreadConstraint } from '#kubernetes/apis/types.ts';
+import { expectThat, type TaskCheck } from '../checks.ts';
+import { createRolloutCheck, describeApp, expectOfPods, patchApp } from '../deployment.ts';
+import { kubernetesDocs } from '../docs.ts';
+import { defineGoal, type TaskContent } from '../family.ts';
+import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { code, paragraph } from '../text.ts';
+import {
+  drawPlacement,
+  ensureAvailable,
+  labelNode,
+  type PlacementSpec,
+  protectNodes,
+  schedulingRules,
+  showPlacement,
+  startOnOtherNode,
+} from './placement.ts';
+import { distinctNodes, hostname } from './podRules.ts';
+
+interface SpreadSpec extends PlacementSpec {
+  topologyKey: string;
+  maxSkew: number;
+  isStrict: boolean;
+}
+
+/** The tainted control plane node counts as a domain without Pods, unless the constraint honors taints. */
+const needsTaintPolicy = ({ topologyKey, isStrict }: SpreadSpec): boolean => topologyKey === hostname && isStrict;
+
+const constraintOf = (spec: SpreadSpec): TopologySpreadConstraint => ({
+  maxSkew: spec.maxSkew,
+  topologyKey: spec.topologyKey,
+  whenUnsatisfiable: spec.isStrict ? 'DoNotSchedule' : 'ScheduleAnyway',
+  labelSelector: { matchLabels: { app: spec.app } },
+  ...(needsTaintPolicy(spec) && { nodeTaintsPolicy: 'Honor' }),
+});
+
+function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
+  const { app, namespace, topologyKey, maxSkew, isStrict, target, other } = spec;
+  const all = schedulingRules['a topology spread constraint'];
+  const own = `${all}.filter(c, c.topologyKey == "${topologyKey}")`;
+  const selects = `has(c.labelSelector) && selects(c.labelSelector, object.spec.template.metadata.labels) && ("app" in c.?matchLabelKeys.orValue([]) || !selects(c.labelSelector, {"app": "another"}))`;
+  return [
+    {
+      id: 'constraint',
+      kind: 'object',
+      title: 'The Pod template has the right spread constraint',
+      why: 'A constraint counts only the Pods that its labelSelector matches, in the domains of its topologyKey.',
+      weight: 50,
+      resource: 'deployments.apps',
+      namespace,
+      name: app,
+      conditions: [
+        {
+          that: `size(${own}) == 1 && size(${all}) == 1`,
+          expect: `one constraint, for ${topologyKey}`,
+          found: `${all}.map(c, c.topologyKey)`,
+        },
+        {
+          that: `${own}.all(c, c.maxSkew == ${maxSkew})`,
+          expect: `a maximum difference of ${maxSkew}`,
+          found: `${own}.map(c, c.maxSkew)`,
+        },
+        {
+          that: `${own}.all(c, c.whenUnsatisfiable == "${constraintOf(spec).whenUnsatisfiable}")`,
+          expect: `a constraint that ${isStrict ? 'is enforced' : 'never blocks a Pod'}`,
+          found: `${own}.map(c, c.whenUnsatisfiable)`,
+        },
+        expectThat(
+          `${own}.all(c, ${selects})`,
+          `a selector for the Pods labeled app=${app}`,
+          'a missing or different labelSelector',
+        ),
+      ],
+    },
+    createRolloutCheck(
+      spec,
+      {
+        title: 'All replicas run, on both worker nodes',
+        why: 'A domain that cannot run Pods still counts as empty, and can keep further Pods Pending.',
+        weight: 35,
+      },
+      expectOfPods(
+        `nodeName(p) in ["${target}", "${other}"]`,
+        'Pods on worker nodes only',
+        'p.spec.?nodeName.orValue("not scheduled")',
+      ),
+      { that: `size(${distinctNodes}.distinct()) == 2`, expect: 'Pods on both worker nodes', found: distinctNodes },
+    ),
+    protectNodes(spec),
+  ];
+}
+
+function describeSpreadTask(spec: SpreadSpec): TaskContent['task'] {
+  const { topologyKey, maxSkew, isStrict } = spec;
+  const isZonal = topologyKey !== hostname;
+  return {
+    context: [
+      `All Pods of the ${describeApp(spec)} run on one node.`,
+      isZonal && `The worker nodes have the label ${code(topologyKey)}.`,
+    ],
+    steps: [
+      paragraph(
+        `Add a topology spread constraint that spreads these Pods across ${isZonal ? 'zones' : 'worker nodes'}, with a maximum difference of ${maxSkew} between their Pod counts.`,
+        `If the constraint cannot be satisfied, a new Pod must ${isStrict ? 'stay Pending' : 'be scheduled anyway'}.`,
+      ),
+      `${ensureAvailable(spec).slice(0, -1)} on the worker nodes.`,
+    ],
+    constraints: ['Do not add a second constraint, and do not modify the nodes.'],
+  };
+}
+
+const spreadDocs = kubernetesDocs(
+  'Pod Topology Spread Constraints',
+  'concepts/scheduling-eviction/topology-spread-constraints',
+  'topology spread',
+  'Topology spread constraint examples',
+);
+
+export const spreadGoal = defineGoal<SpreadSpec>({
+  id: 'spread',
+  levels: [2, 3],
+  draw(draw, level) {
+    const topologyKey = draw.pick(
+      level === 3 ? [hostname] : [hostname, 'topology.kubernetes.io/zone', 'topology.kubernetes.io/zone'],
+    );
+    const isStrict = level === 3 || (topologyKey !== hostname && draw.chance(0.7));
+    return { ...drawPlacement(draw, draw.int(5, 6)), topologyKey, isStrict, maxSkew: draw.int(1, 2) };
+  },
+  outline: (spec) => ({
+    title: 'Spread the replicas of a Deployment',
+    skills: ['pod-placement'],
+    minutes: needsTaintPolicy(spec) ? 9 : 6,
+    shape: [
+      spec.topologyKey !== hostname && 'zones',
+      spec.isStrict && 'strict',
+      needsTaintPolicy(spec) && 'taint-policy',
+    ],
+  }),
+  build(spec) {
+    const { topologyKey, isStrict, target, other } = spec;
+    const isZonal = topologyKey !== hostname;
+    const edit = (change: object = {}): string =>
+      patchApp(spec, { topologySpreadConstraints: [{ ...constraintOf(spec), ...change }] });
+    const notes = paragraph(
+      `\`maxSkew\` is the allowed difference, and \`whenUnsatisfiable: ${constraintOf(spec).whenUnsatisfiable}\` makes it a ${isStrict ? 'requirement' : 'preference'}.`,
+      'Without a `labelSelector`, no Pods are counted.',
+      needsTaintPolicy(spec) &&
+        'The tainted control plane node counts as a node with 0 Pods, unless you set `nodeTaintsPolicy: Honor`.',
+    );
+    return {
+      ...startOnOtherNode(
+        spec,
+        [],
+        isZonal && labelNode(target, `${topologyKey}=zone-a`),
+        isZonal && labelNode(other, `${topologyKey}=zone-b`),
+      ),
+      docs: [spreadDocs],
+      task: describeSpreadTask(spec),
+      hints: [
+        `See \`kubectl explain pod.spec.topologySpreadConstraints\`. The topology key is ${code(topologyKey)}.`,
+        notes,
+      ],
+      checks: createSpreadChecks(spec),
+      solution: script(
+        stepComment('Add the constraint to the Pod template', notes, spreadDocs),
+        edit(),
+        stepComment('Verify that the Pods are spread'),
+        showPlacement(spec),
+        isZonal && withOutput(`kubectl get nodes -L ${topologyKey}`, tableColumns('ZONE')),
+      ),
+      wrong: [
+        taskScript(
+          'no-selector',
+          'You omitted the `labelSelector`, so the constraint counts no Pods.',
+          edit({ labelSelector: undefined }),
+        ),
+        taskScript(
+          'action',
+          `You made the constraint a ${isStrict ? 'preference' : 'requirement'}.`,
+          edit({ whenUnsatisfiable: isStrict ? 'ScheduleAnyway' : 'DoNotSchedule' }),
+        ),
+        needsTaintPolicy(spec) &&
+          taskScript(
+            'tainted-node',
+            'You counted the control plane node, so some Pods stay Pending.',
+            edit({ nodeTaintsPolicy: undefined }),
+          ),
+      ],
+      explanation: [
+        'Each value of the `topologyKey` is a domain. The scheduler compares the numbers of matching Pods in the domains when it places a Pod, and never moves running Pods.',
+      ],
+    };
+  },
+});
