@@ -652,3 +652,235 @@ drills:
     wrong:
       - [vim hpa.yaml, sed -i 's/scaleDown/scaleUp/' hpa.yaml, kubectl apply -f hpa.yaml]
       - [vim hpa.yaml, 'sed -i ''s/maxReplicas: 4/maxReplicas: 10/'' hpa.yaml', kubectl apply -f hpa.yaml]
+  - id: dr-lookup-claim-templates
+    skills: [daemonsets-statefulsets]
+    title: volumeClaimTemplates
+    par_seconds: 180
+    goal: Find an example on kubernetes.io, and adapt it. Create a StatefulSet named `__APP__` with the image `nginx:1.29`, in which each Pod gets its own PVC of `__SIZE__Gi`, mounted at `/data`.
+    tip: Search for `statefulset`, open "StatefulSets", and go to "Components".
+    checks:
+      - kind: object
+        resource: statefulsets.apps
+        namespace: default
+        name: __APP__
+        conditions:
+          - {that: 'object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
+          - {that: 'object.spec.?volumeClaimTemplates.orValue([]).exists(t, quantity(t.spec.resources.requests.storage) == quantity("__SIZE__Gi"))', expect: a volume claim template that requests __SIZE__Gi, found: 'object.spec.?volumeClaimTemplates.orValue([]).map(t, t.metadata.name + " with " + t.spec.resources.requests.storage)'}
+          - {that: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.mountPath.matches("^/data/?$") && object.spec.?volumeClaimTemplates.orValue([]).exists(t, t.metadata.name == m.name))', expect: its volume mounted at /data, found: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).map(m, m.name + " at " + m.mountPath)'}
+    solution:
+      - vim sts.yaml
+      - kubectl apply -f sts.yaml
+    edited:
+      sts.yaml: |
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata:
+          name: __APP__
+        spec:
+          selector:
+            matchLabels: {app: __APP__}
+          template:
+            metadata:
+              labels: {app: __APP__}
+            spec:
+              containers:
+              - name: app
+                image: nginx:1.29
+                volumeMounts:
+                - {name: data, mountPath: /data}
+          volumeClaimTemplates:
+          - metadata: {name: data}
+            spec:
+              accessModes: [ReadWriteOnce]
+              resources:
+                requests: {storage: __SIZE__Gi}
+    wrong:
+      - [vim sts.yaml, 'sed -i s,/data,/www, sts.yaml', kubectl apply -f sts.yaml]
+      - [vim sts.yaml, sed -i s/Gi/G/ sts.yaml, kubectl apply -f sts.yaml]
+  - id: dr-lookup-hpa-memory
+    skills: [autoscaling]
+    title: autoscaler on memory
+    par_seconds: 180
+    goal: Find an example on kubernetes.io, and adapt it. Create a HorizontalPodAutoscaler named `__APP__` that scales the Deployment `__APP__` up to 4 replicas, at an average memory utilization of __PERCENT__%.
+    tip: Search for `hpa walkthrough`, open "HorizontalPodAutoscaler Walkthrough", and go to "Autoscaling on multiple metrics and custom metrics".
+    values:
+      percent: [60, 70, 80]
+    prepare:
+      - kubectl create deployment __APP__ --image=nginx:1.29
+      - kubectl set resources deployment __APP__ --requests=memory=128Mi
+    checks:
+      - kind: object
+        resource: horizontalpodautoscalers.autoscaling
+        namespace: default
+        name: __APP__
+        conditions:
+          - {that: 'object.spec.scaleTargetRef.kind == "Deployment" && object.spec.scaleTargetRef.name == "__APP__"', expect: the Deployment __APP__ as its target}
+          - {that: 'object.spec.maxReplicas == 4', expect: at most 4 replicas, found: object.spec.maxReplicas}
+          - {that: 'size(object.spec.metrics) == 1 && object.spec.metrics.all(m, m.?resource.?name.orValue("") == "memory" && m.resource.target.?averageUtilization.orValue(0) == __PERCENT__)', expect: 'one metric, a memory utilization of __PERCENT__%', found: 'object.spec.metrics.map(m, m.?resource.?name.orValue(m.type) + " at " + string(m.?resource.?target.?averageUtilization.orValue(0)) + "%")'}
+    solution:
+      - vim hpa.yaml
+      - kubectl apply -f hpa.yaml
+    edited:
+      hpa.yaml: |
+        apiVersion: autoscaling/v2
+        kind: HorizontalPodAutoscaler
+        metadata:
+          name: __APP__
+        spec:
+          scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: __APP__}
+          maxReplicas: 4
+          metrics:
+          - type: Resource
+            resource:
+              name: memory
+              target: {type: Utilization, averageUtilization: __PERCENT__}
+    wrong:
+      - [vim hpa.yaml, sed -i s/memory/cpu/ hpa.yaml, kubectl apply -f hpa.yaml]
+  - id: dr-lookup-token
+    skills: [service-accounts]
+    title: projected token
+    par_seconds: 180
+    goal: Find an example on kubernetes.io, and adapt it. Create a Pod named `__POD__` with the image `nginx:1.29` that has a ServiceAccount token for the audience `__NAME__` in the file `/var/run/tokens/token`.
+    tip: Search for `service account token projection`, open "Configure Service Accounts for Pods", and go to "Launch a Pod using service account token projection".
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: __POD__
+        conditions:
+          - {that: 'object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
+          - that: >-
+              object.spec.containers[0].?volumeMounts.orValue([]).exists(m, object.spec.volumes.exists(v, v.name == m.name &&
+              v.?projected.?sources.orValue([]).exists(s, s.?serviceAccountToken.?audience.orValue("") == "__NAME__" &&
+              (m.mountPath + "/" + s.serviceAccountToken.path).matches("^/var/run/tokens/+token$"))))
+            expect: a token for the audience __NAME__ in /var/run/tokens/token
+            found: >-
+              object.spec.containers[0].?volumeMounts.orValue([]).map(m, object.spec.volumes.filter(v, v.name == m.name).map(v,
+              v.?projected.?sources.orValue([]).filter(s, has(s.serviceAccountToken)).map(s, m.mountPath + "/" + s.serviceAccountToken.path +
+              " for " + s.serviceAccountToken.?audience.orValue("the API server")).join(", ")).join(", "))
+    solution:
+      - vim token.yaml
+      - kubectl apply -f token.yaml
+    edited:
+      token.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: __POD__
+        spec:
+          containers:
+          - name: app
+            image: nginx:1.29
+            volumeMounts:
+            - {name: token, mountPath: /var/run/tokens}
+          volumes:
+          - name: token
+            projected:
+              sources:
+              - serviceAccountToken: {path: token, audience: __NAME__}
+    wrong:
+      - [vim token.yaml, sed -i s/__NAME__/vault/ token.yaml, kubectl apply -f token.yaml]
+      - [vim token.yaml, 'sed -i s,/var/run/tokens,/var/run/tokens/token, token.yaml', kubectl apply -f token.yaml]
+  - id: dr-lookup-gatewayclass
+    skills: [gateways]
+    title: GatewayClass
+    par_seconds: 180
+    goal: Find an example on kubernetes.io, and adapt it. Create a GatewayClass named `__CLASS__` for the controller `example.net/__APP__`.
+    tip: Search for `gateway api`, open "Gateway API", and go to "GatewayClass".
+    profile: gw
+    checks:
+      - kind: object
+        resource: gatewayclasses.gateway.networking.k8s.io
+        name: __CLASS__
+        conditions:
+          - {that: 'object.spec.controllerName == "example.net/__APP__"', expect: the controller example.net/__APP__, found: object.spec.controllerName}
+    solution:
+      - vim class.yaml
+      - kubectl apply -f class.yaml
+    edited:
+      class.yaml: |
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: GatewayClass
+        metadata:
+          name: __CLASS__
+        spec:
+          controllerName: example.net/__APP__
+    wrong:
+      - [vim class.yaml, sed -i s/__APP__/gateway-controller/ class.yaml, kubectl apply -f class.yaml]
+  - id: dr-lookup-kustomization
+    skills: [kustomize]
+    title: base with secretGenerator
+    par_seconds: 180
+    goal: Find an example on kubernetes.io, and adapt it. Write `~/kustomization.yaml`, a base with the resource `pod.yaml` and a generated Secret `__NAME__` with `user=__USER__`. Apply it.
+    tip: Search for `kustomize`, open "Declarative Management of Kubernetes Objects Using Kustomize", and go to "secretGenerator".
+    values:
+      login: [{user: ada, user_base64: YWRh}, {user: grace, user_base64: Z3JhY2U=}, {user: alan, user_base64: YWxhbg==}]
+    files:
+      pod.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: __POD__
+        spec:
+          containers:
+          - name: app
+            image: nginx:1.29
+            envFrom:
+            - secretRef: {name: __NAME__}
+    given: [pod.yaml]
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: __POD__
+        with:
+          secrets: {resource: secrets, namespace: default}
+        conditions:
+          - {that: 'object.spec.containers[0].envFrom[0].secretRef.name.matches("^__NAME__-[a-z0-9]{10}$")', expect: a reference to the generated Secret, found: 'object.spec.containers[0].envFrom[0].secretRef.name'}
+          - {that: 'secrets.exists(s, s.metadata.name == object.spec.containers[0].envFrom[0].secretRef.name && s.?data.?user.orValue("") == "__USER_BASE64__")', expect: user=__USER__ in that Secret, found: 'secrets.map(s, s.metadata.name + " with the keys " + s.?data.orValue({}).map(k, k).join(", "))'}
+    solution:
+      - vim kustomization.yaml
+      - kubectl apply -k .
+    edited:
+      kustomization.yaml: |
+        resources:
+        - pod.yaml
+        secretGenerator:
+        - name: __NAME__
+          literals:
+          - user=__USER__
+    wrong:
+      - [vim kustomization.yaml, sed -i s/secretGenerator/configMapGenerator/ kustomization.yaml, kubectl apply -k .]
+      - [vim kustomization.yaml, sed -i s/user=/username=/ kustomization.yaml, kubectl apply -k .]
+  - id: dr-lookup-ephemeral
+    skills: [resources]
+    title: ephemeral storage
+    par_seconds: 180
+    goal: Find an example on kubernetes.io, and adapt it. Create a Pod named `__POD__` with the image `nginx:1.29`, whose container may use at most `__SIZE__Gi` of local ephemeral storage.
+    tip: Search for `local ephemeral storage`, open "Local ephemeral storage", and go to "Setting requests and limits for local ephemeral storage".
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: __POD__
+        conditions:
+          - {that: 'object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
+          - {that: 'quantity(object.spec.containers[0].?resources.?limits[?"ephemeral-storage"].orValue("0")) == quantity("__SIZE__Gi")', expect: an ephemeral-storage limit of __SIZE__Gi, found: 'object.spec.containers[0].?resources.?limits[?"ephemeral-storage"].orValue("no limit")'}
+    solution:
+      - vim pod.yaml
+      - kubectl apply -f pod.yaml
+    edited:
+      pod.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: __POD__
+        spec:
+          containers:
+          - name: app
+            image: nginx:1.29
+            resources:
+              limits:
+                ephemeral-storage: __SIZE__Gi
+    wrong:
+      - [vim pod.yaml, sed -i s/limits/requests/ pod.yaml, kubectl apply -f pod.yaml]

@@ -151,10 +151,10 @@ drills:
       - ['kubectl create ingress __SERVICE__ --class=edge --rule="__SITE__/*=__APP__:80" --rule="other.lab/__APP__*=__APP__:80"']
   - id: dr-endpoints-count
     skills: [endpoints]
-    title: get endpoints
-    par_seconds: 29
+    title: get endpointslices
+    par_seconds: 52
     goal: Write the number of ready endpoints of the Service `__APP__-svc` to `/opt/drill/ep.txt`.
-    tip: '`addresses` lists only ready Pods, and the others are in `notReadyAddresses`. A Service can select Pods of several owners.'
+    tip: An EndpointSlice also lists Pods that are not ready, so test `conditions.ready`. The older Endpoints API is deprecated.
     values:
       good: [3, 4]
     files:
@@ -178,9 +178,10 @@ drills:
         conditions:
           - {that: 'int(value) == __GOOD__ + 1', expect: the number of ready endpoints, found: value}
     solution:
-      - kubectl get ep __APP__-svc -o jsonpath='{.subsets[*].addresses[*].ip}' | wc -w > /opt/drill/ep.txt
+      - "kubectl get endpointslices -l kubernetes.io/service-name=__APP__-svc -o yaml | grep -c 'ready: true' > /opt/drill/ep.txt"
     also:
       - ['kubectl get endpointslices -l kubernetes.io/service-name=__APP__-svc -o jsonpath=''{.items[*].endpoints[?(@.conditions.ready==true)].addresses[0]}'' | wc -w > /opt/drill/ep.txt']
+      - ['kubectl get ep __APP__-svc -o jsonpath=''{.subsets[*].addresses[*].ip}'' | wc -w > /opt/drill/ep.txt']
     wrong:
       - ['kubectl get deploy __APP__ -o jsonpath={.status.readyReplicas} > /opt/drill/ep.txt']
       - ['kubectl get pods -l app=__APP__ -o name | wc -l > /opt/drill/ep.txt']

@@ -1,6 +1,6 @@
 kind: tutorial
 id: autoscaling
-order: 14
+order: 15
 title: Resource usage, autoscaling, and quotas
 summary: Measure CPU and memory, scale a Deployment with its load, and limit what a namespace can request.
 minutes: 15
@@ -93,6 +93,7 @@ steps:
       `cpu=100m,memory=64Mi`, and select one container with `-c NAME`.
   - id: load
     title: Add load
+    live: components
     text: >-
       The Deployment `load` in `surge` sends requests to `render` in a loop, but has no replicas. Scale it to 1. Then
       watch `kubectl get hpa -n surge`.
@@ -122,9 +123,17 @@ steps:
       kubelet ──> metrics-server ──> HPA ──> Deployment
   - id: calm
     title: Remove the load
-    text: >-
-      Stop the load. Predict the result: does `render` shrink as quickly as it grew? Look at the HPA a few times, and
-      then use Skip.
+    live: components
+    text: Stop the load. Look at the HPA a few times, and then use Skip.
+    prediction:
+      question: When will render shrink?
+      verify: >-
+        kubectl scale deployment load -n surge --replicas=1; sleep 100; kubectl scale deployment load -n surge
+        --replicas=0; sleep 150; kubectl get deployment render -n surge
+      choices:
+        - text: As quickly as it grew
+          feedback: Only scaling up is immediate.
+        - {text: After several minutes, output: '^render +([2-4])/\1 '}
     hints:
       - Scale `load` to 0 replicas.
     solution: kubectl scale deployment load -n surge --replicas=0
@@ -166,7 +175,16 @@ steps:
       are not affected.
   - id: refused
     title: A Pod without a request
-    text: The quota has plenty of room. Run a Pod with the image `nginx` in `surge`. Do you expect it to work?
+    live: components
+    text: The quota has plenty of room. Run a Pod with the image `nginx` in `surge`.
+    prediction:
+      question: Will the Pod be created?
+      choices:
+        - text: 'Yes, there is room'
+          feedback: The quota cannot count a Pod that has no CPU request.
+        - text: 'Yes, but it stays Pending'
+          feedback: The API server enforces quotas, before the scheduler sees a Pod.
+        - {text: 'No', output: 'must specify requests.cpu'}
     hints:
       - Use `kubectl run` with any name, `--image`, and `-n`.
     solution: kubectl run test --image=nginx -n surge

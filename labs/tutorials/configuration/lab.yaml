@@ -73,7 +73,13 @@ steps:
     title: Change the ConfigMap
     text: >-
       Change `COLOR` to `green` in the ConfigMap (`cm` for short), where the keys are under `data`. Then print the
-      variable again. Which color do you expect?
+      variable again.
+    prediction:
+      question: Which value will the container print?
+      choices:
+        - {text: blue, output: '^blue$'}
+        - text: green
+          feedback: A running process does not receive new environment variables.
     hints:
       - >-
         `kubectl edit cm portal-settings` opens the ConfigMap in vim. You can also use `kubectl patch`.

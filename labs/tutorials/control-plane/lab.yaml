@@ -1,6 +1,6 @@
 kind: tutorial
 id: control-plane
-order: 21
+order: 23
 title: How the control plane works
 summary: Look inside etcd, cause an update conflict, stop components one at a time, and read the rules of kube-proxy.
 minutes: 15
@@ -72,6 +72,7 @@ steps:
       Deployment is updated, so it identifies the version that you saved.
   - id: overtake
     title: The second user updates it first
+    live: components
     text: As the second user, scale the Deployment to 3 replicas.
     hints:
       - Use `kubectl scale` with `--replicas`.
@@ -86,10 +87,15 @@ steps:
     explanation: >-
       The Deployment now has 3 replicas and a new resourceVersion. Your file still has 2 replicas and the old resourceVersion.
   - id: refused
-    title: Cause an update conflict
-    text: >-
-      As the first user again, overwrite the Deployment with your file. Predict the result: will it have 2 replicas or
-      3?
+    title: Write an outdated copy
+    text: As the first user again, overwrite the Deployment with your file.
+    prediction:
+      question: How many replicas will the Deployment have?
+      verify: kubectl get deployment hello
+      choices:
+        - text: 'Two, as in your file'
+          feedback: The last write wins only if it is based on the current version.
+        - {text: Still three, output: '^hello +3/3'}
     solution: kubectl replace -f mine.yaml
     output: ['the object has been modified']
     explanation: >-
@@ -98,6 +104,7 @@ steps:
       object again, and retries. This is called optimistic concurrency, and most components rely on it.
   - id: elect
     title: Leader election
+    live: components
     text: >-
       A standby scheduler now runs on node01. Only the leader, which holds a Lease object, is active. Stop the first
       scheduler by moving its manifest away.
@@ -124,6 +131,7 @@ steps:
       expires, a standby acquires it.
   - id: restore
     title: Restore the first scheduler
+    live: components
     text: Move the first scheduler's manifest back. Then delete the second one's.
     solution: |-
       ssh controlplane sudo mv kube-scheduler.yaml /etc/kubernetes/manifests/
@@ -151,6 +159,7 @@ steps:
       the leader's node restarts.
   - id: controllers
     title: Stop the controllers
+    live: components
     text: >-
       The built-in controllers all run in one static Pod, the controller manager. Stop it in the same way as the
       scheduler. Keep its manifest, `kube-controller-manager.yaml`, because you need it again.
@@ -175,8 +184,17 @@ steps:
       still works, and the application still runs, so nothing looks wrong yet.
   - id: unattended
     title: A cluster without controllers
-    text: >-
-      Delete all Pods with the label `app=hello`. Predict the result: will they be replaced, as in the first tutorial?
+    live: components
+    text: Delete all Pods with the label `app=hello`.
+    prediction:
+      question: Will the Pods be replaced?
+      verify: kubectl get pods -l app=hello
+      choices:
+        - text: 'Yes, as before'
+          feedback: The API server stores the desired state, but creates no Pods.
+        - text: 'Yes, but they stay Pending'
+          feedback: That is the symptom of a stopped scheduler.
+        - {text: 'No', output: '^No resources found'}
     hints:
       - Use `kubectl delete pod` with `-l`.
     solution: kubectl delete pod -l app=hello
@@ -188,12 +206,13 @@ steps:
         conditions:
           - {that: 'size(objects) == 0', expect: none}
     explanation: >-
-      Nothing replaced the Pods, and the Components view shows no controller activity. `kubectl get deployment hello`
+      Nothing replaced the Pods, and Live shows no controller activity. `kubectl get deployment hello`
       even reports `3/3`, because a controller also writes that status. When objects are stored but have no effect,
       check the controller manager.
   - id: resume
     title: Start the controllers
-    text: Start the controller manager again, and watch the Components view.
+    live: components
+    text: Start the controller manager again, and watch Live.
     host: any
     hints:
       - Move its manifest back to `/etc/kubernetes/manifests`.

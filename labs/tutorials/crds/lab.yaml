@@ -1,6 +1,6 @@
 kind: tutorial
 id: crds
-order: 20
+order: 22
 title: Custom resources and operators
 summary: Explore the API, add a kind with a CustomResourceDefinition, and install an operator that acts on one.
 minutes: 15
@@ -76,7 +76,13 @@ steps:
   - id: invalid
     title: Apply the Backup again
     text: >-
-      `tutorial/backup.yaml` has `keep: 90`. Apply it again. Do you expect it to be accepted now?
+      `tutorial/backup.yaml` has `keep: 90`. Apply it again.
+    prediction:
+      question: Will the Backup be accepted now?
+      choices:
+        - text: 'Yes, its kind exists'
+          feedback: A CRD also defines which values are valid.
+        - {text: 'No, it is invalid', output: 'less than or equal to 30'}
     hints:
       - Repeat `kubectl apply -f` for that file.
     solution: kubectl apply -f tutorial/backup.yaml
@@ -86,9 +92,15 @@ steps:
       field and the rule.
   - id: create
     title: Create a custom resource
-    text: >-
-      Correct the manifest and create the Backup. Then list the Backups. Predict the result: will anything be backed up?
-      The file is `tutorial/backup.yaml`.
+    live: components
+    text: Correct the manifest and create the Backup. Then list the Backups. The file is `tutorial/backup.yaml`.
+    prediction:
+      question: What will the cluster do with the Backup?
+      verify: kubectl get jobs,cronjobs,pods
+      choices:
+        - text: Start a Job for it
+          feedback: A CRD contains no code that could act on its objects.
+        - {text: Only store it, output: '^No resources found'}
     hints:
       - Set `keep` to a number from 1 to 30, apply the file, and run `kubectl get backups`.
     solution: |-
@@ -104,9 +116,16 @@ steps:
       controller that runs in a Pod and manages an application through custom resources is called an operator.
   - id: delete
     title: Delete the CRD
-    text: >-
-      Delete the CRD `backups.ops.example.com`. The short name of the type is `crd`. What do you expect to happen to the
-      Backup `nightly`?
+    text: Delete the CRD `backups.ops.example.com`. The short name of the type is `crd`.
+    prediction:
+      question: What will happen to the Backup nightly?
+      verify: kubectl apply -f tutorial/backup-crd.yaml; sleep 5; kubectl get backups
+      choices:
+        - {text: It is deleted, output: '^No resources found'}
+        - text: It is kept
+          feedback: A custom resource cannot exist without its CRD.
+        - text: It blocks the deletion
+          feedback: Kubernetes does not protect a CRD that is in use.
     hints:
       - Use `kubectl delete crd` with the full name.
     solution: kubectl delete crd backups.ops.example.com
@@ -158,6 +177,7 @@ steps:
       that you have never seen.
   - id: vaultlet
     title: Let the operator work
+    live: components
     text: >-
       Read and apply `tutorial/vaultlet.yaml`. Then list the Pods in the default namespace to see what the operator did.
     given: [tutorial/vaultlet.yaml]
@@ -174,7 +194,14 @@ steps:
       Vaultlet ──> operator ──> StatefulSet ──> Pods
   - id: drift
     title: Work against the operator
-    text: Scale the StatefulSet `safe` to 3 replicas, and then list the StatefulSets. Predict the number of replicas.
+    live: components
+    text: Scale the StatefulSet `safe` to 3 replicas, and then list the StatefulSets.
+    prediction:
+      question: How many replicas will it have?
+      choices:
+        - {text: One, output: 'safe +\d/1 '}
+        - text: Three
+          feedback: The operator owns this StatefulSet, and overwrites your change.
     hints:
       - Use `kubectl scale statefulset`, and then `kubectl get statefulsets`.
     solution: |-

@@ -14,6 +14,7 @@ cleanup:
 steps:
   - id: create
     title: Create a Deployment
+    live: components
     text: >-
       A Deployment keeps a number of identical Pods, called replicas, running. Create one named `catalog` with 2
       replicas of `nginx:1.27`.
@@ -54,6 +55,7 @@ steps:
                                  └─> Pod
   - id: scale
     title: Scale the Deployment
+    live: components
     text: To handle more traffic, change the desired number of replicas.
     solution: kubectl scale deployment catalog --replicas=3
     eventually: [available]
@@ -70,6 +72,7 @@ steps:
       Run `kubectl get pods` and compare the values in the AGE column.
   - id: update
     title: Roll out a new version
+    live: components
     text: >-
       Change the image in the Pod template. The argument has the form `CONTAINER=IMAGE`. kubectl named the container
       `nginx`, after its image.
@@ -93,8 +96,16 @@ steps:
       The last line is `successfully rolled out`. If the rollout was still in progress, the lines above it show each
       stage. Use this command to verify every change to a Deployment.
   - id: replicasets
-    title: One ReplicaSet per version
-    text: List the ReplicaSets again. How many do you expect?
+    title: List the ReplicaSets
+    text: List the ReplicaSets again.
+    prediction:
+      question: How many ReplicaSets are there?
+      choices:
+        - text: 'One, updated'
+          feedback: A new Pod template gets a new ReplicaSet, and the old one stays.
+        - {text: Two, output: 'AGE\n(catalog-.*\n){2}(?!.)'}
+        - text: 'Three, one per Pod'
+          feedback: One ReplicaSet manages all Pods of one version.
     hints:
       - Use `kubectl get` with the type `rs`.
     solution: kubectl get rs -l app=catalog
@@ -105,9 +116,18 @@ steps:
       revisions, each with an optional note, its change cause.
   - id: break
     title: Roll out a bad version
+    live: components
     text: >-
-      Make a mistake on purpose: set the image of `catalog` to `nginx:9.99`, a tag that does not exist. Predict which
-      component will notice, and watch the Components view.
+      Make a mistake on purpose: set the image of `catalog` to `nginx:9.99`, a tag that does not exist.
+    prediction:
+      question: Which component will notice the mistake?
+      verify: sleep 20; kubectl get events -o custom-columns=BY:.reportingComponent,WHAT:.message
+      choices:
+        - text: The API server
+          feedback: It validates the fields, but never contacts an image registry.
+        - text: The scheduler
+          feedback: It selects a node without testing whether the image exists.
+        - {text: A kubelet, output: 'kubelet +Failed to pull image'}
     hints:
       - Use `kubectl set image` with `nginx=IMAGE`.
     solution: kubectl set image deployment catalog nginx=nginx:9.99
@@ -132,8 +152,16 @@ steps:
       kubectl reports `image updated` as before. The API server does not check whether an image exists. The problem
       appears only when a node tries to pull it.
   - id: stuck
-    title: The rollout stops
-    text: How many of the 3 old Pods do you expect to be running? List the Pods to find out.
+    title: Check the rollout
+    text: List the Pods of `catalog`.
+    prediction:
+      question: How many of the 3 old Pods are still running?
+      choices:
+        - {text: All 3, output: '(1/1 +Running[^]*){3}'}
+        - text: Only 2
+          feedback: With 3 replicas, a new Pod must be ready before an old one stops.
+        - text: None
+          feedback: A rolling update replaces Pods gradually, not all at once.
     hints:
       - Use `kubectl get pods`.
     solution: kubectl get pods -l app=catalog
@@ -143,6 +171,7 @@ steps:
       delete any old Pods, and all 3 are still `Running`. Kubernetes does not roll back by itself.
   - id: undo
     title: Roll back
+    live: components
     text: Return to the previous revision.
     solution: kubectl rollout undo deployment catalog
     eventually: [available]

@@ -1,6 +1,6 @@
 kind: tutorial
 id: etcd
-order: 25
+order: 27
 title: etcd backups and high availability
 summary: Inspect an etcd cluster, take a snapshot, lose quorum, and restore the cluster from the snapshot.
 minutes: 15
@@ -128,8 +128,13 @@ steps:
       balancer stops using the API server on controlplane3 when its health check fails.
   - id: write
     title: Write with two members
-    text: >-
-      Create an empty ConfigMap named `late`. Predict the result: does the cluster still accept changes?
+    text: Create an empty ConfigMap named `late`.
+    prediction:
+      question: Does the cluster still accept changes?
+      choices:
+        - {text: 'Yes, it does', output: '^configmap/late created'}
+        - text: 'No, it is read-only'
+          feedback: A write needs a majority of the members, not all of them.
     hints:
       - Use `kubectl create configmap`.
     solution: kubectl create configmap late
@@ -164,9 +169,13 @@ steps:
     explanation: Only the member on controlplane is running. It has a complete copy of the data.
   - id: quorum
     title: A cluster without quorum
-    text: >-
-      List the ConfigMaps. `--request-timeout` limits how long kubectl waits for a response. Predict the result: can one
-      member at least serve reads?
+    text: List the ConfigMaps. `--request-timeout` limits how long kubectl waits for a response.
+    prediction:
+      question: Can one member at least serve reads?
+      choices:
+        - text: 'Yes, it has all the data'
+          feedback: By default, a majority must confirm a read too.
+        - {text: 'No, the request fails', output: 'Error from server|Unable to connect|was refused|EOF'}
     solution: kubectl get configmaps --request-timeout=5s
     also:
       no-timeout: kubectl get configmaps
@@ -234,8 +243,13 @@ steps:
       components afterward, because they cache objects.
   - id: verify
     title: Check the restored data
-    text: >-
-      List the ConfigMaps in the namespace `default`. Predict the result: does `late` exist?
+    text: List the ConfigMaps in the namespace `default`.
+    prediction:
+      question: Does the ConfigMap late exist?
+      choices:
+        - text: 'Yes, it does'
+          feedback: A restore replaces the data, and does not merge it.
+        - {text: 'No, it is gone', output: '(?<![^])(?![^]*^late )NAME'}
     host: any
     hints:
       - Use `kubectl get`. If it fails, wait a moment and try again.

@@ -21,6 +21,7 @@ reset:
 steps:
   - id: ask
     title: Create a Deployment
+    live: components
     text: >-
       Kubernetes runs applications in containers, on computers called nodes. You declare the desired state with the
       command `kubectl`. Create a Deployment named hello that runs 2 replicas (copies) of an image (a packaged
@@ -57,11 +58,7 @@ steps:
     explanation: >-
       kubectl sent your request to the API server, which only stored your Deployment. Other components did the rest:
       controllers created 2 Pods (a Pod is one running replica), the scheduler chose a node for each, and the kubelet on
-      that node started it. Open the Components view to see what each one did.
-    diagram: |
-      kubectl ──> API server <──┬── controllers
-                                ├── scheduler
-                                └── kubelet ──> Pod
+      that node started it.
   - id: list
     title: List the Pods
     text: >-
@@ -75,9 +72,18 @@ steps:
       container has started. Add `-o wide` to see the node of each Pod.
   - id: replace
     title: Delete the Pods
+    live: components
     text: >-
-      `kubectl delete` takes the same arguments as `kubectl get`. Delete both Pods. First, predict the result: how many
-      Pods will exist afterward?
+      `kubectl delete` takes the same arguments as `kubectl get`. Delete both Pods.
+    prediction:
+      question: Which Pods will exist afterward?
+      verify: kubectl get pods -l app=hello
+      choices:
+        - text: None
+          feedback: You deleted the Pods, but not the Deployment that requires them.
+        - text: 'The same two, restarted'
+          feedback: A deleted Pod never returns. Compare the names.
+        - {text: Two new Pods, output: '(hello-\S+ +1/1 +Running +0 +1?\ds\n){2}'}
     hints:
       - Press ↑ to recall the previous command, and replace `get` with `delete`.
     solution: kubectl delete pod -l app=hello
@@ -92,9 +98,8 @@ steps:
         conditions:
           - {that: 'size(objects) > 0 && objects.all(p, owners.all(s, p.metadata.creationTimestamp > s.metadata.creationTimestamp))', expect: younger}
     explanation: >-
-      Both Pods were deleted and immediately replaced. Run `kubectl get pods` to see two new Pods that are only seconds old. The
-      desired state is still 2 replicas. A controller continuously compares the desired state with the current state, and creates
-      any missing Pods.
+      Both Pods were deleted and immediately replaced. The desired state is still 2 replicas. A controller continuously
+      compares the desired state with the current state, and creates any missing Pods.
   - id: cordon
     title: Cordon a node
     text: >-
@@ -121,6 +126,7 @@ steps:
       the API server, the controllers, and the scheduler. Your Pods run on the other two nodes.
   - id: drain
     title: Drain the node
+    live: components
     text: >-
       Next, evict (remove) the Pods that are running on node01. This is called draining the node. The two flags skip
       DaemonSet Pods, which run on every node, and allow temporary (emptyDir) data to be deleted.
@@ -153,9 +159,16 @@ steps:
       replacement, and the scheduler assigned it to node02. You could now shut down node01 without affecting the application.
   - id: uncordon
     title: Uncordon the node
-    text: >-
-      The maintenance is complete. Uncordon node01, so that it accepts new Pods again. Do you expect the Pods to move
-      back?
+    text: The maintenance is complete. Uncordon node01, so that it accepts new Pods again.
+    prediction:
+      question: Where will the 2 Pods run afterward?
+      verify: kubectl get pods -l app=hello -o jsonpath='{.items[*].spec.nodeName}'
+      choices:
+        - text: One on each node
+          feedback: The scheduler places only new Pods, and does not rebalance.
+        - {text: Both on node02, output: '^node02 node02$'}
+        - text: Both on node01
+          feedback: Nothing remembers where an evicted Pod used to run.
     hints:
       - The opposite of `cordon` is `uncordon`.
     solution: kubectl uncordon node01
@@ -170,6 +183,7 @@ steps:
       Both replicas are now on node02, and in the next step, node02 fails.
   - id: silence
     title: Simulate a node failure
+    live: components
     text: >-
       The kubelet on each node starts the node's Pods and sends a heartbeat every 10 seconds. Stop the kubelet on
       node02, which looks like a node failure. `ssh` runs a command on another host, `sudo` runs it as the
@@ -187,6 +201,7 @@ steps:
       treats a node as unreachable.
   - id: lost
     title: After 40 seconds
+    live: components
     text: Wait 40 seconds, and watch the status of node02 with `kubectl get nodes`.
     skip: 40
     replayUntil: return
@@ -203,6 +218,7 @@ steps:
       determine whether the node has crashed or only lost its network connection, so it does not evict the node's Pods yet.
   - id: forsaken
     title: After 5 minutes
+    live: components
     text: >-
       The node might recover, so by default its Pods are not evicted for 5 minutes. Wait for that time to pass.
     skip: 300
@@ -220,6 +236,7 @@ steps:
       are still listed as Terminating. Only the kubelet on node02 can confirm that their containers have stopped, and it is down.
   - id: return
     title: Recover the node
+    live: components
     text: Start the kubelet on node02 again.
     hints:
       - Use the command that stopped it, with `start` instead of `stop`.
@@ -248,6 +265,7 @@ steps:
       boot, and `systemctl status kubelet` shows whether it is running and whether it is enabled.
   - id: service
     title: Expose the Pods with a Service
+    live: components
     text: >-
       Every new Pod gets a new IP address, so clients cannot rely on Pod addresses. `kubectl expose` creates a Service,
       which provides one stable address for all hello Pods. `--port` is the port on which nginx listens.
@@ -273,6 +291,7 @@ steps:
       does not belong to any Pod or node. Each connection to it is forwarded to one of the hello Pods.
   - id: tidy
     title: Clean up
+    live: components
     text: Delete the Deployment and the Service. Both are named `hello`.
     hints:
       - Use `kubectl delete TYPE NAME`, once for `deployment` and once for `service`.
@@ -297,6 +316,7 @@ steps:
       state.
   - id: challenge
     title: 'Your turn: run an application'
+    live: components
     text: >-
       Run 3 replicas of the image `httpd` as a Deployment named `welcome`, and give them one stable address with port
       80.

@@ -1,6 +1,6 @@
 kind: tutorial
 id: gateway
-order: 17
+order: 19
 title: The Gateway API
 summary: Create a Gateway, attach HTTPRoutes to it, split traffic, and read the status of a broken route.
 minutes: 15
@@ -80,6 +80,7 @@ steps:
       to see the whole output.
   - id: request
     title: Test the route
+    live: connection
     text: Send a request for the host `app.example` to `172.30.1.200`, with a path that reaches the Service `green`.
     hints:
       - >-

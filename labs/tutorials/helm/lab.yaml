@@ -1,6 +1,6 @@
 kind: tutorial
 id: helm
-order: 18
+order: 20
 title: Installing applications with Helm
 summary: Find a chart, install it with your own values, upgrade it, and roll back a bad upgrade.
 minutes: 15
@@ -86,8 +86,13 @@ steps:
   - id: upgrade
     title: Upgrade the release
     text: >-
-      `helm upgrade` changes the values or the chart version. Set a new greeting. Predict the result: how many replicas
-      will the Deployment have?
+      `helm upgrade` changes the values or the chart version. Set a new greeting.
+    prediction:
+      question: How many replicas will the Deployment have?
+      choices:
+        - text: As many as you installed
+          feedback: This upgrade does not keep your earlier `--set`.
+        - {text: 'The chart''s default', output: 'card-postcard +\d/1 '}
     solution: |-
       helm upgrade card lab/postcard -n post --set greeting=Hello
       kubectl get deployment -n post
@@ -133,9 +138,15 @@ steps:
       not record such changes, and a later upgrade can undo them or conflict with them.
   - id: break
     title: Break the release
-    text: >-
-      Upgrade `card` again, and set `image.tag` to `9.99`, which does not exist. Keep the other values. Do you expect
-      Helm to report an error?
+    text: Upgrade `card` again, and set `image.tag` to `9.99`, which does not exist. Keep the other values.
+    prediction:
+      question: What will Helm report?
+      choices:
+        - {text: Success, output: '^STATUS: deployed'}
+        - text: An error
+          feedback: By default, Helm does not wait for the Pods.
+        - text: A rollback
+          feedback: Helm rolls back only if you request it.
     hints:
       - Repeat the last command with `--set image.tag=9.99`.
     solution: helm upgrade card lab/postcard -n post --reuse-values --set image.tag=9.99

@@ -1,6 +1,6 @@
 kind: tutorial
 id: ingress
-order: 16
+order: 18
 title: HTTP routing with Ingress
 summary: Route requests from outside the cluster to Services by hostname and path, and add TLS.
 minutes: 15
@@ -66,6 +66,7 @@ steps:
       Service's `port`, not its `targetPort`. Repeat `--rule` to add more hosts or paths.
   - id: request
     title: Send a request
+    live: connection
     text: >-
       `curl` sends an HTTP request. No DNS server knows `shop.example`, so use the address, and set the hostname in the
       `Host` header with `-H`.
@@ -77,7 +78,16 @@ steps:
       of `shop`.
   - id: nohost
     title: Leave out the hostname
-    text: Send the same request without the header. Predict the response.
+    live: connection
+    text: Send the same request without the header.
+    prediction:
+      question: What will the response be?
+      choices:
+        - text: 'The shop''s page'
+          feedback: The rule applies only to the host `shop.example`.
+        - {text: '404 Not Found', output: '404 Not Found'}
+        - text: Connection refused
+          feedback: The controller accepts the connection before it sees a hostname.
     hints:
       - Run `curl` with only the URL.
     solution: curl http://172.30.1.200/
@@ -87,9 +97,16 @@ steps:
       the host, the path, and the class.
   - id: exact
     title: Add a path
-    text: >-
-      A second Ingress routes `/cart` to the Service `cart`. Its rule has no `*`. Predict which Service responds to
-      `/cart/items`.
+    live: connection
+    text: A second Ingress routes `/cart` to the Service `cart`. Its rule has no `*`.
+    prediction:
+      question: Which one responds to /cart/items?
+      choices:
+        - {text: shop, output: '^Welcome to the shop'}
+        - text: cart
+          feedback: Its rule does not cover the paths below `/cart`.
+        - text: 'Neither: 404'
+          feedback: The rule of the first Ingress matches every path of this host.
     solution: |-
       kubectl create ingress cart --class=edge --rule=shop.example/cart=cart:80
       curl -H 'Host: shop.example' http://172.30.1.200/cart/items
@@ -128,9 +145,16 @@ steps:
       application receives `/cart/items`.
   - id: backend
     title: Break the backend
-    text: >-
-      Scale the Deployment `cart` to 0 replicas, and repeat the request. Do you expect a 404 error, a response from
-      `shop`, or something else?
+    live: connection
+    text: Scale the Deployment `cart` to 0 replicas, and repeat the request.
+    prediction:
+      question: What will the response be?
+      choices:
+        - text: '404 Not Found'
+          feedback: The rule still matches, even without Pods.
+        - text: 'The shop''s page'
+          feedback: The controller does not fall back to another rule.
+        - {text: A server error, output: '503 Service'}
     hints:
       - Use `kubectl scale`, and then the same `curl` command.
     solution: |-
@@ -198,6 +222,7 @@ steps:
       as plain HTTP, so the backend still uses port 80.
   - id: https
     title: Test HTTPS
+    live: connection
     text: >-
       TLS needs the hostname before any header is sent. `--resolve` maps the name to an address, and `-k` accepts an
       untrusted certificate.

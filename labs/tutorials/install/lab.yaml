@@ -1,6 +1,6 @@
 kind: tutorial
 id: install
-order: 23
+order: 25
 title: Install a cluster with kubeadm
 summary: Prepare a Linux host, create the control plane, install a Pod network, and join worker nodes.
 minutes: 15
@@ -176,8 +176,8 @@ steps:
               host.files["/etc/containerd/config.toml"].at
             expect: restarted
     explanation: >-
-      kubeadm configures the kubelet with the systemd cgroup driver, and the runtime must use the same one. containerd
-      reads its configuration only when it starts.
+      With containerd 2, the kubelet takes its cgroup driver from the runtime, so this one setting applies to both.
+      containerd reads its configuration only when it starts.
   - id: packages
     title: Install the Kubernetes packages
     text: >-
@@ -242,12 +242,13 @@ steps:
   - id: kubeconfig
     title: Configure kubectl
     text: >-
-      kubeadm wrote the administrator's kubeconfig, which only root can read. Create the directory `~/.kube`, and copy
-      the file there.
+      kubeadm wrote the administrator's kubeconfig, which only root can read. Copy it as `kubeadm init` describes.
+      `chown` makes you the owner of the copy.
     host: n1
     solution: |-
-      mkdir -p ~/.kube
-      sudo cat /etc/kubernetes/admin.conf > ~/.kube/config
+      mkdir -p $HOME/.kube
+      sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config
+      sudo chown $(id -u):$(id -g) $HOME/.kube/config
     checks:
       - kind: host
         host: n1
@@ -256,13 +257,22 @@ steps:
               host.files[?"/home/candidate/.kube/config"].?certificates.orValue([]).exists(c, c.subject.CN ==
               "kubernetes-admin")
             expect: copied
+          - {that: 'host.files[?"/home/candidate/.kube/config"].?owner.orValue("") == "candidate"', expect: owned}
     explanation: >-
-      kubectl now works on n1. The output of `kubeadm init` shows an equivalent way, with `cp` and `chown`. This file
-      grants full access to the cluster, so never copy it to a worker node.
+      kubectl now works on n1. `cp` kept the mode 600, so no other user can read the copy. This file grants full access
+      to the cluster, so never copy it to a worker node.
   - id: nodes
     title: Check the node
-    text: >-
-      List the nodes. Predict the result: is n1 `Ready`?
+    text: List the nodes.
+    prediction:
+      question: What is the status of n1?
+      choices:
+        - text: Ready
+          feedback: A node is ready only when it can give Pods a network.
+        - {text: NotReady, output: '^n1 +NotReady'}
+        - text: It is not listed
+          feedback: >-
+            `kubeadm init` also registers its own host as a node.
     host: n1
     hints:
       - Use `kubectl get`.
@@ -398,6 +408,7 @@ expectations:
   held: kubelet, kubeadm and kubectl are held
   initialized: a running control plane on n1
   range: the Pod range 10.244.0.0/16 (run `sudo kubeadm reset` before you try again)
+  owned: you own ~/.kube/config
   copied: the administrator's kubeconfig in `~/.kube/config` on n1
   flannel: the Flannel DaemonSet
   ready: n1 is Ready (this takes up to 30 seconds)

@@ -1,6 +1,6 @@
 kind: tutorial
 id: kustomize
-order: 19
+order: 21
 title: Customizing manifests with Kustomize
 summary: Deploy one set of manifests to several environments with a base, overlays, and patches.
 minutes: 15
@@ -60,7 +60,15 @@ steps:
              └──> prod ──> prod-wiki in wiki-prod
   - id: preview
     title: Preview the overlay
-    text: Build the overlay without applying it. Predict the name and the image of the Deployment.
+    text: Build the overlay without applying it.
+    prediction:
+      question: What will the Deployment be named?
+      choices:
+        - text: wiki
+          feedback: The overlay's `namePrefix` applies to the objects of the base.
+        - {text: dev-wiki, output: 'name: dev-wiki$'}
+        - text: wiki-dev
+          feedback: That would be the result of `nameSuffix`.
     hints:
       - Use `kubectl kustomize` with the directory of the overlay.
     solution: kubectl kustomize tutorial/wiki/dev
@@ -164,7 +172,7 @@ steps:
         as: kustomization
         conditions:
           - that: >-
-              built.exists(o, o.kind == "Deployment" && limit(o.spec.template.spec.containers[0],
+              built.exists(o, o.kind == "Deployment" && limit(mainContainer(o, "nginx"),
               "memory") == quantity("128Mi"))
             expect: listed
       - kind: object
@@ -172,7 +180,7 @@ steps:
         namespace: wiki-dev
         name: dev-wiki
         conditions:
-          - {that: 'limit(object.spec.template.spec.containers[0], "memory") == quantity("128Mi")', expect: limit}
+          - {that: 'limit(mainContainer(object, "nginx"), "memory") == quantity("128Mi")', expect: limit}
     explanation: >-
       The container has the limit from the patch, and still has the request from the base. A short patch can also be
       written inside the kustomization, with `patch` instead of `path`.
@@ -180,7 +188,13 @@ steps:
     title: Break the overlay
     text: >-
       In the dev overlay, replace `includeTemplates` with `includeSelectors`, which also adds the label to selectors.
-      Apply it. Do you expect it to work? The file is `tutorial/wiki/dev/kustomization.yaml`.
+      Apply it. The file is `tutorial/wiki/dev/kustomization.yaml`.
+    prediction:
+      question: What will happen to the Deployment?
+      choices:
+        - text: It rolls out new Pods
+          feedback: A new selector would orphan the existing ReplicaSets.
+        - {text: The change is rejected, output: 'field is immutable'}
     hints:
       - Edit the overlay's `kustomization.yaml`, and run `kubectl apply -k` again.
     solution: |-
@@ -246,14 +260,14 @@ steps:
         conditions:
           - that: >-
               built.exists(o, o.kind == "Deployment" && o.metadata.name == "wiki" && !has(o.metadata.namespace) &&
-              o.spec.?replicas.orValue(1) != 3 && o.spec.template.spec.containers[0].image == "nginx:1.27")
+              o.spec.?replicas.orValue(1) != 3 && mainContainer(o, "nginx").image == "nginx:1.27")
             expect: base
       - kind: object
         resource: deployments.apps
         namespace: wiki-prod
         name: prod-wiki
         conditions:
-          - {that: 'object.spec.replicas == 3 && shortImage(object.spec.template.spec.containers[0].image) == "nginx:1.29"', expect: deployed}
+          - {that: 'object.spec.replicas == 3 && shortImage(mainContainer(object, "nginx").image) == "nginx:1.29"', expect: deployed}
     explanation: >-
       Both environments now come from one base, and a change to the base reaches each of them at its next apply. Use
       Kustomize to adapt plain manifests, and Helm for software that is published as a chart.

@@ -1,6 +1,6 @@
 kind: tutorial
 id: network-policies
-order: 15
+order: 17
 title: Network policies
 summary: Isolate Pods, and allow only the connections that they need, by label, namespace, and port.
 minutes: 15
@@ -15,6 +15,7 @@ reset:
 steps:
   - id: open
     title: Everything is allowed
+    live: connection
     text: >-
       The namespace `bazaar` has the Services `api` and `db`, and the client Pods `web` and `guest`. Connect from
       `guest` to `api`. `-T 2` is a timeout in seconds.
@@ -46,16 +47,23 @@ steps:
       and this policy has no rules.
   - id: blocked
     title: See what a blocked connection looks like
-    text: >-
-      Connect from the Pod `web` to `api`. Predict the error: is the connection refused, or does it time out?
+    live: connection
+    text: Connect from the Pod `web` to `api`.
+    prediction:
+      question: What will happen to the connection?
+      choices:
+        - text: It is refused
+          feedback: A refusal is a reply, and a policy sends none.
+        - {text: It times out, output: 'timed out'}
+        - text: It works
+          feedback: The policy also isolates `api` from Pods in its own namespace.
     hints:
       - Repeat the `kubectl exec` command with `web` instead of `guest`.
     solution: kubectl exec -n bazaar web -- wget -qO- -T 2 http://api
     output: ['timed out']
     explanation: >-
-      The packets are dropped, so the client times out. `Connection refused` would point to a wrong port or a Service
-      without endpoints instead. The network plugin enforces policies. With a plugin that does not support them, such as
-      Flannel, they have no effect.
+      The packets are dropped. `Connection refused` would point to a wrong port or a Service without endpoints. Flannel
+      ignores policies, so its Pods here have a second container, `kube-network-policies`, that enforces them.
   - id: allow
     title: Allow one client
     text: A second policy is meant to allow `web` to connect to `api`.
@@ -91,6 +99,7 @@ steps:
       name the port on which the Pod listens.
   - id: port
     title: Fix the port
+    live: connection
     text: >-
       Correct the port in the policy `api-web`, and connect from `web` again. The file is `tutorial/api-web.yaml`.
     hints:
@@ -133,6 +142,7 @@ steps:
       `ipBlock`, matches a range of IP addresses.
   - id: leak
     title: Test the wrong client
+    live: connection
     text: Connect from the Pod `intern` in `audit` to `http://api.bazaar`. Is it blocked?
     hints:
       - Use `kubectl exec -n audit intern` with the same `wget` flags.
@@ -177,9 +187,19 @@ steps:
       understood a policy: each `From:` is one source.
   - id: egress
     title: Restrict egress
+    live: connection
     text: >-
       Rules for egress have `to` instead of `from`. Read and apply `tutorial/web-out.yaml`, which allows `web` to
-      connect only to `api`. Then test that connection. Do you expect it to work?
+      connect only to `api`. Then test that connection.
+    prediction:
+      question: What will happen to the request?
+      choices:
+        - text: It works
+          feedback: >-
+            `web` needs another connection before the one to `api`.
+        - text: api drops it
+          feedback: The request never gets that far.
+        - {text: The name is not resolved, output: 'bad address'}
     given: [tutorial/web-out.yaml]
     hints:
       - Use `kubectl apply -f`, and repeat the request from `web` to `http://api`.
@@ -200,6 +220,7 @@ steps:
       both UDP and TCP.
   - id: dns
     title: Allow DNS
+    live: connection
     text: >-
       Add a second rule to `web-out` that allows port 53 to any destination, with `protocol: UDP` and `protocol: TCP`.
       Then test again. The file is `tutorial/web-out.yaml`.

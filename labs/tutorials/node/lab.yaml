@@ -89,6 +89,7 @@ steps:
       Pods are called static Pods. They need neither the scheduler nor the API server.
   - id: static
     title: Create a static Pod
+    live: components
     text: >-
       This tutorial saved the manifest of a Pod as `/tmp/beacon.yaml` on the node. Run it as a static Pod. `cp FILE
       DIRECTORY` copies a file.
@@ -112,7 +113,7 @@ steps:
         conditions:
           - {that: 'object.status.phase == "Running"', expect: running}
     explanation: >-
-      The kubelet found the file and started the container. The Components view shows that the scheduler was not
+      The kubelet found the file and started the container. Live shows that the scheduler was not
       involved. To change or delete a static Pod, you edit or remove (`rm`) its file.
   - id: container
     title: Find its container
@@ -152,9 +153,15 @@ steps:
       component's flags, you edit its file here, and the kubelet recreates the Pod.
   - id: stop
     title: Stop the kubelet
-    text: >-
-      Stop the kubelet on node01, and wait for the control plane to notice. Predict the result: do the containers on the
-      node stop too?
+    live: components
+    text: Stop the kubelet on node01, and wait for the control plane to notice.
+    prediction:
+      question: What will happen to the containers on node01?
+      verify: ssh node01 sudo crictl ps --name beacon
+      choices:
+        - text: They stop with the kubelet
+          feedback: They are processes of the container runtime, not of the kubelet.
+        - {text: They keep running, output: 'Running +beacon'}
     host: any
     hints:
       - Run `systemctl stop` on node01, with `sudo`.

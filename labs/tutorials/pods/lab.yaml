@@ -13,6 +13,7 @@ cleanup:
 steps:
   - id: run
     title: Run a Pod
+    live: components
     text: >-
       A Pod is the smallest unit that Kubernetes runs: one or more containers that share an IP address. A container starts
       from an image, a packaged application. Run a Pod named `homepage` with the image of the nginx web server.
@@ -60,8 +61,17 @@ steps:
       labels of the Pod.
   - id: delete
     title: Delete the Pod
-    text: >-
-      Delete the Pod `homepage`. No Deployment manages it. Predict the result: will it be replaced?
+    live: components
+    text: Delete the Pod `homepage`. No Deployment manages it.
+    prediction:
+      question: Will the Pod be replaced?
+      verify: kubectl get pod homepage
+      choices:
+        - text: 'Yes, by a new Pod'
+          feedback: Only a controller replaces Pods, and this one has none.
+        - {text: 'No, it is gone', output: 'NotFound'}
+        - text: The kubelet restarts it
+          feedback: The kubelet restarts containers only while their Pod exists.
     hints:
       - Use `kubectl delete TYPE NAME`.
     solution: kubectl delete pod homepage
@@ -161,9 +171,16 @@ steps:
       a tree, and `kubectl api-resources` lists all types with their short names.
   - id: immutable
     title: Change the restart policy
-    text: >-
-      In `tutorial/blog.yaml`, change the restart policy from `Always` to `Never`, and apply the file. Do you expect
-      this to work like the label?
+    text: In `tutorial/blog.yaml`, change the restart policy from `Always` to `Never`, and apply the file.
+    prediction:
+      question: What will apply do?
+      choices:
+        - text: Update the Pod
+          feedback: Labels are metadata, but this field is in the `spec`.
+        - text: Recreate the Pod
+          feedback: >-
+            `apply` does not delete an object to change it.
+        - {text: Fail with an error, output: 'pod updates may not change fields'}
     hints:
       - Edit the file with `vim`, and run `kubectl apply -f` again.
     solution: |-

@@ -28,6 +28,7 @@ steps:
       which has kubectl's connection settings. Kubernetes has no objects for users or groups.
   - id: forbidden
     title: Act as another user
+    live: components
     text: >-
       An administrator can send a request as another user with `--as`. Try to list the Pods in the namespace `studio` as
       the user `mia`. Expect an error.
@@ -79,7 +80,16 @@ steps:
       mia      mia-pods        get, list pods
   - id: allowed
     title: Try again
-    text: List the Pods in `studio` as `mia` again. Do you expect the same request to work in other namespaces?
+    text: List the Pods in `studio` as `mia` again.
+    prediction:
+      question: Where can mia list Pods now?
+      verify: echo $(kubectl auth can-i list pods -n studio --as=mia) $(kubectl auth can-i list pods --as=mia)
+      choices:
+        - text: Nowhere yet
+          feedback: A binding takes effect at once.
+        - {text: Only in studio, output: '^yes no$'}
+        - text: In all namespaces
+          feedback: That would require a ClusterRoleBinding.
     hints:
       - Use `-n studio` and `--as=mia`.
     solution: kubectl get pods -n studio --as=mia
@@ -153,7 +163,14 @@ steps:
       The warning says that `gallery` violates the new level. It keeps running, because admission checks only new Pods.
   - id: rejected
     title: Create a Pod that breaks the rules
-    text: Run a Pod with the image `nginx` in `studio`. You are an administrator. Do you expect it to work?
+    live: components
+    text: Run a Pod with the image `nginx` in `studio`. You are an administrator.
+    prediction:
+      question: Will the Pod be created?
+      choices:
+        - text: 'Yes, for an administrator'
+          feedback: RBAC allows the request, but admission comes after it.
+        - {text: 'No, it is rejected', output: 'is forbidden: violates PodSecurity'}
     hints:
       - Use `kubectl run` with any name, `--image`, and `-n`.
     solution: kubectl run test --image=nginx -n studio

@@ -1,6 +1,6 @@
 kind: tutorial
 id: repair-network
-order: 27
+order: 29
 title: Repair DNS and the node network
 summary: Break CoreDNS, kube-proxy and the CNI plugin, and tell their failures apart by the symptoms.
 minutes: 15
@@ -16,6 +16,7 @@ prepare:
 steps:
   - id: working
     title: Test a working Service
+    live: connection
     text: >-
       This temporary cluster has a Service `shop` and a Pod `client`. Send a request with `wget`. `-qO-` prints only the
       response, and `-T` is a timeout.
@@ -65,6 +66,7 @@ steps:
       cluster DNS.
   - id: name
     title: Test the name
+    live: connection
     text: Send the request to `shop` from `client` again, and read the error.
     hints:
       - Run `wget -qO- -T 2 shop` with `kubectl exec`.
@@ -75,7 +77,14 @@ steps:
       `Could not resolve host`. `nslookup NAME` tests only the lookup.
   - id: address
     title: Test the cluster IP
-    text: Look up the cluster IP of the Service `shop`, and send the request to that address. Predict the result.
+    live: connection
+    text: Look up the cluster IP of the Service `shop`, and send the request to that address.
+    prediction:
+      question: Will the request to the cluster IP work?
+      choices:
+        - {text: 'Yes, it works', output: 'Welcome to nginx'}
+        - text: 'No, Services need CoreDNS'
+          feedback: CoreDNS only resolves names, and forwards no traffic.
     hints:
       - >-
         `kubectl get service shop` shows the address. Use it instead of the name.
@@ -152,9 +161,16 @@ steps:
       remain in each node's kernel. This fault can go unnoticed until something changes.
   - id: stale
     title: Test a new Service
-    text: >-
-      Expose the Deployment `shop` again, on port 80, with `--name=cart`. Send a request to `cart` from `client`.
-      Predict the result.
+    live: connection
+    text: Expose the Deployment `shop` again, on port 80, with `--name=cart`. Send a request to `cart` from `client`.
+    prediction:
+      question: What will happen to the request?
+      choices:
+        - text: 'It works, like shop'
+          feedback: The rules for `shop` were written before kube-proxy failed.
+        - text: The name is not found
+          feedback: CoreDNS learns of new Services from the API server.
+        - {text: It times out, output: 'timed out'}
     hints:
       - Use `kubectl expose`, and then `wget -qO- -T 2 cart` with `kubectl exec`.
     solution: |-

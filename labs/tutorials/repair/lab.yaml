@@ -1,6 +1,6 @@
 kind: tutorial
 id: repair
-order: 26
+order: 28
 title: Repair the API server
 summary: Find out why kubectl cannot connect, using only the tools on the control plane node.
 minutes: 15
@@ -164,8 +164,16 @@ steps:
   - id: yaml
     title: Break the YAML
     text: >-
-      Now cause a different fault: remove the colon after `metadata`. Predict the result: will `crictl ps -a` show a
-      crashing container?
+      Now cause a different fault: remove the colon after `metadata`.
+    prediction:
+      question: What will crictl ps -a show for the API server?
+      verify: >-
+        id=$(sudo crictl ps -aq --name kube-apiserver); sleep 90; sudo crictl ps -aq --name kube-apiserver | grep -cvxF
+        "$id"; sudo crictl ps -q --name kube-apiserver | wc -l
+      choices:
+        - text: A container that keeps crashing
+          feedback: A container can crash only if the kubelet can read its manifest.
+        - {text: No new container, output: '^0\n0$'}
     host: controlplane
     solution: sudo vim /etc/kubernetes/manifests/kube-apiserver.yaml
     edit: |2-

@@ -10,7 +10,7 @@ drills: [dr-node-selector, dr-taint-node, dr-untaint-node, dr-edit-toleration, d
 lab: ts-pending-maintenance-leftovers
 cleanup:
   - kubectl delete deployment indexer mirror --ignore-not-found --wait=false
-  - kubectl delete pod trainer --ignore-not-found --wait=false
+  - kubectl delete pod trainer archiver --ignore-not-found --wait=false
   - kubectl label node node01 disk-
   - kubectl label node node02 accelerator-
 reset:
@@ -31,10 +31,17 @@ steps:
       `nodeSelector`, in the `spec` of the Pod template, means that the Pod can run only on a node with the label
       `disk=ssd`. Do not confuse it with the Deployment's `selector`, which selects Pods.
   - id: pending
-    title: A Pod without a node
-    text: >-
-      No node has this label. Apply `tutorial/indexer.yaml`, and list the Pods. Predict the result: is the Pod rejected,
-      or is it created?
+    title: Apply the manifest
+    live: components
+    text: No node has this label. Apply `tutorial/indexer.yaml`, and list the Pods.
+    prediction:
+      question: What will happen to the Pod?
+      choices:
+        - text: It is rejected
+          feedback: The API server does not check whether a node matches.
+        - text: It runs on any node
+          feedback: A node selector is a requirement, not a preference.
+        - {text: It waits for a node, output: '^indexer-\S+ +0/1 +Pending'}
     hints:
       - Use `kubectl apply -f` and `kubectl get pods`.
     solution: |-
@@ -57,6 +64,7 @@ steps:
       affinity. `kubectl events` lists all events of a namespace.
   - id: label
     title: Label a node
+    live: components
     text: Nodes have labels like any other object. Give node01 the label that the Pod requires.
     solution: kubectl label node node01 disk=ssd
     eventually: [running]
@@ -75,8 +83,8 @@ steps:
           - {that: 'objects.exists(p, p.status.phase == "Running")', expect: running}
     explanation: >-
       The scheduler noticed the change and assigned the waiting Pod to node01. You did not have to recreate it. Confirm
-      this in the NODE column of `kubectl get pods -o wide`. The Components view shows each decision of the scheduler.
-      To change the value of an existing label, add `--overwrite`.
+      this in the NODE column of `kubectl get pods -o wide`. To change the value of an existing label, add
+      `--overwrite`.
   - id: requests
     title: Request resources
     text: A request is the amount of CPU or memory that is reserved for a container. Request 16 CPUs, and check the events.
@@ -90,6 +98,7 @@ steps:
       reservations under `Allocated resources`.
   - id: fit
     title: Make the Pod fit
+    live: components
     text: >-
       CPU is usually requested in millicores: `100m` is a tenth of a CPU. Lower the CPU request of `indexer` to `100m`.
     hints:
@@ -138,10 +147,17 @@ steps:
       The effect `NoSchedule` applies only to new Pods, so `indexer` keeps running. `NoExecute` would also evict running
       Pods. The control plane node has a `NoSchedule` taint too, which is why your Pods never run there.
   - id: repelled
-    title: New Pods are kept away
-    text: >-
-      Delete the `indexer` Pod so that the Deployment creates a new one. Predict where it will run, and then check its
-      events.
+    title: Replace the Pod
+    live: components
+    text: Delete the `indexer` Pod so that the Deployment creates a new one. Then check its events.
+    prediction:
+      question: Where will the new Pod run?
+      choices:
+        - text: On node01
+          feedback: A matching label does not override a taint.
+        - text: On node02
+          feedback: The node selector still applies, and node02 lacks the label.
+        - {text: Nowhere, output: '0/3 nodes are available'}
     hints:
       - Use `kubectl delete pod` and `kubectl describe pod`, both with `-l app=indexer`.
     solution: |-
@@ -153,6 +169,7 @@ steps:
       Pod's requirements, so the replacement is `Pending`.
   - id: tolerate
     title: Tolerate the taint
+    live: components
     text: A toleration lets a Pod ignore a taint. This version of the manifest has one. Look at it and apply it.
     given: [tutorial/tolerant.yaml]
     solution: |-
@@ -204,7 +221,15 @@ steps:
       certain labels. A `required` rule must be met, and a `preferred` rule only ranks the nodes.
   - id: crowded
     title: More replicas than nodes
-    text: Scale `mirror` to 3 replicas, and list its Pods. How many do you expect to run?
+    live: components
+    text: Scale `mirror` to 3 replicas, and list its Pods.
+    prediction:
+      question: How many Pods will run?
+      verify: kubectl get deployment mirror
+      choices:
+        - {text: Two, output: '^mirror +2/3'}
+        - text: Three
+          feedback: The rule is required, and the third node has the control plane's taint.
     hints:
       - Use `kubectl scale` and `kubectl get pods`.
     solution: |-
@@ -215,6 +240,42 @@ steps:
       The third Pod is `Pending`, because each worker node already has one. To spread Pods evenly without this limit,
       use `topologySpreadConstraints`. When nodes are full, a Pod whose `priorityClassName` names a higher PriorityClass
       can preempt (evict) Pods with a lower priority.
+  - id: require
+    title: Write a node affinity
+    text: >-
+      Give the Pod in `tutorial/archiver.yaml` a required node affinity for nodes whose label `disk` is `ssd` or `nvme`,
+      and apply it. Copy the structure from Docs, as you would in the exam.
+    hints:
+      - Search Docs for `node affinity`. The rule belongs under `spec.affinity.nodeAffinity`, with the operator `In`.
+    given: [tutorial/archiver.yaml]
+    solution: |-
+      vim tutorial/archiver.yaml
+      kubectl apply -f tutorial/archiver.yaml
+    edit: |2-
+       spec:
+      +  affinity:
+      +    nodeAffinity:
+      +      requiredDuringSchedulingIgnoredDuringExecution:
+      +        nodeSelectorTerms:
+      +          - matchExpressions:
+      +              - {key: disk, operator: In, values: [ssd, nvme]}
+    remove: kubectl delete pod archiver
+    wrong:
+      unchanged: kubectl apply -f tutorial/archiver.yaml
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: archiver
+        conditions:
+          - that: >-
+              ["ssd", "nvme"].all(v, object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution
+              .?nodeSelectorTerms.orValue([]).exists(t, t.?matchExpressions.orValue([]).exists(e,
+              e.key == "disk" && e.operator == "In" && v in e.values)))
+            expect: required
+    explanation: >-
+      A node selector allows one value, and `In` allows several. Other operators are `NotIn` and `Exists`. A node must
+      match all expressions of one term, and any one of the `nodeSelectorTerms` is enough.
   - id: challenge
     title: 'Your turn: get a Pod scheduled'
     text: The new Pod `trainer` is `Pending`. Find out why, and get it running on node02.
@@ -250,4 +311,5 @@ expectations:
   taint: the taint team=search:NoSchedule on node01
   toleration: a toleration in Deployment indexer
   untainted: node01 without the taint team
+  required: Pod archiver with a required node affinity for disk In ssd, nvme
   placed: Pod trainer is assigned to node02

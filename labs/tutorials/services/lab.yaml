@@ -29,6 +29,7 @@ steps:
       Pod gets a new address, so a client cannot rely on these.
   - id: direct
     title: Connect to a Pod
+    live: connection
     text: >-
       `wget -qO- URL` sends a request and prints the response. Run it in the Pod `visitor`, with the URL
       `http://ADDRESS:8080` and the address of one `menu` Pod.
@@ -43,6 +44,7 @@ steps:
       this cluster, provides it.
   - id: expose
     title: Create a Service
+    live: components
     text: >-
       A Service provides one stable address for a group of Pods. `--port` is the port that clients connect to, and
       `--target-port` is the port on which the containers listen. `--name` names the Service.
@@ -78,8 +80,8 @@ steps:
     output: ['^Endpoints: +[\d.]+:8080']
     explanation: >-
       The line `Endpoints` has the two Pod addresses from the first step, each with the target port 8080. Kubernetes
-      updates this list as Pods come and go. When a Service does not work, check this line first. `kubectl get endpoints
-      menu` prints the same addresses.
+      updates this list as Pods come and go. When a Service does not work, check this line first. Older guides use
+      `kubectl get endpoints`, whose API is deprecated.
     diagram: |
       visitor ──> Service menu:80 ─┬─> Pod:8080
                   (app=menu)       └─> Pod:8080
@@ -95,6 +97,7 @@ steps:
       EndpointSlices of one Service, add `-l kubernetes.io/service-name=menu`.
   - id: connect
     title: Connect by name
+    live: connection
     text: >-
       Clients do not need the Service's IP address, because its name works as a hostname. Send a request from `visitor`
       to the Service `menu` by name.
@@ -108,6 +111,7 @@ steps:
       of an endpoint.
   - id: dns
     title: Look up the DNS name
+    live: connection
     text: >-
       CoreDNS, the cluster's DNS server, has a record for every Service. The full name is
       `SERVICE.NAMESPACE.svc.cluster.local`. Look it up with `nslookup`.
@@ -118,9 +122,16 @@ steps:
       works only for clients in the same namespace. From another namespace, use `menu.default` or the full name.
   - id: empty
     title: A Service without endpoints
-    text: >-
-      Scale the Deployment `menu` to 0 replicas, and send the request again. Predict what will fail: the name lookup or
-      the connection?
+    live: connection
+    text: Scale the Deployment `menu` to 0 replicas, and send the request again.
+    prediction:
+      question: What will happen to the request?
+      choices:
+        - text: The name is not found
+          feedback: The DNS name belongs to the Service, which still exists.
+        - {text: It is refused, output: 'Connection refused'}
+        - text: It times out
+          feedback: kube-proxy adds a rule that rejects such connections at once.
     hints:
       - Use `kubectl scale`, and then repeat the `wget` command.
     solution: |-
@@ -139,6 +150,7 @@ steps:
       no endpoints. You get the same error if the selector does not match the Pods' labels, or if no Pod is ready.
   - id: restore
     title: New Pods, same Service
+    live: connection
     text: Bring the Pods back, wait a few seconds, and send the request again.
     hints:
       - Scale `menu` back to 2 replicas, and repeat the `wget` command.
@@ -151,6 +163,7 @@ steps:
       soon as they were ready, because they have the label `app=menu`.
   - id: temporary
     title: Test from a temporary Pod
+    live: connection
     text: >-
       If there is no client Pod, start one. `-i` shows its output, `--restart=Never` runs the command once, and `--rm`
       deletes the Pod afterward.

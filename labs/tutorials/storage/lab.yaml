@@ -27,9 +27,13 @@ steps:
       a fresh copy of the image.
   - id: lose
     title: Recreate the Pod
-    text: >-
-      Recreate the Pod from `tutorial/scratch.yaml`, wait a few seconds, and print `/mnt/todo`. Do you expect the file
-      to be there?
+    text: Recreate the Pod from `tutorial/scratch.yaml`, wait a few seconds, and print `/mnt/todo`.
+    prediction:
+      question: Will the file still be there?
+      choices:
+        - text: 'Yes, the Pod has the same name'
+          feedback: The new Pod has a new container, which starts from the image.
+        - {text: 'No, it is lost', output: 'No such file'}
     hints:
       - Use `kubectl replace --force -f`, and then run `cat` with `kubectl exec`.
     solution: |-
@@ -73,6 +77,7 @@ steps:
       in another namespace, add `-n` to `kubectl apply`.
   - id: mount
     title: Use the PVC in a Pod
+    live: components
     text: This version of the Pod uses the PVC. Read its manifest, and recreate the Pod.
     given: [tutorial/notebook.yaml]
     solution: |-
@@ -92,7 +97,7 @@ steps:
       `/mnt`. A Pod never refers to a PV directly, so the same manifest works with any kind of storage.
   - id: bound
     title: The PVC is bound
-    text: List the PersistentVolumes (`pv`). The Components view shows which component created the new one.
+    text: List the PersistentVolumes (`pv`).
     hints:
       - Use `kubectl get` with the short name.
     solution: kubectl get pv
@@ -115,9 +120,13 @@ steps:
       running with `sleep`: `command: [sh, -c, 'echo hi > /mnt/todo; sleep 3600']`.
   - id: survive
     title: Recreate the Pod again
-    text: >-
-      Recreate the Pod from `tutorial/notebook.yaml`, wait a few seconds, and print `/mnt/todo`. What do you expect this
-      time?
+    text: Recreate the Pod from `tutorial/notebook.yaml`, wait a few seconds, and print `/mnt/todo`.
+    prediction:
+      question: Will the file still be there this time?
+      choices:
+        - {text: 'Yes, it is kept', output: '^Buy milk$'}
+        - text: 'No, it is lost again'
+          feedback: The file is on the volume now, not in the container.
     hints:
       - Use `kubectl replace --force -f`, and then run `cat` with `kubectl exec`.
     solution: |-
@@ -128,9 +137,18 @@ steps:
       The file is still there. Deleting a Pod does not delete its PVC, so the new Pod mounted the same volume.
   - id: reclaim
     title: Delete the PVC
+    live: components
     text: >-
       Delete the Pod `notebook` and the PVC `notes`, in this order, because a PVC is not removed while a Pod uses it.
-      Predict what happens to the PV.
+    prediction:
+      question: What will happen to the PV?
+      verify: kubectl get pv
+      choices:
+        - text: It keeps the data
+          feedback: That requires the reclaim policy `Retain`.
+        - text: Another PVC can use it
+          feedback: A used PV is not offered to other PVCs automatically.
+        - {text: It is deleted, output: '(?<![^])(?![^]*default/notes)(No resources|NAME)'}
     hints:
       - Use `kubectl delete` twice.
     solution: |-
@@ -154,8 +172,14 @@ steps:
   - id: static
     title: A PV that an administrator creates
     text: >-
-      You can also create a PV yourself. This tutorial created a PV and a PVC, both named `photos`. Read their
-      manifests, and predict whether they bind.
+      You can also create a PV yourself. This tutorial created a PV and a PVC, both named `photos`. Read their manifests
+      first.
+    prediction:
+      question: Have the two been bound?
+      choices:
+        - text: 'Yes, they match'
+          feedback: Equal names do not matter, and the access modes differ.
+        - {text: 'No, something differs', output: '^photos +Pending'}
     given: [tutorial/photos-pv.yaml, tutorial/photos-pvc.yaml]
     prepare:
       - kubectl apply -f tutorial/photos-pv.yaml -f tutorial/photos-pvc.yaml

@@ -1,6 +1,6 @@
 kind: tutorial
 id: troubleshooting
-order: 12
+order: 13
 title: A method for troubleshooting
 summary: Follow a failure from its symptom to its cause, change one thing at a time, and verify the fix.
 minutes: 15
@@ -13,6 +13,7 @@ cleanup:
 steps:
   - id: symptom
     title: Reproduce the problem
+    live: connection
     text: >-
       Users report that the Service `tickets` in the namespace `cinema` is down. First, see the failure for yourself. Give
       the client Pod `kiosk` a few seconds to start, and send a request from it.
@@ -117,7 +118,14 @@ steps:
       your first test passes.
   - id: retest
     title: Repeat the test
-    text: Send the request from the first step again. Do you expect it to succeed now?
+    live: connection
+    text: Send the request from the first step again.
+    prediction:
+      question: The Pod is running now. Will the request succeed?
+      choices:
+        - text: 'Yes, it must'
+          feedback: A running Pod does not prove that the Service selects it.
+        - {text: Not necessarily, output: 'Connection refused'}
     hints:
       - Press ↑ to find the `wget` command in your command history.
     solution: kubectl exec kiosk -n cinema -- wget -qO- http://tickets
@@ -138,6 +146,7 @@ steps:
       endpoints, the next thing to compare would be the Service's target port and the port of the application.
   - id: selector
     title: Fix the Service and verify
+    live: connection
     text: Correct the selector, and repeat the test.
     solution: |-
       kubectl set selector svc tickets app=tickets -n cinema

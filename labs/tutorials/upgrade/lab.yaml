@@ -1,6 +1,6 @@
 kind: tutorial
 id: upgrade
-order: 24
+order: 26
 title: Upgrade a cluster
 summary: Upgrade the control plane and a worker node to the next minor version with kubeadm.
 minutes: 15
@@ -67,7 +67,13 @@ steps:
     title: Try to upgrade kubeadm
     text: >-
       kubeadm performs the upgrade, so it needs the new version first. The package was held when the cluster was
-      installed. Predict the result.
+      installed.
+    prediction:
+      question: What will apt do?
+      choices:
+        - text: Install the new version
+          feedback: With `-y`, a hold also blocks a version that you name.
+        - {text: Refuse, output: 'Held packages were changed'}
     host: controlplane
     solution: sudo apt-get install -y kubeadm=__K8S_LATEST__-1.1
     output: ['Held packages were changed|kubeadm is already the newest|Setting up kubeadm']
@@ -125,8 +131,13 @@ steps:
       CoreDNS. Applications keep running while the API server restarts.
   - id: unchanged
     title: Check the versions again
-    text: >-
-      kubectl also works on this node. List the nodes again. Predict the result: which version does controlplane show?
+    text: kubectl also works on this node. List the nodes again.
+    prediction:
+      question: Which version does controlplane show?
+      choices:
+        - text: The new one
+          feedback: kubeadm upgrades the static Pods, but not the kubelet package.
+        - {text: The same as node01, output: '^controlplane .* (v\S+)\nnode01 .* \1$'}
     host: any
     hints:
       - Use `kubectl get nodes`.

@@ -1,6 +1,6 @@
 kind: tutorial
 id: users
-order: 22
+order: 24
 title: Users, certificates and kubeconfig
 summary: Read a kubeconfig, issue a certificate to a new user, switch contexts, and renew a certificate.
 minutes: 15
@@ -175,8 +175,17 @@ steps:
       changes existing contexts: `kubectl config set-context --current --namespace=NAME` sets your default namespace.
   - id: forbidden
     title: Send a request as mina
+    live: components
     text: >-
-      `--context` selects a context for one command. Predict the result: can mina list Pods?
+      `--context` selects a context for one command.
+    prediction:
+      question: What will mina get?
+      choices:
+        - text: The list of Pods
+          feedback: A certificate proves an identity, but grants no permissions.
+        - text: Unauthorized
+          feedback: The cluster's CA signed her certificate, so it is accepted.
+        - {text: Forbidden, output: '\(Forbidden\)'}
     solution: kubectl get pods --context=mina
     output: ['User "mina" cannot']
     explanation: >-

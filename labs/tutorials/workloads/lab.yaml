@@ -1,6 +1,6 @@
 kind: tutorial
 id: workloads
-order: 13
+order: 14
 title: Jobs, DaemonSets, and StatefulSets
 summary: Run Pods to completion, on a schedule, on every node, or with a stable identity.
 minutes: 15
@@ -17,6 +17,7 @@ cleanup:
 steps:
   - id: job
     title: Run a Job
+    live: components
     text: >-
       A Deployment restarts a program whenever it exits. A Job runs a Pod until it succeeds once. Create a Job that
       counts to 3. Its command follows `--`.
@@ -53,9 +54,19 @@ steps:
       that must succeed, and `parallelism` is the number that run at the same time.
   - id: flaky
     title: A Job that fails
-    text: >-
-      This Job always fails. `backoffLimit` is the number of retries. Predict how many Pods it creates, and watch the
-      Components view.
+    live: components
+    text: This Job always fails. `backoffLimit` is the number of retries.
+    prediction:
+      question: How many Pods will the Job create?
+      verify: kubectl get pods -l job-name=flaky -o name | wc -l
+      choices:
+        - text: One
+          feedback: >-
+            With `restartPolicy: Never`, a failed container is not restarted.
+        - text: Two
+          feedback: >-
+            `backoffLimit` does not count the first attempt.
+        - {text: Three, output: '^3$'}
     given: [tutorial/flaky.yaml]
     solution: |-
       cat tutorial/flaky.yaml
@@ -138,6 +149,7 @@ steps:
       `activeDeadlineSeconds`, but there it limits one attempt instead of the whole Job.
   - id: trigger
     title: Run it now
+    live: components
     text: You do not have to wait for the schedule to test a CronJob. `--from` creates a Job from its template.
     solution: kubectl create job tick-now --from=cronjob/tick
     remove: kubectl delete job tick-now
@@ -166,9 +178,17 @@ steps:
       `strategy`, which a DaemonSet does not have.
   - id: convert
     title: Create a DaemonSet
-    text: >-
-      Convert the Deployment in `tutorial/log-agent.yaml` to a DaemonSet, and apply it. The cluster has three nodes. How
-      many Pods do you expect?
+    live: components
+    text: Convert the Deployment in `tutorial/log-agent.yaml` to a DaemonSet, and apply it. The cluster has three nodes.
+    prediction:
+      question: How many Pods will the DaemonSet have?
+      verify: kubectl get daemonset log-agent
+      choices:
+        - text: One
+          feedback: A DaemonSet has no replica count, and runs on each eligible node.
+        - {text: Two, output: '^log-agent +2 +2 '}
+        - text: Three
+          feedback: Taints apply to the Pods of a DaemonSet too.
     given: [tutorial/log-agent.yaml]
     hints:
       - >-
@@ -195,6 +215,7 @@ steps:
       Pod template has no toleration for it. A `nodeSelector` would restrict the nodes further.
   - id: statefulset
     title: Pods with an identity
+    live: components
     text: >-
       The Pods of a Deployment are interchangeable. A StatefulSet (`sts`) gives each Pod a fixed name and its own
       storage, as a database needs.
@@ -223,8 +244,14 @@ steps:
       queue-2 ──> PVC data-queue-2
   - id: shrink
     title: Scale it down
-    text: >-
-      Scale `queue` to 1 replica, and then list the PVCs. Predict the result: which Pod remains, and how many PVCs?
+    live: components
+    text: Scale `queue` to 1 replica, and then list the PVCs.
+    prediction:
+      question: How many PVCs will remain?
+      choices:
+        - text: One
+          feedback: Scaling down deletes Pods, but not their data.
+        - {text: Three, output: '(^data-queue-\d +Bound.*\n){3}'}
     hints:
       - Use `kubectl scale statefulset` with `--replicas`, and then `kubectl get pvc`.
     solution: |-

@@ -60,7 +60,13 @@ steps:
       HPA가 값을 덮어쓰므로 이제 `render`를 직접 스케일링하지 마세요.
   calm:
     title: 부하 없애기
-    text: 부하를 멈추세요. `render`는 늘어날 때만큼 빨리 줄어들까요? HPA를 몇 번 확인한 다음 건너뛰기를 사용하세요.
+    text: 부하를 멈추세요. HPA를 몇 번 확인한 다음 건너뛰기를 사용하세요.
+    prediction:
+      question: render는 언제 줄어들까요?
+      choices:
+        - text: 늘어날 때만큼 빨리
+          feedback: 즉시 이루어지는 것은 스케일 업뿐입니다.
+        - text: 몇 분 뒤에
     hints: >-
       `load`의 레플리카를 0개로 줄이세요.
     explanation: >-
@@ -76,7 +82,15 @@ steps:
       `limits.memory` 같은 키도 있습니다. 쿼터는 파드를 생성할 때 검사하므로 실행 중인 파드에는 영향이 없습니다.
   refused:
     title: 요청량이 없는 파드
-    text: 쿼터에는 여유가 충분합니다. `surge`에서 `nginx` 이미지로 파드를 실행하세요. 성공할까요?
+    text: 쿼터에는 여유가 충분합니다. `surge`에서 `nginx` 이미지로 파드를 실행하세요.
+    prediction:
+      question: 파드가 생성될까요?
+      choices:
+        - text: 여유가 있으므로 생성된다
+          feedback: 쿼터는 CPU 요청이 없는 파드를 계산할 수 없습니다.
+        - text: 생성되지만 Pending이다
+          feedback: 쿼터는 스케줄러보다 먼저 API 서버가 적용합니다.
+        - text: 거부된다
     hints: >-
       `kubectl run`에 아무 이름과 `--image`, `-n`을 지정하세요.
     explanation: >-

@@ -29,9 +29,13 @@ steps:
       보이므로 쿠버네티스를 알 필요가 없습니다.
   change:
     title: 컨피그맵 변경하기
-    text: >-
-      컨피그맵(줄여서 `cm`)의 `data` 아래에 있는 `COLOR`를 `green`으로 바꾸세요. 그다음 변수를 다시 출력하세요. 어떤
-      색이 나올까요?
+    text: 컨피그맵(줄여서 `cm`)의 `data` 아래에 있는 `COLOR`를 `green`으로 바꾸세요. 그다음 변수를 다시 출력하세요.
+    prediction:
+      question: 컨테이너는 어떤 값을 출력할까요?
+      choices:
+        - text: blue
+        - text: green
+          feedback: 실행 중인 프로세스는 새 환경 변수를 받지 못합니다.
     hints: >-
       `kubectl edit cm portal-settings`는 컨피그맵을 vim으로 엽니다. `kubectl patch`를 사용해도 됩니다.
     explanation: >-

@@ -47,10 +47,14 @@ steps:
       이제 디플로이먼트의 레플리카는 3개이고 resourceVersion도 바뀌었습니다. 파일에는 여전히 레플리카 2개와 이전 resourceVersion이
       있습니다.
   refused:
-    title: 업데이트 충돌 일으키기
-    text: >-
-      다시 첫 번째 사용자가 되어 디플로이먼트를 파일의 내용으로 덮어쓰세요. 레플리카가 2개가 될지 3개가 될지 먼저 예상해
-      보세요.
+    title: 오래된 사본 쓰기
+    text: 다시 첫 번째 사용자가 되어 디플로이먼트를 파일의 내용으로 덮어쓰세요.
+    prediction:
+      question: 디플로이먼트의 레플리카는 몇 개가 될까요?
+      choices:
+        - text: 파일대로 2개
+          feedback: 나중의 쓰기는 현재 버전을 바탕으로 할 때만 적용됩니다.
+        - text: 그대로 3개
     explanation: >-
       API 서버가 "the object has been modified" 오류로 업데이트를 거부했습니다. 거부하지 않았다면 세 번째 레플리카가 경고 없이 삭제되었을
       것입니다. 쿠버네티스는 오브젝트를 잠그지 않습니다. resourceVersion이 오래된 클라이언트는 충돌 오류를 받고, 오브젝트를 다시 읽은 뒤
@@ -83,16 +87,24 @@ steps:
   unattended:
     title: 컨트롤러가 없는 클러스터
     text: >-
-      `app=hello` 레이블이 있는 파드를 모두 삭제하세요. 첫 번째 튜토리얼에서처럼 파드가 대체될지 먼저 예상해 보세요.
+      `app=hello` 레이블이 있는 파드를 모두 삭제하세요.
+    prediction:
+      question: 파드가 대체될까요?
+      choices:
+        - text: 전처럼 대체된다
+          feedback: API 서버는 의도한 상태를 저장할 뿐 파드를 생성하지 않습니다.
+        - text: 대체되지만 Pending이다
+          feedback: 그것은 스케줄러가 멈췄을 때의 증상입니다.
+        - text: 대체되지 않는다
     hints: >-
       `kubectl delete pod`에 `-l`을 사용하세요.
     explanation: >-
-      파드가 대체되지 않았고, 컴포넌트 화면에도 컨트롤러의 동작이 없습니다. 상태를 기록하는 것도 컨트롤러이므로 `kubectl
+      파드가 대체되지 않았고, 실시간 화면에도 컨트롤러의 동작이 없습니다. 상태를 기록하는 것도 컨트롤러이므로 `kubectl
       get deployment hello`는 여전히 `3/3`을 표시합니다. 오브젝트가 저장되는데도 아무 효과가 없으면 컨트롤러 매니저를
       확인하세요.
   resume:
     title: 컨트롤러 시작하기
-    text: 컨트롤러 매니저를 다시 시작하고 컴포넌트 화면을 지켜보세요.
+    text: 컨트롤러 매니저를 다시 시작하고 실시간 화면을 지켜보세요.
     hints: 매니페스트를 `/etc/kubernetes/manifests`로 되돌리세요.
     explanation: >-
       파드가 돌아왔습니다. 파드가 삭제될 때 컨트롤러는 중지되어 있었지만, 컨트롤러는 변경을 하나하나 볼 필요가 없습니다.

@@ -46,16 +46,26 @@ steps:
   invalid:
     title: Backup 다시 적용하기
     text: >-
-      `tutorial/backup.yaml`에는 `keep: 90`이 있습니다. 다시 적용하세요. 이번에는 받아들여질까요?
+      `tutorial/backup.yaml`에는 `keep: 90`이 있습니다. 다시 적용하세요.
+    prediction:
+      question: 이번에는 Backup이 받아들여질까요?
+      choices:
+        - text: 종류가 있으므로 받아들여진다
+          feedback: CRD는 어떤 값이 유효한지도 정의합니다.
+        - text: 유효하지 않아 거부된다
     hints: 그 파일로 `kubectl apply -f`를 다시 실행하세요.
     explanation: >-
       API 서버는 커스텀 리소스를 스키마로 검증하며, 이 스키마는 최대 30까지 허용합니다. 오류에는 필드와 규칙이
       표시됩니다.
   create:
     title: 커스텀 리소스 생성하기
-    text: >-
-      매니페스트를 고쳐 Backup을 생성한 다음 Backup을 나열하세요. 실제로 백업이 이루어질까요? 파일은
-      `tutorial/backup.yaml`입니다.
+    text: 매니페스트를 고쳐 Backup을 생성한 다음 Backup을 나열하세요. 파일은 `tutorial/backup.yaml`입니다.
+    prediction:
+      question: 클러스터는 Backup으로 무엇을 할까요?
+      choices:
+        - text: 잡을 시작한다
+          feedback: CRD에는 오브젝트를 처리할 코드가 없습니다.
+        - text: 저장만 한다
     hints: >-
       `keep`을 1에서 30 사이의 값으로 바꿔 적용하고 `kubectl get backups`를 실행하세요.
     explanation: >-
@@ -64,7 +74,15 @@ steps:
   delete:
     title: CRD 삭제하기
     text: >-
-      `backups.ops.example.com` CRD를 삭제하세요. 타입의 약칭은 `crd`입니다. `nightly` Backup은 어떻게 될까요?
+      `backups.ops.example.com` CRD를 삭제하세요. 타입의 약칭은 `crd`입니다.
+    prediction:
+      question: nightly Backup은 어떻게 될까요?
+      choices:
+        - text: 삭제된다
+        - text: 보존된다
+          feedback: 커스텀 리소스는 CRD 없이 존재할 수 없습니다.
+        - text: 삭제를 막는다
+          feedback: 쿠버네티스는 사용 중인 CRD를 보호하지 않습니다.
     hints: >-
       `kubectl delete crd`에 전체 이름을 지정하세요.
     explanation: >-
@@ -104,7 +122,13 @@ steps:
   drift:
     title: 오퍼레이터 거스르기
     text: >-
-      `safe` 스테이트풀셋을 레플리카 3개로 늘린 다음 스테이트풀셋을 나열하세요. 레플리카는 몇 개일까요?
+      `safe` 스테이트풀셋을 레플리카 3개로 늘린 다음 스테이트풀셋을 나열하세요.
+    prediction:
+      question: 레플리카는 몇 개일까요?
+      choices:
+        - text: '1개'
+        - text: '3개'
+          feedback: 이 스테이트풀셋은 오퍼레이터의 것이어서 변경이 덮어써집니다.
     hints: >-
       `kubectl scale statefulset`과 `kubectl get statefulsets`를 사용하세요.
     explanation: >-

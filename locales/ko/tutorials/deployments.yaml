@@ -42,8 +42,16 @@ steps:
       마지막 줄은 `successfully rolled out`입니다. 롤아웃이 진행 중이었다면 그 위에 각 단계가 표시됩니다.
       디플로이먼트를 변경할 때마다 이 명령으로 확인하세요.
   replicasets:
-    title: 버전마다 레플리카셋 하나
-    text: 레플리카셋을 다시 나열하세요. 몇 개가 있을까요?
+    title: 레플리카셋 나열하기
+    text: 레플리카셋을 다시 나열하세요.
+    prediction:
+      question: 레플리카셋은 몇 개일까요?
+      choices:
+        - text: 변경된 1개
+          feedback: 파드 템플릿이 바뀌면 새 레플리카셋이 생기고 기존 것도 남습니다.
+        - text: '2개'
+        - text: 파드마다 하나씩 3개
+          feedback: 레플리카셋 하나가 같은 버전의 파드를 모두 관리합니다.
     hints: >-
       `kubectl get`에 `rs` 타입을 지정하세요.
     explanation: >-
@@ -52,17 +60,32 @@ steps:
       확인합니다. CHANGE-CAUSE 열은 리비전에 남긴 메모입니다.
   break:
     title: 잘못된 버전 롤아웃하기
-    text: >-
-      일부러 실수해 봅니다. `catalog`의 이미지를 존재하지 않는 태그인 `nginx:9.99`로 바꾸세요. 어느 컴포넌트가 문제를
-      발견할지 예상하고 컴포넌트 화면을 지켜보세요.
+    text: 일부러 실수해 봅니다. `catalog`의 이미지를 존재하지 않는 태그인 `nginx:9.99`로 바꾸세요.
+    prediction:
+      question: 어느 컴포넌트가 실수를 발견할까요?
+      choices:
+        - text: API 서버
+          feedback: API 서버는 필드를 검증할 뿐 이미지 레지스트리에 접속하지 않습니다.
+        - text: 스케줄러
+          feedback: 스케줄러는 이미지의 존재를 확인하지 않고 노드를 선택합니다.
+        - text: kubelet
     hints: >-
       `kubectl set image`에 `nginx=이미지`를 지정하세요.
     explanation: >-
       kubectl은 전과 같이 `image updated`를 출력합니다. API 서버는 이미지가 존재하는지 확인하지 않습니다. 문제는
       노드가 이미지를 가져올 때에야 드러납니다.
   stuck:
-    title: 멈춘 롤아웃
-    text: 기존 파드 3개 중 몇 개가 실행 중일까요? 파드를 나열하여 확인하세요.
+    title: 롤아웃 확인하기
+    text: >-
+      `catalog`의 파드를 나열하세요.
+    prediction:
+      question: 기존 파드 3개 중 몇 개가 실행 중일까요?
+      choices:
+        - text: '3개 모두'
+        - text: '2개만'
+          feedback: 레플리카가 3개이면 새 파드가 준비된 뒤에야 기존 파드가 중지됩니다.
+        - text: 없다
+          feedback: 롤링 업데이트는 파드를 한꺼번에가 아니라 차례로 교체합니다.
     hints: >-
       `kubectl get pods`를 사용하세요.
     explanation: >-

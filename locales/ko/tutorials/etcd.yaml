@@ -68,7 +68,13 @@ steps:
   write:
     title: 멤버 둘로 쓰기
     text: >-
-      `late`라는 빈 컨피그맵을 생성하세요. 결과를 예상해 보세요. 클러스터는 아직 변경을 받아들일까요?
+      `late`라는 빈 컨피그맵을 생성하세요.
+    prediction:
+      question: 클러스터는 아직 변경을 받아들일까요?
+      choices:
+        - text: 받아들인다
+        - text: 읽기만 가능하다
+          feedback: 쓰기에는 전체 멤버가 아니라 과반수만 필요합니다.
     hints: >-
       `kubectl create configmap`을 사용하세요.
     explanation: >-
@@ -81,9 +87,13 @@ steps:
     explanation: 이제 controlplane 노드의 멤버만 실행 중입니다. 이 멤버에는 전체 데이터의 사본이 있습니다.
   quorum:
     title: 쿼럼을 잃은 클러스터
-    text: >-
-      컨피그맵을 나열하세요. `--request-timeout`은 kubectl이 응답을 기다리는 시간을 제한합니다. 결과를 예상해 보세요.
-      멤버가 하나여도 읽기는 가능할까요?
+    text: 컨피그맵을 나열하세요. `--request-timeout`은 kubectl이 응답을 기다리는 시간을 제한합니다.
+    prediction:
+      question: 멤버가 하나여도 읽기는 가능할까요?
+      choices:
+        - text: 데이터가 있으므로 가능하다
+          feedback: 기본적으로 읽기도 과반수의 확인이 필요합니다.
+        - text: 요청이 실패한다
     explanation: >-
       요청이 실패했습니다. 쿼럼이 없으면 멤버는 자신의 데이터가 최신인지 알 수 없습니다. 실행 중인 컨테이너는 영향을
       받지 않습니다. 중지한 멤버 하나를 시작하면 해결되지만, 여기서는 둘 다 영구히 손실되어 스냅샷이 필요하다고
@@ -110,7 +120,13 @@ steps:
   verify:
     title: 복원된 데이터 확인하기
     text: >-
-      `default` 네임스페이스의 컨피그맵을 나열하세요. 결과를 예상해 보세요. `late`가 있을까요?
+      `default` 네임스페이스의 컨피그맵을 나열하세요.
+    prediction:
+      question: late 컨피그맵이 있을까요?
+      choices:
+        - text: 있다
+          feedback: 복원은 데이터를 병합하지 않고 교체합니다.
+        - text: 없다
     hints: >-
       `kubectl get`을 사용하세요. 실패하면 잠시 후 다시 시도하세요.
     explanation: >-

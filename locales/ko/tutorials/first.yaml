@@ -10,7 +10,6 @@ steps:
     explanation: >-
       kubectl의 요청을 받은 API 서버는 디플로이먼트를 저장했을 뿐이고 나머지는 다른 컴포넌트가 처리했습니다. 컨트롤러가
       파드(실행 중인 레플리카) 2개를 생성하고, 스케줄러가 노드를 선택하고, 그 노드의 kubelet이 파드를 시작했습니다.
-      컴포넌트 화면에서 각각의 동작을 확인하세요.
   list:
     title: 파드 목록 보기
     text: >-
@@ -23,12 +22,19 @@ steps:
   replace:
     title: 파드 삭제하기
     text: >-
-      `kubectl delete`는 `kubectl get`과 같은 인자를 받습니다. 파드 2개를 모두 삭제하세요. 삭제한 뒤에는 파드가 몇
-      개일지 먼저 예상해 보세요.
+      `kubectl delete`는 `kubectl get`과 같은 인자를 받습니다. 파드 2개를 모두 삭제하세요.
+    prediction:
+      question: 삭제한 뒤에는 어떤 파드가 있을까요?
+      choices:
+        - text: 없다
+          feedback: 파드는 삭제했지만 그 파드를 요구하는 디플로이먼트는 남아 있습니다.
+        - text: 같은 파드가 재시작된다
+          feedback: 삭제된 파드는 돌아오지 않습니다. 이름을 비교해 보세요.
+        - text: 새 파드 2개
     hints: ↑ 키로 이전 명령을 불러와 `get`을 `delete`로 바꾸세요.
     explanation: >-
-      두 파드가 삭제되자마자 대체되었습니다. `kubectl get pods` 명령을 실행하면 방금 생성된 파드 2개가 보입니다. 의도한 상태는 여전히
-      레플리카 2개입니다. 컨트롤러는 의도한 상태와 현재 상태를 계속 비교하여 부족한 파드를 생성합니다.
+      두 파드가 삭제되자마자 대체되었습니다. 의도한 상태는 여전히 레플리카 2개입니다. 컨트롤러는 의도한 상태와 현재
+      상태를 계속 비교하여 부족한 파드를 생성합니다.
   cordon:
     title: 노드 차단(cordon)하기
     text: >-
@@ -54,9 +60,15 @@ steps:
       파드를 스케줄러가 node02 노드에 할당했습니다. 이제 node01 노드를 종료해도 애플리케이션에 영향이 없습니다.
   uncordon:
     title: 노드 차단 해제(uncordon)하기
-    text: >-
-      유지보수가 끝났습니다. node01 노드가 새 파드를 다시 받도록 차단을 해제(uncordon)하세요. 파드는 원래 노드로
-      돌아올까요?
+    text: 유지보수가 끝났습니다. node01 노드가 새 파드를 다시 받도록 차단을 해제(uncordon)하세요.
+    prediction:
+      question: 그 뒤에 파드 2개는 어디에서 실행될까요?
+      choices:
+        - text: 노드마다 하나씩
+          feedback: 스케줄러는 새 파드만 배치하며 기존 파드를 재분배하지 않습니다.
+        - text: 둘 다 node02
+        - text: 둘 다 node01
+          feedback: 축출된 파드가 있던 노드는 어디에도 기록되지 않습니다.
     hints: >-
       `cordon`의 반대는 `uncordon`입니다.
     explanation: >-

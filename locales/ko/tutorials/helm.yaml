@@ -48,7 +48,13 @@ steps:
   upgrade:
     title: 릴리스 업그레이드하기
     text: >-
-      `helm upgrade`는 값이나 차트 버전을 바꿉니다. 인사말을 바꾸세요. 디플로이먼트의 레플리카는 몇 개가 될까요?
+      `helm upgrade`는 값이나 차트 버전을 바꿉니다. 인사말을 바꾸세요.
+    prediction:
+      question: 디플로이먼트의 레플리카는 몇 개가 될까요?
+      choices:
+        - text: 설치할 때 지정한 수
+          feedback: 이 업그레이드는 이전의 `--set`을 유지하지 않습니다.
+        - text: 차트의 기본값
     explanation: >-
       1개뿐입니다. `--set`이나 `-f`를 쓴 업그레이드는 차트의 기본값에서 시작하므로 이전 값이 사라졌습니다. 이전 값을
       유지하려면 `--reuse-values`를 사용합니다. `--version`이 없어서 차트도 최신 버전으로 바뀌었습니다. 직접 설정한 값은
@@ -64,8 +70,15 @@ steps:
   break:
     title: 릴리스 고장 내기
     text: >-
-      `card`를 다시 업그레이드하면서 `image.tag`를 존재하지 않는 `9.99`로 설정하세요. 다른 값은 유지하세요. Helm이
-      오류를 보고할까요?
+      `card`를 다시 업그레이드하면서 `image.tag`를 존재하지 않는 `9.99`로 설정하세요. 다른 값은 유지하세요.
+    prediction:
+      question: Helm은 무엇을 보고할까요?
+      choices:
+        - text: 성공
+        - text: 오류
+          feedback: 기본적으로 Helm은 파드를 기다리지 않습니다.
+        - text: 롤백
+          feedback: Helm은 요청할 때만 롤백합니다.
     hints: 직전 명령을 `--set image.tag=9.99`로 다시 실행하세요.
     explanation: >-
       API 서버가 오브젝트를 받아들였으므로 Helm은 `deployed`라고 보고합니다. 하지만 `kubectl get pods -n post`를 보면 새

@@ -39,7 +39,15 @@ steps:
       자기 클래스의 모든 인그레스 규칙과 비교한 뒤 요청을 `shop`의 파드로 전달했습니다.
   nohost:
     title: 호스트 이름 빼 보기
-    text: 같은 요청을 헤더 없이 보내세요. 응답을 예상해 보세요.
+    text: 같은 요청을 헤더 없이 보내세요.
+    prediction:
+      question: 응답은 무엇일까요?
+      choices:
+        - text: shop의 페이지
+          feedback: 이 규칙은 `shop.example` 호스트에만 적용됩니다.
+        - text: '404 Not Found'
+        - text: 연결 거부
+          feedback: 컨트롤러는 호스트 이름을 보기 전에 연결을 수락합니다.
     hints: >-
       `curl`에 URL만 지정하세요.
     explanation: >-
@@ -47,9 +55,15 @@ steps:
       확인하세요.
   exact:
     title: 경로 추가하기
-    text: >-
-      두 번째 인그레스는 `/cart`를 `cart` 서비스로 라우팅하며, 규칙에 `*`가 없습니다. `/cart/items`에는 어느 서비스가
-      응답할까요?
+    text: 두 번째 인그레스는 `/cart`를 `cart` 서비스로 라우팅하며, 규칙에 `*`가 없습니다.
+    prediction:
+      question: '/cart/items에는 무엇이 응답할까요?'
+      choices:
+        - text: shop
+        - text: cart
+          feedback: 이 규칙은 `/cart` 아래의 경로를 포함하지 않습니다.
+        - text: '둘 다 아님: 404'
+          feedback: 첫 인그레스의 규칙이 이 호스트의 모든 경로와 일치합니다.
     explanation: >-
       `shop`이 응답했습니다. `*`가 없으면 `pathType: Exact`가 되어 `/cart`에만 맞습니다. `pathType: Prefix`라면
       `/cart/items`에도 맞지만 `/cartoon`에는 맞지 않습니다. 여러 규칙이 맞으면 가장 긴 경로가 우선합니다.
@@ -65,8 +79,15 @@ steps:
   backend:
     title: 백엔드 고장 내기
     text: >-
-      `cart` 디플로이먼트의 레플리카를 0개로 줄이고 다시 요청하세요. 404 오류일까요, `shop`의 응답일까요, 아니면 다른
-      결과일까요?
+      `cart` 디플로이먼트의 레플리카를 0개로 줄이고 다시 요청하세요.
+    prediction:
+      question: 응답은 무엇일까요?
+      choices:
+        - text: '404 Not Found'
+          feedback: 파드가 없어도 규칙은 여전히 일치합니다.
+        - text: shop의 페이지
+          feedback: 컨트롤러는 다른 규칙으로 넘어가지 않습니다.
+        - text: 서버 오류
     hints: >-
       `kubectl scale`을 실행한 다음 같은 `curl` 명령을 실행하세요.
     explanation: >-

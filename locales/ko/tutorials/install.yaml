@@ -50,7 +50,7 @@ steps:
     hints: >-
       `sudo vim`에서 `/SystemdCgroup`으로 검색해 수정하고 `sudo systemctl restart`를 사용하세요.
     explanation: >-
-      kubeadm은 kubelet이 systemd cgroup 드라이버를 사용하도록 설정하며, 런타임도 같은 드라이버를 사용해야 합니다.
+      containerd 2에서는 kubelet이 런타임에서 cgroup 드라이버를 가져오므로 이 설정 하나가 둘 모두에 적용됩니다.
       containerd는 시작할 때만 설정을 읽습니다.
   packages:
     title: 쿠버네티스 패키지 설치하기
@@ -83,13 +83,24 @@ steps:
       실패한 시도를 포함하여 호스트의 `init`이나 `join`을 되돌립니다. 출력 전체는 Shift-↑로 스크롤해 보세요.
   kubeconfig:
     title: kubectl 설정하기
-    text: kubeadm이 만든 관리자 kubeconfig는 root만 읽을 수 있습니다. `~/.kube` 디렉터리를 만들고 그곳에 복사하세요.
+    text: >-
+      kubeadm이 만든 관리자 kubeconfig는 root만 읽을 수 있습니다. `kubeadm init`의 안내대로 복사하세요. `chown`은 사본의
+      소유자를 자신으로 바꿉니다.
     explanation: >-
-      이제 n1에서 kubectl을 사용할 수 있습니다. `kubeadm init`의 출력에는 `cp`와 `chown`을 사용하는 방법이 나옵니다. 이
+      이제 n1에서 kubectl을 사용할 수 있습니다. `cp`는 모드 600을 유지하므로 다른 사용자는 사본을 읽을 수 없습니다. 이
       파일은 클러스터의 모든 권한을 부여하므로 워커 노드에 복사하면 안 됩니다.
   nodes:
     title: 노드 확인하기
-    text: 노드를 나열하세요. 결과를 예상해 보세요. n1은 `Ready` 상태일까요?
+    text: 노드를 나열하세요.
+    prediction:
+      question: n1의 상태는 무엇일까요?
+      choices:
+        - text: Ready
+          feedback: 노드는 파드에 네트워크를 제공할 수 있어야 준비됩니다.
+        - text: NotReady
+        - text: 목록에 없다
+          feedback: >-
+            `kubeadm init`은 자신의 호스트도 노드로 등록합니다.
     hints: >-
       `kubectl get`을 사용하세요.
     explanation: >-
@@ -154,6 +165,7 @@ expectations:
   held: kubelet, kubeadm, kubectl 버전 고정
   initialized: n1에서 실행 중인 컨트롤 플레인
   range: 파드 범위 10.244.0.0/16(다시 시도하기 전에 `sudo kubeadm reset`을 실행하세요)
+  owned: ~/.kube/config의 소유자가 자신임
   copied: n1의 `~/.kube/config`에 복사된 관리자 kubeconfig
   flannel: Flannel 데몬셋
   ready: n1이 Ready 상태(최대 30초 걸립니다)

@@ -30,7 +30,15 @@ steps:
       스크롤해 보세요.
   preview:
     title: 오버레이 미리 보기
-    text: 오버레이를 적용하지 말고 빌드만 하세요. 디플로이먼트의 이름과 이미지를 예상해 보세요.
+    text: 오버레이를 적용하지 말고 빌드만 하세요.
+    prediction:
+      question: 디플로이먼트의 이름은 무엇일까요?
+      choices:
+        - text: wiki
+          feedback: 오버레이의 `namePrefix`는 베이스의 오브젝트에 적용됩니다.
+        - text: dev-wiki
+        - text: wiki-dev
+          feedback: 그것은 `nameSuffix`의 결과입니다.
     hints: >-
       `kubectl kustomize`에 오버레이 디렉터리를 지정하세요.
     explanation: >-
@@ -82,8 +90,14 @@ steps:
   selectors:
     title: 오버레이 고장 내기
     text: >-
-      dev 오버레이에서 `includeTemplates`를 셀렉터에도 레이블을 추가하는 `includeSelectors`로 바꾸고
-      적용하세요. 성공할까요? 파일은 `tutorial/wiki/dev/kustomization.yaml`입니다.
+      dev 오버레이에서 `includeTemplates`를 셀렉터에도 레이블을 추가하는 `includeSelectors`로 바꾸고 적용하세요. 파일은
+      `tutorial/wiki/dev/kustomization.yaml`입니다.
+    prediction:
+      question: 디플로이먼트는 어떻게 될까요?
+      choices:
+        - text: 새 파드를 롤아웃한다
+          feedback: 셀렉터가 바뀌면 기존 레플리카셋이 고아가 됩니다.
+        - text: 변경이 거부된다
     hints: 오버레이의 `kustomization.yaml`을 편집하고 `kubectl apply -k`를 다시 실행하세요.
     explanation: >-
       기존 디플로이먼트의 셀렉터는 바꿀 수 없습니다. 예전 필드인 `commonLabels`도 같은 오류를 일으킵니다. 그런데

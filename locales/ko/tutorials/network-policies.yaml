@@ -19,13 +19,20 @@ steps:
   blocked:
     title: 차단된 연결 확인하기
     text: >-
-      `web` 파드에서 `api`에 연결하세요. 연결이 거부될지, 시간이 초과될지 예상해 보세요.
+      `web` 파드에서 `api`에 연결하세요.
+    prediction:
+      question: 연결은 어떻게 될까요?
+      choices:
+        - text: 거부된다
+          feedback: 거부도 응답인데, 정책은 아무 응답도 보내지 않습니다.
+        - text: 시간이 초과된다
+        - text: 성공한다
+          feedback: 정책은 같은 네임스페이스의 파드로부터도 `api`를 격리합니다.
     hints: >-
       `guest` 대신 `web`으로 `kubectl exec` 명령을 다시 실행하세요.
     explanation: >-
-      패킷이 버려지므로 시간이 초과됩니다. `Connection refused`라면 포트가 틀렸거나 서비스에 엔드포인트가 없는
-      경우입니다. 정책은 네트워크 플러그인이 시행합니다. Flannel처럼 정책을 지원하지 않는 플러그인에서는 효과가
-      없습니다.
+      패킷이 버려집니다. `Connection refused`라면 포트가 틀렸거나 엔드포인트가 없는 경우입니다. Flannel은 정책을
+      무시하므로, 이 클러스터에서는 Flannel 파드의 두 번째 컨테이너인 `kube-network-policies`가 정책을 시행합니다.
   allow:
     title: 클라이언트 하나 허용하기
     text: 두 번째 정책은 `web`에서 `api`로의 연결을 허용하려는 것입니다.
@@ -82,7 +89,16 @@ steps:
     title: 이그레스 제한하기
     text: >-
       이그레스 규칙에는 `from` 대신 `to`를 씁니다. `web`이 `api`에만 연결하게 하는 `tutorial/web-out.yaml`을 읽고 적용한
-      다음 그 연결을 테스트하세요. 성공할까요?
+      다음 그 연결을 테스트하세요.
+    prediction:
+      question: 요청은 어떻게 될까요?
+      choices:
+        - text: 성공한다
+          feedback: >-
+            `web`은 `api`에 연결하기 전에 다른 연결이 필요합니다.
+        - text: api에서 폐기된다
+          feedback: 요청은 거기까지 가지도 못합니다.
+        - text: 이름 조회에 실패한다
     hints: >-
       `kubectl apply -f`를 실행하고 `web`에서 `http://api`로 다시 요청하세요.
     explanation: >-

@@ -56,7 +56,7 @@ steps:
     hints: >-
       `sudo`로 파일을 `/etc/kubernetes/manifests/`에 복사하세요.
     explanation: >-
-      kubelet이 파일을 발견하고 컨테이너를 시작했습니다. 컴포넌트 화면을 보면 스케줄러는 관여하지 않았습니다. 스태틱
+      kubelet이 파일을 발견하고 컨테이너를 시작했습니다. 실시간 화면을 보면 스케줄러는 관여하지 않았습니다. 스태틱
       파드를 변경하거나 삭제하려면 파일을 편집하거나 제거(`rm`)합니다.
   container:
     title: 컨테이너 찾기
@@ -84,9 +84,13 @@ steps:
       파일을 편집하면 되고, kubelet이 파드를 다시 생성합니다.
   stop:
     title: kubelet 중지하기
-    text: >-
-      node01의 kubelet을 중지하고 컨트롤 플레인이 감지할 때까지 기다리세요. 노드의 컨테이너도 함께 중지될지 먼저 예상해
-      보세요.
+    text: node01의 kubelet을 중지하고 컨트롤 플레인이 감지할 때까지 기다리세요.
+    prediction:
+      question: node01의 컨테이너는 어떻게 될까요?
+      choices:
+        - text: kubelet과 함께 중지된다
+          feedback: 컨테이너는 kubelet이 아니라 컨테이너 런타임이 실행합니다.
+        - text: 계속 실행된다
     hints: node01에서 `sudo`로 `systemctl stop`을 실행하세요.
     explanation: >-
       kubelet이 하트비트를 보내지 않으므로 `kubectl get nodes`에 node01이 `NotReady`로 표시됩니다. 노드의 컨테이너는

@@ -30,7 +30,15 @@ steps:
   delete:
     title: 파드 삭제하기
     text: >-
-      `homepage` 파드를 삭제하세요. 이 파드를 관리하는 디플로이먼트는 없습니다. 파드가 대체될지 먼저 예상해 보세요.
+      `homepage` 파드를 삭제하세요. 이 파드를 관리하는 디플로이먼트는 없습니다.
+    prediction:
+      question: 파드가 대체될까요?
+      choices:
+        - text: 새 파드로 대체된다
+          feedback: 파드는 컨트롤러만 대체하는데 이 파드에는 컨트롤러가 없습니다.
+        - text: 그대로 사라진다
+        - text: kubelet이 재시작한다
+          feedback: kubelet은 파드가 존재하는 동안에만 컨테이너를 재시작합니다.
     hints: >-
       `kubectl delete 타입 이름`을 사용하세요.
     explanation: >-
@@ -84,7 +92,16 @@ steps:
   immutable:
     title: 재시작 정책 변경하기
     text: >-
-      `tutorial/blog.yaml`에서 재시작 정책을 `Always`에서 `Never`로 바꾸고 파일을 적용하세요. 레이블처럼 변경될까요?
+      `tutorial/blog.yaml`에서 재시작 정책을 `Always`에서 `Never`로 바꾸고 파일을 적용하세요.
+    prediction:
+      question: apply의 결과는 무엇일까요?
+      choices:
+        - text: 파드를 변경한다
+          feedback: 레이블은 메타데이터이지만 이 필드는 `spec`에 있습니다.
+        - text: 파드를 다시 생성한다
+          feedback: >-
+            `apply`는 변경을 위해 오브젝트를 삭제하지 않습니다.
+        - text: 오류로 실패한다
     hints: >-
       `vim`으로 파일을 편집하고 `kubectl apply -f`를 다시 실행하세요.
     explanation: >-

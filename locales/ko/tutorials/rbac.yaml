@@ -35,7 +35,15 @@ steps:
       나지 않습니다. 항상 결과를 테스트하세요.
   allowed:
     title: 다시 시도하기
-    text: 다시 `mia`로 `studio`의 파드를 나열하세요. 같은 요청이 다른 네임스페이스에서도 허용될까요?
+    text: 다시 `mia`로 `studio`의 파드를 나열하세요.
+    prediction:
+      question: 이제 mia는 어디의 파드를 나열할 수 있을까요?
+      choices:
+        - text: 아직 없다
+          feedback: 바인딩은 즉시 적용됩니다.
+        - text: studio에서만
+        - text: 모든 네임스페이스
+          feedback: 그러려면 클러스터롤바인딩이 필요합니다.
     hints: >-
       `-n studio`와 `--as=mia`를 사용하세요.
     explanation: >-
@@ -79,7 +87,13 @@ steps:
   rejected:
     title: 규칙을 위반하는 파드 생성하기
     text: >-
-      `studio`에서 `nginx` 이미지로 파드를 실행하세요. 관리자이니 생성할 수 있을까요?
+      `studio`에서 `nginx` 이미지로 파드를 실행하세요.
+    prediction:
+      question: 파드가 생성될까요?
+      choices:
+        - text: 관리자이므로 생성된다
+          feedback: RBAC는 요청을 허용하지만 그다음에 어드미션이 있습니다.
+        - text: 거부된다
     hints: >-
       `kubectl run`에 아무 이름과 `--image`, `-n`을 지정하세요.
     explanation: >-

@@ -39,7 +39,13 @@ steps:
   address:
     title: 클러스터 IP로 테스트하기
     text: >-
-      `shop` 서비스의 클러스터 IP를 확인하고 그 주소로 요청을 보내세요. 결과를 예상해 보세요.
+      `shop` 서비스의 클러스터 IP를 확인하고 그 주소로 요청을 보내세요.
+    prediction:
+      question: 클러스터 IP로 보낸 요청은 성공할까요?
+      choices:
+        - text: 성공한다
+        - text: CoreDNS가 없어 실패한다
+          feedback: CoreDNS는 이름만 조회할 뿐 트래픽을 전달하지 않습니다.
     hints: >-
       `kubectl get service shop`에 표시된 주소를 이름 대신 사용하세요.
     explanation: >-
@@ -78,8 +84,16 @@ steps:
   stale:
     title: 새 서비스 테스트하기
     text: >-
-      `shop` 디플로이먼트를 `--name=cart`로 80번 포트에 한 번 더 노출하고, `client`에서 `cart`로 요청을 보내세요. 결과를
-      예상해 보세요.
+      `shop` 디플로이먼트를 `--name=cart`로 80번 포트에 한 번 더 노출하고, `client`에서 `cart`로 요청을 보내세요.
+    prediction:
+      question: 요청은 어떻게 될까요?
+      choices:
+        - text: shop처럼 성공한다
+          feedback: >-
+            `shop`의 규칙은 kube-proxy 장애 전에 기록된 것입니다.
+        - text: 이름을 찾지 못한다
+          feedback: CoreDNS는 새 서비스를 API 서버에서 알아냅니다.
+        - text: 시간이 초과된다
     hints: >-
       `kubectl expose`를 실행한 다음 `kubectl exec`로 `wget -qO- -T 2 cart`를 실행하세요.
     explanation: >-

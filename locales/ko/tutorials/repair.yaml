@@ -81,9 +81,13 @@ steps:
       `kube-apiserver.yaml.bak`까지 모두 읽으므로, 사본이 변경 내용을 덮어쓸 수 있습니다.
   yaml:
     title: YAML 망가뜨리기
-    text: >-
-      이번에는 `metadata` 뒤의 콜론을 지워 다른 장애를 일으키세요. `crictl ps -a`에 재시작을 반복하는 컨테이너가
-      나타날까요?
+    text: 이번에는 `metadata` 뒤의 콜론을 지워 다른 장애를 일으키세요.
+    prediction:
+      question: crictl ps -a에 API 서버는 어떻게 표시될까요?
+      choices:
+        - text: 재시작을 반복하는 컨테이너
+          feedback: kubelet이 매니페스트를 읽을 수 있어야 컨테이너가 시작됩니다.
+        - text: 새 컨테이너 없음
     explanation: >-
       API 서버가 중지되었고 `sudo crictl ps -a`에는 새로운 시도가 없습니다. kubelet이 파일을 해석하지 못해 컨테이너를
       시작하지 않으므로 컨테이너 로그도 없습니다.

@@ -10,10 +10,16 @@ steps:
       파드 템플릿의 `spec`에 있는 `nodeSelector`는 `disk=ssd` 레이블이 있는 노드에서만 파드를 실행할 수 있다는
       뜻입니다. 파드를 선택하는 디플로이먼트의 `selector`와 혼동하지 마세요.
   pending:
-    title: 노드가 없는 파드
-    text: >-
-      이 레이블이 있는 노드는 없습니다. `tutorial/indexer.yaml`을 적용하고 파드를 나열하세요. 파드가 거부될지 생성될지
-      먼저 예상해 보세요.
+    title: 매니페스트 적용하기
+    text: 이 레이블이 있는 노드는 없습니다. `tutorial/indexer.yaml`을 적용하고 파드를 나열하세요.
+    prediction:
+      question: 파드는 어떻게 될까요?
+      choices:
+        - text: 거부된다
+          feedback: API 서버는 조건에 맞는 노드가 있는지 확인하지 않습니다.
+        - text: 아무 노드에서나 실행된다
+          feedback: 노드 셀렉터는 선호가 아니라 필수 조건입니다.
+        - text: 노드를 기다린다
     hints: >-
       `kubectl apply -f`와 `kubectl get pods`를 사용하세요.
     explanation: >-
@@ -33,8 +39,7 @@ steps:
     text: 노드에도 다른 오브젝트처럼 레이블이 있습니다. 파드가 요구하는 레이블을 node01에 붙이세요.
     explanation: >-
       스케줄러가 변경을 감지하고 대기 중인 파드를 node01에 할당했습니다. 파드를 다시 생성할 필요가 없었습니다. `kubectl
-      get pods -o wide`의 NODE 열에서 확인하세요. 스케줄러의 결정은 컴포넌트 화면에서 볼 수 있습니다. 기존 레이블의 값을
-      바꾸려면 `--overwrite`를 붙이세요.
+      get pods -o wide`의 NODE 열에서 확인하세요. 기존 레이블의 값을 바꾸려면 `--overwrite`를 붙이세요.
   requests:
     title: 리소스 요청하기
     text: >-
@@ -68,10 +73,16 @@ steps:
       `NoSchedule` 효과는 새 파드에만 적용되므로 `indexer`는 계속 실행됩니다. `NoExecute`라면 실행 중인 파드도
       축출합니다. 컨트롤 플레인 노드에도 `NoSchedule` 테인트가 있어서 사용자의 파드가 그곳에서 실행되지 않습니다.
   repelled:
-    title: 새 파드는 배치되지 않습니다
-    text: >-
-      디플로이먼트가 새 파드를 생성하도록 `indexer` 파드를 삭제하세요. 새 파드가 어디에서 실행될지 예상한 뒤 이벤트를
-      확인하세요.
+    title: 파드 대체하기
+    text: 디플로이먼트가 새 파드를 생성하도록 `indexer` 파드를 삭제한 뒤 이벤트를 확인하세요.
+    prediction:
+      question: 새 파드는 어디에서 실행될까요?
+      choices:
+        - text: node01
+          feedback: 레이블이 일치해도 테인트는 무시되지 않습니다.
+        - text: node02
+          feedback: 노드 셀렉터는 여전히 적용되며 node02에는 그 레이블이 없습니다.
+        - text: 실행되지 않는다
     hints: >-
       `kubectl delete pod`와 `kubectl describe pod`에 `-l app=indexer`를 사용하세요.
     explanation: >-
@@ -103,13 +114,28 @@ steps:
   crowded:
     title: 노드보다 많은 레플리카
     text: >-
-      `mirror`의 레플리카를 3개로 늘리고 파드를 나열하세요. 몇 개가 실행될까요?
+      `mirror`의 레플리카를 3개로 늘리고 파드를 나열하세요.
+    prediction:
+      question: 파드는 몇 개가 실행될까요?
+      choices:
+        - text: '2개'
+        - text: '3개'
+          feedback: 이 규칙은 필수이고 세 번째 노드에는 컨트롤 플레인 테인트가 있습니다.
     hints: >-
       `kubectl scale`과 `kubectl get pods`를 사용하세요.
     explanation: >-
       워커 노드마다 이미 파드가 하나씩 있으므로 세 번째 파드는 `Pending` 상태입니다. 이런 제한 없이 고르게 분산하려면
       `topologySpreadConstraints`를 사용합니다. 노드가 가득 차면, `priorityClassName`에 더 높은 프라이어리티클래스를
       지정한 파드가 우선순위가 낮은 파드를 선점(축출)할 수 있습니다.
+  require:
+    title: 노드 어피니티 작성하기
+    text: >-
+      `tutorial/archiver.yaml`의 파드에 `disk` 레이블이 `ssd` 또는 `nvme`인 노드를 요구하는 노드 어피니티를 추가하고
+      적용하세요. 시험에서처럼 구조는 문서에서 복사하세요.
+    hints: 문서에서 `node affinity`를 검색하세요. 규칙은 `spec.affinity.nodeAffinity` 아래에 `In` 연산자로 작성합니다.
+    explanation: >-
+      노드 셀렉터는 값을 하나만 허용하지만 `In`은 여러 개를 허용합니다. `NotIn`, `Exists` 연산자도 있습니다. 노드는 한
+      항목의 표현식을 모두 충족해야 하며, `nodeSelectorTerms` 중 하나만 맞으면 됩니다.
   challenge:
     title: '직접 해 보기: 파드 스케줄링하기'
     text: 새 `trainer` 파드가 `Pending` 상태입니다. 원인을 찾아 node02에서 실행되게 하세요.
@@ -123,4 +149,5 @@ expectations:
   taint: node01의 team=search:NoSchedule 테인트
   toleration: 톨러레이션이 있는 indexer 디플로이먼트
   untainted: team 테인트가 없는 node01
+  required: disk In ssd, nvme 노드 어피니티가 필수인 archiver 파드
   placed: node02에 할당된 trainer 파드

@@ -45,8 +45,8 @@ steps:
       `describe`는 서비스와 함께 보여 줍니다.
     explanation: >-
       `Endpoints` 줄에 첫 단계에서 본 파드 주소 2개가 대상 포트 8080과 함께 표시됩니다. 파드가 생기고 사라질 때마다
-      쿠버네티스가 이 목록을 갱신합니다. 서비스가 작동하지 않으면 이 줄부터 확인하세요. `kubectl get endpoints menu`도
-      같은 주소를 출력합니다.
+      쿠버네티스가 이 목록을 갱신합니다. 서비스가 작동하지 않으면 이 줄부터 확인하세요. 예전 자료에 나오는 `kubectl get
+      endpoints`의 API는 사용 중단되었습니다.
   slices:
     title: 엔드포인트슬라이스 나열하기
     text: 엔드포인트슬라이스를 나열하고 `menu` 서비스의 것을 찾으세요.
@@ -76,8 +76,15 @@ steps:
   empty:
     title: 엔드포인트가 없는 서비스
     text: >-
-      `menu` 디플로이먼트의 레플리카를 0개로 줄이고 요청을 다시 보내세요. 이름 조회와 연결 중 무엇이 실패할지 먼저
-      예상해 보세요.
+      `menu` 디플로이먼트의 레플리카를 0개로 줄이고 요청을 다시 보내세요.
+    prediction:
+      question: 요청은 어떻게 될까요?
+      choices:
+        - text: 이름을 찾지 못한다
+          feedback: DNS 이름은 서비스의 것이고 서비스는 그대로 있습니다.
+        - text: 거부된다
+        - text: 시간이 초과된다
+          feedback: kube-proxy가 이런 연결을 즉시 거부하는 규칙을 추가합니다.
     hints: >-
       `kubectl scale`을 실행한 뒤 `wget` 명령을 반복하세요.
     explanation: >-

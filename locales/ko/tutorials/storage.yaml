@@ -12,7 +12,13 @@ steps:
   lose:
     title: 파드 다시 생성하기
     text: >-
-      `tutorial/scratch.yaml`로 파드를 다시 생성하고 몇 초 기다린 뒤 `/mnt/todo`를 출력하세요. 파일이 남아 있을까요?
+      `tutorial/scratch.yaml`로 파드를 다시 생성하고 몇 초 기다린 뒤 `/mnt/todo`를 출력하세요.
+    prediction:
+      question: 파일이 남아 있을까요?
+      choices:
+        - text: 이름이 같으므로 남는다
+          feedback: 새 파드의 새 컨테이너는 이미지에서 다시 시작합니다.
+        - text: 사라진다
     hints: >-
       `kubectl replace --force -f`를 실행한 뒤 `kubectl exec`로 `cat`을 실행하세요.
     explanation: >-
@@ -52,7 +58,7 @@ steps:
       마운트합니다. 파드는 PV를 직접 참조하지 않으므로 어떤 스토리지에서도 같은 매니페스트를 사용할 수 있습니다.
   bound:
     title: 바인딩된 PVC
-    text: 퍼시스턴트볼륨(`pv`)을 나열하세요. 새 볼륨을 어느 컴포넌트가 생성했는지는 컴포넌트 화면에서 볼 수 있습니다.
+    text: 퍼시스턴트볼륨(`pv`)을 나열하세요.
     hints: >-
       `kubectl get`에 짧은 이름을 지정하세요.
     explanation: >-
@@ -69,7 +75,13 @@ steps:
   survive:
     title: 파드를 한 번 더 생성하기
     text: >-
-      `tutorial/notebook.yaml`로 파드를 다시 생성하고 몇 초 기다린 뒤 `/mnt/todo`를 출력하세요. 이번에는 어떻게 될까요?
+      `tutorial/notebook.yaml`로 파드를 다시 생성하고 몇 초 기다린 뒤 `/mnt/todo`를 출력하세요.
+    prediction:
+      question: 이번에는 파일이 남아 있을까요?
+      choices:
+        - text: 남아 있다
+        - text: 또 사라진다
+          feedback: 이제 파일은 컨테이너가 아니라 볼륨에 있습니다.
     hints: >-
       `kubectl replace --force -f`를 실행한 뒤 `kubectl exec`로 `cat`을 실행하세요.
     explanation: >-
@@ -77,8 +89,15 @@ steps:
   reclaim:
     title: PVC 삭제하기
     text: >-
-      `notebook` 파드와 `notes` PVC를 이 순서로 삭제하세요. 파드가 사용 중인 PVC는 제거되지 않기 때문입니다. PV는 어떻게
-      될지 예상해 보세요.
+      `notebook` 파드와 `notes` PVC를 이 순서로 삭제하세요. 파드가 사용 중인 PVC는 제거되지 않기 때문입니다.
+    prediction:
+      question: PV는 어떻게 될까요?
+      choices:
+        - text: 데이터를 보존한다
+          feedback: 그러려면 반환 정책이 `Retain`이어야 합니다.
+        - text: 다른 PVC가 쓸 수 있다
+          feedback: 사용한 PV는 다른 PVC에 자동으로 제공되지 않습니다.
+        - text: 삭제된다
     hints: >-
       `kubectl delete`를 두 번 사용하세요.
     explanation: >-
@@ -87,8 +106,13 @@ steps:
   static:
     title: 관리자가 생성하는 PV
     text: >-
-      PV를 직접 생성할 수도 있습니다. 이 튜토리얼이 `photos`라는 PV와 PVC를 생성했습니다. 매니페스트를 읽고 둘이
-      바인딩될지 예상해 보세요.
+      PV를 직접 생성할 수도 있습니다. 이 튜토리얼이 `photos`라는 PV와 PVC를 생성했습니다. 먼저 매니페스트를 읽으세요.
+    prediction:
+      question: 둘은 바인딩되었을까요?
+      choices:
+        - text: 바인딩되었다
+          feedback: 이름이 같은 것은 상관없고, 접근 모드가 서로 다릅니다.
+        - text: 맞지 않는 것이 있다
     explanation: >-
       PVC는 `Pending` 상태입니다. 클래스가 같고 용량이 충분하며 요청한 접근 모드인 ReadWriteMany(여러 노드)를
       지원하는 PV가 필요합니다. 노드의 디렉터리(`hostPath`)인 이 PV는 `ReadWriteOnce`만 지원합니다.

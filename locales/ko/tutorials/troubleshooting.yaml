@@ -61,7 +61,13 @@ steps:
       성공해야 작업이 끝납니다.
   retest:
     title: 테스트 반복하기
-    text: 첫 단계의 요청을 다시 보내세요. 이제 성공할까요?
+    text: 첫 단계의 요청을 다시 보내세요.
+    prediction:
+      question: 이제 파드가 실행 중입니다. 요청이 성공할까요?
+      choices:
+        - text: 반드시 성공한다
+          feedback: 파드가 실행 중이어도 서비스가 그 파드를 선택한다는 보장은 없습니다.
+        - text: 그렇지 않을 수 있다
     hints: ↑ 키로 명령 기록에서 `wget` 명령을 찾으세요.
     explanation: 연결이 여전히 거부됩니다. 파드는 정상이고 DNS도 작동하므로 장애는 그 사이인 서비스에 있습니다.
   endpoints:

@@ -27,7 +27,14 @@ steps:
     title: kubeadm 업그레이드 시도하기
     text: >-
       업그레이드는 kubeadm이 수행하므로 kubeadm부터 새 버전이어야 합니다. 이 패키지는 클러스터를 설치할 때
-      고정되었습니다. 결과를 예상해 보세요.
+      고정되었습니다.
+    prediction:
+      question: apt는 어떻게 할까요?
+      choices:
+        - text: 새 버전을 설치한다
+          feedback: >-
+            `-y`를 쓰면 버전을 직접 지정해도 고정이 적용됩니다.
+        - text: 거부한다
     explanation: >-
       apt가 고정된 패키지의 변경을 거부했습니다. `apt-mark unhold`는 고정을 해제합니다. `apt-get install`에
       `--allow-change-held-packages`를 사용해도 됩니다. 어느 방법이든 설치 후에는 다시 고정하세요.
@@ -56,8 +63,13 @@ steps:
       API 서버가 재시작되는 동안에도 애플리케이션은 계속 실행됩니다.
   unchanged:
     title: 버전 다시 확인하기
-    text: >-
-      이 노드에서도 kubectl을 사용할 수 있습니다. 노드를 다시 나열하세요. controlplane 노드에는 어떤 버전이 표시될까요?
+    text: 이 노드에서도 kubectl을 사용할 수 있습니다. 노드를 다시 나열하세요.
+    prediction:
+      question: controlplane에는 어떤 버전이 표시될까요?
+      choices:
+        - text: 새 버전
+          feedback: kubeadm은 스태틱 파드만 업그레이드하고 kubelet 패키지는 그대로 둡니다.
+        - text: node01과 같은 버전
     hints: >-
       `kubectl get nodes`를 사용하세요.
     explanation: >-

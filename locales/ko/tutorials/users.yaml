@@ -87,7 +87,15 @@ steps:
   forbidden:
     title: mina로 요청 보내기
     text: >-
-      `--context`는 명령 하나에만 적용할 컨텍스트를 선택합니다. 결과를 예상해 보세요. mina는 파드를 나열할 수 있을까요?
+      `--context`는 명령 하나에만 적용할 컨텍스트를 선택합니다.
+    prediction:
+      question: mina는 어떤 결과를 받을까요?
+      choices:
+        - text: 파드 목록
+          feedback: 인증서는 신원을 증명할 뿐 권한을 주지 않습니다.
+        - text: Unauthorized
+          feedback: 클러스터 CA가 서명한 인증서이므로 인증에는 성공합니다.
+        - text: Forbidden
     explanation: >-
       오류에 사용자 이름이 나오므로 인증은 성공했습니다. `Forbidden`은 다음 단계인 인가에서 발생합니다. mina에게
       바인딩된 롤이 없기 때문입니다. API 서버가 자격 증명을 받아들이지 않으면 `Unauthorized`가 발생합니다.

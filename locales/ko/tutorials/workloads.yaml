@@ -27,9 +27,17 @@ steps:
       하는 파드 수이고, `parallelism`은 동시에 실행할 파드 수입니다.
   flaky:
     title: 실패하는 잡
-    text: >-
-      이 잡은 항상 실패합니다. `backoffLimit`은 재시도 횟수입니다. 파드가 몇 개 생성될지 예상하고 컴포넌트 화면을
-      지켜보세요.
+    text: 이 잡은 항상 실패합니다. `backoffLimit`은 재시도 횟수입니다.
+    prediction:
+      question: 잡은 파드를 몇 개 생성할까요?
+      choices:
+        - text: '1개'
+          feedback: >-
+            `restartPolicy: Never`에서는 실패한 컨테이너가 재시작되지 않습니다.
+        - text: '2개'
+          feedback: >-
+            `backoffLimit`은 첫 시도를 세지 않습니다.
+        - text: '3개'
     explanation: >-
       `kubectl get pods`에 첫 시도와 재시도 두 번, 모두 3개가 보입니다. `restartPolicy: Never`이면 재시도마다 새 파드가
       생기고, `OnFailure`이면 같은 파드에서 컨테이너가 재시작됩니다. `activeDeadlineSeconds`는 재시도를 포함한 잡 전체의
@@ -80,8 +88,15 @@ steps:
   convert:
     title: 데몬셋 생성하기
     text: >-
-      `tutorial/log-agent.yaml`의 디플로이먼트를 데몬셋으로 바꿔 적용하세요. 클러스터의 노드는 3개입니다. 파드는 몇 개
-      생길까요?
+      `tutorial/log-agent.yaml`의 디플로이먼트를 데몬셋으로 바꿔 적용하세요. 클러스터의 노드는 3개입니다.
+    prediction:
+      question: 데몬셋의 파드는 몇 개일까요?
+      choices:
+        - text: '1개'
+          feedback: 데몬셋은 레플리카 수 없이 조건에 맞는 노드마다 실행됩니다.
+        - text: '2개'
+        - text: '3개'
+          feedback: 테인트는 데몬셋의 파드에도 적용됩니다.
     hints: >-
       파일을 `vim`으로 여세요. `kind: DaemonSet`으로 바꾸고, `replicas` 줄에서 `dd`를 눌러 삭제하세요.
     explanation: >-
@@ -100,7 +115,13 @@ steps:
   shrink:
     title: 스케일 다운하기
     text: >-
-      `queue`를 레플리카 1개로 줄인 다음 PVC를 나열하세요. 어느 파드가 남고 PVC는 몇 개 남을지 예상해 보세요.
+      `queue`를 레플리카 1개로 줄인 다음 PVC를 나열하세요.
+    prediction:
+      question: PVC는 몇 개 남을까요?
+      choices:
+        - text: '1개'
+          feedback: 스케일 다운은 파드만 삭제하고 데이터는 삭제하지 않습니다.
+        - text: '3개'
     hints: >-
       `kubectl scale statefulset`에 `--replicas`를 사용한 다음 `kubectl get pvc`를 실행하세요.
     explanation: >-

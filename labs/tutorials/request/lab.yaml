@@ -1,0 +1,186 @@
+kind: tutorial
+id: request
+order: 12
+title: Follow a request
+summary: Watch the components turn a Deployment into a container, and see which commands need a kubelet.
+minutes: 10
+kubernetes: current
+profile: standard
+skills: [kubelet, container-logs, pod-placement]
+drills: [dr-logs-grep]
+lab: ca-component-startup
+steps:
+  - id: watch
+    title: Watch a Pod start
+    live: components
+    text: >-
+      A watch is a request that stays open, and on which the API server sends each change. Create a Deployment, and
+      watch its Pod. `timeout` ends the watch after 15 seconds.
+    solution: kubectl create deployment echo --image=nginx; timeout 15 kubectl get pods -w
+    output: ['^echo-\S+ +1/1 +Running']
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: echo
+        conditions:
+          - {that: 'true', expect: created}
+    explanation: >-
+      The first row was the current state, and each later row was a change. The components use watches too: each one
+      sees a change, does its part, and writes the result back. Live shows their order.
+  - id: events
+    title: Name the components
+    text: A component records what it has done in an Event. List the Events with the component that reported each one.
+    solution: kubectl get events -o custom-columns=BY:.reportingComponent,WHAT:.reason
+    output: [Scheduled, Started]
+    explanation: >-
+      Two controllers created the ReplicaSet and the Pod, the scheduler chose a node, and the kubelet there started the
+      container. None of them called another. Each reacted to a change in the API server.
+  - id: filter
+    title: The scheduler filters
+    live: components
+    text: >-
+      First, the scheduler filters out the nodes that cannot run a Pod. Apply `tutorial/giant.yaml`, a Pod that requests
+      64 CPUs, and read its events.
+    hints:
+      - Use `kubectl apply -f`, and then `kubectl describe pod giant`.
+    given: [tutorial/giant.yaml]
+    solution: |-
+      kubectl apply -f tutorial/giant.yaml
+      kubectl describe pod giant | tail -3
+    output: [Insufficient cpu]
+    explanation: >-
+      The message counts the nodes that each filter removed: one has the taint of the control plane, and two have too
+      little CPU. No node is left, so the Pod stays `Pending`.
+  - id: score
+    title: The scheduler scores
+    live: components
+    text: >-
+      Then the scheduler scores the nodes. The Pod in `tutorial/picky.yaml` prefers controlplane with weight 100, and
+      node01 with weight 50. Apply it.
+    prediction:
+      question: Where will the Pod run?
+      verify: kubectl get pod picky -o jsonpath='{.spec.nodeName}'
+      choices:
+        - text: On controlplane
+          feedback: A preference cannot bring back a node that was filtered out.
+        - {text: On node01, output: '^node01$'}
+        - text: Nowhere
+          feedback: A preference that cannot be met never blocks a Pod.
+    hints:
+      - Use `kubectl apply -f`.
+    given: [tutorial/picky.yaml]
+    solution: kubectl apply -f tutorial/picky.yaml
+    eventually: [running]
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: picky
+        conditions:
+          - {that: 'true', expect: applied}
+          - {that: 'object.status.phase == "Running"', expect: running}
+    explanation: >-
+      The taint removed controlplane before scoring. Of the other two, node01 scored higher. Free resources and the
+      spread of replicas also count toward a score.
+  - id: logs
+    title: Read a log
+    text: Print the log of the Pod `picky`.
+    hints:
+      - Use `kubectl logs`.
+    solution: kubectl logs picky
+    output: [^I am picky]
+    diagram: |
+      kubectl ──> API server ──> kubelet ──> log file
+    explanation: >-
+      Logs are not in etcd. They are files on the node, so the API server called the kubelet on node01, on port 10250,
+      and passed on its response. `kubectl exec` takes the same path.
+  - id: forward
+    title: Forward a port
+    text: >-
+      `kubectl port-forward` connects a local port, here 8080, to a port of a Pod, and `&` runs it in the background.
+      `curl -I` prints the headers of a response.
+    solution: |-
+      kubectl port-forward deployment/echo 8080:80 &
+      curl -I localhost:8080
+    output: [200 OK|Welcome to nginx]
+    explanation: >-
+      nginx responded although it has no Service. The connection went through the API server and the kubelet, so this
+      tests a Pod without the cluster network. Stop the forwarding with `kill %1`.
+  - id: stop
+    title: Stop the kubelet
+    live: components
+    text: Stop the kubelet on node01, where `picky` runs.
+    hints:
+      - Run `sudo systemctl stop kubelet` with `ssh node01`.
+    solution: ssh node01 sudo systemctl stop kubelet
+    checks:
+      - kind: host
+        host: node01
+        conditions:
+          - {that: host.units.kubelet.active != "active", expect: stopped}
+    explanation: The container keeps running. The next two steps show which kubectl commands depend on the kubelet.
+  - id: get
+    title: Get the Pod
+    text: List the Pod `picky`.
+    prediction:
+      question: What will kubectl show?
+      choices:
+        - {text: Running, output: '^picky +\d/1 +Running'}
+        - text: Unknown
+          feedback: No other component updates the status of a container.
+        - text: An error
+          feedback: The API server responds without calling the node.
+    hints:
+      - Use `kubectl get pod`.
+    solution: kubectl get pod picky
+    output: ['^picky +\d/1']
+    explanation: >-
+      `kubectl get` reads only what is stored in etcd. The status is the kubelet's last report, so it would be the same
+      if the container had crashed since.
+  - id: refused
+    title: Read the log again
+    text: Print the log of `picky` again.
+    prediction:
+      question: What will kubectl print?
+      choices:
+        - text: The same line as before
+          feedback: The API server keeps no copy of a log.
+        - {text: An error, output: '10250: connect: connection refused'}
+    hints:
+      - Use `kubectl logs`.
+    solution: kubectl logs picky
+    output: [':10250']
+    explanation: >-
+      The error comes from the API server, and names the address of node01 with port `10250`. If `get` works, but `logs`
+      and `exec` fail, check the kubelet and the connection to it.
+  - id: challenge
+    title: 'Your turn: get the log back'
+    text: Repair the path to the log of `picky`, and print the log with kubectl.
+    challenge: true
+    solution: |-
+      ssh node01 sudo systemctl start kubelet
+      kubectl logs picky
+    also:
+      restart: |-
+        ssh node01 sudo systemctl restart kubelet
+        kubectl logs pod/picky --tail=1
+    wrong:
+      other-node: |-
+        ssh node02 sudo systemctl restart kubelet
+        kubectl logs picky
+    output: [^I am picky]
+    checks:
+      - kind: host
+        host: node01
+        conditions:
+          - {that: host.units.kubelet.active == "active", expect: started}
+    explanation: >-
+      There are two directions. The kubelet calls the API server to watch its Pods and to report their status. The API
+      server calls the kubelet for `logs`, `exec` and `port-forward`. Either can fail while the other works.
+expectations:
+  created: Deployment echo
+  applied: Pod picky
+  running: Pod picky is running (this takes a few seconds)
+  stopped: the kubelet on node01 is stopped
+  started: the kubelet on node01 is running
