@@ -2,12 +2,10 @@
 import type { Instant } from '#lib/sim/index.ts';
 import type { Skill } from '../labs/index.ts';
 import type { ScoreRange } from './estimate.ts';
-import { retentionDays } from './history.ts';
 import type { StudyModel, TaskResult } from './model.ts';
-import { listMissingEvidence } from './requirements.ts';
+import { listMissingEvidence, minEstimateTasks } from './requirements.ts';
 import { isFailure, type PracticeResult } from './results.ts';
-import { formatDay } from './schedule.ts';
-import { computeSkillProgress, type SkillProgress, type SkillState } from './skillStates.ts';
+import { computeSkillProgress, type SkillState } from './skillStates.ts';
 import { findEndOfDay } from './sources.ts';
 
 /** The latest result of a task or a tutorial, the exam that ended at a time, or today. */
@@ -16,16 +14,15 @@ export type ChangeSubject =
   | { kind: 'exam'; at: Instant }
   | { kind: 'day' };
 
-export interface SkillChange extends Pick<Skill, 'id' | 'title' | 'domain'>, Pick<SkillProgress, 'state' | 'nextStep'> {
+export interface SkillChange extends Pick<Skill, 'id' | 'title' | 'domain'> {
   before: SkillState;
-  /** The date on which a proven skill is due again. */
-  dueOn?: string;
+  state: SkillState;
 }
 
 export interface ProgressChanges {
   /** All skills, including the unchanged ones. */
   skills: readonly SkillChange[];
-  /** Undefined if the subject has added no evidence, or if there is no estimate yet. */
+  /** Undefined if the subject has added no evidence, or if the estimate has too few tasks. */
   estimate?: { before: ScoreRange | undefined; after: ScoreRange };
   /** The best earlier time in milliseconds: that of the lab, or that of the tests of the same skill and level. */
   best?: number;
@@ -63,28 +60,36 @@ function findBestTime({ tasks }: StudyModel, results: ResultSet): number | undef
   return times.length > 0 ? Math.min(...times) : undefined;
 }
 
-/** Both sides are computed for the day of the subject, so that nothing fades or becomes due in between. */
-export function computeChanges(model: StudyModel, subject: ChangeSubject): ProgressChanges {
+function describeSubject(model: StudyModel, subject: ChangeSubject) {
   const results = findResults(model, subject);
-  const daysAgo = model.daysSince(results.at);
   const isKnownAfter = ({ at }: PracticeResult): boolean => at <= results.at;
   const isKnownBefore = (result: PracticeResult): boolean => isKnownAfter(result) && !results.includes(result);
-  const skills = [...model.skills.values()].map(({ id, title, domain, results: own }): SkillChange => {
-    const progressWith = (isKnown: typeof isKnownAfter): SkillProgress =>
-      computeSkillProgress(own.filter(isKnown), (at) => model.daysSince(at) - daysAgo);
-    const { state, nextStep, lastTest } = progressWith(isKnownAfter);
-    const dueOn = state === 'proven' && lastTest && formatDay(model.sources.day(lastTest.at) + retentionDays);
-    return { id, title, domain, before: progressWith(isKnownBefore).state, state, nextStep, ...(dueOn && { dueOn }) };
+  return { results, daysAgo: model.daysSince(results.at), isKnownAfter, isKnownBefore };
+}
+
+/** Both sides are computed for the day of the subject, so that nothing fades or becomes due in between. */
+export function listSkillChanges(model: StudyModel, subject: ChangeSubject): SkillChange[] {
+  const { daysAgo, isKnownAfter, isKnownBefore } = describeSubject(model, subject);
+  return [...model.skills.values()].map(({ id, title, domain, results }): SkillChange => {
+    const stateWith = (isKnown: typeof isKnownAfter): SkillState =>
+      computeSkillProgress(results.filter(isKnown), (at) => model.daysSince(at) - daysAgo).state;
+    return { id, title, domain, before: stateWith(isKnownBefore), state: stateWith(isKnownAfter) };
   });
+}
+
+export function computeChanges(model: StudyModel, subject: ChangeSubject): ProgressChanges {
+  const { results, daysAgo, isKnownAfter, isKnownBefore } = describeSubject(model, subject);
   const dayStart = findEndOfDay(model.sources, daysAgo + 1) + 1;
   const scoreWith = (isKnown: typeof isKnownAfter): ScoreRange | undefined => {
     const estimate = model.estimateWith((one) => !one.withdrawn && isKnown(one), dayStart);
-    return listMissingEvidence(model, estimate).length === 0 ? estimate.scoreOf() : undefined;
+    const isKnownWell =
+      estimate.results.length >= minEstimateTasks && listMissingEvidence(model, estimate).length === 0;
+    return isKnownWell ? estimate.scoreOf() : undefined;
   };
   const after = model.estimate.results.some(results.includes) ? scoreWith(isKnownAfter) : undefined;
   const best = subject.kind === 'lab' || subject.kind === 'test' ? findBestTime(model, results) : undefined;
   return {
-    skills,
+    skills: listSkillChanges(model, subject),
     ...(after && { estimate: { before: scoreWith(isKnownBefore), after } }),
     ...(best !== undefined && { best }),
   };

@@ -1,12 +1,21 @@
 // The items of today's list that are done, under the titles with which they were planned.
 import type { Instant } from '#lib/sim/index.ts';
-import { type Drill, drillGroups, type DrillRun, parseIncidentId } from '../labs/index.ts';
+import {
+  type Drill,
+  drillGroups,
+  type DrillRun,
+  formatGeneratedId,
+  parseGeneratedId,
+  parseIncidentId,
+  worksOffline,
+} from '../labs/index.ts';
 import type { StudyModel } from './model.ts';
 import { pageMinutes, type PlanItem } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
 import { explain, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
 import { listDecidedTasks, type ScoredTask } from './scoring.ts';
+import type { TaskOutline } from './sources.ts';
 
 export interface DoneItem {
   item: PlanItem;
@@ -38,9 +47,12 @@ function listDrillsOfRound({ sources }: StudyModel, name: string): Drill[] {
 
 /** A planned round is done when half of its drills have been solved today, in any round and also as a repeat. */
 function measureRound(model: StudyModel, name: string): { runs: DrillRun[]; solved: number; needed: number } {
-  const ids = new Set(listDrillsOfRound(model, name).map(({ id }) => id));
+  const drills = listDrillsOfRound(model, name);
+  const ids = new Set(drills.map(({ id }) => id));
+  // Skipping is enough for a drill that needs the internet.
+  const maySkip = !drills.some(worksOffline);
   const runs = model.progress.drills.filter((run) => ids.has(run.drill) && model.wasDoneToday(run));
-  const solved = new Set(runs.filter(({ done }) => done).map(({ drill }) => drill));
+  const solved = new Set(runs.filter(({ done }) => done || maySkip).map(({ drill }) => drill));
   return { runs, solved: solved.size, needed: Math.ceil(ids.size / 2) };
 }
 
@@ -78,6 +90,21 @@ function listDoneRounds(model: StudyModel, planned: PlanItem | undefined): DoneI
   return planned && solved >= needed ? [toDoneItem(planned, runs[0]?.at ?? 0), ...unplanned] : unplanned;
 }
 
+/** The number of seeds among which a task with the same title is searched. */
+const replacementSearchLength = 500;
+
+/** The ID that opens a task with the title of a saved one. It is another one if the saved ID now draws another task. */
+function findIdToOpen(model: StudyModel, task: TaskOutline): string | undefined {
+  const isOpen = model.progress.opened?.lab === task.id;
+  if (isOpen || !model.findOutline(task.id) || model.findSameTask(task.id, task)) return task.id;
+  const options = parseGeneratedId(task.id);
+  for (let seed = 0; options && seed < replacementSearchLength; seed++) {
+    const other = model.findOutline(formatGeneratedId({ ...options, seed }));
+    if (other?.title === task.title) return other.id;
+  }
+  return undefined;
+}
+
 /**
  * A lab that was attempted several times has the position of the first attempt, and the result of the last one. The
  * practice that continues a test is listed only if it used the solution, because the task then returns.
@@ -90,13 +117,15 @@ function listDoneTasks(model: StudyModel): DoneItem[] {
     const cause = classifyResult(model, task);
     const followsTest = task.kind === 'lab' && results.some((one) => one.kind === 'test' && one.id === id);
     if (followsTest && cause.kind !== 'copied') return [];
+    const idToOpen = findIdToOpen(model, task.lab);
+    if (idToOpen === undefined) return [];
     const own = results.filter((one) => keyOf(one) === keyOf(task));
     const kind = task.kind === 'test' ? 'test' : parseIncidentId(id) ? 'incident' : 'lab';
     const spent = Math.max(1, Math.round(sumOf(own, (one) => one.minutes)));
     const isTimed = own.some((one) => one.minutes > 0);
     const item = {
       kind,
-      id,
+      id: idToOpen,
       title,
       minutes: followsTest ? 0 : model.minutesFor(minutes),
       ...(isTimed && { spent }),

@@ -101,7 +101,7 @@ export class LabPicker {
       this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true);
     this.stuck = findStuckSkills(model);
     this.failed = [...model.labStandings].flatMap(([id, { last }]) => {
-      const task = isFailure(last) && last.at < model.dayStart ? model.findOutline(id) : undefined;
+      const task = isFailure(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
       return task && this.isAssignable(task) ? [task] : [];
     });
     this.isAfterExam = sinceExam.length === 0;

@@ -5,6 +5,12 @@ import { countDifferentTasks } from './requirements.ts';
 import { findExamDay, formatDay } from './schedule.ts';
 import { generatedTasksOf } from './sources.ts';
 
+/** The English name of an exam. Saved results and `--json` keep the titles of earlier releases. */
+export function nameExam({ id, title, minutes }: { id: string; title: string; minutes?: number }): string {
+  if (id === 'placement') return 'First exam';
+  return id === 'generated' && minutes !== undefined ? `${minutes}-minute exam` : title;
+}
+
 export interface MockExam {
   id: string;
   title: string;

@@ -1,4 +1,5 @@
 // The model of the user's skills at one instant. Readiness, the plan, the next lab and the exam advice all read it.
+import { deepEqual } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import {
   type ExamDomain,
@@ -20,7 +21,7 @@ import {
 } from './results.ts';
 import type { ScoredTask } from './scoring.ts';
 import { computeSkillProgress, type SkillProgress } from './skillStates.ts';
-import { findEndOfDay, outlineDrawnTask, type StudySources, type TaskOutline } from './sources.ts';
+import { findEndOfDay, isDrawn, outlineDrawnTask, type StudySources, type TaskOutline } from './sources.ts';
 import { computeLabStandings, type LabStanding } from './standings.ts';
 
 export interface TaskResult extends SkillResult, ScoredTask {}
@@ -50,7 +51,8 @@ export class StudyModel {
   readonly skills: ReadonlyMap<string, SkillStanding>;
   /** Without the exams that are dated after today, which would otherwise be the latest exam until that date. */
   readonly pastExams: readonly ExamRecord[];
-  private readonly evidence: readonly SkillEvidence[];
+  /** Everything that the estimate and its explanation are built from, including skipped and withdrawn tasks. */
+  readonly evidence: readonly SkillEvidence[];
   private readonly plannedPace: number;
   private readonly outlines: Map<string, TaskOutline | undefined>;
 
@@ -109,6 +111,18 @@ export class StudyModel {
   findOutline(id: string): TaskOutline | undefined {
     if (!this.outlines.has(id)) this.outlines.set(id, outlineDrawnTask(this.sources, id));
     return this.outlines.get(id);
+  }
+
+  /** Returns undefined if the ID now draws another task than `saved`, which defaults to that of its last result. */
+  findSameTask(
+    id: string,
+    saved: Pick<TaskOutline, 'title' | 'faults'> | undefined = this.history.results.findLast(
+      (one) => one.id === id,
+    )?.lab,
+  ): TaskOutline | undefined {
+    const task = this.findOutline(id);
+    if (!task || !saved || !isDrawn(task)) return task;
+    return task.title === saved.title && deepEqual(task.faults, saved.faults ?? task.faults) ? task : undefined;
   }
 
   /** Whether the task is new to the user. */

@@ -1,5 +1,5 @@
 // What to start for one skill, or for `cka-lab test`.
-import { isDomain, type LabOutline, type Syllabus } from '../labs/index.ts';
+import { domains, isDomain, type LabOutline, parseIncidentId, type Syllabus } from '../labs/index.ts';
 import { findLabForSkill } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
 import { buildStudyPlan } from './plan.ts';
@@ -7,8 +7,16 @@ import { findBeginnerSyllabus, isPending, type PlanItem } from './planItems.ts';
 import { listLackingDomains } from './requirements.ts';
 import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
 import { findTest, findTestAmong, findTestInDomain, rankSkillsForTest, shuffleSkills } from './tests.ts';
+import { listAvailableTutorials } from './vimLessons.ts';
 
 export type SkillStep = Pick<PlanItem, 'kind' | 'id' | 'title' | 'minutes'>;
+
+/** A task whose main skill it is, if there is one. A beginner gets only what the tutorials have covered. */
+export function findSkillTest(model: StudyModel, skill: string): TaskOutline | undefined {
+  const search = { skill, prefersGenerated: true, syllabus: findBeginnerSyllabus(model) };
+  const accepts = (task: TaskOutline): boolean => task.skills?.[0] === skill && !parseIncidentId(task.id);
+  return findTest(model, { ...search, accepts }) ?? findTest(model, search);
+}
 
 /** The exercise that takes a skill to its next state. A user with experience starts with a lab, not with the tutorial. */
 export function findNextStep(model: StudyModel, skill: string): SkillStep | undefined {
@@ -16,8 +24,10 @@ export function findNextStep(model: StudyModel, skill: string): SkillStep | unde
   const needsTutorial = nextStep === 'tutorial' && (model.progress.goal?.experience ?? 'new') === 'new';
   const toStep = (kind: SkillStep['kind'], found?: Omit<SkillStep, 'kind'>): SkillStep | undefined =>
     found && { kind, id: found.id, title: found.title, minutes: found.minutes };
-  const tutorial = needsTutorial ? model.sources.tutorials().find(({ skills }) => skills.includes(skill)) : undefined;
-  const test = nextStep === 'test' ? findTest(model, { skill, syllabus: findBeginnerSyllabus(model) }) : undefined;
+  const tutorial = needsTutorial
+    ? listAvailableTutorials(model.sources).find(({ skills }) => skills.includes(skill))
+    : undefined;
+  const test = nextStep === 'test' ? findSkillTest(model, skill) : undefined;
   return toStep('tutorial', tutorial) ?? toStep('test', test) ?? toStep('lab', findLabForSkill(model, skill));
 }
 
@@ -43,6 +53,19 @@ export const listTestSubjects = ({ skills, sources }: StudyModel): string[] => [
   ...new Set([...skills.values()].map(({ domain }) => domain)),
 ];
 
+/** A domain can also be named by its title, or by one word of its ID. Any other subject is returned as it is. */
+export function resolveTestSubject(model: StudyModel, subject: string): string {
+  if (listTestSubjects(model).includes(subject)) return subject;
+  const toWords = (text: string): string =>
+    text
+      .toLowerCase()
+      .match(/[\p{L}\d]+/gu)
+      ?.join(' ') ?? '';
+  const isNamed = ([id, title]: [string, string]): boolean =>
+    [id, title, ...id.split('-')].map(toWords).includes(toWords(subject));
+  return Object.entries(domains).find(isNamed)?.[0] ?? subject;
+}
+
 function findRequestedTest(model: StudyModel, request: TestRequest, syllabus?: Syllabus): TaskOutline | undefined {
   const { subject, seed } = request;
   const search = { seed, syllabus };
@@ -53,7 +76,10 @@ function findRequestedTest(model: StudyModel, request: TestRequest, syllabus?: S
     return (lacking && findTestInDomain(model, lacking, search, skills)) ?? findTestAmong(model, skills, search)?.task;
   }
   if (isDomain(subject)) return findTestInDomain(model, subject, search);
-  return findTest(model, { ...search, ...(model.skills.has(subject) ? { skill: subject } : { family: subject }) });
+  return findTest(model, {
+    ...search,
+    ...(model.skills.has(subject) ? { skill: subject, prefersGenerated: true } : { family: subject }),
+  });
 }
 
 /** A beginner who asks for a test gets one that the tutorials have covered, if there is one. A seed draws the same for all. */

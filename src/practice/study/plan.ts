@@ -1,5 +1,5 @@
 // Builds today's list from the model and the user's goal. The first lab of the list is the recommended lab.
-import { type LabOutline, parseIncidentId, type StudyGoal, type Tutorial, tutorialStateOf } from '../labs/index.ts';
+import { type LabOutline, parseIncidentId, type StudyGoal, type Tutorial } from '../labs/index.ts';
 import { buildEarlierModel, isSameItem, mergeDoneItems } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
@@ -11,6 +11,7 @@ import {
   isPending,
   listNeededTutorials,
   planDrillRound,
+  planLookupDrill,
   planIncident,
   type PlanItem,
   planSmallerSteps,
@@ -132,12 +133,10 @@ class DayList {
    * Adds a test for each domain that the estimate lacks, and the first of them even if no time is left. A beginner gets one
    * a day, and only on skills that they have learned, the main one also in a lab. It waits until a task fits the syllabus.
    */
-  addLackingTests(kept: readonly PlanItem[] = []): void {
+  addLackingTests(): void {
     const { model } = this;
     const domains = listLackingDomains(model);
-    const planned = kept.filter(({ cause }) => cause.kind === 'missing-domain');
-    this.items.push(...planned.filter((item) => domains.some((domain) => domain === item.domain) && !this.has(item)));
-    if (planned.length > 0 || domains.length === 0) return;
+    if (domains.length === 0) return;
     const syllabus = findBeginnerSyllabus(model);
     const isBeginner = syllabus !== undefined;
     const isLearned = (id: string): boolean =>
@@ -165,11 +164,9 @@ class DayList {
   }
 
   /** Adds a lab on a weak skill, even if it is longer than the time that is left. */
-  addFirstLab(kept: readonly PlanItem[] | undefined): void {
-    const choice = kept ? undefined : this.picker.pickForWeakSkill(this.minutesLeft);
+  addFirstLab(): void {
+    const choice = this.picker.pickForWeakSkill(this.minutesLeft);
     if (choice) this.addTask(choice.lab, choice.reason, choice);
-    const item = kept?.find((one) => isPending(one) && isPractice(one) && one.cause.kind !== 'copied-lab');
-    if (item && !this.has(item)) this.items.push(item);
   }
 
   addSmallerSteps(): void {
@@ -178,25 +175,27 @@ class DayList {
   }
 
   /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. */
-  addTutorials(tutorials: readonly Tutorial[], kept: readonly PlanItem[] | undefined): void {
+  addTutorials(tutorials: readonly Tutorial[]): void {
     const { model } = this;
     const isBeginner = model.progress.goal?.experience === 'new';
-    const course = model.sources.tutorials().filter((tutorial) => !tutorials.includes(tutorial));
-    const isOnList = ({ id }: Tutorial): boolean =>
-      kept?.some((item) => item.kind === 'tutorial' && item.id === id) ?? true;
-    for (const tutorial of tutorials.filter(isOnList)) {
+    for (const tutorial of tutorials) {
       const used = this.minutesOf('tutorial');
       const fits =
         tutorial.minutes <= this.minutesLeft ||
         this.items.every(({ cause }) => isBeginner && /^(copied-lab|missing-domain)$/.test(cause.kind));
       const isInShare = used === 0 || (isBeginner && used + tutorial.minutes <= (this.minutes * 2) / 3);
-      // Other work does not take the place of a planned tutorial that the user has started.
-      const isStarted = kept !== undefined && tutorialStateOf(model.progress, tutorial.id) === 'started';
-      if (!isStarted && !(fits && isInShare)) break;
+      if (!fits || !isInShare) break;
       this.items.push(planTutorial(tutorial));
-      course.push(tutorial);
     }
-    if (!isBeginner || tutorials.length === 0) return;
+    this.keepToCourse();
+  }
+
+  /** Keeps a beginner's labs to the finished and the planned tutorials. */
+  private keepToCourse(): void {
+    const { model } = this;
+    const tutorials = listNeededTutorials(model);
+    if (model.progress.goal?.experience !== 'new' || tutorials.length === 0) return;
+    const course = model.sources.tutorials().filter((one) => !tutorials.includes(one) || this.has(planTutorial(one)));
     // The drills and the lab of a tutorial also rely on all earlier ones.
     const nextOrder = tutorials.find((tutorial) => !course.includes(tutorial))?.order ?? Number.POSITIVE_INFINITY;
     this.course = course.filter(({ order }) => order < nextOrder);
@@ -210,7 +209,7 @@ class DayList {
     const chooseRound = (): PlanItem | undefined =>
       this.course
         ? planTutorialDrills(model, this.course)
-        : planDrillRound(model, Math.min(this.minutes / 3, this.minutesLeft));
+        : (planLookupDrill(model) ?? planDrillRound(model, Math.min(this.minutes / 3, this.minutesLeft)));
     const round = earlierRound ? checkPlannedRound(model, earlierRound) : chooseRound();
     if (!round || (round.minutes > this.minutesLeft && round.cause.kind !== 'unfinished-drills')) return;
     this.items.push(round);
@@ -223,15 +222,11 @@ class DayList {
     if (easier?.reason === 'smaller' && this.fits(easier.lab)) this.addTask(easier.lab, easier.reason, easier);
   }
 
-  /** Adds the remaining tasks of the earlier list, unless other work has taken their time. */
-  keepTasks(earlier: readonly PlanItem[]): void {
-    const plannedMinutes = (item: PlanItem): number => (earlier.find((one) => isSameItem(one, item)) ?? item).minutes;
-    const total = Math.max(this.minutes, sumOf(earlier, plannedMinutes));
-    // Another test may have proven the skill since.
-    const isDue = ({ kind, cause }: PlanItem): boolean =>
-      kind === 'test' && 'skill' in cause && this.model.progressOf(cause.skill).state !== 'proven';
-    for (const item of earlier.filter((one) => isPending(one) && (isPractice(one) || isDue(one))))
-      if (sumOf([...this.items, item], plannedMinutes) <= total && !this.has(item)) this.items.push(item);
+  /** Adds what remains of the earlier list. */
+  keep(earlier: readonly PlanItem[]): void {
+    for (const item of earlier.filter((one) => isPending(one) && !this.has(one)))
+      this.items.push(item === this.earlierRound ? checkPlannedRound(this.model, item) : item);
+    this.keepToCourse();
   }
 
   /** Adds the tests that are due. They precede the labs, which could give their answers away. */
@@ -271,7 +266,10 @@ class DayList {
     if (incident && !this.items.some(({ id }) => id === incident.id)) this.items.push(incident);
   }
 
-  findNextLab(items: readonly PlanItem[]): LabRecommendation | undefined {
+  /** A setback of today is not on a list that was kept, but its lab is recommended first. */
+  findNextLab(items: readonly PlanItem[], isKept: boolean): LabRecommendation | undefined {
+    const picked = isKept ? this.picker.pick(this.minutes) : undefined;
+    if (picked && /^(lost-points|easier-lab)$/.test(picked.cause.kind)) return picked;
     const [first] = items.filter(isPractice).flatMap(({ id, reason, cause, why }) => {
       const lab = this.model.findOutline(id);
       return lab && isLabReason(reason) ? [{ lab, reason, cause, why }] : [];
@@ -298,33 +296,36 @@ export function buildStudyCalendar(model: StudyModel): StudyCalendar {
   };
 }
 
-export function buildStudyPlan(model: StudyModel): StudyPlan {
-  const calendar = buildStudyCalendar(model);
-  const tutorials = listNeededTutorials(model);
-  const earlierModel = buildEarlierModel(model);
-  const earlier = earlierModel ? buildStudyPlan(earlierModel).items : [];
-  const earlierRound = earlier.find((item) => item.kind === 'drill' && isPending(item));
-  const list = new DayList(model, calendar.minutes, earlierRound);
-  const mockExam = calendar.mockExams.find(({ date }) => date === calendar.today);
+function planDay(model: StudyModel, list: DayList, { mockExams, today }: StudyCalendar): void {
+  const mockExam = mockExams.find(({ date }) => date === today);
   const needsPlacement = needsPlacementTest(model);
-  // The tutorials, the drills and the tasks are chosen again only after an exam.
-  const kept = earlierModel?.progress.exams.length === model.progress.exams.length ? earlier : undefined;
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacement) list.addPlacementTest();
-  else list.addLackingTests(kept);
+  else list.addLackingTests();
   list.addCopiedLabs();
-  if (!mockExam && !needsPlacement && startsWithLab(model)) list.addFirstLab(kept);
+  if (!mockExam && !needsPlacement && startsWithLab(model)) list.addFirstLab();
   list.addSmallerSteps();
-  list.addTutorials(tutorials, kept);
-  if (!kept || earlierRound) list.addDrillRound();
+  list.addTutorials(listNeededTutorials(model));
+  list.addDrillRound();
   list.addEasierLab();
-  if (kept) list.keepTasks(kept);
-  else {
-    list.addDueTests();
-    list.addLabs();
-  }
+  list.addDueTests();
+  list.addLabs();
+}
+
+/** The list is fixed for the day. Only a planned exam is followed by new items, which depend on its result. */
+export function buildStudyPlan(model: StudyModel): StudyPlan {
+  const calendar = buildStudyCalendar(model);
+  const earlierModel = buildEarlierModel(model);
+  const earlier = earlierModel ? buildStudyPlan(earlierModel).items : [];
+  const findPending = (kind: PlanItem['kind']): PlanItem | undefined =>
+    earlier.find((item) => item.kind === kind && isPending(item));
+  const list = new DayList(model, calendar.minutes, findPending('drill'));
+  const hasNewExam = earlierModel?.progress.exams.length !== model.progress.exams.length;
+  const isKept = earlierModel !== undefined && !(hasNewExam && findPending('exam'));
+  if (isKept) list.keep(earlier);
+  else planDay(model, list, calendar);
   const items = mergeDoneItems(list.done, list.items.filter(isPending), earlier);
-  return { ...calendar, items, next: list.findNextLab(items) };
+  return { ...calendar, items, next: list.findNextLab(items, isKept) };
 }
 
 /** The plan as it would be tomorrow without further practice today. */

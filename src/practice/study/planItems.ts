@@ -20,6 +20,7 @@ import { rankBySkills, type StuckSkill } from './setbacks.ts';
 import { computeDrillStanding, groupRunsByDrill } from './standings.ts';
 import { findUnseenIncident } from './tests.ts';
 import { sumOf } from './practiceLevel.ts';
+import { listAvailableDrills, listAvailableTutorials, listBlockedTutorials } from './vimLessons.ts';
 
 export interface PlanItem extends PlanExplanation {
   kind: 'tutorial' | 'drill' | 'lab' | 'incident' | 'test' | 'exam' | 'page';
@@ -36,6 +37,9 @@ export interface PlanItem extends PlanExplanation {
   domain?: ExamDomain;
 }
 
+/** The duration that the user is shown. `minutes` includes an allowance for their pace, and only fills the day. */
+export const targetOf = ({ target, minutes }: PlanItem): number => target ?? minutes;
+
 export const isPending = ({ reason }: PlanItem): boolean => reason !== 'done' && reason !== 'failed';
 
 /**
@@ -48,7 +52,7 @@ export function listNeededTutorials(model: StudyModel): Tutorial[] {
   if (experience === 'exam-soon') return [];
   const isUnsolved = (id: string): boolean => (model.skills.get(id)?.tasks ?? []).every(isFailure);
   const isFailed = (id: string): boolean => Boolean(model.skills.get(id)?.tasks.length) && isUnsolved(id);
-  return model.sources.tutorials().filter(({ id, skills }) => {
+  return listAvailableTutorials(model.sources).filter(({ id, skills }) => {
     if (model.tutorialResults.some((result) => result.id === id)) return false;
     if (experience) return experience === 'new' || skills.some(isFailed);
     return skills.filter(isUnsolved).length > skills.length / 2;
@@ -59,9 +63,12 @@ export function listNeededTutorials(model: StudyModel): Tutorial[] {
 export function findBeginnerSyllabus(model: StudyModel): Syllabus | undefined {
   const { progress, sources, tutorialResults, dayStart } = model;
   if (progress.goal?.experience !== 'new' || listNeededTutorials(model).length === 0) return undefined;
-  return new Syllabus(
-    sources.tutorials().filter(({ id }) => tutorialResults.some((one) => one.id === id && one.at < dayStart)),
-  );
+  const finished = sources
+    .tutorials()
+    .filter(({ id }) => tutorialResults.some((one) => one.id === id && one.at < dayStart));
+  // No task waits for a tutorial that the plan has passed over.
+  const skipped = listBlockedTutorials(sources).filter(({ order }) => finished.some((one) => one.order > order));
+  return new Syllabus([...finished, ...skipped]);
 }
 
 export const planTutorial = ({ id, title, minutes, summary }: Tutorial): PlanItem => ({
@@ -78,7 +85,8 @@ const estimateDrillMinutes = (drills: readonly Drill[]): number => Math.ceil(sum
 /** The drills of the last of these tutorials that has some which the user has never solved. */
 export function planTutorialDrills(model: StudyModel, tutorials: readonly Tutorial[]): PlanItem | undefined {
   const isNew = (id: string): boolean => !model.progress.drills.some(({ drill, done }) => drill === id && done);
-  const tutorial = tutorials.findLast(({ drills }) => drills.some(isNew));
+  const blocked = listBlockedTutorials(model.sources);
+  const tutorial = tutorials.findLast((one) => !blocked.includes(one) && one.drills.some(isNew));
   if (!tutorial) return undefined;
   const minutes = estimateDrillMinutes(model.sources.drills().filter(({ id }) => tutorial.drills.includes(id)));
   return {
@@ -91,6 +99,28 @@ export function planTutorialDrills(model: StudyModel, tutorials: readonly Tutori
   };
 }
 
+/** A user who skips a lookup drill may be offline, so the plan offers none for this many days. */
+const lookupPause = 7;
+
+/** On every other day, one unsolved drill on kubernetes.io, for a skill that the user has met. */
+export function planLookupDrill(model: StudyModel): PlanItem | undefined {
+  const lookups = model.sources.drills().filter((drill) => !worksOffline(drill));
+  const runs = model.progress.drills.filter((run) => lookups.some(({ id }) => id === run.drill));
+  const last = runs.at(-1);
+  if (model.sources.day(model.now) % 2 === 1 || (last && !last.done && model.daysSince(last.at) < lookupPause))
+    return undefined;
+  const open = lookups.filter(
+    ({ id, skills }) =>
+      !runs.some((run) => run.drill === id && run.done) &&
+      skills.some((skill) => model.skills.get(skill)?.results.length),
+  );
+  const drill = maxBy(open, ({ id, skills }) => model.needOf(skills) - runs.filter((run) => run.drill === id).length);
+  if (!drill) return undefined;
+  const { id, title } = drill;
+  const minutes = estimateDrillMinutes([drill]);
+  return { kind: 'drill', id, title, minutes, reason: 'speed', ...explain({ kind: 'lookup-drill' }) };
+}
+
 /** Picks the group whose new and due drills are needed most. Skills that the user has met count more than others. */
 export function planDrillRound(model: StudyModel, maxMinutes: number): PlanItem | undefined {
   const runs = groupRunsByDrill(model.progress.drills);
@@ -101,10 +131,11 @@ export function planDrillRound(model: StudyModel, maxMinutes: number): PlanItem 
       ? 0
       : (due === undefined ? 2 : 1) * (isMet ? 3 : 1) + model.needOf(skills);
   };
+  const available = listAvailableDrills(model.sources);
   const rounds = (Object.keys(drillGroups) as DrillGroup[])
     .filter((group) => worksOffline({ group }))
     .map((group) => {
-      const drills = model.sources.drills().filter((drill) => drill.group === group);
+      const drills = available.filter((drill) => drill.group === group);
       const isNew = drills.some(({ id }) => !runs.has(id));
       return { group, isNew, minutes: estimateDrillMinutes(drills), value: sumOf(drills, priorityOf) / drills.length };
     })
@@ -152,6 +183,7 @@ export function planIncident(model: StudyModel, maxMinutes: number): PlanItem | 
         }),
       title: `Level ${level} incident`,
       minutes: model.minutesFor(incidentMinutes[level]),
+      ...(model.minutesFor(incidentMinutes[level]) > incidentMinutes[level] && { target: incidentMinutes[level] }),
       reason: 'diagnose',
       ...explain({ kind: 'incident' }),
       domain: 'troubleshooting',
@@ -169,7 +201,7 @@ export function planSmallerSteps(model: StudyModel, stuck: StuckSkill): PlanItem
   const isRead = readAt !== undefined && (readAt >= stuck.at || model.daysSince(readAt) === 0);
   const lastRunOf = ({ id }: Drill): number => model.drillResults.findLast((result) => result.id === id)?.at ?? 0;
   const syllabus = findBeginnerSyllabus(model);
-  const related = rankBySkills(model.sources.drills().filter(worksOffline), skills).filter(
+  const related = rankBySkills(listAvailableDrills(model.sources).filter(worksOffline), skills).filter(
     (candidate) => !syllabus || syllabus.findDrillGaps(candidate).length === 0,
   );
   const closest = related.filter((candidate) => candidate.skills[0] === stuck.skill.id);

@@ -18,7 +18,15 @@ import { isProven, type SkillState } from './skillStates.ts';
 /** All three are null if there is too little evidence. */
 type ScoreEstimate = Record<keyof ScoreRange, number | null>;
 
-export interface DomainReadiness extends ScoreEstimate {
+/** The evidence that is not a result of the user's work, as numbers of tasks. */
+interface EvidenceNotes {
+  /** Exam tasks that were never opened, and count as 0. */
+  skipped: number;
+  /** Results that do not count. */
+  withdrawn: number;
+}
+
+export interface DomainReadiness extends ScoreEstimate, EvidenceNotes {
   domain: ExamDomain;
   title: string;
   weight: number;
@@ -36,14 +44,16 @@ interface SkillReadiness {
   state: SkillState;
 }
 
-export interface Readiness extends ScoreEstimate {
+export interface Readiness extends ScoreEstimate, EvidenceNotes {
   pass: number;
   /** `not-ready` means that the whole range is below the pass mark. `ready` means that nothing is `missing`. */
   verdict: 'unknown' | 'not-ready' | 'borderline' | 'ready';
   /** The estimate has not been compared with the results of real exams. */
   calibrated: false;
   tasks: number;
-  /** The results that are evidence, and their average in points of 100. */
+  /** The expected score if the withdrawn results counted. Null without any, or without an estimate. */
+  expectedWithWithdrawn: number | null;
+  /** The tasks that count besides the skipped ones. The average, in points of 100, also has those, as 0. */
   unseen: { tasks: number; average: number | null };
   /** What the verdict `ready` still needs. */
   missing: readonly ReadinessGap[];
@@ -113,30 +123,41 @@ function listGains(model: StudyModel, hasLostPoints: (skill: SkillStanding) => b
     }));
 }
 
+const countEvidenceNotes = (evidence: readonly SkillEvidence[]): EvidenceNotes => ({
+  skipped: evidence.filter(({ isSkipped, withdrawn }) => isSkipped && !withdrawn).length,
+  withdrawn: evidence.filter(({ withdrawn }) => withdrawn).length,
+});
+
 export function computeReadiness(model: StudyModel): Readiness {
-  const { estimate } = model;
+  const { estimate, evidence } = model;
   const { results, pace, reached } = estimate;
   const judged = judgeEstimate(model);
   const skills = [...model.skills.values()];
   const latest = new Map(results.flatMap(({ skills, examScore }) => skills.map((id) => [id, examScore] as const)));
   const hasLostPoints = ({ id }: SkillStanding): boolean => (latest.get(id) ?? 1) < 1;
   const [weakest] = skills.filter(hasLostPoints).sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));
-  const total = sumOf(results, ({ examScore }) => examScore * 100);
+  const counted = evidence.filter(({ withdrawn }) => !withdrawn);
+  const worked = counted.filter(({ isSkipped }) => !isSkipped);
+  const total = sumOf(counted, ({ examScore }) => examScore * 100);
+  const hasOtherScore = judged.expected !== null && counted.length < evidence.length;
   return {
     ...judged,
     pass: passMark,
     calibrated: false,
     tasks: countDifferentTasks(model.tasks),
-    unseen: { tasks: results.length, average: results.length === 0 ? null : Math.round(total / results.length) },
+    unseen: { tasks: worked.length, average: counted.length === 0 ? null : Math.round(total / counted.length) },
+    ...countEvidenceNotes(evidence),
+    expectedWithWithdrawn: hasOtherScore ? model.estimateWith(() => true).scoreOf().expected : null,
     pace: Math.round(pace * 100) / 100,
     timed: results.filter(isTimed).length,
     reached: Math.round(reached * 100),
     lostToPace: Math.round((1 - reached) * estimate.pointsWithoutTimeLimit()),
     domains: examDomains.map((domain): DomainReadiness => {
-      const isKnown = judged.expected !== null || results.some((one) => one.isExamLevel && one.lab.domain === domain);
+      const isKnown = judged.expected !== null || results.some(({ lab }) => lab.domain === domain);
       const score = isKnown ? estimate.scoreOf(domain) : noEstimate;
       const tasks = countDifferentTasks(model.tasksIn(domain));
-      return { domain, title: domains[domain], weight: domainWeights[domain], ...score, tasks };
+      const notes = countEvidenceNotes(evidence.filter(({ lab }) => lab.domain === domain));
+      return { domain, title: domains[domain], weight: domainWeights[domain], ...score, tasks, ...notes };
     }),
     weakest: weakest?.id ?? null,
     gains: listGains(model, hasLostPoints),

@@ -20,7 +20,7 @@ type PlanCause =
   | { kind: 'lost-points'; lost: number; weight: number }
   | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' } & SkillName)
   | { kind: 'tutorial'; summary: string }
-  | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'incident' | 'mock-exam' | 'placement' }
+  | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'lookup-drill' | 'incident' | 'mock-exam' | 'placement' }
   /** Today's round of drills, of which too few are solved. */
   | { kind: 'unfinished-drills'; solved: number; needed: number }
   /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
@@ -37,16 +37,17 @@ const describeSetback = ({ title }: SkillName): string => `You did not solve you
 const fixedTexts = {
   'early-review': 'No lab on your topics so far is new or due. This one is due next.',
   'new-drills': 'Short, timed tasks build the speed that the exam requires.',
+  'lookup-drill': 'In the exam, you copy examples from kubernetes.io. If you are offline, skip it at no cost.',
   'due-drills': 'These drills are due for review.',
   incident: 'As in the exam, you have to find the cause without knowing the topic.',
-  'mock-exam': 'Take it in one sitting. Exam results count most toward your readiness.',
-  placement: 'One short task in each domain gives you a first estimate of your score.',
+  'mock-exam': 'Take it in one sitting. Exams count most toward your estimate.',
+  placement: 'One short task in each domain shows where to start.',
   done: '',
   unsolved: 'Not solved.',
   copied: 'Solved with the solution. It returns tomorrow.',
   'in-progress': 'In progress.',
   withdrawn: 'You have withdrawn this result.',
-  abandoned: 'You ended this exam at its start, so it does not count toward your readiness.',
+  abandoned: 'You ended this exam at its start, so it does not count toward your estimate.',
 };
 
 function describeCause(cause: PlanCause): string {
@@ -58,7 +59,7 @@ function describeCause(cause: PlanCause): string {
     case 'weak-skill':
       return `${describeDomain(cause)} The skill "${cause.title}" is at ${cause.strength}%.`;
     case 'missing-domain':
-      return `Your score estimate needs a test in ${domains[cause.domain]}.`;
+      return `Your estimate needs a test in ${domains[cause.domain]}.`;
     case 'failed-lab':
       return `You tried this task ${formatDaysAgo(cause.daysAgo)} but did not solve it on your own.`;
     case 'copied-lab':

@@ -8,6 +8,9 @@ import { isAbandoned, ranOutOfTime } from './scoring.ts';
 
 export const passMark = 66;
 
+/** With fewer tasks, an estimate is too uncertain to lead a screen or to have a verdict. */
+export const minEstimateTasks = 10;
+
 export const placementTest = { id: 'placement', title: 'Placement test', minutes: 25 };
 
 /** An estimate needs a result in every domain. Every test is at exam level, but older results may not be. */

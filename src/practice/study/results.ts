@@ -1,7 +1,7 @@
 // Converts the saved progress into weighted results. Everything else is derived from them, so no model state is saved.
 import type { Grade } from 'ts-fsrs';
 import type { Instant } from '#lib/sim/index.ts';
-import type { Drill, DrillRun, Tutorial } from '../labs/index.ts';
+import { type Drill, type DrillRun, type Tutorial, worksOffline } from '../labs/index.ts';
 import { dayLength, grades } from './memory.ts';
 
 export interface PracticeResult {
@@ -61,13 +61,14 @@ export function discountRepeats<Result extends PracticeResult>(results: readonly
     });
 }
 
-/** A repeat within a round follows the solution, so it is ignored. */
+/** A repeat within a round follows the solution, so it is ignored. So is a skipped drill that needs the internet. */
 export function listDrillResults(runs: readonly DrillRun[], drills: readonly Drill[], now: Instant): PracticeResult[] {
   const pars = new Map(drills.map(({ id, par }) => [id, par]));
+  const online = drills.filter((drill) => !worksOffline(drill)).map(({ id }) => id);
   return discountRepeats(
     runs.flatMap((run): PracticeResult[] => {
       const par = pars.get(run.drill);
-      if (par === undefined || run.repeat) return [];
+      if (par === undefined || run.repeat || (!run.done && online.includes(run.drill))) return [];
       const [score, grade] = [isMiss(run, par) ? 0 : 1, gradeDrillRun(run, par)];
       const times = { at: run.at, minutes: run.time / 60_000, target: par / 60 };
       return [{ kind: 'drill', id: run.drill, score, grade, ...times, weight: weights.drill }];

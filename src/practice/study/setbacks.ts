@@ -21,7 +21,7 @@ export function rankLostTasks(model: StudyModel, { tasks }: ExamRecord): LostTas
     lost * (task.opened ? 1 : 0.5) * (1 + model.needOf(model.skillsOf(lab)));
   return tasks
     .flatMap((task) => {
-      const lab = task.points < 100 && !task.withdrawn ? model.findOutline(task.lab) : undefined;
+      const lab = task.points < 100 && !task.withdrawn ? model.findSameTask(task.lab, task.outline) : undefined;
       return lab ? [{ task, lab, lost: task.weight * (1 - task.points / 100) }] : [];
     })
     .sort((a, b) => priorityOf(b) - priorityOf(a));
@@ -47,7 +47,7 @@ export function listCopiedLabs(model: StudyModel): LabOutline[] {
   const first = earlier.findLastIndex(({ at }) => model.daysSince(at) > lastDay) + 1;
   const latest = new Map(earlier.slice(first).map((task) => [task.id, task]));
   return [...latest.values()].flatMap(
-    ({ id, points, helped }) => (helped && points === 100 && model.findOutline(id)) || [],
+    ({ id, points, helped }) => (helped && points === 100 && model.findSameTask(id)) || [],
   );
 }
 
@@ -70,7 +70,7 @@ export function findStuckSkills(model: StudyModel): StuckSkill[] {
       const [first, second] = skill.tasks.filter(({ skills }) => skills[0] === skill.id).slice(-2);
       if (!first || !second || !isFailure(first) || !isFailure(second)) return [];
       const age = model.daysSince(second.at);
-      const lab = age < stuckDays ? model.findOutline(second.id) : undefined;
+      const lab = age < stuckDays ? model.findSameTask(second.id) : undefined;
       if (!lab) return [];
       const hasMovedOn = model.tasks.some(({ at }) => model.daysSince(at) > 0 && model.daysSince(at) < age);
       const last = skill.results.at(-1);

@@ -4,9 +4,7 @@ import { retentionDays } from './history.ts';
 import type { SkillResult } from './practiceLevel.ts';
 import { isFailure } from './results.ts';
 
-export const skillStates = ['not-started', 'tried', 'learned', 'practiced', 'proven', 'due'] as const;
-
-export type SkillState = (typeof skillStates)[number];
+export type SkillState = 'not-started' | 'tried' | 'learned' | 'practiced' | 'proven' | 'due';
 
 export interface SkillProgress {
   state: SkillState;
@@ -35,3 +33,11 @@ export function computeSkillProgress(
 }
 
 export const isProven = ({ state }: Pick<SkillProgress, 'state'>): boolean => state === 'proven' || state === 'due';
+
+/** The user sees three states. The others decide what the plan offers. */
+export const skillLevels = ['new', 'practiced', 'proven'] as const;
+
+export type SkillLevel = (typeof skillLevels)[number];
+
+export const levelOf = (state: SkillState): SkillLevel =>
+  isProven({ state }) ? 'proven' : state === 'learned' || state === 'practiced' ? 'practiced' : 'new';

@@ -17,12 +17,15 @@ import {
   type Tutorial,
   type UserProgress,
 } from '../labs/index.ts';
+import { isCoreGoal, isCoreSkill } from '../labs/generated/core.ts';
 import { dayLength } from './memory.ts';
 
 /** A lab, an incident with the IDs of its faults, or a generated task with its shape. */
 export interface TaskOutline extends LabOutline {
   faults?: readonly string[];
   shape?: string;
+  /** As in the outline of a generated task. */
+  topic?: string;
 }
 
 export const isDrawn = ({ faults, shape }: TaskOutline): boolean => faults !== undefined || shape !== undefined;
@@ -31,6 +34,8 @@ export interface GeneratedTaskSource {
   families: readonly { id: string; skills: readonly string[] }[];
   /** Undefined if the ID is not that of a generated task. */
   outline(id: string): TaskOutline | undefined;
+  /** Whether a core goal has this main skill, and whether a task has a core goal. A source without any omits it. */
+  core?: { hasSkill(skill: string): boolean; hasTask(task: TaskOutline): boolean };
   /** The whole task. A source that has only outlines omits it. */
   build?(id: string): Lab | undefined;
 }
@@ -46,6 +51,7 @@ export interface StudySources {
   exams(): readonly ExamPlan[];
   incidents(): IncidentCatalog;
   generatedTasks?: GeneratedTaskSource | undefined;
+  findMissingVim?(): { installCommand: string } | undefined;
   readProgress(): UserProgress;
   now(): Instant;
   day(at: Instant): number;
@@ -58,6 +64,13 @@ const builtCache = new Map<string, Lab>();
 const builtInTasks: GeneratedTaskSource = {
   get families() {
     return listTaskFamilies();
+  },
+  core: {
+    hasSkill: (skill) => isCoreSkill(skill),
+    hasTask({ shape = '' }) {
+      const [family = '', goal = ''] = shape.split('/');
+      return isCoreGoal(family, goal);
+    },
   },
   outline(id) {
     const options = generatedCache.has(id) ? undefined : parseGeneratedId(id);

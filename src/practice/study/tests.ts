@@ -5,6 +5,7 @@ import {
   formatGeneratedId,
   formatIncidentId,
   type IncidentOptions,
+  parseIncidentId,
   type Syllabus,
 } from '../labs/index.ts';
 import { maxIncidentSeed } from '../labs/incidents/id.ts';
@@ -20,6 +21,10 @@ interface TestSearch {
   family?: string;
   /** Draws the same task for every user. */
   seed?: number | undefined;
+  /** The placement test samples the whole curriculum: it has no preference for core goals, and includes topics. */
+  isPlacement?: boolean;
+  /** Set if the user has asked for the skill. */
+  prefersGenerated?: boolean;
   accepts?(task: TaskOutline): boolean;
   /** Limits the search to generated tasks that need nothing else. */
   syllabus?: Syllabus | undefined;
@@ -36,6 +41,9 @@ export function findUnseenIncident(model: StudyModel, { seed, ...options }: Inci
   }
   return undefined;
 }
+
+const listSubjects = ({ topic, skills = [] }: TaskOutline, { isPlacement }: TestSearch): readonly string[] =>
+  isPlacement && topic ? [topic, ...skills] : skills;
 
 /** Tasks at exam level. An incident with one fault is at that level, and tests only a troubleshooting skill. */
 function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskOutline> {
@@ -57,7 +65,8 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
       ...(hasIncidents ? [formatIncidentId({ level: 1, seed: next })] : []),
     ];
     for (const task of ids.map((id) => model.findOutline(id)))
-      if (task && (skill === undefined || task.skills?.includes(skill)) && (accepts?.(task) ?? true)) yield task;
+      if (task && (skill === undefined || listSubjects(task, search).includes(skill)) && (accepts?.(task) ?? true))
+        yield task;
   }
 }
 
@@ -73,18 +82,31 @@ function* listTaughtCandidates(model: StudyModel, search: TestSearch, syllabus: 
 }
 
 /**
- * Prefers a new task, then one whose main skill it is, and then the goal that the user has met least. If no task is new,
- * it is the one that was met longest ago.
+ * Prefers a new task, then one whose main skill it is, then the goal that the user has met least, and then a core goal.
+ * If no task is new, it is the one that was met longest ago.
  */
 export function findTest(model: StudyModel, search: TestSearch): TaskOutline | undefined {
   const { history } = model;
   let best: { task: TaskOutline; ranks: number[] } | undefined;
-  const { syllabus } = search;
+  const { skill, syllabus, isPlacement } = search;
+  const { core } = generatedTasksOf(model.sources);
+  const prefersCore = !isPlacement && (skill === undefined || core?.hasSkill(skill));
   for (const task of syllabus ? listTaughtCandidates(model, search, syllabus) : listCandidates(model, search)) {
-    const position = Number(search.skill !== undefined && task.skills?.[0] !== search.skill);
+    const main = isPlacement ? listSubjects(task, search)[0] : (task.topic ?? task.skills?.[0]);
+    const position = Number(skill !== undefined && main !== skill);
+    // An incident can be repaired without the skill.
+    const isIncident = Number(search.prefersGenerated === true && parseIncidentId(task.id) !== undefined);
+    const rarity = Number(prefersCore === true && core?.hasTask(task) === false);
     const ranks =
       search.seed === undefined
-        ? [Math.max(0, history.lastMet(task)), position, history.countGoal(task), Number(history.hasMet(task.id))]
+        ? [
+            Math.max(0, history.lastMet(task)),
+            position,
+            isIncident,
+            history.countGoal(task),
+            rarity,
+            Number(history.hasMet(task.id)),
+          ]
         : [position];
     const difference = best && ranks.map((rank, i) => rank - (best?.ranks[i] ?? 0)).find(Boolean);
     if (!best || (difference ?? 0) < 0) best = { task, ranks };
@@ -107,12 +129,16 @@ export function explainDueTest(model: StudyModel, skill: SkillStanding): PlanExp
   return explain({ kind: isFailure(lastTest) ? 'failed-skill' : 'due-skill', daysAgo, ...nameSkill(skill) });
 }
 
-/** The skills that are due for a test come first, and the proven ones last. Then comes the one with the most to gain. */
+/**
+ * The skills that are due for a test come first, and the proven ones last. Then come the untested skills of core goals,
+ * and then the one with the most to gain.
+ */
 export function rankSkillsForTest(model: StudyModel): SkillStanding[] {
   const rankOf = (skill: SkillStanding): number => {
-    const { state } = model.progressOf(skill.id);
+    const { state, lastTest } = model.progressOf(skill.id);
+    const isCore = !lastTest && generatedTasksOf(model.sources).core?.hasSkill(skill.id);
     const group = explainDueTest(model, skill) ? Number(state === 'due') : state === 'proven' ? 3 : 2;
-    return group * 100 - skill.points * (1 - model.estimate.strengthOf(skill.id));
+    return group * 100 - (isCore ? 50 : 0) - skill.points * (1 - model.estimate.strengthOf(skill.id));
   };
   const ranked = [...model.skills.values()].map((skill) => ({ skill, rank: rankOf(skill) }));
   return ranked.sort((a, b) => a.rank - b.rank).map(({ skill }) => skill);

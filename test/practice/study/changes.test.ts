@@ -14,9 +14,6 @@ it('lists only what the latest attempt has changed', () => {
   student.test('rbac');
   const id = student.test('helm');
   expect(listChanged(student, { kind: 'test', id })).toEqual(['helm not-started proven']);
-  expect(student.progress.changesOf({ kind: 'test', id }).skills.find(({ id }) => id === 'helm')?.dueOn).toBe(
-    '2026-03-16',
-  );
   student.test(id);
   expect(listChanged(student, { kind: 'test', id })).toEqual([]);
   student.test(id, { points: 50 });
@@ -39,6 +36,8 @@ it('gives the estimates that the user saw before and after a test, and none for 
     return { expected, low, high };
   };
   student.takeExam('placement');
+  expect(student.progress.changesOf({ kind: 'exam', at: student.now }).estimate).toBeUndefined();
+  student.takeExam('mock-a');
   const first = readScore();
   expect(student.progress.changesOf({ kind: 'exam', at: student.now }).estimate).toEqual({ after: first });
   student.sleep(20);

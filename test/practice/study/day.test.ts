@@ -22,7 +22,7 @@ describe.each(['new', 'some'] as const)('the round of drills of a user with the 
     student.drill(findRound(student)?.id ?? '', 0);
     expect(listItems(student).filter(isPending).map(nameOf)).toEqual(before.map(nameOf));
     expect(findRound(student)?.why).toMatch(/^Skipped drills do not count\. You have solved 0 of the \d that/);
-    expect(student.progress.streak()).toEqual({ days: 0, longest: 0, today: false });
+    expect(student.progress.overview().streak).toEqual({ days: 0, longest: 0, today: false });
   });
 
   it('is done when half of its drills are solved, and keeps its title and its position', () => {
@@ -31,7 +31,7 @@ describe.each(['new', 'some'] as const)('the round of drills of a user with the 
     student.drill(id, 1);
     const cause = findRound(student)?.cause;
     expect(cause).toMatchObject({ kind: 'unfinished-drills', solved: 1 });
-    expect(student.progress.streak().days).toBe(1);
+    expect(student.progress.overview().streak.days).toBe(1);
     student.drill(id, cause?.kind === 'unfinished-drills' ? cause.needed : 0);
     expect(findRound(student)?.reason).toBe('done');
     expect(listItems(student).map(nameOf)).toEqual(before.map(nameOf));
@@ -109,6 +109,7 @@ it('a planned page stays done after a restart, and is not planned again the next
   const student = studentWith({ experience: 'some' });
   const listPages = () => listItems(student).flatMap(({ kind, id, reason }) => (kind === 'page' ? [[id, reason]] : []));
   for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
+  student.sleep();
   student.progress.recordPageRead('ingress');
   expect(listPages()).toEqual([['rbac', 'smaller']]);
   student.progress.recordPageRead('rbac');
@@ -139,7 +140,7 @@ describe('an exam that is ended early', () => {
     const student = endEarly(studentWith({ experience: 'some' }), exam, 0, 1);
     const { gains: _, ...untouched } = new Student().progress.readiness();
     expect(student.progress.readiness()).toMatchObject(untouched);
-    expect(student.progress.streak().days).toBe(0);
+    expect(student.progress.overview().streak.days).toBe(0);
     expect(listItems(student)[0]).toMatchObject({ id: exam, minutes: 1, cause: { kind: 'abandoned' } });
     expect(student.progress.next().lab.id).toBe(student.session.exam.report().next[0]?.id);
   });
@@ -150,13 +151,12 @@ describe('an exam that is ended early', () => {
     expect(student.progress.readiness().skills.filter(({ tested }) => tested)).toEqual([]);
   });
 
-  it('counts with the time spent, and only its opened tasks are results', () => {
+  it('counts with the time spent, and its skipped tasks count as 0', () => {
     const student = endEarly(new Student(), 'mock-a', 6, 0);
     const minutes = Math.floor((student.store.readProgress().exams[0]?.time ?? 0) / minute);
-    const { missing, skills, unseen } = student.progress.readiness();
-    expect(unseen.tasks).toBe(6);
+    const { missing, skipped, unseen } = student.progress.readiness();
+    expect([unseen.tasks, skipped]).toEqual([6, 11]);
     expect(missing).toContainEqual({ kind: 'exam-minutes', minutes, needed: 60, days: 21 });
-    expect(Math.min(...skills.map(({ strength }) => strength))).toBeGreaterThan(70);
   });
 
   it('does not raise the expected score, or keep the verdict, if the hard tasks are left unopened', () => {

@@ -125,7 +125,12 @@ describe('a withdrawn result', () => {
     const before = student.progress.readiness();
     student.test('rbac', { points: 0, withdrawn: true });
     student.test('helm', { withdrawn: true });
-    expect(student.progress.readiness()).toEqual(before);
+    expect(student.progress.readiness()).toEqual({
+      ...before,
+      withdrawn: 2,
+      expectedWithWithdrawn: expect.toSatisfy((score) => score < Number(before.expected)),
+      domains: before.domains.map((one) => ({ ...one, withdrawn: one.domain === 'cluster-architecture' ? 2 : 0 })),
+    });
   });
 
   it('still counts against the verdict `ready`', () => {
@@ -139,6 +144,20 @@ describe('a withdrawn result', () => {
       verdict: 'borderline',
       missing: [{ kind: 'withdrawn' }],
     });
+  });
+});
+
+it('skipped tasks are in the average that explains the estimate', () => {
+  const student = new Student();
+  student.takeExam('mock-a');
+  const count = student.progress.readiness().unseen.tasks;
+  student.store.changeProgress(({ exams }) => {
+    for (const task of exams[0]?.tasks.slice(-3) ?? []) Object.assign(task, { opened: false, time: 0, points: 0 });
+  });
+  expect(student.progress.readiness()).toMatchObject({
+    skipped: 3,
+    withdrawn: 0,
+    unseen: { tasks: count - 3, average: Math.round((100 * (count - 3)) / count) },
   });
 });
 

@@ -125,18 +125,30 @@ describe("today's list", () => {
     expect(minutes).toBeLessThanOrEqual(45);
   });
 
-  it('offers a page, a drill and an easier lab after two failures, until one of them is done', () => {
+  it('recommends an easier lab after two failures, and plans a page and a drill from the next day, until one of them is done', () => {
     const student = studentWith({ experience: 'some' });
     const smaller = (): string[] => listToday(student).filter((item) => item.endsWith('smaller'));
     student.attempt('ca-rbac-subresources', { points: 40 });
+    student.attempt('ca-rbac-subresources', { points: 30 });
     expect(smaller()).toEqual([]);
-    student.attempt('ca-rbac-subresources', { helped: true });
-    expect(smaller()).toEqual(['page rbac smaller', 'drill dr-role smaller', 'lab ca-rbac-node-viewers smaller']);
     expect(student.progress.next().why).toBe(
       'You did not solve your last two tasks on "Roles and bindings". This lab is easier.',
     );
+    student.sleep();
+    expect(smaller()).toEqual(['page rbac smaller', 'drill dr-role smaller']);
     student.drill('dr-role');
+    student.sleep();
     expect(smaller()).toEqual([]);
+  });
+
+  it('stays the same after other labs, drills and exams', () => {
+    const student = studentWith({ experience: 'some' }).study(3);
+    const listPending = () => student.progress.plan().items.filter(isPending);
+    const planned = listPending();
+    for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
+    student.drill('dr-uncordon');
+    student.takeExam('mock-a', { 'st-default-class': 0 });
+    expect(listPending()).toEqual(planned);
   });
 
   it('never suggests a lookup drill, which needs the internet', () => {

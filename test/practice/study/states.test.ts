@@ -115,8 +115,9 @@ describe('the choice of a test', () => {
     const student = createStudent();
     student.progress.setGoal({ experience: 'some', minutes: 10 });
     for (const domain of Object.keys(domainWeights)) if (domain !== 'storage') student.test(domain);
+    student.sleep();
     const { task, item } = student.progress.pickTest();
-    expect([task.domain, item?.why]).toEqual(['storage', 'Your score estimate needs a test in Storage.']);
+    expect([task.domain, item?.why]).toEqual(['storage', 'Your estimate needs a test in Storage.']);
     expect(student.progress.plan().items.find(isPending)).toEqual(item);
     expect(catalog.labs.map(({ id }) => id)).toContain(student.progress.next().lab.id);
   });
