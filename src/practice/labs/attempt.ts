@@ -46,6 +46,8 @@ export interface LabAttempt extends SavedResult {
   hints: number;
   /** The user viewed the solution before reaching full points, or shortly before the attempt. */
   helped?: true;
+  /** The help before the first check, or so far if there has been none. Set if the attempt got any help, except by 1.0.0. */
+  helpAtSubmission?: { hints: number; solution: boolean };
   /** The attempt got help, but has had no check. */
   unchecked?: true;
   values?: PlaceholderValues;

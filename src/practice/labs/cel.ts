@@ -55,6 +55,22 @@ export const listCelWords = memoizeByText(
   (expression: string): ReadonlySet<string> => new Set(expression.match(/\w+/g)),
 );
 
+/** The variables that an expression reads, and the names of the fields and functions that it uses. */
+export function listCelReferences(expression: string): { variables: Set<string>; members: Set<string> } {
+  const found = { variables: new Set<string>(), members: new Set<string>() };
+  const visit = (part: unknown): void => {
+    if (typeof part === 'string') found.members.add(part);
+    else if (Array.isArray(part)) part.forEach(visit);
+    else if (part) {
+      const { op, args } = part as Node;
+      if (op === 'id') found.variables.add(String(args));
+      else if (op !== 'value') visit(args);
+    }
+  };
+  visit(parseCel(expression).ast);
+  return found;
+}
+
 /**
  * Type-checks an expression. Returns its type (`bool`, or `dyn` if it depends on the objects) or the error. `variables`
  * are the names that it may use.

@@ -1,7 +1,15 @@
 // The `exemptions` key of a lab or a drill, with which its author states why a generated proof does not apply.
 import type { JsonSchema } from './checks/kind.ts';
 
-const exemptProofs = ['widening', 'other-changes', 'findings', 'waiting', 'test-pods', 'test-objects'] as const;
+const exemptProofs = [
+  'widening',
+  'other-changes',
+  'findings',
+  'waiting',
+  'test-pods',
+  'test-objects',
+  'walkthrough',
+] as const;
 
 /** The lists of NetworkPolicies, roles and bindings that the widening proof extends, by field name. */
 const widenedFields = [

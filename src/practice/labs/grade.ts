@@ -19,7 +19,8 @@ export function gradeLab(
   before: LabSnapshot,
   readUserFile: (path: string) => string | undefined,
 ): LabScore {
-  world.advance(world.now);
+  // A controller can back off for 16 minutes, so the verdict would otherwise depend on when the user checks.
+  world.retryNow();
   const outputs = new Map<string, string>();
   const context: CheckContext = {
     world,
@@ -124,7 +125,7 @@ const protects = (spec: CheckSpec): boolean => getCheckKind(spec.kind).protects?
 
 const maxFoundLength = 320;
 
-const completeFinding = ({ source, found, ...finding }: Finding): Finding => ({
+const completeFinding = ({ source, found, awaited: _, ...finding }: Finding): Finding => ({
   ...finding,
   found: [found, source].flatMap((text) => (text === undefined ? [] : shortenText(text, maxFoundLength))).join('; '),
 });
@@ -134,6 +135,7 @@ function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolea
   const why = selectReason(spec, findings);
   const notScored = findings.length === 0 && protects(spec) && !reached;
   const passed = findings.length === 0 && !notScored;
+  const awaited = findings.flatMap((finding) => finding.awaited ?? []);
   return {
     id,
     kind,
@@ -144,6 +146,7 @@ function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolea
     ...(notScored ? { notScored } : {}),
     points: passed ? weight : 0,
     findings: findings.map(completeFinding),
+    ...(awaited.length > 0 ? { awaited } : {}),
   };
 }
 

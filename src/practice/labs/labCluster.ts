@@ -39,6 +39,8 @@ export interface LabCluster {
   /** Starts recording every version of the selected objects. */
   record(watched: readonly ObjectSelection[]): void;
   advance(until: Instant): void;
+  /** Runs the pending retries of all controllers now. It has no effect on a real cluster. */
+  retryNow(): void;
   /** Advances the clock until only periodic renewals remain, or until `limit`. */
   settle(limit: Instant): void;
   /** Runs kubectl as the administrator, with `files` as the files it can read. */

@@ -4,6 +4,7 @@ import { maxPageBytes } from '#lib/limits.ts';
 import { checkCelType } from './cel.ts';
 import { checkKinds, getCheckKind } from './checks/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
+import { expandDifference } from './difference.ts';
 import { canGradeOnRealCluster } from './grade.ts';
 import type { PlaceholderValues, Lab } from './lab.ts';
 import { LabError, PositionedYaml } from './positionedYaml.ts';
@@ -76,10 +77,27 @@ function parseLab(directory: string, texts: LabFiles, { pages, skills, checksNam
     ...value,
     files: filesUnder(texts, 'files/'),
     solution: texts['solution.sh'] as string,
-    wrong: filesUnder(texts, 'wrong/'),
-    also: filesUnder(texts, 'also/'),
+    wrong: loadScripts(directory, texts, 'wrong/'),
+    also: loadScripts(directory, texts, 'also/'),
   };
 }
+
+/** A script that is written as a difference gets the name that its whole text would have. */
+function loadScripts(directory: string, texts: LabFiles, prefix: string): Record<string, string> {
+  const scripts = Object.entries(filesUnder(texts, prefix)).map(([name, text]): [string, string] =>
+    isDifference(name)
+      ? [
+          name.replace(/yaml$/, 'sh'),
+          expandDifference(`${directory}/${prefix}${name}`, text, texts['solution.sh'] ?? ''),
+        ]
+      : [name, text],
+  );
+  const duplicate = scripts.find(([name], i) => scripts.findIndex(([other]) => other === name) < i)?.[0];
+  if (duplicate) throw new LabError([`${directory}/${prefix}${duplicate}: a .yaml file has the same name`]);
+  return Object.fromEntries(scripts);
+}
+
+const isDifference = (name: string): boolean => name.endsWith('.yaml');
 
 const hasSteps = (value: Json): boolean => value?.steps !== undefined;
 
@@ -106,7 +124,7 @@ function validateLabFiles(directory: string, texts: LabFiles): string[] {
         ? `${directory}: solution.sh is missing`
         : `${directory}/solution.sh:1:1: the file is empty`,
     );
-  if (Object.keys(filesUnder(texts, 'wrong/')).filter((name) => name.endsWith('.sh')).length < 2)
+  if (Object.keys(filesUnder(texts, 'wrong/')).filter((name) => name.endsWith('.sh') || isDifference(name)).length < 2)
     errors.push(`${directory}: wrong/ must contain at least two wrong answers`);
   return errors;
 }

@@ -89,9 +89,17 @@ export interface Opened {
   setBack?: number;
   /** The number of hints shown in this attempt. */
   hints: number;
-  /** The hints shown, if any of them has depended on the state of the cluster, as those of an incident always do. */
+  /** The hints shown for the present mistake or fault, and how many it has. Neither is set in a lab with steps. */
   incidentHints?: string[];
-  /** In troubleshooting, how many links of each chain `why` has shown. */
+  hintTotal?: number;
+  /** How many hints were shown for each diagnosis, by its key. Missing in saves from older versions. */
+  hintCounts?: Record<string, number>;
+  /** How many steps of the solution were shown, and how many of them counted as hints. */
+  solutionSteps?: number;
+  stepHints?: number;
+  /** The key of the diagnosis that a check or `why` has shown last. */
+  diagnosisShown?: string;
+  /** Where the task hides a fault, how many links of each chain `why` has shown. */
   whyShown?: Record<string, number>;
   /** The solution has been shown in this attempt. */
   helped?: true;
@@ -185,10 +193,20 @@ function updateAttempt(before: LabAttempt, { unchecked, ...attempt }: LabAttempt
   };
 }
 
+const hasHelp = ({ hints, helped }: LabAttempt): boolean => hints > 0 || helped === true;
+
+/** `submitted` is the saved attempt, if it has been checked. If it has help but not this field, the order is unknown. */
+function withHelpAtSubmission(attempt: LabAttempt, submitted: LabAttempt | undefined): LabAttempt {
+  if (!hasHelp(attempt) || (submitted && hasHelp(submitted))) return attempt;
+  const { hints, helped = false } = submitted ?? attempt;
+  return { ...attempt, helpAtSubmission: { hints, solution: helped } };
+}
+
 /** Records the state of an attempt. Recording the same attempt again updates its entry. */
-export function recordAttempt(draft: UserProgress, attempt: LabAttempt): void {
-  const at = draft.attempts.findIndex(({ lab, startedAt }) => lab === attempt.lab && startedAt === attempt.startedAt);
+export function recordAttempt(draft: UserProgress, state: LabAttempt): void {
+  const at = draft.attempts.findIndex(({ lab, startedAt }) => lab === state.lab && startedAt === state.startedAt);
   const before = draft.attempts[at];
+  const attempt = withHelpAtSubmission(state, before?.unchecked ? undefined : before);
   if (!before) draft.attempts.push(attempt);
   else if (before.unchecked) draft.attempts[at] = { ...attempt, ...(before.legacy && { legacy: before.legacy }) };
   else draft.attempts[at] = updateAttempt(before, attempt);

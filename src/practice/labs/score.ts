@@ -1,6 +1,6 @@
 // Scoring: each check earns its points independently, except that protective checks count only if a goal check passes.
 // A finding can limit the total.
-import type { Finding } from './checks/kind.ts';
+import type { AwaitedState, Finding } from './checks/kind.ts';
 
 export interface CheckResult {
   id: string;
@@ -17,6 +17,8 @@ export interface CheckResult {
   notScored?: true;
   /** The reasons that the check failed. Empty if it passed. */
   findings: readonly Finding[];
+  /** What has to work for the check to pass. Not set if only values are wrong. */
+  awaited?: readonly AwaitedState[];
   /** What the check's script printed, without control characters. */
   output?: string;
 }
@@ -36,9 +38,7 @@ export interface LabScore {
   points: number;
   passed: boolean;
   results: readonly CheckResult[];
-  /** The sentence of the one known mistake that has the same findings. */
-  likelyMistake?: string;
-  /** Set in troubleshooting, where a failed check does not show its cause. */
+  /** Set if the task hides a fault, so that a failed check does not show its cause. */
   suggestsWhy?: true;
   /** The checks that could not be graded on this cluster. Undefined if all were graded. */
   left?: readonly Pick<CheckResult, 'title' | 'weight'>[];

@@ -110,9 +110,17 @@ spec:
 export const createLabTemplate = (id: string, domain: ExamDomain): LabFiles => ({
   'lab.yaml': labYaml(id, domain),
   'files/orchard.yaml': orchardYaml,
-  'solution.sh': `kubectl scale deployment press -n orchard --replicas=__COUNT__
-kubectl rollout status deployment press -n orchard
+  'solution.sh': `# Scale the Deployment
+kubectl scale deployment press -n orchard --replicas=__COUNT__
+
+# Write the cluster IP to the file
+# JSONPath prints only the field, without a header.
 kubectl get service gate -n orchard -o jsonpath='{.spec.clusterIP}' > gate.txt
+
+# Verify the replicas and the file
+kubectl rollout status deployment press -n orchard
+#> successfully
+cat gate.txt
 `,
   'also/patch.sh': `kubectl patch deployment press -n orchard -p '{"spec":{"replicas":__COUNT__}}'
 kubectl get service gate -n orchard --no-headers | awk '{print $3}' > gate.txt
@@ -122,9 +130,10 @@ kubectl delete deployment press -n orchard
 kubectl create deployment press -n orchard --image=nginx:1.29 --replicas=__COUNT__
 kubectl get service gate -n orchard -o jsonpath='{.spec.clusterIP}' > gate.txt
 `,
-  'wrong/pod-address.sh': `# You wrote the IP address of a Pod instead of the cluster IP.
-kubectl scale deployment press -n orchard --replicas=__COUNT__
-kubectl get pods -n orchard -l app=press -o jsonpath='{.items[0].status.podIP}' > gate.txt
+  'wrong/pod-address.yaml': `description: You wrote the IP address of a Pod instead of the cluster IP.
+replace:
+  - from: get service gate -n orchard -o jsonpath='{.spec.clusterIP}'
+    to: get pods -n orchard -l app=press -o jsonpath='{.items[0].status.podIP}'
 `,
 });
 

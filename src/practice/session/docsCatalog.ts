@@ -1,5 +1,6 @@
 // Lists and searches the documentation pages, and finds the pages related to a lab.
 import {
+  type DocsLink,
   type DocsPage,
   type FoundPage,
   type Lab,
@@ -32,6 +33,13 @@ export class DocsCatalog {
   forTask(lab: LabTopics): DocsPage[] {
     const pages = lab.pages ? [] : this.forSkills(lab.skills);
     return pages.length > 0 ? pages : relatedPagesFor(lab, this.all());
+  }
+
+  /** Returns the pages that cite the same documentation as these links, in their order. */
+  linkedBy(links: readonly DocsLink[]): DocsPage[] {
+    const pageOf = ({ url }: DocsLink): string => url.replace(/\/?(#.*)?$/, '');
+    const cites = (link: DocsLink) => (page: DocsPage) => page.docs?.some((own) => pageOf(own) === pageOf(link));
+    return [...new Set(links.flatMap((link) => this.all().filter(cites(link))))];
   }
 
   private forSkills(skills: readonly string[] = []): DocsPage[] {

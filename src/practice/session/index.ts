@@ -72,7 +72,9 @@ export type { ExamSelection } from './exams/plan.ts';
 export type { ExamSummary, ExamOptions } from './exams/start.ts';
 export { type ExamTask, type ExamView, examWarnings } from './exams/view.ts';
 export type { PracticeSuggestion } from './exams/suggestions.ts';
-export { addLikelyMistakes, type ExamReport, type TaskReport } from './exams/report.ts';
+export { addDiagnoses, type ExamReport, type TaskReport } from './exams/report.ts';
+export type { DiagnosedScore, Diagnosis } from './diagnosis/types.ts';
+export type { RevealedHint, RevealedSolution } from './labs/help.ts';
 export { printable } from '#lib/formats/printable.ts';
 export {
   difficultyNameOf,
@@ -103,3 +105,4 @@ export type { LineCompletions } from './completion/index.ts';
 export { type HistoryExpansionResult, splitHistoryWords } from './terminal/historyExpansion.ts';
 export { newTerminal, UserTerminal, type TerminalState } from './terminal/index.ts';
 export { translateKoreanTerms } from '../labs/index.ts';
+export type { WorkedSolution } from './walkthrough/index.ts';

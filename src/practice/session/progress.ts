@@ -23,6 +23,7 @@ import {
   isPending,
   type LabRecommendation,
   listTestSubjects,
+  resolveTestSubject,
   parseDay,
   type ProgressChanges,
   type Readiness,
@@ -35,7 +36,7 @@ import {
 import { listSkillDrills } from './drills/skillRound.ts';
 import { formatProgressExport, parseProgressExport } from './progressExport.ts';
 import { type DailyEstimate, ProgressSnapshot } from './progressSnapshot.ts';
-import { buildProgressView, computeStreak, listPracticeDays, type ProgressView, type Streak } from './progressView.ts';
+import { buildProgressView, computeStreak, type ProgressView, type Streak } from './progressView.ts';
 import { type SessionStore, SessionError } from './sessionStore.ts';
 
 function validateGoal({ examDate = 'none', minutes }: StudyGoal, today: number): void {
@@ -84,14 +85,15 @@ export class ProgressTracker {
     return new ProgressSnapshot(new StudyModel(this.store));
   }
 
-  streak(): Streak {
-    const model = new StudyModel(this.store);
-    return computeStreak(listPracticeDays(model), model.today);
+  /** The time that the remaining work would need with this goal. Null without an exam date. */
+  previewTime(goal: StudyGoal): StudyCalendar['time'] {
+    const progress = { ...this.store.readProgress(), goal };
+    return buildStudyCalendar(new StudyModel({ ...this.store, readProgress: () => progress })).time;
   }
 
   /** The drills of the round `skill-ID`. */
   drillsFor(skill: string): Drill[] {
-    return listSkillDrills(this.store.drills(), skill);
+    return listSkillDrills(this.store, skill);
   }
 
   readiness(): Readiness {
@@ -105,13 +107,14 @@ export class ProgressTracker {
   /** Chooses the task for `cka-lab test`. */
   pickTest(request: TestRequest = {}): TestChoice {
     const model = new StudyModel(this.store);
-    const choice = chooseTest(model, request);
+    const subject = request.subject === undefined ? undefined : resolveTestSubject(model, request.subject);
+    const choice = chooseTest(model, { ...request, subject });
     if (choice) return choice;
-    const [{ subject }, subjects] = [request, listTestSubjects(model)];
+    const subjects = listTestSubjects(model);
     if (subject === undefined || subjects.includes(subject))
       throw new SessionError(`No test is available${subject ? ` for ${subject}` : ''}.`);
     throw new SessionError(
-      `No skill, family or domain is named ${JSON.stringify(subject)}.${didYouMean(subject, subjects)} Run \`cka-lab readiness --json\` to list the skills and domains, or \`cka-lab labs --generated\` to list the families.`,
+      `No skill, family or domain is named ${JSON.stringify(subject)}.${didYouMean(subject, subjects)} Run \`cka-lab progress --json\` to list the skills and domains, or \`cka-lab labs --generated\` to list the families.`,
     );
   }
 

@@ -1,6 +1,5 @@
 // The progress at one instant, for screens that ask many questions about it without building the model again.
-import type { Instant } from '#lib/sim/index.ts';
-import { parseIncidentId } from '../labs/index.ts';
+import { type LabOutline, parseIncidentId } from '../labs/index.ts';
 import {
   computeReadiness,
   estimateScoreAt,
@@ -10,7 +9,9 @@ import {
   isProven,
   type PlanItem,
   type Readiness,
-  type SkillState,
+  type SkillChange,
+  listSkillChanges,
+  findSkillTest,
   type SkillStep,
   type StudyModel,
 } from '../study/index.ts';
@@ -22,11 +23,8 @@ export interface DailyEstimate {
 }
 
 export interface SkillDetail {
-  state: SkillState;
   /** The tutorial, the lab or the test that takes the skill to its next state. */
   step: SkillStep | undefined;
-  /** The dates of its latest tutorial, solved task and proof. */
-  dates: Record<'learned' | 'practiced' | 'proven', string | undefined>;
   /** Whether the latest test lost points. */
   hasLostPoints: boolean;
 }
@@ -64,27 +62,27 @@ export class ProgressSnapshot {
     return [...earlier, { date: formatDay(today), expected: this.readiness.expected }];
   }
 
-  /** The minutes that the plan gives this user for a target time. */
-  minutesFor(target: number): number {
-    return this.model.minutesFor(target);
+  /** The tasks that count toward the estimate, oldest first. `score` is from 0 to 1, or undefined for a skipped task. */
+  listEvidence(): { day: number; score: number | undefined }[] {
+    const { evidence, sources } = this.model;
+    return evidence
+      .filter(({ withdrawn }) => !withdrawn)
+      .map(({ at, examScore, isSkipped }) => ({ day: sources.day(at), score: isSkipped ? undefined : examScore }));
+  }
+
+  /** All skills, with their states before today. */
+  listTodaysChanges(): SkillChange[] {
+    return listSkillChanges(this.model, { kind: 'day' });
   }
 
   describeSkill(id: string): SkillDetail {
-    const { model } = this;
-    const { state, lastSolve, lastTest } = model.progressOf(id);
-    const dateOf = (result: { at: Instant } | undefined): string | undefined =>
-      result && formatDay(model.sources.day(result.at));
+    const { state, lastTest } = this.model.progressOf(id);
+    return { step: findNextStep(this.model, id), hasLostPoints: lastTest !== undefined && !isProven({ state }) };
+  }
 
-    return {
-      state,
-      step: findNextStep(model, id),
-      dates: {
-        learned: dateOf(model.skills.get(id)?.results.findLast(({ kind }) => kind === 'tutorial')),
-        practiced: dateOf(lastSolve),
-        proven: isProven({ state }) ? dateOf(lastTest) : undefined,
-      },
-      hasLostPoints: lastTest !== undefined && !isProven({ state }),
-    };
+  /** Undefined if no task tests the skill, or none that the tutorials have covered for a beginner. */
+  findTest(skill: string): LabOutline | undefined {
+    return findSkillTest(this.model, skill);
   }
 
   /** The skills whose state an item can change, main skill first. Those of an incident would give its cause away. */

@@ -55,6 +55,8 @@ export interface SessionStore {
   generatedTasks?: GeneratedTaskSource | undefined;
   /** The release on which generated tasks run. Defaults to the current one. */
   chosenRelease?(): Release;
+  /** Returns undefined if the user's computer has a real vim, which is the default. */
+  findMissingVim?(): { installCommand: string } | undefined;
   /** The tutorials, in teaching order. */
   tutorials(): readonly Tutorial[];
   /** The documentation pages. */

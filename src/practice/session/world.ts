@@ -58,6 +58,7 @@ export function createLabWorld(cluster: Cluster, around?: TransportWrapper): Lab
     },
     record: (watched) => cluster.record(watched),
     advance: (until) => cluster.advance(until),
+    retryNow: () => cluster.retryNow(),
     settle: (limit) => settle(cluster, limit),
     kubectl: (argv, files) => runKubectlInCluster(cluster, argv, files, around),
     shell: (host, text) => runScriptOnHost(cluster, host, text),

@@ -6,8 +6,12 @@ import { readFileSync } from 'node:fs';
 import { widthOf } from '#app/ui/text/width.ts';
 import { wrapSpans } from '#app/ui/text/wrap.ts';
 
-const messagesOf = (language: string): MessageCatalog =>
-  parseMessageCatalog(readFileSync(`${import.meta.dirname}/../../../locales/${language}.yaml`, 'utf8'));
+const readMessages = (name: string): MessageCatalog =>
+  parseMessageCatalog(readFileSync(`${import.meta.dirname}/../../../locales/${name}.yaml`, 'utf8'));
+const messagesOf = (language: string): MessageCatalog => ({
+  ...readMessages(language),
+  ...readMessages(`${language}/live`),
+});
 const placeholdersIn = (sentence: string): string[] => [...new Set(sentence.match(/\{\w+\}/g))].sort();
 
 /** Maps each message to its placeholders. Plural forms count as one message. */

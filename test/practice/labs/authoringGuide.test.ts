@@ -42,6 +42,8 @@ it('the example passes verification', { tags: 'long' }, () => {
             'ok coverage, values 1 undefined',
           ]
         : []),
+      `ok the walkthrough, typed at once, values ${n} 100`,
+      `ok the walkthrough, typed slowly, values ${n} 100`,
     ]),
   );
 });
@@ -49,8 +51,11 @@ it('the example passes verification', { tags: 'long' }, () => {
 /** Verifies the example with a different solution, stopping after the result for solution.sh. */
 function proveWithSolution(solution: string): LabProofResult[] {
   const proofs: LabProofResult[] = [];
+  // A difference file applies only to the original solution.
+  const { 'wrong/pod-address.yaml': _, ...others } = folder;
+  const files = { ...others, 'wrong/nothing.sh': '# You changed nothing.\ntrue\n' };
   for (const proof of proveLab(
-    loadLab('workloads-scheduling/wl-press-hands', { ...folder, 'solution.sh': solution }),
+    loadLab('workloads-scheduling/wl-press-hands', { ...files, 'solution.sh': solution }),
     initialClusterState,
   )) {
     proofs.push(proof);

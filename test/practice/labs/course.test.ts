@@ -80,6 +80,10 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
     expect(diagrams.filter((lines) => lines.length > 5 || lines.some((line) => widthOf(line) > 50))).toEqual([]);
   });
 
+  it('asks for a prediction only with choices', () => {
+    expect(steps.filter(({ text }) => /predict|do you expect/i.test(text ?? '')).map((step) => step.id)).toEqual([]);
+  });
+
   it('names actions instead of keys', () => {
     const translated = languages.flatMap(([, messages]) =>
       Object.entries(messages).filter(([key]) => key.startsWith(`tutorialText.${id}.`)),

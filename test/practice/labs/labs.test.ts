@@ -43,7 +43,7 @@ it('labs whose solution has a manifest link to an example', () => {
     .filter(lacksExampleLink)
     .map(({ id }) => id);
   // Their only manifest is a custom resource that the documentation allowed in the exam does not cover.
-  expect(ids.sort()).toEqual(['ca-cert-manager-subject', 'ca-crd-removed-version', 'ca-helm-operator-resource']);
+  expect(ids.sort()).toEqual(['ca-cert-manager-subject', 'ca-helm-operator-resource']);
 });
 
 it.each(listTaskFamilies())(

@@ -266,7 +266,11 @@ const cases: [expression: string, result: string][] = [
   ['describeMount(mounts(pod)[0])', 'a/b of PVC notes at /log (read-only)'],
   [
     'describeMounts(pod).slice(1, size(describeMounts(pod)))',
-    'PVC notes at /data (read-only), ConfigMap settings and Secret login at /etc/all',
+    'the whole of PVC notes at /data (read-only), ConfigMap settings and Secret login at /etc/all',
+  ],
+  [
+    '["log", "redis", "other"].map(n, mainContainer({"spec": {"containers": [{"name": "a"}, {"name": "b", "image": "lib/redis:7"}, {"name": "log"}]}}, n).name)',
+    'log, b, a',
   ],
 
   ['[{"app": "web", "tier": "b"}, {"app": "web"}].map(l, selects(selector, l))', 'true, false'],

@@ -8,6 +8,7 @@ import { Cluster } from '#cluster/index.ts';
 import type { ExamDomain, Lab } from '#practice/labs/index.ts';
 import { ciTier, fullTier, sampledTier, type Tier } from '../../sampling.ts';
 import { defineGeneratedProofs } from './generatedProofs.ts';
+import { proveAfterIdleTime } from './idle.ts';
 import { createLearner, prepareLabCached, sharedRunsOf } from './learner.ts';
 import { type RecordedRun, runRecorded } from './recordedRun.ts';
 import { labVariants } from './variants.ts';
@@ -48,9 +49,12 @@ function expectCleanReview(lab: Lab): void {
   recorded.expectRetries();
 }
 
+/** The real sleep would not advance the simulated clock, but a wait that times out does. */
+const simulatedSleep = 'sleep() { kubectl wait namespace/default --for=delete --timeout="$1s" 2>/dev/null || true; }';
+
 async function expectSolvedInBash(lab: Lab): Promise<void> {
   const learner = createLearner(lab);
-  const { stderr } = await learner.script(lab.solution);
+  const { stderr } = await learner.script(`${simulatedSleep}\n${lab.solution}`);
   const { points, results } = learner.score();
   learner.leave();
   const failed = results.filter(({ passed }) => !passed);
@@ -62,7 +66,7 @@ const needsHost = ({ host, solution }: Lab): boolean => host !== undefined || /\
 
 /**
  * Defines the tests for every lab in a domain. CI proves that each lab's first variant fails untouched, passes with its
- * solution, and refuses its first wrong answer. The other proofs reuse each other's runs, so they are in one share.
+ * solution, and refuses its first wrong answer, and it types every fourth walkthrough. The other proofs reuse each other's runs, so they are in one share.
  */
 export function proveDomain(domain: ExamDomain): void {
   const variants = readLabs()
@@ -76,6 +80,7 @@ export function proveDomain(domain: ExamDomain): void {
       const tierOf = (proof: LabProof): Tier => {
         if (!isFirst) return share;
         if (proof.kind === 'steps' || proof.name === 'solution.sh') return sampledTier(50, solutions++);
+        if (proof === proofs.find(({ kind }) => kind === 'walkthrough') && solutions % 4 === 1) return ciTier;
         return proof.kind === 'untouched' || proof === proofs.find(({ kind }) => kind === 'wrong') ? ciTier : share;
       };
       for (const proof of proofs)
@@ -85,6 +90,7 @@ export function proveDomain(domain: ExamDomain): void {
         });
       if (!isFirst || lab.steps) return;
       defineGeneratedProofs(share, () => sharedRunsOf(lab));
+      it('solution.sh after idle time', share, () => expect(proveAfterIdleTime(sharedRunsOf(lab))).toEqual([]));
       it('solution.sh has a review without slips, and can be retried', share, () => expectCleanReview(lab));
       if (!needsHost(lab)) it('solution.sh in bash', share, () => expectSolvedInBash(lab));
     });

@@ -177,6 +177,7 @@ it('records an attempt once, with its score, time, hints and values', () => {
       firstPoints: 0,
       time: 60_000,
       hints: 1,
+      helpAtSubmission: { hints: 0, solution: false },
       outline: expect.objectContaining({ domain: 'troubleshooting' }),
     },
   ]);

@@ -14,7 +14,8 @@ const unknownKind = ({ resource }: CheckSpec & { resource?: string }): Finding =
 
 /** Returns the finding for an API failure, and rethrows any other error. */
 export function describeApiError(spec: CheckSpec, error: unknown): Finding {
-  if (error instanceof ConnectionRefusedError) return { expected, found: 'the API server is not reachable' };
+  if (error instanceof ConnectionRefusedError)
+    return { expected, found: 'the API server is not reachable', awaited: { kind: 'apiServer' } };
   if (error instanceof SearchLimitError)
     return { expected: 'rules that can be compared with the task', found: 'the rules are too complex' };
   if (error instanceof ApiError) return error.code === 404 ? unknownKind(spec) : { expected, found: error.message };

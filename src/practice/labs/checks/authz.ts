@@ -100,6 +100,7 @@ export const authz: CheckKind<AuthzSpec> = {
         (request, i): Finding => ({
           expected: `${subjectText(spec)} can ${formatAccessRequest(request)}`,
           found: 'the request is forbidden',
+          awaited: { kind: 'access' },
           ...(i === 0 && sourceOf(request)),
         }),
       );

@@ -1,5 +1,5 @@
 // The conditions of a check: CEL expressions, each with the text that describes the expected result.
-import { describeCelResult, describeFoundValue, isCelTrue, listCelWords } from '../cel.ts';
+import { describeCelResult, describeFoundValue, isCelTrue, listCelReferences, listCelWords } from '../cel.ts';
 import type { CheckObservation, Finding, JsonSchema } from './kind.ts';
 import { describeNearMiss } from './nearMiss.ts';
 
@@ -61,13 +61,37 @@ function describeFound({ that, found }: CheckCondition, variables: Readonly<Reco
   return nearMiss ? `${text}; ${nearMiss}` : text;
 }
 
+/** The fields and predicates that are about the state of an object, and not about its spec. */
+const statusMembers = [
+  'status',
+  'ready',
+  'available',
+  'hasCondition',
+  'conditions',
+  'rolloutComplete',
+  'containerStatuses',
+  'endpoints',
+  'parentStatuses',
+];
+
+function findAwaitedStatus({ that }: CheckCondition): Pick<Finding, 'awaited'> {
+  const { variables, members } = listCelReferences(that);
+  return statusMembers.some((name) => members.has(name))
+    ? { awaited: { kind: 'status', variables: [...variables] } }
+    : {};
+}
+
 export const evaluateConditions = (
   conditions: readonly CheckCondition[],
   variables: Readonly<Record<string, unknown>>,
 ): Finding[] =>
   conditions
     .filter(({ that }) => !isCelTrue(that, variables))
-    .map((condition) => ({ expected: condition.expect, found: describeFound(condition, variables) }));
+    .map((condition) => ({
+      expected: condition.expect,
+      found: describeFound(condition, variables),
+      ...findAwaitedStatus(condition),
+    }));
 
 const isSameValue = (a: unknown, b: unknown): boolean =>
   a === b || (Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, i) => item === b[i]));

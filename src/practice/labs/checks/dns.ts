@@ -55,7 +55,8 @@ function checkLookup(
   const failureText = result.status === 0 ? 'the name does not resolve' : 'no DNS server responds';
   if (!resolves)
     return found.length === 0 ? [] : [{ expected: `${name} does not resolve ${fromClient}`, found: found.join(', ') }];
-  if (found.length === 0) return [{ expected: `${name} resolves ${fromClient}`, found: failureText }];
+  if (found.length === 0)
+    return [{ expected: `${name} resolves ${fromClient}`, found: failureText, awaited: { kind: 'lookup', name } }];
   if (addresses === undefined) return [];
   const wanted = evaluateCel(addresses, toCel(resolveWithVariables(world, spec.with)) as Record<string, unknown>);
   const list = Array.isArray(wanted) ? wanted.map(String).sort() : [];

@@ -135,7 +135,7 @@ function processes(host: HostState, now: Instant): Record<string, ProcessInfo> {
 const joinSegments = (path: string): string => `/${path.split('/').filter(Boolean).join('/')}`;
 
 /** The host path behind a path that a process sees, or undefined if it exists only in the container. */
-function resolveHostPath(path: string, mounts: ProcessInfo['mounts']): string | undefined {
+export function resolveHostPath(path: string, mounts: ProcessInfo['mounts']): string | undefined {
   if (!mounts) return joinSegments(path);
   const inside = `${joinSegments(path)}/`;
   const [innermost] = mounts

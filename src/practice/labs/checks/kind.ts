@@ -53,6 +53,15 @@ export interface CheckContext {
   onOutput?(id: string, output: string): void;
 }
 
+/** Something that a check needs to work, and that does not. `why` looks for its cause. */
+export type AwaitedState =
+  | { kind: 'apiServer' | 'access' }
+  /** A condition has read the status of the objects in these variables. */
+  | { kind: 'status'; variables: readonly string[] }
+  /** `id` identifies the client and the destination within the check. */
+  | { kind: 'connection'; id: string }
+  | { kind: 'lookup'; name: string };
+
 /** One reason that a check failed: the expected and the actual state. */
 export interface Finding {
   expected: string;
@@ -63,6 +72,8 @@ export interface Finding {
   slip?: MistakeKind;
   /** The highest total score while this finding remains. */
   maxPoints?: number;
+  /** The grader moves this to the result. */
+  awaited?: AwaitedState;
 }
 
 /** The verdict on the state of a cluster at one instant. */

@@ -145,6 +145,9 @@ const addressesOf = (
 const describeDestination = ({ words, port, path = '', name }: ResolvedDestination): string =>
   `${words} port ${port}${name || path ? ` at ${name ?? ''}${path}` : ''}`;
 
+const identifyConnection = (from: ConnectionTest['from'], target: ResolvedDestination): string =>
+  JSON.stringify([describeClient(from), describeDestination(target)]);
+
 /** Compares the outcome of one connection with the expected result. */
 function evaluateOutcome(
   { from, reachable = true }: ConnectionTest,
@@ -159,18 +162,26 @@ function evaluateOutcome(
       ? [{ expected: `${describeClient(from)} cannot connect to ${what}`, found: 'the connection succeeds' }]
       : [];
   const expected = `${describeClient(from)} can connect to ${what}`;
-  if (!outcome.reached) return [{ expected, found: outcome.why }];
+  const awaited = { kind: 'connection', id: identifyConnection(from, target) } as const;
+  if (!outcome.reached) return [{ expected, found: outcome.why, awaited }];
   if (status !== undefined && outcome.status !== status)
-    return [{ expected: `${expected} and gets status ${status}`, found: `status ${outcome.status}` }];
+    return [{ expected: `${expected} and gets status ${status}`, found: `status ${outcome.status}`, awaited }];
   if (body !== undefined && !outcome.body?.includes(body))
     return [
       {
         expected: `${expected} and the response contains "${body}"`,
         found: outcome.body?.trim().split('\n')[0]?.slice(0, 60) || 'an empty response',
+        awaited,
       },
     ];
   if (secret !== undefined && outcome.certificate?.trim() !== certificate?.trim())
-    return [{ expected: `${expected} and gets the certificate in Secret ${secret}`, found: 'a different certificate' }];
+    return [
+      {
+        expected: `${expected} and gets the certificate in Secret ${secret}`,
+        found: 'a different certificate',
+        awaited,
+      },
+    ];
   return [];
 }
 
@@ -220,15 +231,14 @@ function runConnectionTest(spec: ConnectionTest, world: LabCluster, clients: Che
   });
 }
 
-/** Returns the commands of the connections that should have succeeded, according to the findings. */
-export const listRequiredConnections = ({ tries = [] }: ProbeSpec, world: LabCluster, findings: readonly Finding[]) =>
+/** Returns the commands of the connections that should have succeeded. `failed` has the IDs from the findings. */
+export const listRequiredConnections = ({ tries = [] }: ProbeSpec, world: LabCluster, failed: readonly string[]) =>
   tries.flatMap((test) => {
     const from = resolveClientHost(test.from, world);
     if (test.reachable === false || (test.to.status ?? 0) >= 400) return [];
     return addressesOf(world.client, test.to).flatMap((address) => {
       const target = { ...test.to, ...address };
-      const expected = `${describeClient(from)} can connect to ${describeDestination(target)}`;
-      const hasFailed = findings.some((finding) => `${finding.expected} `.startsWith(`${expected} `));
+      const hasFailed = failed.includes(identifyConnection(from, target));
       return hasFailed ? [{ from, command: buildProbeCommand(target, address.host) }] : [];
     });
   });

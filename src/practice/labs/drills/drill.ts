@@ -31,7 +31,7 @@ export const drillGroups = {
 
 export type DrillGroup = keyof typeof drillGroups;
 
-/** Lookup drills need a browser and the internet, so they run only when the user chooses them. */
+/** Lookup drills need a browser and the internet, so no other round includes them, and skipping one is no miss. */
 export const worksOffline = ({ group }: { group: DrillGroup }): boolean => group !== 'lookup';
 
 export interface Drill extends VersionedContent {

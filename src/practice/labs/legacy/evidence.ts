@@ -12,7 +12,6 @@ interface TaskHelp {
 interface LegacyAttempt extends LabAttempt {
   /** The hints from the day before the attempt. */
   earlierHints?: number;
-  helpAtSubmission?: TaskHelp;
   /** The user had opened the lab more than a day earlier. */
   seen?: true;
 }

@@ -35,6 +35,19 @@ export function getContainer(source: PodSource, name: string): Container {
   throw new MissingSubjectError(`no container named ${name}, only ${names}`);
 }
 
+/**
+ * The container that a task is about, wherever a patch or the user has added others: the one with this name, or else
+ * with this image repository. A task that does not prescribe them accepts any, so the fallback is the first container.
+ */
+export function getMainContainer(source: PodSource, nameOrImage: string): Container | undefined {
+  const { containers } = findPodSpec(source);
+  return (
+    containers.find(({ name }) => name === nameOrImage) ??
+    containers.find(({ image = '' }) => image.split('/').at(-1)?.split(/[:@]/)[0] === nameOrImage) ??
+    containers[0]
+  );
+}
+
 export const listCommandLine = ({ command = [], args = [] }: Container): string[] => [...command, ...args];
 
 type Variable = EnvVar & Record<'value' | 'configMap' | 'secret' | 'key' | 'field', string>;

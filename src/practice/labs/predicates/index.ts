@@ -40,6 +40,7 @@ export const predicates: Readonly<Record<string, (...args: never[]) => unknown>>
   'describeScaling(dyn, string): string': autoscaling.describeScaling,
 
   'container(dyn, string): dyn': containers.getContainer,
+  'mainContainer(dyn, string): dyn': containers.getMainContainer,
   'initContainers(dyn): list': containers.listInitContainers,
   'sidecars(dyn): list': containers.listSidecars,
   'allContainers(dyn): list': containers.listAllContainers,

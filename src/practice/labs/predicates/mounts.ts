@@ -7,7 +7,8 @@ type VolumeSummary = Volume & { claimName: string; configMaps: string[]; secrets
 
 type NormalMount = VolumeMount & { subPath: string; readOnly: boolean };
 
-type ResolvedMount = NormalMount & { container: string; volume: VolumeSummary };
+/** `isWhole` is set if the mount has no subPath, although another mount of its volume has one. */
+type ResolvedMount = NormalMount & { container: string; volume: VolumeSummary; isWhole: boolean };
 
 function summarizeVolume(volume: Volume): VolumeSummary {
   const sources = volume.projected?.sources ?? [];
@@ -40,11 +41,15 @@ export const listVolumeMounts = ({ volumeMounts = [] }: Container): NormalMount[
 /** The mounts of all containers, each with its volume. A mount of a read-only PVC is read-only too. */
 export function listMounts(source: PodSource): ResolvedMount[] {
   const volumes = listVolumes(source);
+  const partial = listAllContainers(source)
+    .flatMap(listVolumeMounts)
+    .filter(({ subPath }) => subPath !== '');
   return listAllContainers(source).flatMap((container) =>
     listVolumeMounts(container).flatMap((mount) => {
       const volume = volumes.find(({ name }) => name === mount.name);
       const readOnly = mount.readOnly || volume?.persistentVolumeClaim?.readOnly === true;
-      return volume ? [{ ...mount, readOnly, container: container.name, volume }] : [];
+      const isWhole = mount.subPath === '' && partial.some(({ name }) => name === mount.name);
+      return volume ? [{ ...mount, readOnly, container: container.name, volume, isWhole }] : [];
     }),
   );
 }
@@ -58,8 +63,9 @@ function describeVolume({ name, claimName, hostPath, emptyDir, configMaps, secre
   return sources.join(' and ') || `the volume ${name}`;
 }
 
-export function describeMount({ volume, subPath, mountPath, readOnly }: ResolvedMount): string {
-  const source = subPath ? `${subPath} of ${describeVolume(volume)}` : describeVolume(volume);
+export function describeMount({ volume, subPath, mountPath, readOnly, isWhole }: ResolvedMount): string {
+  const part = isWhole ? 'the whole' : subPath;
+  const source = part ? `${part} of ${describeVolume(volume)}` : describeVolume(volume);
   return `${source} at ${mountPath}${readOnly ? ' (read-only)' : ''}`;
 }
 

@@ -62,7 +62,7 @@ interface RouteMatch {
 
 interface RouteFilter {
   type: string;
-  urlRewrite?: { hostname?: string; path?: { replacePrefixMatch?: string } };
+  urlRewrite?: { hostname?: string; path?: { replacePrefixMatch?: string; replaceFullPath?: string } };
 }
 
 interface RouteRule {
@@ -111,7 +111,9 @@ function describeMatch({ path, headers = [], queryParams = [], method }: RouteMa
 
 function describeFilter({ type, urlRewrite }: RouteFilter): string {
   const prefix = urlRewrite?.path?.replacePrefixMatch?.replace(/\/+$/, '');
-  return ` with the filter ${type}${urlRewrite?.hostname ? ' for the hostname' : ''}${prefix ? ` to the prefix ${prefix}` : ''}`;
+  const whole = urlRewrite?.path?.replaceFullPath;
+  const path = prefix ? ` to the prefix ${prefix}` : whole ? ` to the full path ${whole}` : '';
+  return ` with the filter ${type}${urlRewrite?.hostname ? ' for the hostname' : ''}${path}`;
 }
 
 /** One line for each match, such as `PathPrefix /cart header x-track=beta to cart:80`. */

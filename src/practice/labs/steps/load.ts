@@ -7,7 +7,7 @@ import { domains, type Lab } from '../lab.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
 import { isValidEdit } from './edit.ts';
 import { tutorialStepFields } from './schema.ts';
-import { listExpectations } from './tutorial.ts';
+import { listExpectations, type Prediction } from './tutorial.ts';
 
 /** The values of the fields that a lab with steps need not have. Only the list of labs and the study plan use most. */
 export const stepLabDefaults = {
@@ -106,11 +106,30 @@ function validateTutorialFields({ profile, prepare, cleanup, reset, steps, moved
   return errors;
 }
 
+function findPredictionProblem({ choices }: Prediction): string | undefined {
+  const patterns = choices.flatMap(({ output }) => output ?? []);
+  if (choices.length > 4) return 'must have at most 4 choices';
+  if (patterns.length !== 1 || choices.some(({ output, feedback }) => !output === !feedback))
+    return 'one choice needs `output`, and each of the others needs `feedback`';
+  return findPatternProblem(patterns.join());
+}
+
+function findPatternProblem(pattern: string): string | undefined {
+  try {
+    return void new RegExp(pattern);
+  } catch (error) {
+    return errorMessage(error);
+  }
+}
+
 /** Validates that a tutorial's steps can complete, and that they leave the sandbox and its clock alone. */
 export function validateTutorialSteps(tutorial: Json): SchemaViolation[] {
   const { steps, expectations = {} } = tutorial;
   const errors = validateTutorialFields(tutorial);
-  for (const [i, { id, checks, output = [], hints, challenge, solution, prepare = [] }] of steps.entries()) {
+  for (const [
+    i,
+    { id, checks, output = [], hints, challenge, solution, prepare = [], prediction },
+  ] of steps.entries()) {
     const report = (message: string, ...path: SchemaValuePath) => errors.push({ path: ['steps', i, ...path], message });
     if (steps.findIndex((step: Json) => step.id === id) !== i) report(`duplicate step id "${id}"`, 'id');
     if (!checks && output.length === 0) report('a step needs `checks` or `output`');
@@ -119,12 +138,11 @@ export function validateTutorialSteps(tutorial: Json): SchemaViolation[] {
     for (const [j, line] of prepare.entries())
       if (/^(sleep|rest|settle)\b/.test(line)) report('the setup of a tutorial step cannot wait', 'prepare', j);
     for (const [j, pattern] of output.entries()) {
-      try {
-        new RegExp(pattern);
-      } catch (error) {
-        report(errorMessage(error), 'output', j);
-      }
+      const problem = findPatternProblem(pattern);
+      if (problem) report(problem, 'output', j);
     }
+    const problem = prediction && findPredictionProblem(prediction);
+    if (problem) report(problem, 'prediction', 'choices');
     for (const [j, check] of withCheckDefaults(checks).entries()) {
       const kinds = `must be one of ${readOnlyCheckKinds.join(', ')}, because tutorials run in the user's sandbox`;
       if (!readOnlyCheckKinds.includes(check.kind)) report(kinds, 'checks', j, 'kind');

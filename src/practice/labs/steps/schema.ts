@@ -50,10 +50,42 @@ const stepList = (properties: Record<string, JsonSchema>, required: readonly str
 
 export const stepsSchema = (checks: JsonSchema): JsonSchema => stepList(stepFields(checks), ['text']);
 
+const predictionField: JsonSchema = {
+  type: 'object',
+  description: 'A question about the result, which the user may answer before running the command',
+  properties: {
+    question: text('One short question'),
+    verify: text('For the proof: a command that shows the result, if the last command of the solution does not'),
+    choices: {
+      type: 'array',
+      minItems: 2,
+      description: 'Two to four choices, of which one is right',
+      items: {
+        type: 'object',
+        properties: {
+          text: text('A few words'),
+          output: text('For the right choice: a regular expression that the real output must match'),
+          feedback: text('For a wrong choice: one sentence that corrects the belief'),
+        },
+        required: ['text'],
+        additionalProperties: false,
+      },
+    },
+  },
+  required: ['question', 'choices'],
+  additionalProperties: false,
+};
+
 export const tutorialStepFields = {
   id: { type: 'string', pattern: '^[a-z]+$', description: 'Unique within the tutorial; never changes' },
   explanation: text('Shown when the step is complete'),
   diagram: text('A small text diagram, which is shown below the explanation'),
+  live: {
+    type: 'string',
+    enum: ['components', 'connection'],
+    description: 'The Live picture that is shown above the terminal',
+  },
+  prediction: predictionField,
   challenge: {
     type: 'boolean',
     description: 'A task without written hints: the solution is shown only if the user gives up',

@@ -96,9 +96,20 @@ function extractTerms(text: string): string[] {
   return (text.match(termPattern) ?? []).map((term) => `"${term}"`);
 }
 
+/** A line that only reads, and saves nothing. */
+const inspection =
+  /^(\w+=\$\()?(ssh \S+ ["']?)?(sudo )?(kubectl (-n \S+ )?(get|describe|logs|explain|top|events|auth can-i|rollout history)|helm (list|history|status|get|show|search)|grep|cat|head|tail|journalctl|systemctl (status|cat))\b(?!.*(\s>|<<|\| (xargs|kubectl|tee))).*$/gm;
+
+/** A worked solution shows one way to investigate and to verify, and the task requires neither. */
+function selectChanges(solution: string): string {
+  const end = solution.search(/^# Verify\b/m);
+  return end < 0 ? solution : solution.slice(0, end).replaceAll('\\\n', ' ').replace(inspection, '');
+}
+
 /** A script cannot open an editor or watch the cluster. A user replaces these commands with an editor, or just waits. */
 function withoutScripting(script: string): string {
   return script
+    .replace(/\bkubectl patch .*--local\b.*/g, 'vim')
     .replace(/\bkubectl (-n \S+ )?(wait|rollout status) .*/g, '')
     .replace(/\bkubectl (-n \S+ )?patch (-n \S+ )?(\S+)(?:.*( --subresource))?.*/g, 'kubectl edit $3$4');
 }
@@ -189,9 +200,10 @@ export class Syllabus {
 
   /** Only the main solution of a lab counts, because its hints and its explanation lead to that one. */
   findLabGaps(lab: Setup & Pick<Lab, 'task' | 'solution'>): string[] {
+    const changes = selectChanges(lab.solution);
     return [
-      ...this.listNew([...extractSyntax(withoutScripting(lab.solution)), ...extractTerms(lab.task)]),
-      ...this.listNewFields([lab.solution], lab),
+      ...this.listNew([...extractSyntax(withoutScripting(changes)), ...extractTerms(lab.task)]),
+      ...this.listNewFields([changes], lab),
     ];
   }
 }

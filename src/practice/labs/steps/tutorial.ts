@@ -7,12 +7,21 @@ import type { Lab } from '../lab.ts';
 import type { LabCluster } from '../labCluster.ts';
 import type { LabStep } from './types.ts';
 
+/** The right choice has `output`, and each of the others has `feedback`. */
+export interface Prediction {
+  question: string;
+  verify?: string;
+  choices: readonly { text: string; output?: string; feedback?: string }[];
+}
+
 /** `tutorialStepFields` in schema.ts describes the fields. */
 export interface TutorialStep extends LabStep {
   id: string;
   title: string;
   explanation: string;
   diagram?: string;
+  live?: 'components' | 'connection';
+  prediction?: Prediction;
   challenge?: boolean;
   host?: string;
   output?: readonly string[];

@@ -8,15 +8,15 @@ import {
   drawValues,
   fillPlaceholders,
   type Lab,
-  type LabSnapshot,
   listUnmetRequirements,
   recordDrillRun,
   type UnmetRequirement,
   usesCommandOf,
   declaredReleaseOf,
   withReleaseValues,
+  worksOffline,
 } from '../../labs/index.ts';
-import { computeDrillStanding, isMiss } from '../../study/index.ts';
+import { computeDrillStanding, explainMissingVim, isMiss, listBlockedDrills } from '../../study/index.ts';
 import {
   computeRoundTotals,
   type DrillRoundPlan,
@@ -24,9 +24,12 @@ import {
   planRetryRound,
   planRound,
   planTutorialRound,
+  startWithEasiest,
 } from './rounds.ts';
+import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
+import { isUnsolvable } from './solvable.ts';
 import { compareWithSolution } from './solution.ts';
-import type { DrillPhase, DrillResult, DrillRound, DrillRoundTotals, DrillSummary, DrillView } from './types.ts';
+import type { DrillRound, DrillSummary, DrillView } from './types.ts';
 import { createDrillInput, type StartRequest } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { planSkillRound } from './skillRound.ts';
@@ -35,49 +38,6 @@ import { SessionError, type SessionStore } from '../sessionStore.ts';
 
 /** The number of other drills between giving up on a drill and its repeat. */
 const repeatDistance = 3;
-
-interface QueuedDrill {
-  id: string;
-  isRepeat: boolean;
-}
-
-interface RunningRound {
-  name: string;
-  title: string;
-  startedAt: number;
-  /** When a timed round ends, on the timer's clock. */
-  until?: number;
-  queue: QueuedDrill[];
-  /** The number of drills that have been shown. */
-  shown: number;
-  results: DrillResult[];
-  earlier: readonly DrillRoundTotals[];
-  /** Whether the user has never run a drill before. */
-  isFirst: boolean;
-}
-
-interface RunningDrill {
-  /** With the values of this run. */
-  drill: Drill;
-  lab: Lab;
-  before: LabSnapshot;
-  isRepeat: boolean;
-  phase: DrillPhase;
-  shownAt: number;
-  /** `shownAt` on the timer's clock. */
-  timedFrom: number;
-  isShown: boolean;
-  /** When the drill ended, on the timer's clock. A timed round is paused from then until the next drill. */
-  finishedAt?: number;
-  keys: number;
-  lines: string[];
-  /** The unmet requirements when the drill was last graded. */
-  unmet: readonly UnmetRequirement[];
-  isNearMiss: boolean;
-  /** The best time before this run. */
-  best: number | undefined;
-  result?: DrillResult;
-}
 
 /** Replaces the placeholders with the values of the drill's run with this 0-based number. */
 const fillDrill = <Content>(content: Content, drill: Drill, run: number): Content =>
@@ -108,11 +68,19 @@ export class DrillRunner {
   }
 
   plan(name: string, seed: number): DrillRoundPlan {
-    return (
+    const round = this.omitBlockedDrills(
       planTutorialRound(name, this.store.tutorials()) ??
-      planSkillRound(name, this.store) ??
-      planRound(name, this.offers(), seed)
+        planSkillRound(name, this.store) ??
+        planRound(name, this.offers(), seed),
     );
+    return this.store.readProgress().drills.length === 0 ? startWithEasiest(round, this.store.drills()) : round;
+  }
+
+  private omitBlockedDrills(round: DrillRoundPlan): DrillRoundPlan {
+    const blocked = listBlockedDrills(this.store);
+    const ids = round.ids.filter((id) => !blocked.some((drill) => drill.id === id));
+    if (ids.length === 0 && round.ids.length > 0) throw new SessionError(explainMissingVim(this.store));
+    return { ...round, ids };
   }
 
   /** Starts a round of the drills that were missed in an earlier round. */
@@ -170,6 +138,7 @@ export class DrillRunner {
       else this.saveRun(false, time);
     }
     if (passed) this.finishDrill(running);
+    if (passed && running.result && !running.result.done) running.result.isPracticed = true;
     return this.view();
   }
 
@@ -192,6 +161,20 @@ export class DrillRunner {
       round.queue.splice(repeatDistance, 0, { id: running.drill.id, isRepeat: true });
     running.phase = 'practicing';
     return this.view();
+  }
+
+  /** Whether this command line has left the drill impossible to solve. */
+  needsRestore(line: string): boolean {
+    const { running } = this.requireDrill();
+    return running.isNearMiss && this.store.drillSlot.withCluster(({ state }) => isUnsolvable(running, line, state));
+  }
+
+  /** Returns the cluster to the start of the drill, whose timer keeps running. */
+  restore(): void {
+    const { running } = this.requireDrill();
+    const from = this.readTimer();
+    Object.assign(running, this.prepareCluster(running.lab), { isNearMiss: false });
+    running.timedFrom += this.readTimer() - from;
   }
 
   /** Starts the next drill, or returns undefined if the round is over. */
@@ -260,7 +243,8 @@ export class DrillRunner {
 
   private requireDrill(): { round: RunningRound; running: RunningDrill } {
     const { round, running } = this;
-    if (!round || !running) throw new SessionError('No drill is in progress. Run `cka-lab drills` to list the drills.');
+    if (!round || !running)
+      throw new SessionError('No drill is in progress. Run `cka-lab drill --list` to list the drills.');
     return { round, running };
   }
 
@@ -277,7 +261,7 @@ export class DrillRunner {
       solution,
       par,
       ...standing,
-      missed: last !== undefined && isMiss(last, par),
+      missed: last !== undefined && isMiss(last, par) && (last.done || worksOffline(drill)),
       isDue: standing.due !== undefined && standing.due <= this.store.now(),
     };
   }
@@ -293,7 +277,7 @@ export class DrillRunner {
       ...(duration === undefined ? {} : { until: this.readTimer() + duration }),
       queue: ids.map((id) => ({ id, isRepeat: false })),
       shown: 0,
-      isFirst: store.readProgress().drills.length === 0,
+      isFirst: store.readProgress().drills.length === 0 && ids.length > 1,
       results: [],
       earlier: listRoundTotals(name, store.readProgress().drills, store.drills()),
     };
@@ -353,7 +337,7 @@ export class DrillRunner {
       par: drill.par,
       keys,
       inPar,
-      missed: isMiss({ done, time }, drill.par),
+      missed: isMiss({ done, time }, drill.par) && (done || worksOffline(drill)),
       isBest: done && best !== undefined && time < best,
       ...compareWithSolution(drill, running.lines, { done, inPar, keys }),
     };

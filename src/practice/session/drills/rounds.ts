@@ -33,6 +33,13 @@ export function planTutorialRound(name: string, tutorials: readonly Tutorial[]):
   return tutorial && { name, title: tutorial.title, ids: tutorial.drills };
 }
 
+/** The easiest drill is the one with the shortest solution. */
+export function startWithEasiest(round: DrillRoundPlan, drills: readonly Drill[]): DrillRoundPlan {
+  const lengthOf = (id: string): number => drills.find((drill) => drill.id === id)?.solution.join('\n').length ?? 0;
+  const [easiest] = round.ids.toSorted((a, b) => lengthOf(a) - lengthOf(b));
+  return easiest === undefined ? round : { ...round, ids: [...new Set([easiest, ...round.ids])] };
+}
+
 /** Alternates due and new drills, so that each kind gets half of a round. The rest follow. The seed shuffles each kind. */
 function shuffleByNeed(offers: readonly DrillSummary[], seed: number): DrillSummary[] {
   const shuffled = [...offers].sort((a, b) => fnv32(`${seed}/${a.id}`) - fnv32(`${seed}/${b.id}`));
@@ -65,7 +72,7 @@ export function planRound(name: string, offers: readonly DrillSummary[], seed: n
   if (drill) return { name: drill.id, title: drill.id.replace('dr-', ''), ids: [drill.id] };
   const names = [...Object.keys(drillGroups), 'mixed', 'missed', ...offers.map(({ id }) => id.replace('dr-', ''))];
   throw new SessionError(
-    `Unknown drill or group "${name}".${didYouMean(name.replace('dr-', ''), names)} Run \`cka-lab drills\` to list the drills.`,
+    `Unknown drill or group "${name}".${didYouMean(name.replace('dr-', ''), names)} Run \`cka-lab drill --list\` to list the drills.`,
   );
 }
 

@@ -20,6 +20,8 @@ export interface DrillResult {
   drill: string;
   title: string;
   done: boolean;
+  /** Set if the user gave up, and then typed the solution. */
+  isPracticed?: boolean;
   /** `time` is in milliseconds and `par` is in seconds. */
   time: number;
   par: number;
@@ -50,6 +52,8 @@ export interface DrillView {
   isRepeat: boolean;
   /** The user gave up and then typed the solution. */
   isPracticed: boolean;
+  /** Set once, after a command that made the drill unsolvable. `missing` says what it had broken. */
+  isRestored?: boolean;
   /** Set for the user's very first drill until `startTimer` is called, which should wait for a key. */
   isWaiting?: true;
   /** The 1-based position in the round. `of` is the number of drills, or undefined in a timed round. */

@@ -12,6 +12,8 @@ import {
   type TaskRecord,
 } from '../../labs/index.ts';
 import { estimateScoreAt, type ScoreRange } from '../../study/index.ts';
+import type { Diagnosis } from '../diagnosis/types.ts';
+import type { FaultChain, SavedDiagnosis } from '../review/record.ts';
 import { buildExamAdvice, pointsEarned, type ReportCause, roundToTenth } from './advice.ts';
 import { labForTask } from './hosts.ts';
 import { type MistakeReport, findMistakes } from './mistakes.ts';
@@ -25,11 +27,14 @@ export interface TaskReport extends Omit<TaskRecord, 'results'> {
   pages: readonly string[];
   /** The points contributed to the exam total, from 0 to `weight`. */
   earned: number;
-  /** `explanation` is Markdown and `solution` is bash. Both are undefined if this version does not include the lab. */
+  /** `explanation` is Markdown and `solution` is bash. They are undefined if this version does not include the lab. */
   explanation?: string;
+  /** The task with its values, in Markdown. */
+  text?: string;
   solution?: string;
-  /** The one known mistake that has the same findings. Finding it is slow, so `addLikelyMistakes` adds it later. */
-  likelyMistake?: string;
+  /** Finding these is slow, so `addDiagnoses` adds them later. */
+  diagnosis?: Diagnosis | undefined;
+  chain?: FaultChain | undefined;
 }
 
 interface GroupScore {
@@ -151,7 +156,7 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
       seen: seen.has(task.n),
       pages: task.pages ?? [],
       earned: roundToTenth(pointsEarned(task)),
-      ...explanationAndSolution(task, labs),
+      ...readLabTexts(task, labs),
     })),
     domains: scoreByGroup(
       tasks,
@@ -173,18 +178,18 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
   };
 }
 
-/** `mistakes` are keyed by task number. */
-export const addLikelyMistakes = (report: ExamReport, mistakes: ReadonlyMap<number, string>): ExamReport => ({
+/** `diagnoses` are keyed by task number. */
+export const addDiagnoses = (report: ExamReport, diagnoses: ReadonlyMap<number, SavedDiagnosis>): ExamReport => ({
   ...report,
   tasks: report.tasks.map((task) => {
-    const likelyMistake = mistakes.get(task.n);
-    return likelyMistake === undefined ? task : { ...task, likelyMistake };
+    const found = diagnoses.get(task.n);
+    return found ? { ...task, diagnosis: found.diagnosis, chain: found.chain ?? undefined } : task;
   }),
 });
 
-function explanationAndSolution(task: TaskRecord, labs: readonly Lab[]): Pick<TaskReport, 'explanation' | 'solution'> {
+function readLabTexts(task: TaskRecord, labs: readonly Lab[]): Pick<TaskReport, 'text' | 'explanation' | 'solution'> {
   const template = labs.find(({ id }) => id === task.lab);
   if (!template) return {};
   const lab = labForTask(template, task);
-  return { explanation: explainLab(lab), solution: lab.solution };
+  return { text: lab.task, explanation: explainLab(lab), solution: lab.solution };
 }

@@ -1,6 +1,12 @@
 // Suggests practice after an exam: the labs that lost the most points, with related documentation pages and drills.
 import { type ExamRecord, type Lab, type LabOutline, type TaskRecord, worksOffline } from '../../labs/index.ts';
-import { buildStudyPlan, rankBySkills, rankLostTasks, type StudyModel } from '../../study/index.ts';
+import {
+  buildStudyPlan,
+  listAvailableDrills,
+  rankBySkills,
+  rankLostTasks,
+  type StudyModel,
+} from '../../study/index.ts';
 import { pointsEarned, type ReportCause, roundToTenth } from './advice.ts';
 
 export interface PracticeSuggestion {
@@ -53,7 +59,7 @@ function pickOnePerLab<Found extends { id: string }>(
 }
 
 export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeSources): PracticeSuggestion[] {
-  const [pages, drills] = [model.sources.pages(), model.sources.drills().filter(worksOffline)];
+  const [pages, drills] = [model.sources.pages(), listAvailableDrills(model.sources).filter(worksOffline)];
   const chosen = rankLostTasks(model, record).slice(0, most.labs);
   if (chosen.length === 0) {
     const { next } = buildStudyPlan(model);

@@ -46,7 +46,7 @@ export function refuseHelp(store: SessionStore, command: string): void {
   refuseInExam(store);
   if (store.readProgress().opened?.mode === 'test')
     throw new SessionError(
-      `A test is in progress, so \`cka-lab ${command}\` is not available. Run \`cka-lab submit\` to have the test graded. The task then continues as practice.`,
+      `A test is in progress, so \`cka-lab ${command}\` is not available. Run \`cka-lab submit\` to have the test graded. The task then continues as a lab.`,
     );
 }
 

@@ -1,58 +1,81 @@
 // Shows the hints and the solution of the open lab, and records them as help.
-import { explainLab, type Lab } from '../../labs/index.ts';
-import { listIncidentHints } from '../incidents/hints.ts';
+import type { Translations } from '../../i18n/index.ts';
+import { explainLab, type Lab, type Opened } from '../../labs/index.ts';
+import { formatHint, type Hint } from '../diagnosis/hints.ts';
+import type { AttemptReviews } from '../review/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { listCurrentHints } from '../why/hints.ts';
+import type { WorkedSolution } from '../walkthrough/index.ts';
+import { chooseHints } from './hintSeries.ts';
 import { recordHint, recordSolution } from './results.ts';
 
-type RevealedHint = { text: string; number: number; of?: number };
+export interface RevealedHint extends Hint {
+  number: number;
+  of: number;
+}
+
+export interface HintOptions {
+  /** The lowest number to reveal. */
+  atLeast?: number;
+  /** Whether to omit where to look if the user already knows what differs. */
+  skipsKnown?: boolean;
+}
+
+export interface RevealedSolution extends WorkedSolution {
+  /** The number of steps that the user has seen. */
+  shown: number;
+}
 
 /** Adds help to the attempt's record, for its review. */
-function recordForReview(store: SessionStore, type: 'hint' | 'solution'): void {
+export function recordForReview(store: SessionStore, type: 'hint' | 'why' | 'solution', text?: string): void {
   const attempt = store.readProgress().opened?.attempt;
-  if (attempt !== undefined) store.attempts?.append(attempt, { type });
+  if (attempt !== undefined) store.attempts?.append(attempt, { type, ...(text !== undefined && { text }) });
 }
 
-export function revealHint(
-  store: SessionStore,
-  { lab, hintsLeft, hintsShown }: { lab: Lab; hintsLeft: number; hintsShown: readonly string[] },
-): RevealedHint {
-  const hint = takeNextHint(store, lab, hintsLeft, hintsShown);
-  if (hint.number > hintsShown.length) recordForReview(store, 'hint');
-  return hint;
-}
-
-/** Reveals the first of these hints that has not been shown, or else repeats the last one. */
-function takeUnseenHint(
-  store: SessionStore,
-  lab: Lab,
-  hints: readonly string[],
-  shown: readonly string[],
-): RevealedHint {
-  const text = hints.find((hint) => !shown.includes(hint)) ?? hints.at(-1) ?? shown.at(-1) ?? '';
-  if (shown.includes(text)) return { text, number: shown.indexOf(text) + 1 };
-  store.changeProgress(
-    ({ opened }) => opened && Object.assign(opened, { incidentHints: [...shown, text], hints: opened.hints + 1 }),
-  );
-  recordHint(store, lab);
-  return { text, number: shown.length + 1 };
-}
-
-function takeNextHint(store: SessionStore, lab: Lab, hintsLeft: number, shown: readonly string[]): RevealedHint {
-  if (lab.incident) return takeUnseenHint(store, lab, listIncidentHints(store, lab.incident), shown);
-  const { opened } = store.readProgress();
-  const current = opened ? listCurrentHints(store, lab, opened) : lab.hints;
-  if (current !== lab.hints || opened?.incidentHints) {
-    const hint = takeUnseenHint(store, lab, current, shown);
-    return { ...hint, of: Math.max(lab.hints.length, shown.length, hint.number) };
-  }
-  if (lab.hints.length === 0) throw new SessionError(`${lab.steps ? 'This step' : `The lab ${lab.id}`} has no hints.`);
-  const number = lab.hints.length - Math.max(0, hintsLeft - 1);
-  if (hintsLeft > 0) {
+/** A step has only its own hints, and its count restarts with the next step. */
+function revealStepHint(store: SessionStore, lab: Lab, { hints: shown }: Opened): RevealedHint {
+  const number = Math.min(shown + 1, lab.hints.length);
+  const text = lab.hints[number - 1];
+  if (text === undefined) throw new SessionError('This step has no hints.');
+  if (number > shown) {
     store.changeProgress(({ opened }) => opened && Object.assign(opened, { hints: number }));
     recordHint(store, lab);
+    recordForReview(store, 'hint', text);
   }
-  return { text: lab.hints[number - 1] as string, number, of: lab.hints.length };
+  return { text, number, of: lab.hints.length };
+}
+
+/** Reveals the next hint for the present state, or repeats the last one. */
+export function revealHint(
+  store: SessionStore,
+  reviews: AttemptReviews,
+  lab: Lab,
+  words: Translations | undefined,
+  { atLeast = 1, skipsKnown }: HintOptions = {},
+): RevealedHint {
+  const opened = store.readProgress().opened as Opened;
+  if (lab.steps) return revealStepHint(store, lab, opened);
+  const { key, hints, isKnown } = chooseHints(store, reviews, lab, opened, words);
+  // An earlier release saved one count, which continues.
+  const shown = opened.hintCounts ? (opened.hintCounts[key] ?? 0) : opened.hints;
+  const number = Math.min(Math.max(shown + 1, atLeast, skipsKnown && isKnown ? 2 : 1), hints.length);
+  const hint = hints[number - 1];
+  if (!hint) throw new SessionError(`The lab ${lab.id} has no hints.`);
+  const texts = hints.slice(0, number).map((each) => (words ? formatHint(each, words) : each.text));
+  const isNew = number > shown;
+  store.changeProgress(({ opened: draft }) => {
+    if (!draft) return;
+    Object.assign(draft, {
+      incidentHints: texts,
+      hintTotal: hints.length,
+      hintCounts: { ...draft.hintCounts, [key]: number },
+    });
+    if (isNew) draft.hints += 1;
+  });
+  if (isNew) {
+    recordHint(store, lab);
+    recordForReview(store, 'hint', texts.at(-1));
+  }
+  return { ...hint, number, of: hints.length };
 }
 
 export function revealSolution(
@@ -64,4 +87,20 @@ export function revealSolution(
   recordSolution(store, lab);
   recordForReview(store, 'solution');
   return { script: lab.solution, explanation: explainLab(lab, hintsShown) };
+}
+
+/** Records one more step: as a hint while it only investigates, and otherwise as the solution. */
+export function revealSolutionStep(store: SessionStore, solution: RevealedSolution): RevealedSolution {
+  const { lab, steps, shown, investigationSteps } = solution;
+  const step = steps[shown];
+  if (!step) return solution;
+  const isHint = shown < investigationSteps;
+  store.changeProgress(({ opened }) => {
+    if (opened) Object.assign(opened, { solutionSteps: shown + 1 }, isHint && { stepHints: shown + 1 });
+  });
+  if (isHint) {
+    recordHint(store, lab);
+    recordForReview(store, 'hint', step.title);
+  } else if (shown === investigationSteps) revealSolution(store, { lab, hintsShown: [] });
+  return { ...solution, shown: shown + 1 };
 }

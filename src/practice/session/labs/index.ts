@@ -1,5 +1,6 @@
 // The user's actions on labs and tests: start one, get the score, a hint or the solution, reset, and stop.
 import {
+  isUnseenExam,
   createEmptyProgress,
   type Lab,
   type LabRecord,
@@ -17,7 +18,15 @@ import { DrillRunner } from '../drills/index.ts';
 import { enterLab, enterTest, refuseHelp, refuseInExam, refuseWhenBusy } from './enter.ts';
 import { ExamRunner } from '../exams/index.ts';
 import { DocsCatalog } from '../docsCatalog.ts';
-import { revealHint, revealSolution } from './help.ts';
+import type { Translations } from '../../i18n/index.ts';
+import {
+  type HintOptions,
+  type RevealedHint,
+  type RevealedSolution,
+  revealHint,
+  revealSolution,
+  revealSolutionStep,
+} from './help.ts';
 import { GeneratedTasks } from './generatedTasks.ts';
 import { isGeneratedLabId } from '../generatedLabs.ts';
 import { endTest, gradeOpenLab, recordCheck } from './grading.ts';
@@ -30,6 +39,7 @@ import { isStillAt, openNextPage, scoreAllSteps, type StepView, viewSteps } from
 import { leaveTutorialCluster } from './tutorialCluster.ts';
 import { TutorialRunner } from './tutorials.ts';
 import { addCauses } from '../why/causes.ts';
+import { Solutions } from '../walkthrough/index.ts';
 import type { TerminalState } from '../terminal/index.ts';
 
 /** The lab in progress. */
@@ -43,7 +53,10 @@ export interface OpenLab {
   timeUsed: number;
   /** The timer is stopped, because the user is away. */
   isPaused: boolean;
+  /** The hints that were shown for the present mistake, or of the lab's own. */
   hintsShown: readonly string[];
+  /** The number of all hints in this attempt. */
+  hintsUsed: number;
   hintsLeft: number;
   solved: boolean;
   /** The attempt has used the solution. */
@@ -64,6 +77,7 @@ export class Session {
   readonly progress: ProgressTracker;
   readonly pages: DocsCatalog;
   readonly reviews: AttemptReviews;
+  readonly solutions: Solutions;
   readonly generated: GeneratedTasks;
   readonly starts: StartRequests;
 
@@ -74,6 +88,7 @@ export class Session {
     this.progress = new ProgressTracker(store);
     this.pages = new DocsCatalog(store);
     this.reviews = new AttemptReviews(store);
+    this.solutions = new Solutions(store);
     this.generated = new GeneratedTasks(store);
     this.starts = new StartRequests(store);
   }
@@ -90,6 +105,19 @@ export class Session {
 
   get isOpen(): boolean {
     return this.store.readProgress().opened !== undefined;
+  }
+
+  /** The labs that `labs` omits, because they belong to an exam that the user has not taken. */
+  countReservedLabs(): number {
+    const exams = this.store.exams().filter((plan) => isUnseenExam(plan, this.store.readProgress()));
+    return new Set(exams.flatMap(({ tasks }) => tasks.map(({ lab }) => lab))).size;
+  }
+
+  /** Whether leaving the open lab would certainly lose nothing. Leaving a test has it graded. */
+  isUntouched(): boolean {
+    const open = this.current();
+    if (!open || open.mode === 'test' || open.steps || this.store.readProgress().opened?.real) return false;
+    return this.reviews.findCurrent() !== undefined && !this.reviews.mayHaveStarted();
   }
 
   /** Returns the lab in progress, or undefined if there is none. */
@@ -109,7 +137,8 @@ export class Session {
       timeUsed: used,
       isPaused,
       hintsShown: opened.incidentHints ?? lab.hints.slice(0, opened.hints),
-      hintsLeft: Math.max(0, lab.hints.length - opened.hints),
+      hintsUsed: opened.hints + (opened.stepHints ?? 0),
+      hintsLeft: Math.max(0, (opened.hintTotal ?? lab.hints.length) - (opened.incidentHints?.length ?? opened.hints)),
       solved: opened.solvedAt !== undefined,
       helped: progress.attempts.some((one) => one.helped && one.lab === lab.id && one.startedAt === opened.startedAt),
       isAfterTest: opened.testTime !== undefined,
@@ -140,11 +169,16 @@ export class Session {
     return this.opened();
   }
 
-  /** Grades the open test. Its task then continues as practice. */
-  submit(): LabScore {
+  /** Grades the open test. Its task then continues as practice. Use `open`, because another window may replace it. */
+  submit(): LabScore & { open: OpenLab } {
     if (this.isOpen || this.exam.isRunning) this.opened();
-    const score = endTest(this.store);
-    if (score) return this.explain(this.opened().lab, score);
+    const result = this.store.transact(() => {
+      const score = endTest(this.store);
+      if (!score) return undefined;
+      const open = this.opened();
+      return { ...addCauses(this.store, open.lab, score), open };
+    });
+    if (result) return result;
     throw new SessionError(
       'No test is in progress. Run `cka-lab test` to start one. In practice, run `cka-lab check` to check your work.',
     );
@@ -159,7 +193,7 @@ export class Session {
 
   /**
    * Grades the current state of the cluster and files. If a step passes, the next one opens. Pass a grading function
-   * for a lab on a real cluster.
+   * for a lab on a real cluster. The diagnosis is slower than the verdict, so `reviews.addDiagnosis` adds it.
    */
   check(grade?: (lab: Lab, opened: Opened) => LabScore): LabScore {
     const { store } = this;
@@ -168,7 +202,7 @@ export class Session {
     // This is read first, so that the score is discarded if another window changes the step in between.
     const opened = store.readProgress().opened as Opened;
     const { lab, steps } = this.opened();
-    const score = grade?.(lab, opened) ?? this.explain(lab, gradeOpenLab(store, lab, opened));
+    const score = grade?.(lab, opened) ?? addCauses(store, lab, gradeOpenLab(store, lab, opened));
     recordCheck(store, opened, score);
     if (steps?.isFinished) return score;
     const record = (): void => {
@@ -179,10 +213,6 @@ export class Session {
     if (steps && score.passed) store.transact(record);
     else record();
     return score;
-  }
-
-  private explain(lab: Lab, score: LabScore): LabScore {
-    return addCauses(this.store, lab, this.reviews.addLikelyMistake(lab, score));
   }
 
   /** Leaves the introduction, if the lab is still there. Returns the result of the first step's setup. */
@@ -197,16 +227,29 @@ export class Session {
     if (!this.store.transact(() => openNextPage(this.store, true))) throw new SessionError('There are no more steps.');
   }
 
-  /** Reveals the next hint, or repeats the last one if all have been shown. An incident has no fixed total. */
-  hint(): { text: string; number: number; of?: number } {
+  /** Reveals the next hint, or repeats the last one if all have been shown. */
+  hint(words: Translations | undefined = this.store.translations?.(), options?: HintOptions): RevealedHint {
     refuseHelp(this.store, 'hint');
-    return revealHint(this.store, this.opened());
+    return revealHint(this.store, this.reviews, this.opened().lab, words, options);
   }
 
   /** Returns the bash script that solves the lab and its explanation in Markdown. */
   solution(): { script: string; explanation: string } {
     refuseHelp(this.store, 'solution');
     return revealSolution(this.store, this.opened());
+  }
+
+  /** Returns the worked solution, and records nothing. */
+  peekSolution(): RevealedSolution {
+    refuseHelp(this.store, 'solution');
+    const { lab, hintsShown } = this.opened();
+    const solution = this.solutions.ofOpenLab(lab, hintsShown);
+    const shown = this.store.readProgress().opened?.solutionSteps ?? 0;
+    return { ...solution, shown: Math.min(shown, solution.steps.length) };
+  }
+
+  revealSolutionStep(): RevealedSolution {
+    return revealSolutionStep(this.store, this.peekSolution());
   }
 
   /** Restarts the current lab, resetting its cluster, files, hints and timer. */

@@ -11,7 +11,7 @@ import {
   captureLabSnapshot,
 } from '../../labs/index.ts';
 import { deployApplication } from '../incidents/application.ts';
-import { injectIncident } from '../incidents/injection.ts';
+import { injectIncident, scheduleJobs } from '../incidents/injection.ts';
 import { mergeSetupReports, openLabPage } from './pages.ts';
 import { copyHostFiles } from '../scripts/setup.ts';
 import type { PreparedLabCluster } from '../starts/cache.ts';
@@ -29,6 +29,7 @@ export const prepareLabCluster = (lab: Lab, initialState: ClusterState): Prepare
 
 /** The cluster of an incident must already run its application. */
 export function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {
+  if (lab.incident) scheduleJobs(initialState);
   const cluster = new Cluster(initialState, false);
   const world = createLabWorld(cluster);
   if (lab.login !== undefined) cluster.state.login = { host: lab.login, user: 'root', changes: [] };
@@ -44,6 +45,7 @@ export function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCl
   const before = lab.incident ? injectIncident(cluster.state, lab.incident, healthy, lab.namespace) : healthy;
   // Clear the write log so that observers see the user's activity, not the lab's setup.
   delete cluster.state.server.writes;
+  delete cluster.state.lastRequest;
   // A notice about the setup could name the cause of a fault. In a played lab, it warns that the lab may not work.
   if (!lab.source) takeUnseenNotices(cluster.state);
   return {

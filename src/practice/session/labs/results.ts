@@ -43,7 +43,7 @@ function updateOpenAttempt(store: SessionStore, template: Lab, update: AttemptUp
       at: timer.clock.now,
       points: 0,
       time: Math.max(0, timer.used - testTime),
-      hints: opened.hints + (opened.position?.earlierHints ?? 0),
+      hints: opened.hints + (opened.stepHints ?? 0) + (opened.position?.earlierHints ?? 0),
       ...(isHelped && { helped: true }),
       ...(mode && { mode }),
       ...(mode && timer.isResumed && { untimed: true }),
@@ -82,7 +82,7 @@ function recordHelp(store: SessionStore, lab: Lab, hints: number): void {
   });
 }
 
-/** Call after `hints` of the open lab has increased. */
+/** Call after `hints` or `stepHints` of the open lab has increased. */
 export const recordHint = (store: SessionStore, lab: Lab): void => recordHelp(store, lab, 1);
 
 /** Call when a lab's solution is shown, whether or not the lab is open. */

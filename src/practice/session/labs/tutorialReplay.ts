@@ -38,11 +38,14 @@ const createEditor =
 /** Runs a command line of a step as the user would. */
 export function typeCommand(cluster: Cluster, terminal: UserTerminal, step: TutorialStep, line: string): TypedCommand {
   let [output, status] = ['', 1];
-  const program = terminal.run(line, (more) => {
+  const write = (more: string): void => {
     output += more;
-  });
+  };
+  const program = terminal.run(line, write);
   try {
     status = runInSimulatedTime(program, cluster, { editFile: createEditor(step.edit) }, { total: timeoutMs });
+    // In the app, a background job starts while the user types the next command.
+    if (terminal.hasBackground) runInSimulatedTime(terminal.script('sleep 1', { out: write, err: write }), cluster);
   } catch (error) {
     if (!(error instanceof EndlessWait)) throw error;
     output += `The command ${error.message}.\n`;

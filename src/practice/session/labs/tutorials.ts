@@ -23,6 +23,7 @@ import {
   type UnmetCondition,
   viewedPageOf,
 } from '../../labs/index.ts';
+import { explainMissingVim, listBlockedTutorials } from '../../study/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import type { TerminalState } from '../terminal/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
@@ -84,9 +85,10 @@ export class TutorialRunner {
   find(id?: string): Tutorial {
     const tutorials = this.store.tutorials();
     const last = this.store.readProgress().walk;
+    const isInProgress = (one: Tutorial): boolean => one.id === last?.walk && !last.over && !this.isBlocked(one);
     const found =
       id === undefined
-        ? (tutorials.find((one) => one.id === last?.walk && !last.over) ?? this.following(last?.walk) ?? tutorials[0])
+        ? (tutorials.find(isInProgress) ?? this.following(last?.walk) ?? tutorials[0])
         : tutorials.find((one) => one.id === id);
     if (found) return found;
     const suggestion = didYouMean(id ?? '', [...tutorials.map((one) => one.id), 'list']);
@@ -99,7 +101,13 @@ export class TutorialRunner {
   following(id: string | undefined): Tutorial | undefined {
     const all = this.list();
     const next = all.findIndex(({ tutorial }) => tutorial.id === id) + 1;
-    return [...all.slice(next), ...all.slice(0, next)].find(({ state }) => state !== 'finished')?.tutorial;
+    return [...all.slice(next), ...all.slice(0, next)].find(
+      ({ tutorial, state }) => state !== 'finished' && !this.isBlocked(tutorial),
+    )?.tutorial;
+  }
+
+  private isBlocked(tutorial: Tutorial): boolean {
+    return listBlockedTutorials(this.store).includes(tutorial);
   }
 
   /** Returns the lab or the generated task that is offered after the tutorial. */
@@ -144,6 +152,7 @@ export class TutorialRunner {
   /** Resumes a tutorial, or starts from its first step if it is not in progress. `find` describes the default. */
   enter(id?: string): void {
     const lab = this.find(id);
+    if (this.isBlocked(lab)) throw new SessionError(explainMissingVim(this.store));
     const progress = this.store.readProgress();
     this.tracker = undefined;
     this.store.transact(() => {

@@ -93,6 +93,7 @@ export function realWorld(
     past: undefined,
     record: () => {},
     advance: time.advance,
+    retryNow: () => {},
     settle(limit) {
       if (namespaces().length > 0) server.sleep(controllerGracePeriod);
       while (server.now() < limit && isMoving()) server.sleep(pollInterval);

@@ -1,22 +1,24 @@
 // The common mistakes and other solutions of a lab, from the scripts that its proofs run.
 import type { Lab } from '../../labs/index.ts';
 import type { GradingTarget, RecordedAttempt } from './grading.ts';
-import { describeScripts, summarizeFailures } from './knownMistakes.ts';
+import { describeScripts } from './knownMistakes.ts';
 import type { StateGrade } from './record.ts';
 import type { LabAlternatives } from './types.ts';
 
 export const noAlternatives: LabAlternatives = { commonMistakes: [], otherSolutions: [] };
 
-const maxOtherMistakes = 3;
+/** Most `also` scripts only test the grader. The description of one that is worth learning starts with this. */
+const alternativeMark = 'Alternative: ';
 
-const joinFailures = (grade: StateGrade | undefined): string => summarizeFailures(grade?.checks ?? []);
+const joinFailures = (grade: StateGrade | undefined): string =>
+  (grade?.checks ?? []).flatMap(({ id, holds }) => (holds ? [] : [id])).join();
 
 const lastStateOf = ({ checkpoints }: RecordedAttempt): GradingTarget => ({ index: checkpoints.length - 1 });
 
 /** Each mistake runs at the start of the attempt. */
 const mistakeTarget = (script: string): GradingTarget => ({ index: 0, script });
 
-/** The findings that the user's changes left. Empty if the user has changed nothing. */
+/** The checks that the user's changes left failing. Empty if the user has changed nothing. */
 const joinUserFailures = (attempt: RecordedAttempt): string =>
   attempt.hasChanges ? joinFailures(attempt.gradeOf(lastStateOf(attempt))) : '';
 
@@ -27,16 +29,17 @@ export function listUngradedForMistakes(lab: Lab, attempt: RecordedAttempt): Gra
   return attempt.listUngraded(joinUserFailures(attempt) === '' ? [lastStateOf(attempt)] : mistakes);
 }
 
-/** A mistake that has the same findings as the attempt comes first, once all of them have been graded. */
+/** Mistakes that fail the same checks as the attempt come first, once all of them have been graded. */
 export function listAlternatives(lab: Lab, attempt?: RecordedAttempt): LabAlternatives {
   const failures = attempt && listUngradedForMistakes(lab, attempt).length === 0 ? joinUserFailures(attempt) : '';
   const mistakes = describeScripts(lab.wrong).map(({ description, script }) => ({
     description,
     failsSameChecks: failures !== '' && joinFailures(attempt?.gradeOf(mistakeTarget(script))) === failures,
   }));
-  const sorted = mistakes.sort((a, b) => Number(b.failsSameChecks) - Number(a.failsSameChecks));
   return {
-    commonMistakes: sorted.slice(0, maxOtherMistakes + (sorted[0]?.failsSameChecks ? 1 : 0)),
-    otherSolutions: describeScripts(lab.also),
+    commonMistakes: mistakes.sort((a, b) => Number(b.failsSameChecks) - Number(a.failsSameChecks)),
+    otherSolutions: describeScripts(lab.also)
+      .filter(({ description }) => description.startsWith(alternativeMark))
+      .map(({ description, script }) => ({ description: description.slice(alternativeMark.length), script })),
   };
 }

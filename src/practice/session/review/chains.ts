@@ -5,9 +5,9 @@ import { deepEqual } from '#lib/json.ts';
 import type { PlannedFault } from '../../labs/index.ts';
 import { EndlessWait } from '../scripts/driver.ts';
 import { runScript } from '../scripts/userScript.ts';
-import { explainReportedSymptom } from '../why/symptom.ts';
+import { explainReportedSymptom, followSymptom } from '../why/symptom.ts';
 import { candidateHome } from '../userFiles.ts';
-import type { FaultChain } from './types.ts';
+import type { FaultChain } from './record.ts';
 
 /** Returns false if the repair does not finish. */
 function repairFault(state: ClusterState, { repair }: PlannedFault): boolean {
@@ -30,8 +30,7 @@ export function traceFaults(state: ClusterState, faults: readonly PlannedFault[]
     const { steps, cause, command } = explainReportedSymptom(state, fault.symptom);
     const isLast = fault === faults.at(-1);
     if (!isLast && !repairFault(state, fault)) break;
-    const isOwn =
-      isLast || (cause && !deepEqual(explainReportedSymptom(state, fault.symptom).cause?.where, cause.where));
+    const isOwn = isLast || (cause && !deepEqual(followSymptom(state, fault.symptom).cause?.where, cause.where));
     const links = steps.map(({ text, host, command }) => ({ text, host: host === 'base' ? base : host, command }));
     chains.push(isOwn && links.length > 0 ? { symptom: command ?? null, steps: links, cause: cause ?? null } : null);
   }

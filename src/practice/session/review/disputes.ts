@@ -5,6 +5,7 @@ import { refuseHelp } from '../labs/enter.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { RecordedAttempt } from './grading.ts';
 import type { AttemptHeader, RecordedScore } from './record.ts';
+import { createSecretMask, listUserChanges, type UserChanges } from './userChanges.ts';
 
 /** An attempt, or an exam task. Its record may have been deleted, and a lab on a real cluster has none. */
 export interface DisputedAttempt {
@@ -25,6 +26,8 @@ export interface DisputeReport extends DisputedAttempt {
   task?: { title: string; text: string; kubernetes: Lab['kubernetes'] };
   commands: readonly { host: string | undefined; line: string; status: number | undefined }[];
   checks: RecordedScore['results'];
+  /** Undefined if the states were not saved. */
+  changes?: UserChanges | undefined;
 }
 
 function listResults({ attempts, exams }: UserProgress, target: DisputedAttempt): (LabAttempt | TaskRecord)[] {
@@ -135,7 +138,7 @@ export class Disputes {
     });
   }
 
-  /** The report has no files that commands read, and no output. */
+  /** The report has no output of commands, and no values of Secrets. */
   buildReport(target: DisputedAttempt): DisputeReport {
     const [result] = listResults(this.store.readProgress(), target);
     const saved = result && 'results' in result ? result.results : undefined;
@@ -147,11 +150,20 @@ export class Disputes {
     const steps = timeline.steps.filter(
       ({ kind, isContinued, at }) => kind !== 'files' && !isContinued && at <= (submission?.at ?? at),
     );
+    const mask = createSecretMask(attempt);
+    const results = saved ?? (submission ?? checks.at(-1))?.score?.results ?? (result ? gradeLastState(attempt) : []);
     return {
       ...target,
       task: { title: lab.title, text: lab.task, kubernetes: lab.kubernetes },
-      commands: steps.map(({ host, line, end }) => ({ host, line, status: end?.status })),
-      checks: saved ?? (submission ?? checks.at(-1))?.score?.results ?? (result ? gradeLastState(attempt) : []),
+      commands: steps.map(({ host, line, end }) => ({ host, line: mask.maskCommand(line), status: end?.status })),
+      checks: results.map((check) => ({
+        ...check,
+        findings: check.findings.map(({ expected, found }) => ({
+          expected: mask.maskText(expected),
+          found: mask.maskText(found),
+        })),
+      })),
+      changes: listUserChanges(attempt, timeline.steps.filter(({ at }) => at <= (submission?.at ?? at)).length, mask),
     };
   }
 

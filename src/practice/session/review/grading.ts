@@ -3,7 +3,14 @@ import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { getOwn } from '#lib/json.ts';
-import { checkStatusOf, givenFilesOf, type Lab, type LabScore, resolveCheckAliases } from '../../labs/index.ts';
+import {
+  type CheckResult,
+  checkStatusOf,
+  givenFilesOf,
+  type Lab,
+  type LabScore,
+  resolveCheckAliases,
+} from '../../labs/index.ts';
 import { labForTask } from '../exams/hosts.ts';
 import { findOpenFault } from '../incidents/hints.ts';
 import { scoreLab } from '../labs/score.ts';
@@ -27,8 +34,6 @@ export interface AttemptSnapshot {
 export interface GradingTarget {
   index: number;
   script?: string;
-  /** Limits the grade of a script to these checks. */
-  checkIds?: readonly string[];
 }
 
 const listCheckGrades = ({ results }: LabScore): StateGrade['checks'] =>
@@ -46,8 +51,6 @@ export class RecordedAttempt {
   private readonly checkpointKeys: readonly string[];
   /** The value is undefined for a state that turned out to be damaged. */
   private readonly grades: Map<string, StateGrade | undefined>;
-  /** The checks of one script may be graded in several parts. */
-  private lastRun: { checkpoint: Checkpoint; script: string; cluster: Cluster } | undefined;
 
   /** With a `snapshot`, no lock is taken. */
   constructor(
@@ -114,8 +117,8 @@ export class RecordedAttempt {
     );
   }
 
-  private keyOf({ index, script, checkIds }: GradingTarget): string {
-    return [this.checkpointKeys[index], script, checkIds].filter((part) => part !== undefined).join('\n');
+  private keyOf({ index, script }: GradingTarget): string {
+    return [this.checkpointKeys[index], script].filter((part) => part !== undefined).join('\n');
   }
 
   /** Returns undefined if the target has not been graded, or cannot be. */
@@ -126,6 +129,18 @@ export class RecordedAttempt {
   /** The grades that are known so far. */
   get gradeSeries(): GradeSeries {
     return this.checkpoints.map((_, index) => this.gradeOf({ index }));
+  }
+
+  /** The results of the last state, if it has been graded. */
+  get lastResults(): CheckResult[] | undefined {
+    const grade = this.gradeOf({ index: this.checkpoints.length - 1 });
+    return (
+      grade &&
+      this.lab.checks.map(({ id, kind, title, weight }) => {
+        const { holds = true, findings = [] } = grade.checks.find((check) => check.id === id) ?? {};
+        return { id, kind, title, weight, passed: holds, points: holds ? weight : 0, findings };
+      })
+    );
   }
 
   /** Returns one target for each distinct state that can be graded and has no grade yet. Defaults to all checkpoints. */
@@ -143,12 +158,12 @@ export class RecordedAttempt {
 
   /** Slow. The grade is saved with the record, unless it depends on the cluster in use. */
   computeGrade(target: GradingTarget): StateGrade | undefined {
-    const { index, script, checkIds } = target;
+    const { index, script } = target;
     const checkpoint = this.checkpoints[index];
     const known = this.gradeOf(target);
     if (known || !checkpoint) return known;
     const grade = runCancelable(() =>
-      script === undefined ? this.gradeCheckpoint(checkpoint) : this.gradeScript(checkpoint, script, checkIds),
+      script === undefined ? this.gradeCheckpoint(checkpoint) : this.gradeScript(checkpoint, script),
     );
     // Another process may have saved grades in the meantime.
     if (grade && checkpoint.cluster !== 'live')
@@ -166,8 +181,7 @@ export class RecordedAttempt {
     return this.gradeSeries;
   }
 
-  private runScriptAt(checkpoint: Checkpoint, script: string): Cluster | undefined {
-    if (this.lastRun?.checkpoint === checkpoint && this.lastRun.script === script) return this.lastRun.cluster;
+  private gradeScript(checkpoint: Checkpoint, script: string): StateGrade | undefined {
     const state = this.loadState(checkpoint);
     if (!state) return undefined;
     const cluster = new Cluster(state, false);
@@ -176,16 +190,8 @@ export class RecordedAttempt {
     } catch (error) {
       if (!(error instanceof EndlessWait)) throw error;
     }
-    this.lastRun = { checkpoint, script, cluster };
-    return cluster;
-  }
-
-  private gradeScript(checkpoint: Checkpoint, script: string, checkIds?: readonly string[]): StateGrade | undefined {
-    const cluster = this.runScriptAt(checkpoint, script);
-    if (!cluster) return undefined;
     const files = givenFilesOf(this.lab);
-    const checks = this.lab.checks.filter(({ id }) => checkIds?.includes(id) ?? true);
-    const score = scoreLab({ ...this.lab, checks }, cluster, this.record.setup.before, (path) => files[path]);
+    const score = scoreLab(this.lab, cluster, this.record.setup.before, (path) => files[path]);
     return { points: score.points, checks: listCheckGrades(score) };
   }
 

@@ -1,18 +1,21 @@
 // The user's actions on recorded attempts: list, review, retry and delete them.
 import type { Instant } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { recordSolution } from '../labs/results.ts';
-import { type ExamRecord, findReservingExam, type Lab, type LabScore } from '../../labs/index.ts';
+import { type CheckResult, type ExamRecord, findReservingExam, type Lab, type LabScore } from '../../labs/index.ts';
 import { refuseHelp } from '../labs/enter.ts';
+import { listAlternatives, noAlternatives } from './alternatives.ts';
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
-import { findLikelyMistake } from './knownMistakes.ts';
-import type { AttemptHeader, AttemptStore } from './record.ts';
+import { diagnoseAttempt, diagnoseGradedAttempt, maxDiagnosisWork, mayHaveStarted } from './diagnosis.ts';
+import { withoutAnswer } from '../diagnosis/phrases.ts';
+import type { DiagnosedScore, Diagnosis, DiagnosisResult } from '../diagnosis/types.ts';
+import type { AttemptHeader, AttemptStore, SavedDiagnosis } from './record.ts';
 import { retryFrom } from './retry.ts';
 import {
   completeStagedResult,
   stageAlternatives,
-  stageLikelyMistakes,
+  stageDiagnosis,
+  stageExamDiagnoses,
   type StagedResult,
   StagedReview,
 } from './staged.ts';
@@ -81,10 +84,7 @@ export class AttemptReviews {
     return all.findLast(({ header }) => header?.exam?.startedAt === startedAt && header.exam.task === task)?.id;
   }
 
-  /**
-   * Yields before each state that has to be graded, so that the caller can show progress. A solution that the review
-   * shows is recorded as seen.
-   */
+  /** Yields before each state that has to be graded, so that the caller can show progress. */
   *review(id: number): Generator<GradingProgress, AttemptReview> {
     const attempt = new RecordedAttempt(this.store, this.attemptStore, id);
     yield* attempt.grade();
@@ -102,7 +102,6 @@ export class AttemptReviews {
     const isUnaided = opened?.lab === attempt.lab.id && !opened.helped && !opened.retry;
     // Work that already earns full points was done without the solution, although it has not been checked yet.
     const isAwaitingCheck = isUnaided && opened.solvedAt === undefined;
-    if (!isAwaitingCheck) recordSolution(store, attempt.lab);
     return new StagedReview(store, attempt, { isAwaitingCheck, isReserved: this.isReserved(attempt.lab) });
   }
 
@@ -110,21 +109,63 @@ export class AttemptReviews {
     return findReservingExam(id, this.store.exams(), this.store.readProgress()) !== undefined;
   }
 
-  /** Adds to a score of the open lab the known mistake that explains it, if there is exactly one. */
-  addLikelyMistake(lab: Lab, score: LabScore): LabScore {
-    const id = score.passed || Object.keys(lab.wrong).length === 0 ? undefined : this.findCurrent();
-    if (id === undefined) return score;
-    const likelyMistake = findLikelyMistake(new RecordedAttempt(this.store, this.attemptStore, id), score.results);
-    return likelyMistake === undefined ? score : { ...score, likelyMistake };
+  /** Returns undefined if the open lab is not recorded, or if its record is damaged. */
+  private openCurrent(): RecordedAttempt | undefined {
+    const { store } = this;
+    const id = this.findCurrent();
+    try {
+      return id === undefined ? undefined : store.attempts && new RecordedAttempt(store, store.attempts, id);
+    } catch (error) {
+      if (error instanceof SessionError) return undefined;
+      throw error;
+    }
   }
 
-  /** Finds the known mistakes that explain the lost points of a finished exam. A damaged record has none. */
-  openLikelyMistakes({
+  /** False if the user has certainly changed nothing in the open lab. */
+  mayHaveStarted(): boolean {
+    const attempt = this.openCurrent();
+    return attempt !== undefined && mayHaveStarted(attempt);
+  }
+
+  /** `results` are those of the open lab's present state. */
+  diagnoseOpenLab(results: readonly CheckResult[]): DiagnosisResult {
+    const attempt = this.openCurrent();
+    if (attempt) return diagnoseAttempt(this.store, attempt, results);
+    return { diagnosis: undefined, hasStarted: false, isComplete: true };
+  }
+
+  /** Call when the user is shown what differs. The first hint then no longer asks for it. */
+  recordDiagnosisShown({ key }: Diagnosis): void {
+    this.store.changeProgress(({ opened }) => opened && Object.assign(opened, { diagnosisShown: key }));
+  }
+
+  private recordDiagnosisOfCheck(result: DiagnosisResult): void {
+    const diagnosis = selectForCheck(result);
+    if (diagnosis) this.recordDiagnosisShown(diagnosis);
+  }
+
+  addDiagnosis(score: LabScore): DiagnosedScore {
+    const attempt = score.passed ? undefined : this.openCurrent();
+    if (!attempt) return score;
+    const result = diagnoseGradedAttempt(this.store, attempt, score.results, maxDiagnosisWork.quick);
+    this.recordDiagnosisOfCheck(result);
+    return { ...score, diagnosis: selectForCheck(result) };
+  }
+
+  /** Like `addDiagnosis`, but runs no experiment yet. */
+  openDiagnosis(score: LabScore): StagedResult<Diagnosis | undefined> {
+    const attempt = score.passed ? undefined : this.openCurrent();
+    const staged = stageDiagnosis(this.store, attempt, score.results, (found) => this.recordDiagnosisOfCheck(found));
+    return { ...staged, read: () => selectForCheck(staged.read()) };
+  }
+
+  /** Diagnoses the lost points of a finished exam. A damaged record has no diagnosis. */
+  openExamDiagnoses({
     startedAt,
     tasks,
-  }: Pick<ExamRecord, 'startedAt' | 'tasks'>): StagedResult<ReadonlyMap<number, string>> {
+  }: Pick<ExamRecord, 'startedAt' | 'tasks'>): StagedResult<ReadonlyMap<number, SavedDiagnosis>> {
     const { store } = this;
-    return stageLikelyMistakes(store, tasks, (task) => {
+    return stageExamDiagnoses(store, tasks, (task) => {
       const id = this.findExamTask(startedAt, task);
       try {
         return id === undefined ? undefined : store.attempts && new RecordedAttempt(store, store.attempts, id);
@@ -140,6 +181,11 @@ export class AttemptReviews {
     return completeStagedResult(this.openAlternatives(lab));
   }
 
+  /** The common mistakes and other solutions of any lab, in their written order. */
+  listAlternatives(lab: Lab): LabAlternatives {
+    return this.isReserved(lab) ? noAlternatives : listAlternatives(lab);
+  }
+
   /** Like `alternativesOfOpenLab`, but does not compare the mistakes with the attempt yet. */
   openAlternatives(lab: Lab): StagedResult<LabAlternatives> {
     const id = Object.keys(lab.wrong).length > 0 ? this.findCurrent() : undefined;
@@ -148,12 +194,12 @@ export class AttemptReviews {
   }
 
   /**
-   * Replaces any open lab with the attempt's state before this command. The result does not count toward progress.
+   * Replaces any open lab with the attempt's state before this command, or else its last one. The result does not count toward progress.
    * `heading` introduces the earlier commands in the terminal.
    */
   retry(
     id: number,
-    command: number,
+    command: number | undefined,
     heading = 'These commands have already run. Their output was not recorded.',
   ): void {
     retryFrom(this.store, new RecordedAttempt(this.store, this.attemptStore, id), command, heading);
@@ -175,6 +221,10 @@ export class AttemptReviews {
     if (id !== undefined) this.store.attempts?.append(id, { type: 'docs', from });
   }
 }
+
+/** A check shows only what is proven. */
+const selectForCheck = (result: DiagnosisResult | undefined): Diagnosis | undefined =>
+  result?.diagnosis?.kind === 'probable' ? undefined : withoutAnswer(result?.diagnosis);
 
 function listAttempts(store: AttemptStore): AttemptListing[] {
   return store.ids().map((id) => {

@@ -2,7 +2,9 @@
 import type { ClusterState } from '#cluster/index.ts';
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { Lab, LabSnapshot, PlaceholderValues } from '../../labs/index.ts';
+import type { Finding, Lab, LabSnapshot, PlaceholderValues } from '../../labs/index.ts';
+import type { Cause, Step } from '../../why/types.ts';
+import type { DiagnosisResult } from '../diagnosis/types.ts';
 import type { SavedShell } from '../terminal/index.ts';
 
 /** All times in a record are wall-clock times. */
@@ -76,7 +78,8 @@ export type AttemptEventBody =
   | { type: 'enter' | 'leave' }
   /** Earlier releases did not record the score. */
   | { type: 'check'; score?: RecordedScore }
-  | { type: 'hint' | 'solution' }
+  /** Earlier releases did not record the `text` of a hint, which is Markdown. */
+  | { type: 'hint' | 'why' | 'solution'; text?: string }
   /** The user has quit the app, or is looking at the task. */
   | { type: 'pause' | 'resume' }
   | { type: 'docs'; from: Instant }
@@ -103,7 +106,7 @@ interface CheckGrade {
   id: string;
   /** True also for a protective check that holds but earns no points yet. */
   holds: boolean;
-  findings: readonly { expected: string; found: string; slip?: string }[];
+  findings: readonly Finding[];
 }
 
 /** The result of grading one recorded state. */
@@ -112,6 +115,20 @@ export interface StateGrade {
   checks: readonly CheckGrade[];
   /** For an incident, the index of the first fault that is still present, or -1. */
   openFault?: number;
+}
+
+/** The chain of `why` for a fault. `symptom` is the failing command from which it starts. */
+export interface FaultChain {
+  symptom: string | null;
+  steps: readonly Omit<Step, 'evidence'>[];
+  cause: Cause | null;
+}
+
+/** The diagnosis of the state that `key` identifies. */
+export interface SavedDiagnosis extends DiagnosisResult {
+  key: string;
+  /** Null if `why` finds no cause, and undefined if it has not been asked. */
+  chain?: FaultChain | null;
 }
 
 /**
@@ -138,5 +155,8 @@ export interface AttemptStore {
   readFile(id: number, name: string, version: FileVersion): string | undefined;
   readGrades(id: number): Record<string, StateGrade>;
   saveGrades(id: number, grades: Readonly<Record<string, StateGrade>>): void;
+  /** Only the latest diagnosis is kept. */
+  readDiagnosis(id: number): SavedDiagnosis | undefined;
+  saveDiagnosis(id: number, diagnosis: SavedDiagnosis): void;
   remove(id: number): void;
 }

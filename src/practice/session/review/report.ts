@@ -84,11 +84,12 @@ export function buildReview(
     points: grades.at(-1)?.points ?? null,
     commands: steps.map((step, i) => reviewCommand(step, i, grades, clock)),
     checks: lab.checks.map((check) => reviewCheck(check, grades)),
-    requests: events.flatMap(({ type, at }) =>
-      type === 'check' || type === 'hint' || type === 'solution'
-        ? [{ kind: type, at: clock(at), command: steps.filter((step) => step.at <= at).length }]
-        : [],
-    ),
+    requests: events.flatMap((event) => {
+      if (event.type !== 'check' && event.type !== 'hint' && event.type !== 'why' && event.type !== 'solution')
+        return [];
+      const command = steps.filter((step) => step.at <= event.at).length;
+      return [{ kind: event.type, at: clock(event.at), command, ...('text' in event && { text: event.text }) }];
+    }),
     // A slip or a repair is proven only by the whole series of grades.
     slips: grading ? [] : findSlips(steps, grades, lab.task, !isInProgress || wasChecked),
     shorter,

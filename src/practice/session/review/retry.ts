@@ -12,11 +12,12 @@ import { commitAttempt } from '../labs/enter.ts';
 export function loadStateBefore(
   attempt: RecordedAttempt,
   command: number,
+  allowsEnd = false,
 ): { state: ClusterState; files: Record<string, string> } {
   const { id, record, timeline, checkpoints } = attempt;
   const count = timeline.steps.length;
   const checkpoint = checkpoints[command - 1];
-  if (!checkpoint || command > count)
+  if (!checkpoint || command > count + Number(allowsEnd))
     throw new SessionError(
       count === 0
         ? `Attempt ${id} has no commands.`
@@ -65,8 +66,15 @@ function restoreTerminal(
   };
 }
 
-export function retryFrom(store: SessionStore, attempt: RecordedAttempt, command: number, heading: string): void {
-  const { state, files } = loadStateBefore(attempt, command);
+/** Without `from`, the lab continues after the last command. */
+export function retryFrom(
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  from: number | undefined,
+  heading: string,
+): void {
+  const command = from ?? attempt.timeline.steps.length + 1;
+  const { state, files } = loadStateBefore(attempt, command, from === undefined);
   const { setup } = attempt.record;
   const { values, hostnames, host, before } = setup;
   const retryOf = { attempt: attempt.id, command };

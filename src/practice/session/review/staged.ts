@@ -1,23 +1,24 @@
 // Results that can be shown at once and are completed by slow jobs, which may run in another process.
 import { runCancelable } from '#lib/sim/index.ts';
-import type { Lab, TaskRecord } from '../../labs/index.ts';
+import type { CheckResult, Lab, TaskRecord } from '../../labs/index.ts';
+import { withoutAnswer } from '../diagnosis/phrases.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { listAlternatives, listUngradedForMistakes, noAlternatives } from './alternatives.ts';
 import { traceFaults } from './chains.ts';
 import { type AttemptSnapshot, type GradingTarget, RecordedAttempt } from './grading.ts';
-import { findLikelyMistake, type GradedCheck } from './knownMistakes.ts';
-import type { StateGrade } from './record.ts';
+import { diagnoseGradedAttempt, readGradedDiagnosis } from './diagnosis.ts';
+import type { FaultChain, SavedDiagnosis, StateGrade } from './record.ts';
 import { buildReview } from './report.ts';
 import { suggestShorterCommands } from './shorter.ts';
-import type { AttemptReview, FaultChain, LabAlternatives, ShorterCommand } from './types.ts';
+import type { AttemptReview, LabAlternatives, ShorterCommand } from './types.ts';
 
 export interface ReviewJob {
   attempt: number;
   snapshot: AttemptSnapshot;
-  /** Finding shorter commands, the chains of faults and the likely mistake are jobs too, because they load states. */
-  target: GradingTarget | 'shorter' | 'chains' | 'mistake';
-  /** For `mistake`: the results to compare with those of the known mistakes. */
-  results?: readonly GradedCheck[];
+  /** Finding shorter commands, the chains of faults and the diagnosis are jobs too, because they load states. */
+  target: GradingTarget | 'shorter' | 'chains' | 'diagnosis';
+  /** For `diagnosis`: the results of the last state. */
+  results?: readonly CheckResult[];
 }
 
 /** Plain JSON. */
@@ -25,7 +26,7 @@ export interface ReviewJobResult {
   grade?: StateGrade | undefined;
   shorter?: readonly ShorterCommand[];
   chains?: readonly (FaultChain | null)[];
-  mistake?: string | undefined;
+  diagnosis?: SavedDiagnosis;
 }
 
 export interface StagedResult<Result> {
@@ -46,7 +47,7 @@ export function completeStagedResult<Result>(staged: StagedResult<Result>): Resu
 
 function runJob(store: SessionStore, attempt: RecordedAttempt, { target, results = [] }: ReviewJob): ReviewJobResult {
   if (typeof target === 'object') return { grade: attempt.computeGrade(target) };
-  if (target === 'mistake') return { mistake: findLikelyMistake(attempt, results, Number.POSITIVE_INFINITY) };
+  if (target === 'diagnosis') return { diagnosis: diagnoseGradedAttempt(store, attempt, results) };
   if (target === 'chains') {
     const [first] = attempt.checkpoints;
     const state = first && attempt.loadState(first);
@@ -66,6 +67,13 @@ export function runReviewJob(store: SessionStore, job: ReviewJob): ReviewJobResu
 const createJob = ({ id, snapshot }: RecordedAttempt, target: ReviewJob['target'] | undefined): ReviewJob | undefined =>
   target && { attempt: id, snapshot, target };
 
+const createDiagnosisJob = ({ id, snapshot }: RecordedAttempt, results: readonly CheckResult[]): ReviewJob => ({
+  attempt: id,
+  snapshot,
+  target: 'diagnosis',
+  results,
+});
+
 /** Without an attempt, or without a lab because an exam reserves it, the result is complete from the start. */
 export function stageAlternatives(
   store: SessionStore,
@@ -80,19 +88,41 @@ export function stageAlternatives(
   };
 }
 
-/** One job for each task that the user changed but did not solve. The result has the sentences by task number. */
-export function stageLikelyMistakes(
+/** The diagnosis of a check whose verdict is already shown. `onFound` is called once. */
+export function stageDiagnosis(
+  store: SessionStore,
+  attempt: RecordedAttempt | undefined,
+  results: readonly CheckResult[],
+  onFound: (found: SavedDiagnosis) => void,
+): StagedResult<SavedDiagnosis | undefined> {
+  let found = attempt && readGradedDiagnosis(store, attempt, results);
+  if (found) onFound(found);
+  return {
+    read: () => found,
+    nextJob: () => (attempt && !found ? createDiagnosisJob(attempt, results) : undefined),
+    run: (job) => (attempt ? runJob(store, attempt, job) : {}),
+    accept(_, { diagnosis }) {
+      if (diagnosis && !found) onFound(diagnosis);
+      found = diagnosis;
+    },
+  };
+}
+
+/** One job for each unsolved task that the user changed, or that has a fault. The result is keyed by task number. */
+export function stageExamDiagnoses(
   store: SessionStore,
   tasks: readonly TaskRecord[],
   openAttempt: (task: number) => RecordedAttempt | undefined,
-): StagedResult<ReadonlyMap<number, string>> {
-  const pending = tasks.filter(({ changed, points }) => changed && points < 100);
-  const found = new Map<number, string>();
+): StagedResult<ReadonlyMap<number, SavedDiagnosis>> {
+  const pending = tasks.filter(
+    ({ changed, opened, domain, points }) => points < 100 && (changed || (opened && domain === 'troubleshooting')),
+  );
+  const found = new Map<number, SavedDiagnosis>();
   const nextJob = (): ReviewJob | undefined => {
     const [task] = pending;
     if (!task) return undefined;
     const attempt = openAttempt(task.n);
-    if (attempt) return { attempt: attempt.id, snapshot: attempt.snapshot, target: 'mistake', results: task.results };
+    if (attempt) return createDiagnosisJob(attempt, task.results);
     pending.shift();
     return nextJob();
   };
@@ -100,10 +130,10 @@ export function stageLikelyMistakes(
     read: () => found,
     nextJob,
     run: (job) => runReviewJob(store, job),
-    accept({ results }, { mistake }) {
+    accept({ results }, { diagnosis }) {
       // A job runs twice if its screen was left and shown again in the meantime.
       const [task] = pending[0]?.results === results ? pending.splice(0, 1) : [];
-      if (task && mistake !== undefined) found.set(task.n, mistake);
+      if (task && diagnosis) found.set(task.n, diagnosis);
     },
   };
 }
@@ -119,6 +149,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
   private readonly stateCount: number;
   private shorter: readonly ShorterCommand[] | undefined;
   private chains: readonly (FaultChain | null)[] | undefined;
+  private diagnosis: SavedDiagnosis | undefined;
   private review: AttemptReview | undefined;
 
   constructor(
@@ -146,6 +177,8 @@ export class StagedReview implements StagedResult<AttemptReview> {
     const review = buildReview(attempt, { hidesSolution: this.hidesSolution, shorter: this.shorter ?? [], grading });
     this.review = {
       ...review,
+      diagnosis: this.hidesSolution ? withoutAnswer(this.diagnosis?.diagnosis) : this.diagnosis?.diagnosis,
+      chain: (!this.hidesSolution && this.diagnosis?.chain) || null,
       faults: review.faults.map((fault, i) => ({ ...fault, chain: this.chains?.[i] ?? null })),
       ...(this.showsAlternatives ? listAlternatives(attempt.lab, attempt) : noAlternatives),
     };
@@ -156,7 +189,12 @@ export class StagedReview implements StagedResult<AttemptReview> {
   nextJob(): ReviewJob | undefined {
     const { attempt } = this;
     const [state] = [...attempt.listUngraded([{ index: attempt.checkpoints.length - 1 }]), ...attempt.listUngraded()];
-    if (state || !this.shorter) return createJob(attempt, state ?? 'shorter');
+    if (state) return createJob(attempt, state);
+    const results = attempt.lastResults;
+    this.diagnosis ??= results && readGradedDiagnosis(this.store, attempt, results);
+    this.review = undefined;
+    if (results && !this.diagnosis) return createDiagnosisJob(attempt, results);
+    if (!this.shorter) return createJob(attempt, 'shorter');
     if (attempt.lab.incident && !this.hidesSolution && !this.chains) return createJob(attempt, 'chains');
     return this.showsAlternatives ? createJob(attempt, listUngradedForMistakes(attempt.lab, attempt)[0]) : undefined;
   }
@@ -165,8 +203,9 @@ export class StagedReview implements StagedResult<AttemptReview> {
     return runJob(this.store, this.attempt, job);
   }
 
-  accept({ target }: ReviewJob, { grade, shorter = [], chains = [] }: ReviewJobResult): void {
+  accept({ target }: ReviewJob, { grade, shorter = [], chains = [], diagnosis }: ReviewJobResult): void {
     if (target === 'shorter') this.shorter = shorter;
+    else if (target === 'diagnosis') this.diagnosis = diagnosis;
     else if (target === 'chains') this.chains = chains;
     else if (typeof target === 'object') this.attempt.setGrade(target, grade);
     this.review = undefined;

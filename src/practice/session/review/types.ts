@@ -1,6 +1,6 @@
 // The review of an attempt. Times are milliseconds on the attempt's own clock, and commands are numbered from 1.
-import type { Cause, Step } from '../../why/types.ts';
-import type { AttemptHeader } from './record.ts';
+import type { Diagnosis } from '../diagnosis/types.ts';
+import type { AttemptHeader, FaultChain } from './record.ts';
 import type { TimelineStep } from './timeline.ts';
 
 export interface ReviewedCommand {
@@ -61,13 +61,6 @@ export interface TimeBreakdown {
   longestPause: { duration: number; before: number } | null;
 }
 
-/** The chain of `why` for a fault. `symptom` is the failing command from which it starts. */
-export interface FaultChain {
-  symptom: string | null;
-  steps: readonly Omit<Step, 'evidence'>[];
-  cause: Cause | null;
-}
-
 export interface FaultTiming {
   fault: string;
   /** When the evidence was first shown. Null if it was not recognized in any output. */
@@ -91,7 +84,11 @@ export interface AttemptReview extends AttemptHeader, LabAlternatives {
   commands: readonly ReviewedCommand[];
   checks: readonly ReviewedCheck[];
   /** The checks and the help that the user requested, each after `command`, which is 0 before the first one. */
-  requests: readonly { kind: 'check' | 'hint' | 'solution'; at: number; command: number }[];
+  requests: readonly { kind: 'check' | 'hint' | 'why' | 'solution'; at: number; command: number; text?: string }[];
+  /** Of the last state. While the solution is hidden, it has no repair and reveals no hidden fault. */
+  diagnosis?: Diagnosis | undefined;
+  /** Of the state in which a test or an exam task was graded. It is hidden like the repair. */
+  chain?: FaultChain | null;
   slips: readonly Slip[];
   shorter: readonly ShorterCommand[];
   time: TimeBreakdown;

@@ -24,10 +24,9 @@ export interface PreparedLabCluster {
 /**
  * How a state is brought to a later time:
  * - `shift`: its timestamps are shifted, if its content allows that.
- * - `sleep`: it came from `loadDeployedCluster`, and sleeps until the current time as a new one does.
  * - `none`: it must be prepared again.
  */
-type StartAging = 'shift' | 'sleep' | 'none';
+type StartAging = 'shift' | 'none';
 
 export interface PreparedStart extends PreparedLabCluster {
   origin: ClusterOrigin;

@@ -33,7 +33,7 @@ export function runStartSetup(store: SessionStore, { lab, isDrill, exam }: Start
     !exam &&
     store.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
   if (deployed)
-    return { origin: originOf(deployed), aging: 'sleep', ...runCancelable(() => runLabSetup(lab, deployed)) };
+    return { origin: originOf(deployed), aging: 'none', ...runCancelable(() => runLabSetup(lab, deployed)) };
   const created = store.createCluster(profile, release);
   const state = exam ? withTaskHosts(created, exam, exam.task) : created;
   const [origin, { pki }] = [originOf(state), state];

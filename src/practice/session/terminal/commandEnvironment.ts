@@ -17,6 +17,7 @@ export const createCommandEnvironment = (cluster: () => Cluster): CommandEnviron
   workstation: () => (cluster().state.examTask ? undefined : cluster().state.base),
   connect: (server) => connectToApiServer(withHostPrograms(cluster()), server),
   download,
+  isSandbox: () => cluster().state.isSandbox === true,
   gather: () => cluster().catchUp(),
   probes: (host, from, until) => listProbeTraffic(cluster(), host, from, until),
   touch: (host) => cluster().touch(host),

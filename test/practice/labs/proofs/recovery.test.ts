@@ -35,13 +35,13 @@ function createUser(lab: Tutorial, snapshot?: Snapshot) {
       cluster.advance(cluster.now + milliseconds);
       tutorial.recheck(cluster);
     });
-  const type = (step: TutorialStep, line: string): string =>
+  const type = (step: TutorialStep, ...lines: string[]): string =>
     store.withCluster((cluster) => {
       const terminal = createTerminal(cluster, session.terminal());
-      const command = typeCommand(cluster, terminal, step, line);
+      const commands = lines.map((line) => typeCommand(cluster, terminal, step, line));
       session.saveTerminal(terminal.state);
-      tutorial.recordCommand(command);
-      return `$ ${line}\n${command.output}`;
+      for (const command of commands) tutorial.recordCommand(command);
+      return commands.map(({ line, output }) => `$ ${line}\n${output}`).join('');
     });
   return {
     tutorial,
@@ -59,8 +59,11 @@ function createUser(lab: Tutorial, snapshot?: Snapshot) {
       const { steps } = tutorial.current();
       expect([lab.steps[steps.page - 1]?.id, steps.done]).toEqual([step.id, undefined]);
       wait();
-      const transcript = commandsOf(step.solution).map((line) => {
-        const text = type(step, line);
+      const lines = commandsOf(step.solution);
+      // A background job ends with its terminal, so an answer that starts one is typed in one terminal.
+      const groups = lines.some((line) => line.endsWith('&')) ? [lines] : lines.map((line) => [line]);
+      const transcript = groups.map((group) => {
+        const text = type(step, ...group);
         wait();
         return text;
       });

@@ -23,6 +23,9 @@ const english = loadTranslations('en');
 /** The rows that the task pane and the output share at 80x24, without the next prompt. */
 const sharedRows = 18;
 
+/** A short Live picture with its title, less the blank row of the text that it replaces. */
+const pictureRows = 4;
+
 const prove = (lab: Lab) => [...proveLab(lab, initialClusterState)];
 type ProofResults = ReturnType<typeof prove>;
 
@@ -37,7 +40,10 @@ function listScrolledOff(tutorial: Tutorial, results: ProofResults): string[] {
     const rows = transcript
       .map((line) => (line.startsWith('$ ') ? ' '.repeat(`candidate@base:~${line}`.length) : line))
       .flatMap((line) => line.match(/.{1,80}/g) ?? ['']);
-    const height = sharedRows - countRows({ tutorial, step, status: { kind: 'done' }, done: 'here' }, english);
+    const height =
+      sharedRows -
+      (step.live ? pictureRows : 0) -
+      countRows({ tutorial, step, status: { kind: 'done' }, done: 'here' }, english);
     const [above, visible] = [rows.slice(0, -height).join(''), rows.slice(-height).join('')];
     return [...step.explanation.matchAll(/`([^`]+)`/g)].flatMap(([, code = '']) =>
       above.includes(code) && !visible.includes(code) ? `${step.id}: ${code}` : [],
@@ -70,6 +76,10 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
       const states = [
         ['text', shown],
         ['explanation', { ...shown, done: 'here' }],
+        ...(step.prediction?.choices ?? []).flatMap((_, answer) => [
+          [`choice ${answer + 1}`, { ...shown, answer }] as const,
+          [`verdict ${answer + 1}`, { ...shown, answer, done: 'here' }] as const,
+        ]),
       ] as const;
       return states.filter(([, state]) => countRows(state, words) > paneRows).map(([name]) => `${step.id}: ${name}`);
     });
@@ -81,12 +91,14 @@ it('reports steps that complete too early or never, and objects that the cleanup
   const step = (id: string, fields: string) => `{id: ${id}, title: T, text: T, explanation: T, ${fields}},`;
   const exists = (resource: string, name: string) =>
     `checks: [{kind: object, resource: ${resource}, namespace: default, name: ${name}, conditions: [{that: 'true', expect: it}]}]`;
+  const choices = 'choices: [{text: A, output: ^a$}, {text: B, feedback: F}]';
   const source = [
     '{kind: tutorial, id: broken, order: 1, title: T, summary: T, minutes: 1, skills: [pods], drills: [d], lab: l,',
     'expectations: {it: it}, steps: [',
     step('done', exists('services', 'kubernetes')),
     step('early', `${exists('configmaps', 'a')}, solution: "kubectl create cm a\\nkubectl get cm"`),
     step('never', 'output: [Running], solution: echo Pending, wrong: {same: echo Running}'),
+    step('guess', `output: [b], solution: echo b, live: connection, prediction: {question: Q, ${choices}}`),
     ']}',
   ];
   expect(listFailures(prove(loadLab('tutorials/broken', { 'lab.yaml': source.join('\n') })))).toEqual([
@@ -94,6 +106,12 @@ it('reports steps that complete too early or never, and objects that the cleanup
     ['step 2, solution', 'The step is complete or blocked before "kubectl get cm".'],
     ['step 3, solution', 'Expected: the output of the step', '$ echo Pending', 'Pending'],
     ['step 3, wrong/same'],
+    [
+      'step 4, solution',
+      'The output does not confirm the prediction "A":',
+      'b',
+      'The step makes no request for its picture.',
+    ],
     ['finish, cleanup', 'configmap/a was not deleted.'],
   ]);
 });
@@ -106,6 +124,12 @@ it('shows a tutorial without a translation in English', () => {
   ]);
 });
 
+const listPredictionFields = ({ prediction }: Tutorial['steps'][number]): string[] =>
+  (prediction?.choices ?? []).flatMap(({ feedback }, i) => [
+    ...(i === 0 ? ['prediction.question'] : []),
+    ...['text', ...(feedback ? ['feedback'] : [])].map((field) => `prediction.choices.${i}.${field}`),
+  ]);
+
 it('translates either all of a tutorial or none of it', () => {
   for (const [, messages] of loadLanguages()) {
     const translated = Object.keys(messages).filter((key) => key.startsWith('tutorialText.'));
@@ -117,7 +141,7 @@ it('translates either all of a tutorial or none of it', () => {
           'summary',
           ...Object.keys(expectations).map((name) => `expectations.${name}`),
           ...steps.flatMap((step) =>
-            ['title', 'text', 'explanation', ...(step.hints ? ['hints'] : [])].map(
+            ['title', 'text', 'explanation', ...(step.hints ? ['hints'] : []), ...listPredictionFields(step)].map(
               (field) => `steps.${step.id}.${field}`,
             ),
           ),

@@ -144,7 +144,7 @@ describe('a mixed round', () => {
   it('has no lookup drills, even if they are missed or due', () => {
     const offers = session.drills.offers().map((offer, i) => ({ ...offer, runs: 1, missed: i % 2 === 0, isDue: true }));
     const lookups = planRound('lookup', offers, 1).ids;
-    expect(lookups).toHaveLength(15);
+    expect(lookups).toHaveLength(21);
     expect(planRound('mixed', offers, 1).ids.filter((id) => lookups.includes(id))).toEqual([]);
   });
 });
@@ -243,8 +243,23 @@ describe('an abandoned drill', () => {
     session.drills.start('scheduling');
     giveUpAndContinue();
     type('kubectl get nodes');
-    expect(session.drills.stop().missed).toEqual(['dr-label-node', 'dr-taint-node']);
+    expect(session.drills.stop().missed).toEqual(['dr-uncordon', 'dr-label-node']);
     expect(store.readProgress().drills).toHaveLength(2);
+  });
+
+  it('is restored after a deletion that cannot be undone, but not after one that is a part of the answer', () => {
+    const { goal } = session.drills.start('dr-label-selector');
+    const [, namespace = ''] = /namespace `(\S+)`/.exec(goal) ?? [];
+    const [, app = ''] = /app=([\w-]+)/.exec(goal) ?? [];
+    const needsRestoreAfter = (pod: string): boolean => {
+      const line = `kubectl delete pod ${pod} -n ${namespace} --now`;
+      type(line);
+      return session.drills.needsRestore(line);
+    };
+    expect([needsRestoreAfter(`${app}-1`), needsRestoreAfter('sack')]).toEqual([false, true]);
+    session.drills.restore();
+    type(`kubectl delete pod ${app}-1 ${app}-2 -n ${namespace} --now`);
+    expect(session.drills.view().result?.done).toBe(true);
   });
 
   it('is not recorded if it was only viewed', () => {
@@ -283,12 +298,14 @@ it("only the user's first round waits before its timer starts", () => {
 
 it('reports an unknown or inactive drill in one line', () => {
   expect(() => session.drills.start('nope')).toThrow(
-    'Unknown drill or group "nope". Run `cka-lab drills` to list the drills.',
+    'Unknown drill or group "nope". Run `cka-lab drill --list` to list the drills.',
   );
   expect(() => session.drills.start('missed')).toThrow(
     'You have no missed drills. Run `cka-lab drill` for a mixed round.',
   );
-  expect(() => session.drills.ran('ls')).toThrow('No drill is in progress. Run `cka-lab drills` to list the drills.');
+  expect(() => session.drills.ran('ls')).toThrow(
+    'No drill is in progress. Run `cka-lab drill --list` to list the drills.',
+  );
 });
 
 it('searches titles, goals and solutions', () => {

@@ -134,10 +134,10 @@ const elsewhere: Finding = {
 };
 const closed: Finding = { expected: 'an answer', found: 'none' };
 
-it('reports a low score in the placement test as a starting level', () => {
+it('reports a low score in the first exam without a verdict', () => {
   const record = exam(began, [{ lab: 'web', results: [result('http', 'Responds', 100)] }]);
   const reportOf = (id: string): string => reportMarkdown(reportAfter({ ...record, exam: id }), style.translations);
-  expect(reportOf('placement')).toContain('**Your starting level: 20 of 100 points**');
+  expect(reportOf('placement')).toContain('**20 of 100 points**');
   expect(reportOf('mock-x')).toContain('**20 of 100 points: not passed (66 to pass)**');
 });
 

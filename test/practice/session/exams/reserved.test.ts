@@ -57,10 +57,10 @@ describe('before the exam', () => {
     );
   });
 
-  it('the list of exams says that it is unseen', () =>
+  it('the list of exams says that it is reserved', () =>
     expect(formatExams(new Student())).toEqual([
-      'mock-e Mock exam E: final rehearsal 120 16 unseen',
-      'mock-e is unseen: its tasks become labs after you finish it. Take it last.',
+      'mock-e Mock exam E: final rehearsal 120 16 reserved',
+      'mock-e is reserved: its tasks become labs after you finish it. Take it last.',
     ]));
 
   it('the plan keeps it for the last mock exam', () => {

@@ -1,0 +1,46 @@
+// The state of the round and the drill in progress.
+import type { Drill, Lab, LabSnapshot, UnmetRequirement } from '../../labs/index.ts';
+import type { DrillPhase, DrillResult, DrillRoundTotals } from './types.ts';
+
+export interface QueuedDrill {
+  id: string;
+  isRepeat: boolean;
+}
+
+export interface RunningRound {
+  name: string;
+  title: string;
+  startedAt: number;
+  /** When a timed round ends, on the timer's clock. */
+  until?: number;
+  queue: QueuedDrill[];
+  /** The number of drills that have been shown. */
+  shown: number;
+  results: DrillResult[];
+  earlier: readonly DrillRoundTotals[];
+  /** Whether the user has never run a drill before. A single drill is not a first round, because the user has chosen it. */
+  isFirst: boolean;
+}
+
+export interface RunningDrill {
+  /** With the values of this run. */
+  drill: Drill;
+  lab: Lab;
+  before: LabSnapshot;
+  isRepeat: boolean;
+  phase: DrillPhase;
+  shownAt: number;
+  /** `shownAt` on the timer's clock. */
+  timedFrom: number;
+  isShown: boolean;
+  /** When the drill ended, on the timer's clock. A timed round is paused from then until the next drill. */
+  finishedAt?: number;
+  keys: number;
+  lines: string[];
+  /** The unmet requirements when the drill was last graded. */
+  unmet: readonly UnmetRequirement[];
+  isNearMiss: boolean;
+  /** The best time before this run. */
+  best: number | undefined;
+  result?: DrillResult;
+}

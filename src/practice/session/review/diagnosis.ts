@@ -1,0 +1,169 @@
+// Diagnoses the last state of a recorded attempt. The result is saved with the record, so that a check, the hints, `why`
+// and the reports show the same one.
+import type { ClusterState } from '#cluster/index.ts';
+import { deepEqual } from '#lib/json.ts';
+import { CanceledError } from '#lib/sim/index.ts';
+import { describeCrash } from '#linux/shell/crash.ts';
+import { type CheckResult, checkStatusOf, givenFilesOf } from '../../labs/index.ts';
+import { addUserFiles } from '../diagnosis/files.ts';
+import { diagnose } from '../diagnosis/index.ts';
+import { forkCluster } from '../diagnosis/scripts.ts';
+import { listFailures } from '../diagnosis/trial.ts';
+import type { DiagnosisResult, WorkStep } from '../diagnosis/types.ts';
+import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { findFailureChain } from '../why/failure.ts';
+import { isReadOnlyLine } from './commandText.ts';
+import { RecordedAttempt } from './grading.ts';
+import type { FaultChain, SavedDiagnosis } from './record.ts';
+import { isFailureStatus } from './slips.ts';
+
+/** About one second and five seconds. A command that also has a verdict to print is quick. */
+export const maxDiagnosisWork = { quick: 120_000, patient: 600_000 };
+
+const notStarted: DiagnosisResult = { diagnosis: undefined, hasStarted: false, isComplete: true };
+const notFound: DiagnosisResult = { ...notStarted, hasStarted: true };
+
+function loadWithFiles(attempt: RecordedAttempt, index: number): ClusterState | undefined {
+  const checkpoint = attempt.checkpoints.at(index);
+  const state = checkpoint && attempt.loadState(checkpoint);
+  return state && addUserFiles(attempt.lab, state, attempt.loadFiles(checkpoint));
+}
+
+/** States are loaded only when a difference is traced to them. */
+function listWorkSteps(attempt: RecordedAttempt): WorkStep[] {
+  const { timeline, checkpoints } = attempt;
+  const states = new Map<number, ClusterState | undefined>();
+  return timeline.steps.map(({ kind, line, inputs, end, change }, i) => ({
+    kind: kind === 'save' || kind === 'files' ? 'save' : 'command',
+    line,
+    input: inputs.map(({ text }) => text).join('\n'),
+    hasFailed: isFailureStatus(end?.status ?? null),
+    loadBefore() {
+      const hasChanged = change !== undefined || !deepEqual(checkpoints[i]?.files, checkpoints[i + 1]?.files);
+      if (hasChanged && !states.has(i)) states.set(i, loadWithFiles(attempt, i));
+      return states.get(i);
+    },
+  }));
+}
+
+/** A retry begins in the middle of the work, but the solution needs the task's own start. */
+function loadStart(store: SessionStore, attempt: RecordedAttempt): ClusterState | undefined {
+  const { attempts } = store;
+  const original = attempt.record.header.retryOf?.attempt;
+  if (original === undefined) return attempt.checkpoints[0] && attempt.loadState(attempt.checkpoints[0]);
+  if (!attempts?.ids().includes(original)) return undefined;
+  return loadStart(
+    store,
+    new RecordedAttempt(store, attempts, original, { eventCount: Number.MAX_SAFE_INTEGER, live: undefined }),
+  );
+}
+
+const countWorkSteps = ({ timeline }: RecordedAttempt): number =>
+  timeline.steps.findLastIndex(({ kind, line, change }) => kind !== 'command' || change || !isReadOnlyLine(line)) + 1;
+
+/** Whether the user may have changed something, or has tried to. */
+export function mayHaveStarted(attempt: RecordedAttempt): boolean {
+  const given = givenFilesOf(attempt.lab);
+  const hasNewFile = Object.keys(attempt.timeline.files).some((name) => !Object.hasOwn(given, name));
+  return countWorkSteps(attempt) > 0 || hasNewFile || attempt.record.header.retryOf !== undefined;
+}
+
+/** Time alone changes the cluster in use, so its state is identified by the user's steps and the failed checks. */
+const keyOf = (attempt: RecordedAttempt, results: readonly CheckResult[]): string =>
+  JSON.stringify([
+    countWorkSteps(attempt),
+    attempt.timeline.files,
+    results.filter((result) => checkStatusOf(result) === 'failed').map(({ id }) => id),
+  ]);
+
+/** Returns the diagnosis if it needs no experiment. */
+function readDiagnosis(
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  results: readonly CheckResult[],
+): SavedDiagnosis | undefined {
+  const { lab } = attempt;
+  const key = keyOf(attempt, results);
+  const saved = store.attempts?.readDiagnosis(attempt.id);
+  if (saved?.key === key) return saved;
+  if (!mayHaveStarted(attempt)) return { key, ...notStarted };
+  const hasFailures = results.some((result) => checkStatusOf(result) === 'failed');
+  return lab.incident || lab.steps || lab.solution.trim() === '' || !hasFailures ? { key, ...notFound } : undefined;
+}
+
+function runExperiments(
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  results: readonly CheckResult[],
+  maxWork: number,
+): DiagnosisResult {
+  try {
+    const [start, state] = [loadStart(store, attempt), loadWithFiles(attempt, -1)];
+    if (!start || !state) return notFound;
+    const task = { lab: attempt.lab, before: attempt.record.setup.before, start };
+    return diagnose(task, { steps: listWorkSteps(attempt), state }, results, { maxWork });
+  } catch (error) {
+    if (error instanceof CanceledError) throw error;
+    // A diagnosis is optional, so a defect in it must not cost the user the verdict. Tests still fail on it.
+    if (!(error instanceof SessionError)) describeCrash('diagnosis', error);
+    return notFound;
+  }
+}
+
+/** Slow, unless the result is saved. */
+export function diagnoseAttempt(
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  results: readonly CheckResult[],
+  maxWork = maxDiagnosisWork.patient,
+): SavedDiagnosis {
+  const known = readDiagnosis(store, attempt, results);
+  if (known) return known;
+  const result = { key: keyOf(attempt, results), ...runExperiments(store, attempt, results, maxWork) };
+  if (result.isComplete || maxWork >= maxDiagnosisWork.patient) store.attempts?.saveDiagnosis(attempt.id, result);
+  return result;
+}
+
+/** After a test or an exam, the cluster may no longer exist when the user asks why a task failed. */
+const keepsChain = ({ record, timeline }: RecordedAttempt): boolean =>
+  record.header.exam !== undefined ||
+  timeline.events.flatMap((event) => (event.type === 'check' ? [event.score?.mode] : [])).at(-1) === 'test';
+
+/** Like `readDiagnosis`, for the result of `diagnoseGradedAttempt`. */
+export function readGradedDiagnosis(
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  results: readonly CheckResult[],
+): SavedDiagnosis | undefined {
+  const known = readDiagnosis(store, attempt, results);
+  const needsChain = keepsChain(attempt) && results.some((result) => checkStatusOf(result) === 'failed');
+  return needsChain && known?.chain === undefined ? undefined : known;
+}
+
+function traceFailure(attempt: RecordedAttempt, results: readonly CheckResult[]): FaultChain | null {
+  const { lab, record } = attempt;
+  const state = loadWithFiles(attempt, -1);
+  if (!state) return null;
+  const first = results.find((result) => checkStatusOf(result) === 'failed');
+  const checks = lab.checks.filter(({ id }) => id === first?.id);
+  // Saved results do not say what their checks have waited for.
+  const graded = lab.incident ? [] : listFailures({ lab, before: record.setup.before }, forkCluster(state), checks);
+  const { steps = [], cause } = findFailureChain(state, lab, graded) ?? {};
+  const links = steps.map(({ text, host, command }) => ({ text, host, command }));
+  return cause ? { symptom: null, steps: links, cause } : null;
+}
+
+/** For a test or an exam, this also saves the chain of `why`. */
+export function diagnoseGradedAttempt(
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  results: readonly CheckResult[],
+  maxWork = maxDiagnosisWork.patient,
+): SavedDiagnosis {
+  const found = diagnoseAttempt(store, attempt, results, maxWork);
+  const isFinal = found.isComplete || maxWork >= maxDiagnosisWork.patient;
+  if (!isFinal || !keepsChain(attempt) || found.chain !== undefined) return found;
+  const result = { ...found, chain: traceFailure(attempt, results) };
+  store.attempts?.saveDiagnosis(attempt.id, result);
+  return result;
+}

@@ -1,0 +1,106 @@
+// Removes the values of Secrets from the objects and the text of a bug report.
+import { isObject, type Json } from '#lib/json.ts';
+
+const omitted = '<omitted>';
+
+/** A shorter value is also part of unrelated words, so it is replaced only where it is a whole word. */
+const distinctLength = 8;
+
+/** The fields of bootstrap and ServiceAccount tokens that hold `true` or the name of a namespace. */
+const isPublicField = ({ type = '' }: Json, key: string): boolean =>
+  /kubernetes\.io\/(?:service-account-)?token$/.test(type) && /^(?:usage-bootstrap-|namespace$)/.test(key);
+
+function listValues(secret: Json): string[] {
+  return Object.entries<string>(secret.data ?? {}).flatMap(([key, encoded]) => {
+    const lines = Buffer.from(encoded ?? '', 'base64')
+      .toString()
+      .trim()
+      .split('\n')
+      .map((line) => line.trim());
+    const isOwnLine = (line: string): boolean => lines.length === 1 || line.length >= distinctLength;
+    return isPublicField(secret, key) ? [] : [encoded ?? '', lines.join('\n'), ...lines.filter(isOwnLine)];
+  });
+}
+
+/** Works on lines, because the manifest may be invalid or inside a command, and may never have been applied. */
+function maskManifest(document: string): string {
+  if (!/kind\W+Secret\b/.test(document)) return document;
+  let block: { depth: number; keyDepth?: number } | undefined;
+  const maskLine = (line: string): string[] => {
+    const depth = line.search(/\S/);
+    if (block && depth < 0) return [];
+    if (block && depth > block.depth) {
+      block.keyDepth ??= depth;
+      const key = /^\s*"?[\w.-]+"?:(?=\s|$)/.exec(line)?.[0];
+      return key && depth <= block.keyDepth ? [`${key} ${omitted}`] : [];
+    }
+    const [, field, rest = ''] = /^(.*?\b(?:data|stringData)\\?["']?\s*:)(.*)/s.exec(line) ?? [];
+    block = field === undefined ? undefined : { depth };
+    return [field === undefined || /^\s*\{?\s*$/.test(rest) ? line : `${field} ${omitted}`];
+  };
+  return document.split('\n').flatMap(maskLine).join('\n');
+}
+
+const literalFlag = /(--from-literal[= ]+['"\\]*[\w.-]+=|--docker-password[= ])(.*)/;
+
+/** A command that failed has stored no value. If quotes may be nested, the value's end is unknown, so the line is cut. */
+function maskLiterals(line: string): string {
+  const found = literalFlag.exec(line);
+  if (!found) return line;
+  const [, flag = '', rest = ''] = found;
+  const before = line.slice(0, found.index) + flag;
+  const value = /^\S*/.exec(rest)?.[0] ?? '';
+  return before + omitted + (/['"\\]/.test(before + value) ? '' : maskLiterals(rest.slice(value.length)));
+}
+
+const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+
+export class SecretMask {
+  /** Longest first, because one value may contain another. */
+  private readonly patterns: readonly (string | RegExp)[];
+
+  constructor(secrets: readonly Json[]) {
+    const values = [...new Set(secrets.flatMap(listValues))].filter((value) => value !== '');
+    this.patterns = values
+      .sort((a, b) => b.length - a.length)
+      .map((value) =>
+        value.length >= distinctLength
+          ? value
+          : new RegExp(`(?<![a-zA-Z\\d])${escapeRegExp(value)}(?![a-zA-Z\\d])`, 'g'),
+      );
+  }
+
+  maskText(text: string): string {
+    const masked = text
+      .replace(/-----BEGIN [A-Z ]*PRIVATE KEY-----[^-]*(?:-----END [A-Z ]*-----)?/g, omitted)
+      .split(/^(?=---)/m)
+      .map(maskManifest)
+      .join('')
+      .replaceAll(omitted, '\0');
+    // The placeholder is inserted last, so that no value matches a part of it.
+    return this.patterns
+      .reduce<string>((rest, pattern) => rest.replaceAll(pattern, '\0'), masked)
+      .replaceAll('\0', omitted);
+  }
+
+  maskCommand(line: string): string {
+    const createsSecret = /\bcreate\b.*\bsecret\b/s.test(line);
+    return this.maskText(createsSecret ? line.split('\n').map(maskLiterals).join('\n') : line);
+  }
+
+  /** A value may have been copied to another object, such as into a Pod's environment. */
+  maskObject({ apiVersion, kind, ...fields }: Json): Json {
+    const omitValues = (map: Json): Json => Object.fromEntries(Object.keys(map).map((key) => [key, omitted]));
+    const masked = this.maskValue(fields);
+    if (kind === 'Secret' && fields.data) masked.data = omitValues(fields.data);
+    return { apiVersion, kind, ...masked };
+  }
+
+  private maskValue(value: Json): Json {
+    if (typeof value === 'string') return this.maskText(value);
+    if (typeof value === 'number') return this.maskText(String(value)) === omitted ? omitted : value;
+    if (Array.isArray(value)) return value.map((item) => this.maskValue(item));
+    if (!isObject(value)) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, this.maskValue(item)]));
+  }
+}
