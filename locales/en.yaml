@@ -31,6 +31,8 @@ app:
   search: 'Search:'
   minutes: '{count} min'
   noAction: Ctrl-G {letter} has no action on this screen.
+  quitExam: The timer of the exam keeps running while the app is closed. Quit anyway?
+  searchKey: Press / to search
 
 # The home screen.
 home:
@@ -53,26 +55,18 @@ home:
   examToday: Exam today
   today: Today
   toGo: '{count} min left'
-  summary: What changed today, and tomorrow's list
-  summaryReady: You have finished today's list. Press Enter to see what changed.
-  allDone: all done
   minutes: '{count} min'
-  target: 'The plan gives you more than the target time of {count} min.'
-  incidentLevel: 'Level {level} incident'
+  incidentLevel: 'Repair a broken cluster (level {level})'
   notEnoughTime: 'The remaining work needs {count} minutes a day. With less, the plan keeps the mock exams and takes unpracticed and weak skills first, so some labs and tests of the other skills are left out.'
-  shortage:
-    minutes: Not all labs fit, so weak skills come first. Press g to set {count} min a day.
-    date: Not all labs fit, so weak skills come first. Press g to change the date.
   kinds:
-    extra: Extra
     tutorial: Tutorial
     drill: Drills
-    lab: Practice
-    incident: Incident
+    lab: Lab
+    incident: Lab
     exam: Exam
-    page: Page
+    page: Docs
     test: Test
-    summary: Summary
+    home: Home
   states:
     in-progress: in progress
     copied: with the solution
@@ -89,7 +83,7 @@ home:
     new-lab: '{domain} is {weight}% of the exam. You have not tried this lab yet.'
     untested-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is untested.'
     weak-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is at {strength}%.'
-    missing-domain: Your score estimate needs a test in {domain}.
+    missing-domain: 'Your estimate needs a test in {domain}.'
     failed-lab: You tried this task {when} but did not solve it on your own.
     copied-lab: You solved this lab with the solution {when}. Now try it on your own.
     practiced-skill: You practiced "{skill}" {when}. Full points in a test prove the skill.
@@ -104,10 +98,10 @@ home:
     new-drills: Short, timed tasks build the speed that the exam requires.
     due-drills: These drills are due for review.
     incident: As in the exam, you have to find the cause without knowing the topic.
-    mock-exam: Take it in one sitting. Exam results count most toward your readiness.
-    placement: One short task in each domain gives you a first estimate of your score.
+    mock-exam: Take it in one sitting. Exams count most toward your estimate.
+    placement: One short task in each domain shows where to start.
     unfinished-drills: Skipped drills do not count. You have solved {solved} of the {needed} that complete this item.
-    abandoned: You ended this exam at its start, so it does not count toward your readiness.
+    abandoned: You ended this exam at its start, so it does not count toward your estimate.
     done: Done.
     unsolved: Not solved.
     lost-test: You scored {points} of 100.
@@ -120,22 +114,55 @@ home:
     services-networking: Services & Networking
     storage: Storage
     troubleshooting: Troubleshooting
+  tomorrow: Tomorrow
+  done: '{count} done'
+  more: '{count} more'
+  unfold: Press Enter to list what you have done today.
+  nothingPlanned: Nothing is planned.
+  dayDone: 'Today is done: {list}.'
+  counts:
+    tutorial:
+      one: '{count} tutorial'
+      other: '{count} tutorials'
+    lab:
+      one: '{count} lab'
+      other: '{count} labs'
+    test:
+      one: '{count} test'
+      other: '{count} tests'
+    exam:
+      one: '{count} exam'
+      other: '{count} exams'
+    drill: the drills
+    page: the docs
+  reasons:
+    new-lab: '{domain} is {weight}% of the exam'
+    untested-skill: 'Trains {skill}'
+    weak-skill: 'Trains {skill}'
+    missing-domain: 'The estimate needs {domain}'
+    failed-lab: 'Not solved {when}'
+    copied-lab: Now without the solution
+    practiced-skill: 'Can prove {skill}'
+    failed-skill: 'Can prove {skill}'
+    due-skill: 'Keeps {skill} proven'
+    due-lab: 'Solved {when}, due again'
+    lost-points: 'You lost {lost} of {weight} points on it'
+    easier-lab: 'An easier lab on {skill}'
+    smaller-page: 'A smaller step to {skill}'
+    smaller-drill: 'A smaller step to {skill}'
+    new-drills: Builds speed
+    due-drills: Due again
+    incident: Find the cause without a topic
+    mock-exam: Take it in one sitting
 
 # The day's summary.
-summary:
-  done: '{count} of {total} done'
-  tomorrow: Tomorrow
-  more: '{count} more'
-  empty:
-    skills: No cell has changed today. A tutorial, a solved lab or a test fills one.
-    tomorrow: Nothing is planned.
 
 # The settings, and the questions of the first start.
 settings:
   fields:
     experience:
       label: Experience
-      about: Beginners start with the tutorials, and everyone else with a placement test.
+      about: Beginners start with the tutorials, and everyone else with a short first exam.
     examDate:
       label: Exam date
       about: Type the date of your exam, or leave it empty. Mock exams are scheduled before it. Today is {today}.
@@ -163,26 +190,14 @@ settings:
 # The details of the estimate, and the output of `cka-lab progress` and `cka-lab readiness`.
 progress:
   needs:
-    all: Take one test in each domain, or the placement test, to get a score estimate.
-    domains: 'To get a score estimate, take a test in: {domains}.'
-    level: Your earlier tasks were easier than the exam. Take tests to get a score estimate.
-  expected: 'Expected score: {expected} of 100 (range {low} to {high}). The pass mark is {pass}.'
-  verdicts:
-    ready: You are likely to pass.
-    borderline: The result could go either way.
-    unconfirmed: A timed exam has not confirmed this yet.
-    not-ready: You are not ready yet.
+    all: Take one test in each domain, or the first exam, to get an estimate.
+    domains: 'To get an estimate, take a test in: {domains}.'
+    level: Your earlier tasks were easier than the exam. Take tests to get an estimate.
+  expected: 'Estimate: {expected} of 100 (probably {low} to {high}). The pass mark is {pass}.'
   weakest: 'Weakest skill: {skill} ({strength}%).'
   speed: Speed costs you about {points} points, more than any skill. Drills build speed.
   points: '{expected} of {weight}'
   untested: untested
-  states:
-    not-started: not started
-    tried: tried
-    learned: learned
-    practiced: practiced
-    proven: proven
-    due: due again
   skillLegend: '%: your expected score in a test of the skill, cautious at first.'
   legend: 'expected score by day   ┄ pass mark ({pass})'
   mockExams: 'Mock exams: {dates}'
@@ -194,124 +209,116 @@ progress:
   lostStreak: 'Streak: none (longest: {longest})'
   noStreak: 'Streak: none yet'
   unseen:
-    one: You average {average} of 100 in {count} test or unseen task. Recent results and exams count most.
-    other: You average {average} of 100 in {count} tests and unseen tasks. Recent results and exams count most.
+    one: 'The estimate is based on {count} task of a test or an exam. Recent results and exams count most.'
+    other: 'The estimate is based on {count} tasks of tests and exams. Recent results and exams count most.'
+  skipped:
+    one: This includes {count} exam task that you skipped, which counts as 0.
+    other: This includes {count} exam tasks that you skipped, which count as 0.
+  withdrawn:
+    one: '{count} withdrawn result is left out.'
+    other: '{count} withdrawn results are left out.'
+  withWithdrawn: 'Otherwise, the estimate would be {expected}.'
   pace: You take {percent}% of the target time. At this pace, {reached}% of the exam fits in its 120 minutes.
   paceEnough: You take {percent}% of the target time. At this pace, all of the exam fits in its 120 minutes.
   uncalibrated: This estimate is not calibrated against real exam results.
   gaps:
     title: 'To be rated as likely to pass, you need:'
-    exam-level-tasks: '{needed} tests or unseen tasks at exam level. You have {count}.'
+    exam-level-tasks: '{needed} tests or new exam tasks at exam level. You have {count}.'
     domains: 'A test in each of these domains: {domains}.'
-    score: A range that starts at {needed} or more. Yours starts at {low}.
-    withdrawn: A range that starts at {needed} or more with your withdrawn results counted. That one starts at {low}.
-    exam-minutes: '{needed} minutes of timed exams, with mostly unseen tasks from several domains, in the last {days} days. You have {minutes}.'
-    exam-score: A score of {needed} in your latest timed exam, also in its unseen tasks. You have {score}.
+    score: 'An estimate that is probably {needed} or more. Yours can be as low as {low}.'
+    withdrawn: 'An estimate that is probably {needed} or more with your withdrawn results counted. That one can be as low as {low}.'
+    exam-minutes: '{needed} minutes of timed exams, with mostly new tasks from several domains, in the last {days} days. You have {minutes}.'
+    exam-score: 'A score of {needed} in your latest timed exam, also in its new tasks. You have {score}.'
+  verdicts:
+    early: It is too early to tell.
+    not-ready: You are not ready yet.
+    close: You are close to passing.
+    on-track: You are on track.
+    unconfirmed: A timed exam has not confirmed this yet.
+    withdrawn: With your withdrawn results counted, a pass is not yet likely.
+    ready: You are likely to pass.
+  states:
+    new: new
+    practiced: practiced
+    proven: proven
 
 # The parts that all results share, and the results of a round of drills and of a tutorial.
 result:
-  labels:
-    drills: DRILLS
-    tutorial: TUTORIAL
-    day: TODAY
-    exam: EXAM
-  times:
-    time: Time
-    best: Best
-    oldBest: Old best
-    target: Target
   columns:
     time: Time
     target: Target
     extraKeys: Extra keys
     skipped: skipped
-  round:
-    passed: All solved
-    partial: Partly solved
-    failed: None solved
-  bestTime: Your best time
-  changed: Changed
+    points: Points
+    practiced: practiced
   next: Next
-  until: until {date}
-  then:
-    lab: solve a lab, then retest
-    test: a test proves it
   andMore: '{names} and {count} more'
   finished: Finished
-  steps: '{count} of {count} steps'
   tutorialPosition: Tutorial {n} of {of}
   commands: Commands in this tutorial
   roundNumber: Round {n}
-  drillsSolved: '{done} of {attempted} solved'
   withinTarget: '{inPar} within target'
   shorter: Shorter
-  moreDrills: '{count} more in the details'
+  moreDrills: '{count} more (Tab)'
   retryMissed: Repeat the missed drills ({count})
+  round:
+    passed: 'All solved in {time}'
+    partial: '{done} of {attempted} solved in {time}'
+    failed: None solved
+    none: Practiced with the solution
+  verdicts:
+    passed: 'Solved in {time}'
+    best: 'Solved in {time}, your best time'
+    partial: 'Partly solved in {time}'
+    failed: 'Not solved in {time}'
+    skipped: Skipped
+  underTarget: '{time} under the target'
+  overTarget: '{time} over the target'
+  faster: '{time} faster than before, and {toTarget}'
+  notes:
+    seen: Seen before, so the estimate is unchanged
+    retry: A retry does not count as progress
+    solution: With the solution
+  estimate:
+    first: 'Your first estimate is {after}'
+    same: 'Estimate {after}, unchanged'
+    changed: 'Estimate {before} → {after}'
+  skillIs: 'Now {state}: {names}'
+  skillStays: '{names} stays {state}'
+  finish: Finish this task from where you stopped
+  startLab: Start this task as a lab
+  dayDone: Today's list is done
+  leftToday: '{count} min left today'
+  noHint: No mistake was found so far. Finish the task as a lab to get hints.
+  showAll: '{key} Show all'
+  target: 'target {time}'
+  inEditor: '{time} in the editor'
+  finishedIn: 'Finished in {time}'
   exam:
-    score: Score
-    domains: Domains
-    passed: Passed
-    failed: Not passed
-    level: Your starting level
-    margin: with {score} of 100
-    fullPoints: '{count} of {total} tasks with full points'
-    minutes: '{time} of {duration} minutes'
-    from: '{change} from {before}'
-    firstEstimate: Your first estimate
-    seeDetails: Press d to see all checks.
-    pointsLost: points lost
+    verdicts:
+      passed:
+        one: 'Passed by {count} point'
+        other: 'Passed by {count} points'
+      failed:
+        one: 'Not passed: {count} point short'
+        other: 'Not passed: {count} points short'
+      none: points in your first exam
+    solved: '{count} of {total} tasks solved in {minutes} min'
+    proven:
+      one: '{count} more skill proven'
+      other: '{count} more skills proven'
     taskCount:
       one: '{count} task'
       other: '{count} tasks'
-    noSolution: The report has no solution for this task. Practice it to see one.
-    unchanged: This exam has not changed the estimate. Only unseen tasks that you worked on count, unless you withdraw them.
-    noEstimate: No estimate yet. It needs a result in each of the five domains. The home screen names the missing ones.
-    task: Task {n}
-    unopened: unopened
-    proven: '{before} → {count} of {total} proven'
+    skipped: You did not open this task, so it counts as 0.
+    noSolution: The report has no solution for this task. Start it as a lab to see one.
+    about: '{title} (task {n})'
 
 # The estimated score.
-estimate:
-  basis: What it is based on
-  trend: Trend
-  title: Estimated score
-  range: Range {low} to {high}
-  pass: pass {pass}
-  none: No estimate yet
-  placement: The placement test gives the first one.
-  tests: A test in each domain gives the first one.
-  verdicts:
-    not-ready: Not ready yet
-    borderline: Close to passing
-    unconfirmed: Needs a timed exam
-    ready: Likely to pass
-  evidence:
-    one: from {count} result
-    other: from {count} results
-  thisWeek: in 7 days
-  today: today
-  uncalibrated: Not calibrated against real exams
-  fewResults: With few results, these points are cautious. Untested skills count less, and each domain stays close to your overall level until it has more tests.
-  noTrend: The trend appears after two days with an estimate.
 
 # The map of skills, and the detail of one skill.
 map:
   title: Skills
-  proven: '{count} of {total} proven'
-  started: '{count} of {total} started, 0 proven'
-  share: '{share} proven'
-  skills: '{count} skills'
-  reached:
-    learned: Learned
-    practiced: Practiced
-    proven: Proven
-    due: Due again
-  steps:
-    learned: Take a tutorial
-    practiced: Solve a lab
-    proven: Solve a test
-  lostPoints: Your last test lost points.
-  tried: You have tried a lab, but have not solved one on your own.
   drills:
     one: '{count} short, timed task'
     other: '{count} short, timed tasks'
@@ -319,6 +326,17 @@ map:
   moreLabs:
     one: '{count} more lab'
     other: '{count} more labs'
+  weakest: most points to gain
+  counts:
+    practiced: '{count} of {total} practiced'
+    proven: '{count} of {total} proven'
+  advice:
+    tutorial: Start with the tutorial.
+    lab: Next, solve a lab without the solution.
+    test: Full points in a test prove this skill.
+    lostPoints: Your last test lost points. Solve a lab, and then take another test.
+    proven: You had full points in your latest test of this skill.
+  noTest: No test of this skill fits what you have learned so far.
 
 # The questions of the first start.
 firstStart:
@@ -331,8 +349,9 @@ firstStart:
     minutes: How many minutes a day?
   experience:
     new: A {tutorial}-minute tutorial
-    some: A {placement}-minute placement test
-    exam-soon: The test, then exam-level tasks
+    some: 'A {placement}-minute first exam'
+    exam-soon: The first exam, then exam-level labs
+  shortage: 'All labs would need {count} minutes a day. With less, weak skills come first.'
 
 dates:
   months: Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec
@@ -402,16 +421,15 @@ skillNames:
   reclaim-policies: Reclaim policies
   persistent-volumes: PVs and PVCs
 
-# An exam's results, in the app and in `cka-lab report`.
+# An exam's results, in the app and in `cka-lab exam report`.
 report:
   passed: '{score} of 100 points: passed ({pass} to pass)'
   notPassed: '{score} of 100 points: not passed ({pass} to pass)'
-  startingLevel: 'Your starting level: {score} of 100 points'
+  startingLevel: '{score} of 100 points'
   time: time {time} of {duration}
   change: '{change} compared with your previous exam'
   started: started {at}, seed {seed}
-  allSeen: You had seen every task before, so this exam does not affect your readiness.
-  estimate: 'Your expected exam score is now {expected} (range {low} to {high}). More tests narrow the range.'
+  allSeen: You had seen every task before, so this exam does not affect your estimate.
   someSeen: You had seen {seen} of the {total} tasks before. On the rest, you scored {score} of 100 points.
   pointsOf: '{earned} of {weight}'
   task:
@@ -442,25 +460,23 @@ report:
     exam: Exam
     time: Time
   tasks: Tasks
-  explanation: Explanation
   solution: Solution
-  related: 'Related documentation: {pages}.'
   notes: Your notes
   analysis: Analysis
   mistakes: Mistakes to avoid
   changes: Changes to this exam
   next: Practice next
-  first: This is your first exam.
-  findMistakes: Run `cka-lab report` to also compare your unsolved tasks with common mistakes.
-  scoreLevel: 'starting level {score} of 100'
+  showSolutions: Run `cka-lab exam report {number} --solutions` to see the solutions of your unsolved tasks.
+  findMistakes: Run `cka-lab exam report` to also find the mistakes in your unsolved tasks.
+  scoreLevel: '{score} of 100'
   scorePassed: '{score} of 100, passed'
   scoreNotPassed: '{score} of 100, not passed'
-  practice: '{title} (practice)'
+  practice: '{title} (with pauses)'
   previous: Previous exams
 
 # The screen with a task and its terminals.
 work:
-  below: '{count} more below, Shift-↓'
+  below: '{count} more below'
   closeBusy: Close this terminal and stop the running command?
   exited: The terminal closed because you exited the shell.
   replaced: The cluster was replaced in another window, so this terminal was closed.
@@ -468,14 +484,14 @@ work:
     Use this cluster to experiment. Your changes are saved and are not graded. Run `ssh node01` to connect to a node. To
     reset the cluster, run `cka-lab cluster new` outside this app.
   labels:
-    practice: 'PRACTICE'
-    retry: 'RETRY'
     test: 'TEST'
     exam: 'EXAM'
     drills: 'DRILLS'
     tutorial: 'TUTORIAL'
     scenario: 'SCENARIO'
     sandbox: 'SANDBOX'
+    lab: LAB
+    live: Live
   notes:
     task: 'Task'
     step: 'Step'
@@ -485,11 +501,16 @@ work:
     search: 'Search'
     close: 'Close'
     unzoom: 'Unzoom'
-  whyAgain: 'Run the command, or press Ctrl-G y for the next link.'
+    scroll: Scroll
+    wholeTask: Whole task
+    enlarge: Enlarge
+  whyAgain: Run the command, or press F3 for the next step.
+  above:
+    one: '{count} line above'
+    other: '{count} lines above'
+  keys: In the app, F2 checks your work, F3 gives a hint, F1 lists all keys, and Ctrl-G opens the menu.
 
 objects:
-  title: 'Objects'
-  live: 'live'
   none: 'The objects that the task names appear here once they exist.'
   unavailable: 'The API server cannot list the objects.'
   ready: '{ready}/{count} ready'
@@ -517,7 +538,7 @@ steps:
   opening: Preparing the next step...
   skip: Skip this step? Later steps may depend on it.
   noHints: This page has no more hints.
-  setupFailed: The setup reported errors. Press Ctrl-G d to see them.
+  setupFailed: The setup reported errors. Press F1 to see them.
   continued: Continuing where you left off. Press Ctrl-G r to start over.
   preflight: You can start anyway. If a step cannot pass, press Ctrl-G k to skip it.
   course:
@@ -528,16 +549,13 @@ steps:
 
 # Questions and messages about labs.
 test:
-  title: 'Test: {title}'
   submit: 'The cluster is graded once, as it is now.'
   end: 'End the test "{title}"? It is graded as it is.'
   endForExam: 'Have the test "{title}" graded as it is, and start a {minutes}-minute exam?'
-  noHelpCommand: 'A test is in progress. Run `cka-lab submit` to have it graded, and then continue as practice.'
+  noHelpCommand: A test is in progress. Run `cka-lab submit` to have it graded, and then continue it as a lab.
   none: 'No test is in progress. Run `cka-lab check` to check your work.'
-  notNew: 'Seen before: no estimate'
   submitTitle: 'Submit?'
   keepWorking: 'Keep working'
-  fix: 'Fix this task from where you stopped'
 
 dispute:
   withdraw: 'Withdraw this result and save a bug report in your home directory?'
@@ -549,14 +567,10 @@ dispute:
 
 lab:
   nothingOpen: 'No lab or exam is in progress.'
-  hint: 'Hint {number}'
   hintOf: 'Hint {number} of {total}'
   or: 'or'
   connect: 'Connect with {commands}; sudo needs no password.'
   namespace: 'Namespace: `{namespace}`'
-  outcome:
-    retry: 'A retry does not count'
-    solution: 'With the solution'
   commands:
     usage: 'Usage: cka-lab COMMAND'
     check: 'check your work'
@@ -576,8 +590,7 @@ lab:
   reset: Reset this lab and discard your work?
   restart: 'Restart "{title}" and discard your work?'
   switch: 'Discard your work in "{title}" and switch labs?'
-  stop: 'Stop "{title}" and discard your work?'
-  showSolution: You have not solved this lab yet. Show the solution?
+  stop: 'End "{title}" and discard your work?'
   unsolved: Solve this lab first, or press F6 to choose another lab.
   inExam: Labs are not available during an exam.
   paused: 'paused'
@@ -590,9 +603,9 @@ check:
   found: 'Found:'
   why: 'Why it matters:'
   output: 'Output:'
-  likelyMistake: 'Likely mistake:'
   more: 'and {count} more'
   deferred: 'This condition is met. It is scored once another check passes.'
+  sameAsAbove: 'It fails for the same reason as a check above.'
   deferredTitle: '{title} (scored once another check passes)'
   total: '{points} of 100 points'
   step:
@@ -600,23 +613,28 @@ check:
     unchecked: 'Step {n} of {of} has no check and is complete.'
     failed: 'Step {n} of {of} failed{reason}.'
   count: '{passed} of {count}'
-  checks: '{passed} of {count} checks'
   heading: 'Checks'
-  seeDetails: 'd Details'
   others:
     one: '{count} other check'
     other: '{count} other checks'
-  suggestWhy: 'Press Ctrl-G y to trace the failure to its cause.'
-  verdicts:
-    passed: 'Solved'
-    partial: 'Partly solved'
-    failed: 'Not solved'
+  othersDeferred:
+    one: '{count} other check is scored once one of these passes'
+    other: '{count} other checks are scored once one of these passes'
 
 # The review of an attempt.
+walkthrough:
+  start: The steps begin at the starting state of the task.
+  docs: 'On {site}, search for "{search}", and open "{title}".'
+  docsSection: 'On {site}, search for "{search}", open "{title}", and go to "{section}".'
+  wait:
+    one: Wait about {count} second.
+    other: Wait about {count} seconds.
+  copy: Copy the {name} from your own output.
+  reveal: The next step shows part of the answer, so it counts as seeing the solution. Show it?
+
 alternatives:
   mistakes: Common mistakes
   solutions: Other solutions
-  sameChecks: (This matches your attempt.)
 
 review:
   examTitle: 'Task {task}: {title} ({exam})'
@@ -647,6 +665,9 @@ review:
     hint:
       one: '{count} hint'
       other: '{count} hints'
+    why:
+      one: 'why once'
+      other: 'why {count} times'
     solution: 'solution viewed'
     inProgress: 'in progress'
     retry: 'retry of attempt {attempt} from command {command}'
@@ -672,10 +693,10 @@ review:
   request:
     check: 'a check'
     hint: 'a hint'
+    why: 'why'
     solution: 'the solution'
     after: '{time}: {request}, after command {number}.'
     first: '{time}: {request}, before any command.'
-  hidden: 'Hidden until you solve this lab or view its solution.'
   outcome:
     passed: 'passed'
     passedWith: 'passed with command {command}'
@@ -709,21 +730,15 @@ review:
   attempt: 'attempt {id}'
   progress: 'Grading state {n} of {of}...'
   command: 'Command {number}'
-  solution: Reference solution
-  summary: Summary
-  noCommands: No commands were recorded.
-  notRecorded: There is no record of this attempt.
-  discard: 'Leave "{title}" and retry from command {number}?'
   earlierCommands: These commands have already run. Their output was not recorded.
-  restored: 'Restored the state before command {number}.'
   practice: practice
-  label: REVIEW
   commands: Your commands
-  showAll: Show all
 
 # Sentences that src/practice produces in English, because they are saved or are part of `--json`. The app recognizes them
 # by this text, so it must match the source code.
 sentences:
+  needsVim: 'This lesson needs vim. To install it, run: {command}'
+  updated: 'cka-lab was updated and must be restarted. Your work is saved.'
   finding: 'Expected: {expected}. Found: {found}.'
   otherNamespace: 'It failed, and then worked in namespace {namespace}.'
   otherHost: 'It failed on {first}, and then worked on {second}.'
@@ -756,6 +771,7 @@ sentences:
 editor:
   position: 'line {line} of {count}, column {column}'
   modified: '{name} (modified)'
+  standIn: '{name} is not installed. This is the built-in editor: its keys are below.'
   taskKey: 'F1 or :Task'
   docsKey: 'F8 or :Docs'
   closeTask: 'Press F1 or run :Task to close the task'
@@ -764,8 +780,7 @@ editor:
 
 # The documentation.
 docs:
-  title: 'Documentation'
-  search: 'Search:'
+  title: Docs
   noMatch: 'No page matches "{query}".'
   groups:
     task: 'For this task'
@@ -777,6 +792,8 @@ docs:
     troubleshooting: 'Troubleshooting'
   saved: 'Saved to {path}.'
   busy: The terminal is busy, so the commands were only copied to the clipboard.
+  closed: Press F8 to open the pages for this task.
+  match: 'match {n} of {count}'
 
 # The actions of the screens. The footer and the menu show `label`. The help page shows `help`, or else `label`.
 actions:
@@ -830,11 +847,8 @@ actions:
     label: Describe
     help: 'Run `kubectl describe` on the selection'
   why:
-    label: Why
+    label: Hint
     help: Explain the last command that failed, or what is unhealthy
-  components:
-    label: Components
-    help: Watch the cluster components respond to your commands
   steps:
     start:
       label: Start
@@ -880,13 +894,13 @@ actions:
     skip:
       label: 'Skip {seconds} seconds'
     restart:
-      label: 'Start over'
-      help: 'Start the tutorial again on a new cluster'
+      label: Restart
+      help: Restart this step or the whole tutorial
     hint:
       label: Hint
       help: Show a hint for this step
     answer:
-      label: Answer
+      label: Solution
       help: Show commands that complete this step
     finish:
       label: Finish
@@ -902,9 +916,6 @@ actions:
       help: Start the lab that follows the tutorial
     following:
       label: Next tutorial
-    restore:
-      label: 'Restore step'
-      help: 'Reset the tutorial''s objects and files to the start of this step'
     skipStep:
       label: 'Skip'
       help: 'Have this step completed for you'
@@ -928,15 +939,15 @@ actions:
       label: State
       help: 'Filter by state: `new`, `open`, `tried`, `solved`, or `due` for review'
     stop:
-      label: Stop lab
-      help: Stop the current lab
+      label: End lab
+      help: End the current lab
   dispute:
     label: Dispute
     help: Withdraw a result that you think is wrong and save a bug report, or restore the result
   lab:
     submit:
       label: Submit
-      help: Have the test graded. The task then continues as practice
+      help: Have the test graded. The task then continues as a lab
     check:
       label: Check
       help: Check your work
@@ -945,25 +956,24 @@ actions:
       help: Show the next hint
     solution:
       label: Solution
-      help: Show the solution and its explanation
+      help: Show the solution, one step at a time
+    nextStep:
+      label: Next step
+      help: Show the next step of the solution
     reset:
       label: 'Restart'
       help: Reset the lab to its starting state
     next:
       label: Next
       help: Go to the next item of today's list, after you solve this lab
-    details:
-      label: Details
-      help: Show the points and all findings of the last check
-    hideObjects:
-      label: 'Hide Objects'
-    showObjects:
-      label: 'Show Objects'
+    result:
+      label: Result
+      help: Show the checks and your commands, and retry from any of them
   drill:
     next:
       label: Next drill
     solution:
-      label: Show solution
+      label: Solution
       help: Give up and type the solution once. The drill returns later
     skip:
       label: Skip
@@ -993,13 +1003,15 @@ actions:
       help: Search the commands, goals, and solutions of all drills
   work:
     scrollUp:
-      label: 'Scroll the help panel or the task up'
+      label: Scroll
+      help: Scroll the terminal
     scrollDown:
-      label: 'Scroll the help panel or the task down'
+      label: Scroll down
     shrink:
-      label: Shrink the task pane
+      label: Shrink the task
     enlarge:
-      label: Enlarge the task pane
+      label: Task size
+      help: Enlarge the task
     wholeTask:
       label: Whole task
       help: 'Show the whole task, until the next command'
@@ -1026,9 +1038,15 @@ actions:
       help: 'Insert the next command of the help panel, or the next name of the task'
     insertPrevious:
       label: 'Insert the previous command or name'
-    insertAll:
-      label: 'Insert all'
-      help: 'Insert all commands of the help panel'
+    focus:
+      label: Focus
+      help: Move the focus to the next pane, to scroll it
+    pageUp:
+      label: Page up
+      help: Scroll the panel or the terminal up
+    pageDown:
+      label: Page down
+      help: Scroll the panel or the terminal down
   exam:
     number:
       label: Select a task by its number
@@ -1059,7 +1077,7 @@ actions:
       help: Open your exam notes
     pause:
       label: Pause
-      help: Pause a practice exam
+      help: Pause the exam
     resume:
       label: Resume
     finish:
@@ -1076,45 +1094,37 @@ actions:
       help: Decrease the time limit and the number of tasks
     practice:
       label: Allow pausing
-      help: Turn practice mode on or off. Practice exams can be paused
   review:
-    open:
-      label: Review
-      help: Review your commands, and retry from any of them
     details:
-      label: Details
+      label: Open
       help: Show the whole command and its input
     retry:
       label: Retry from here
-      help: Restore the cluster as it was before this command, and continue as practice
-    summary:
-      label: Summary
-      help: Show the checks, slips, failed commands, and time
-    solution:
-      label: Solution
-      help: Show the whole reference solution
+      help: Restore the cluster as it was before this command, and continue as a lab
   result:
     next:
       label: Next
       help: Start the selected row under Next
-    details:
-      label: Details
     restart:
       label: Restart
-    practice:
-      label: Practice
-      help: Open the selected task as practice
-    why:
-      label: Why
-      help: Show why the checks of the selected task failed
-    solution:
-      label: Solution
     analysis:
       label: Analysis
       help: Show the advice, the mistakes and your previous exams
-    continue:
-      label: Next
-      help: 'Continue with: {title}'
+    finish:
+      label: Finish as a lab
+    startLab:
+      label: Start as a lab
+    terminal:
+      label: Terminal
+      help: Return to the terminal
+    commands:
+      label: Commands
+    checks:
+      label: All checks
+      help: Show the points and all findings of each check
+    task:
+      label: Your commands
+      help: Open the result of the selected task
   map:
     skills:
       label: Skills
@@ -1126,12 +1136,6 @@ actions:
       help: Choose another exercise for the skill
     today:
       label: Today
-    estimate:
-      label: Estimate
-      help: Show what the estimate is based on, and what is missing
-    day:
-      label: Your day
-      help: Show what changed today, and tomorrow's list
   firstStart:
     continue:
       label: Continue
@@ -1174,10 +1178,12 @@ actions:
       label: Components
     dashboard:
       label: Dashboard
+    objects:
+      label: Objects
   pages:
     keep:
-      label: 'Terminal'
-      help: 'Type in the terminal, and keep this page beside it'
+      label: Terminal
+      help: Type in the terminal, and keep this page as a panel
     search:
       label: Type to search
       help: Search all pages
@@ -1227,21 +1233,37 @@ actions:
   clearSearch:
     label: Clear
     help: Clear the search and the filters
+  search:
+    label: Search
+  endSearch:
+    label: Done
+    help: Stop typing, and keep the search
+  startEarly:
+    label: Start early
+  live:
+    label: Live
+    help: Show pictures of the cluster that follow your commands
+  hints:
+    after:
+      where:
+        label: What differs
+        help: Show the next hint
+      what:
+        label: Repair
+        help: Show the last hint
+    next:
+      label: Next hint
+    whole:
+      label: Whole hint
 
 # The help page.
 help:
-  modes: 'In practice, checks, hints and the solution are free. A test has none of them, is graded once, and counts toward your readiness. Quitting the app pauses it.'
+  modes: In a lab, checks, hints and the solution are free. A test has none of them, is graded once, and counts toward your estimate. Quitting the app pauses it.
   title: Keyboard shortcuts
-  anyText: Any text
   atPrompt: At the prompt
   menu: On every screen, Ctrl-G opens a menu of the available actions. Function keys are optional.
-  review: >-
-    ✓ marks a command with which a check started to pass, × one with which a check stopped passing, and ! a slip or a
-    failed command. The points are the score after the command and before your next change.
-  home: >-
-    A tutorial makes a skill learned, a lab that you solve without the solution makes it practiced, and full points in a
-    test or an exam make it proven for 14 days. Only tests and exams change the estimate. A skill is tried if you have
-    only worked on a task without solving it on your own. Drills do not change a skill.
+  review: Beside each command are the points that it gained or lost. × marks a command that broke a check, and ! a slip or a failed command.
+  home: 'A finished tutorial, or a lab that you solve without the solution, makes a skill practiced. Full points in its latest test or exam make it proven. Each mark below the estimate is one task of a test or an exam: ✓ solved, ~ partly solved, × failed, - skipped. `cka-lab progress` explains the estimate.'
   steps: >-
     A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
     replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.
@@ -1366,9 +1388,11 @@ drill:
     target: target
     keys: keys
     skipped: skipped
-  intro: 'Each drill is a short goal with a target time. Your work is checked after every command. If you are stuck, press F4 for the solution. **Press Enter to show the first goal and start the timer.**'
+  intro: Each drill is a short goal with a target time. Your work is checked after every command, and `k` is short for `kubectl`. If you are stuck, F4 gives up and shows the solution. **Press Enter to show the first goal and start the timer.**
   results: 'This round'
   previousDrill: 'Previous drill: {title}'
+  wrong: Wrong.
+  restored: That cannot be undone, so the cluster has been restored. Try again.
 
 # The lab list.
 labs:
@@ -1398,12 +1422,13 @@ labs:
   kinds:
     generated: new every time
     test: Test
-  incident: 'Incident: repair a broken cluster'
+  incident: Repair a broken cluster
   level: Level {level}
   level1: Easier than the exam
   level2: As in the exam
   level3: Harder than the exam
   test: A new task, without help
+  reserved: '{count} more are reserved for mock exams'
 
 # The cluster dashboard.
 dashboard:
@@ -1426,7 +1451,7 @@ dashboard:
 
 # The tutorial screens. The English text of each tutorial is in labs/tutorials/, whose README explains how to translate it.
 tutorial:
-  type: 'Type the command after the `$` at the prompt below, and press Enter:'
+  type: 'Type the command after the `$` in the terminal, and press Enter:'
   wait: 'This step has no command. Press Ctrl-G k to skip the wait.'
   already: 'This step is already complete. Press Enter to continue.'
   notYet: 'This step is not complete yet. Press Ctrl-G k to skip it.'
@@ -1437,18 +1462,16 @@ tutorial:
   confirmRestart: Delete the sandbox cluster and restart the tutorial?
   repairs: 'A change that you made in the tutorial still affects the cluster. To undo it, run the following in the sandbox terminal:'
   connect: 'This step runs on {host}. Run `ssh {host}` first.'
-  unexpectedOutput: 'Not complete yet. Compare your command with the step, see why (Ctrl-G y) or get a hint (F3).'
+  unexpectedOutput: Not complete yet. Compare your command with the step, or get a hint (F3).
   challenge: 'Choose the commands yourself. Press F3 for a hint.'
   task: Solve this task on your own.
   confirmRestartOwn: Restart the tutorial on a new cluster? Your sandbox is kept.
-  hint: 'Hint: {hint}'
-  answer: 'One way to do it:'
   derivedHint:
     demonstration: 'Type {commands} with the arguments that are shown. Tab completes a name, and ↑ recalls a command so that you can correct it.'
     challenge: 'One solution uses {commands}. Go back through the earlier steps for examples.'
     edit: 'Add the lines with `+`, and remove those with `-`. In vim, Esc and `u` undo a change, and `:wq` saves and quits.'
     wait: No command is needed. The step completes as time passes, and you can skip the wait.
-  notRestored: Other changes to the sandbox cluster prevented a full restore. Use Why to find them, or restart the tutorial on a new cluster.
+  notRestored: Other changes to the sandbox cluster prevented a full restore. Run `cka-lab why` to find them, or restart the tutorial on a new cluster.
   list:
     intro: Tutorials teach one topic at a time. If you are new to Kubernetes, take them in order.
     note: '{count} of {total} finished'
@@ -1459,10 +1482,12 @@ tutorial:
   finished:
     cleaned: The objects of this tutorial have been deleted from your sandbox cluster.
   waiting: 'Waiting for: {what}.'
-  stalled: 'Waiting has not helped. See why (Ctrl-G y) or restore the step (Ctrl-G r).'
-  broken: 'Something failed. Try again, or see why (Ctrl-G y) or restore (Ctrl-G r).'
+  stalled: Waiting has not helped. Get a hint (F3), or restart the step (Ctrl-G r).
+  broken: Something is wrong. Get a hint (F3), or restart the step (Ctrl-G r).
   confirmRestore: 'Restore this step? Your edits to the tutorial''s objects and files are discarded. Your other work is kept.'
   confirmSkip: 'Skip this step? It is completed for you.'
+  wholeTutorial: Whole tutorial
+  thisStep: This step
 # The exam screens.
 exam:
   task:
@@ -1483,7 +1508,6 @@ exam:
     task: 'task'
   title:
     notes: Exam notes (saved automatically)
-    results: 'cka-lab: results for {title}'
     grading: Grading
   confirm:
     start: 'Start the {minutes}-minute exam? It cannot be paused.'
@@ -1502,21 +1526,18 @@ exam:
   intro: Each task has its own cluster. Your work is graded when you finish, and the passing score is 66.
   list:
     custom: Custom exam
-    unseen: unseen
+    unseen: new
     best: best {best} of 100
     about:
       custom: Choose domains, skills, or labs that you failed, and set a time limit.
       placement: A few short tasks from different domains show where to start.
-      generated: The tasks are generated when the exam starts.
+      generated: The tasks are new every time.
       fixed: '{tasks} tasks.'
-      unseen: '{tasks} unseen tasks. They become labs after you finish this exam. Take it last.'
+      unseen: '{tasks} reserved tasks. They become labs after you finish this exam. Take it last.'
       replaced:
         one: '{tasks} tasks. {count} unavailable lab is replaced from the same domain.'
         other: '{tasks} tasks. {count} unavailable labs are replaced from the same domain.'
       report: Open the report of this exam.
-    generated30: Short exam with new tasks
-    generated60: Half exam with new tasks
-    generated120: Full exam with new tasks
   custom:
     labs:
       one: '{count} lab'
@@ -1532,7 +1553,7 @@ exam:
   customIntro: >-
     Select the topics for your exam, or leave them all unselected to include every topic.
     The time limit matches the pace of the real exam.
-  practiceMode: Practice mode (allows pausing)
+  practiceMode: Allow pausing
   failedOnly: Only labs that you did not fully solve last time
   preparing: Preparing the task...
   grading: 'Grading task {n} of {of}...'
@@ -1541,7 +1562,7 @@ exam:
   pausing: Pausing...
   resuming: Resuming...
   isPaused: The exam is paused. Press = to resume.
-  cannotPause: Only practice exams can be paused.
+  cannotPause: This exam does not allow pausing.
   finishedElsewhere: The exam was finished in another window.
   continuedElsewhere: The exam was continued in another window.
   reportSaved: 'Saved the report to {path}.'
@@ -1770,8 +1791,51 @@ parts:
     whole: The object after this step
 
 incident:
-  title: Incident
-  intro: Each incident breaks a healthy cluster in a new way. The task describes only the symptom, and any repair that restores health without causing harm earns full points.
+  title: Repair a broken cluster
+  intro: A healthy cluster is broken in a new way each time. The task describes only the symptom, and any repair that restores health without causing harm earns full points.
   level1: One fault
   level2: Two faults in different layers
   level3: Three or more faults, a hidden one, and distractions
+
+estimate:
+  title: Estimate
+  trend: Estimate by day
+  pass: 'pass {pass}'
+  range: '({low} to {high})'
+  probably: 'Your score is probably {low} to {high}.'
+  today: today
+  thisWeek: this week
+  skills:
+    practiced:
+      one: 'skill practiced of {total}'
+      other: 'skills practiced of {total}'
+    proven:
+      one: 'skill proven of {total}'
+      other: 'skills proven of {total}'
+  howToPractice: A finished tutorial or a solved lab makes a skill practiced. Full points in a test prove it.
+  howToProve: Full points in a test prove a skill. Ten tests or exam tasks give you an estimate of your score.
+  needsTasks: '{count} of {needed} tasks needed for an estimate'
+  needsDomain: 'It needs a test in {domain}'
+  evidence: 'From {count} tasks: {parts}'
+  counts:
+    passed: '{count} solved'
+    partial: '{count} partly solved'
+    failed: '{count} failed'
+    skipped: '{count} skipped (as 0)'
+    withdrawn: '{count} withdrawn (left out)'
+  verdicts:
+    early: too early to tell
+    not-ready: not ready yet
+    close: close to passing
+    on-track: on track
+    unconfirmed: needs a timed exam
+    withdrawn: depends on disputes
+    ready: likely to pass
+  next:
+    score: 'To be likely to pass, raise the {low} to {pass}.'
+    withdrawn: 'With your withdrawn results, it could be below {pass}.'
+    exam-minutes: To be likely to pass, take a timed exam.
+    exam-score: To be likely to pass, pass a timed exam.
+    domains: To be likely to pass, take a test in each domain.
+    exam-level-tasks: To be likely to pass, take more tests.
+    none: This is not calibrated against real exams.

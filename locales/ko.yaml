@@ -24,6 +24,8 @@ app:
   search: '검색:'
   minutes: '{count}분'
   noAction: 이 화면에는 Ctrl-G {letter} 동작이 없습니다.
+  quitExam: 앱을 닫아도 시험 시간은 계속 흐릅니다. 그래도 종료할까요?
+  searchKey: '/ 키로 검색'
 
 home:
   day: '{n}일째'
@@ -44,26 +46,18 @@ home:
   examToday: 오늘 시험
   today: 오늘 할 일
   toGo: '{count}분 남음'
-  summary: 오늘 달라진 점과 내일 할 일
-  summaryReady: 오늘 할 일을 모두 마쳤습니다. Enter를 눌러 달라진 점을 확인하세요.
-  allDone: 모두 완료
   minutes: '{count}분'
-  target: '목표 시간({count}분)보다 넉넉하게 계획했습니다.'
-  incidentLevel: '레벨 {level} 인시던트'
+  incidentLevel: '고장 난 클러스터 복구 (레벨 {level})'
   notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 연습하지 않았거나 약한 역량부터 계획하므로, 나머지 역량의 랩과 테스트는 일부 빠집니다.'
-  shortage:
-    minutes: '일부 랩은 빼고 약한 역량부터 합니다. 모두 하려면 하루 {count}분(g 키로 변경)'
-    date: 일부 랩은 빼고 약한 역량부터 합니다. 시험 날짜는 g 키로 바꿉니다.
   kinds:
-    extra: 추가
     tutorial: 튜토리얼
     drill: 드릴
-    lab: 연습
-    incident: 인시던트
+    lab: 랩
+    incident: 랩
     exam: 시험
     page: 문서
     test: 테스트
-    summary: 요약
+    home: 홈
   states:
     in-progress: 진행 중
     copied: 풀이 보고 해결
@@ -78,8 +72,8 @@ home:
   causes:
     new-lab: '{domain} 영역은 시험의 {weight}%입니다. 아직 풀지 않은 랩입니다.'
     untested-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량은 아직 평가되지 않았습니다.'
-    weak-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량의 준비도는 {strength}%입니다.'
-    missing-domain: '예상 점수를 내려면 {domain} 영역의 테스트가 필요합니다.'
+    weak-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량의 수준은 {strength}%입니다.'
+    missing-domain: '예상 점수를 내려면 {domain} 테스트가 필요합니다.'
     failed-lab: '{when} 시도했지만 스스로 풀지는 못한 과제입니다.'
     copied-lab: '{when} 풀이를 보고 해결한 랩입니다. 이번에는 스스로 풀어 보세요.'
     practiced-skill: '{when} "{skill}" 역량을 연습했습니다. 테스트에서 만점을 받으면 검증됩니다.'
@@ -94,10 +88,10 @@ home:
     new-drills: 짧은 시간제한 과제로 시험에 필요한 속도를 기릅니다.
     due-drills: 복습할 때가 된 드릴입니다.
     incident: 실제 시험처럼 주제를 모르는 상태에서 원인을 찾아야 합니다.
-    mock-exam: 한 번에 끝까지 푸세요. 시험 결과가 준비도에 가장 크게 반영됩니다.
-    placement: 영역마다 짧은 과제를 하나씩 풀면 첫 예상 점수가 나옵니다.
+    mock-exam: 한 번에 끝까지 치르세요. 시험 결과는 예상 점수에 가장 크게 반영됩니다.
+    placement: 영역마다 짧은 문제 하나로 어디서 시작할지 알아봅니다.
     unfinished-drills: 건너뛴 드릴은 세지 않습니다. 이 항목을 마치는 데 필요한 {needed}개 중 {solved}개를 풀었습니다.
-    abandoned: 시작하자마자 끝낸 시험이므로 준비도에 반영되지 않습니다.
+    abandoned: 시작하자마자 끝낸 시험이므로 예상 점수에 반영되지 않습니다.
     done: 완료했습니다.
     unsolved: 해결하지 못했습니다.
     lost-test: 100점 중 {points}점을 받았습니다.
@@ -110,20 +104,49 @@ home:
     services-networking: 서비스와 네트워킹
     storage: 스토리지
     troubleshooting: 트러블슈팅
+  tomorrow: 내일 할 일
+  done: '{count}개 완료'
+  more: '{count}개 더'
+  unfold: Enter를 누르면 오늘 한 일을 펼칩니다.
+  nothingPlanned: 계획된 항목이 없습니다.
+  dayDone: '오늘 할 일 완료: {list}'
+  counts:
+    tutorial:
+      other: '튜토리얼 {count}개'
+    lab:
+      other: '랩 {count}개'
+    test:
+      other: '테스트 {count}개'
+    exam:
+      other: '시험 {count}회'
+    drill: 드릴
+    page: 문서
+  reasons:
+    new-lab: '{domain}: 시험의 {weight}%'
+    untested-skill: '{skill} 연습'
+    weak-skill: '{skill} 연습'
+    missing-domain: '예상 점수에 {domain} 필요'
+    failed-lab: '{when} 해결하지 못함'
+    copied-lab: 이번에는 풀이 없이
+    practiced-skill: '{skill} 검증 가능'
+    failed-skill: '{skill} 검증 가능'
+    due-skill: '{skill} 검증 유지'
+    due-lab: '{when} 해결, 복습할 때'
+    lost-points: '{weight}점 중 {lost}점을 잃은 문제'
+    easier-lab: '{skill}의 더 쉬운 랩'
+    smaller-page: '{skill}의 더 작은 단계'
+    smaller-drill: '{skill}의 더 작은 단계'
+    new-drills: 속도 향상
+    due-drills: 복습할 때
+    incident: 주제 없이 원인 찾기
+    mock-exam: 한 번에 끝까지
 
-summary:
-  done: '{total}개 중 {count}개 완료'
-  tomorrow: 내일
-  more: '{count}개 더 있음'
-  empty:
-    skills: 달라진 역량이 없습니다. 튜토리얼, 랩, 테스트를 마치면 칸이 채워집니다.
-    tomorrow: 계획된 항목이 없습니다.
 
 settings:
   fields:
     experience:
       label: 경험
-      about: 처음이라면 튜토리얼부터, 경험이 있다면 진단 테스트부터 시작합니다.
+      about: 입문자는 튜토리얼로, 그 밖의 사용자는 짧은 첫 시험으로 시작합니다.
     examDate:
       label: 시험 날짜
       about: 시험 날짜를 입력하거나 비워 두세요. 시험 전에 모의고사가 배정됩니다. 오늘은 {today}입니다.
@@ -150,26 +173,14 @@ settings:
 
 progress:
   needs:
-    all: 영역마다 테스트를 하나씩 보거나 진단 테스트를 보면 예상 점수가 나옵니다.
-    domains: '다음 영역의 테스트를 보면 예상 점수가 나옵니다: {domains}'
-    level: 지금까지의 과제는 시험보다 쉬웠습니다. 테스트를 보면 예상 점수가 나옵니다.
-  expected: '예상 점수: 100점 중 {expected}점(범위 {low}~{high}점). 합격 점수는 {pass}점입니다.'
-  verdicts:
-    ready: 합격할 가능성이 높습니다.
-    borderline: 합격선 근처입니다.
-    unconfirmed: 아직 시간제한 시험으로 확인되지 않았습니다.
-    not-ready: 아직 준비가 부족합니다.
+    all: 예상 점수를 보려면 영역마다 테스트를 하나씩 치르거나 첫 시험을 치르세요.
+    domains: '예상 점수를 보려면 다음 영역의 테스트를 치르세요: {domains}.'
+    level: 지금까지의 문제는 시험보다 쉬웠습니다. 예상 점수를 보려면 테스트를 치르세요.
+  expected: '예상 점수: 100점 중 {expected}점 ({low}~{high}점 예상). 합격선은 {pass}점입니다.'
   weakest: '가장 약한 역량: {skill}({strength}%).'
   speed: 속도 때문에 약 {points}점을 잃습니다. 어떤 역량보다 큰 손실이니 드릴로 속도를 기르세요.
   points: '{weight}점 중 {expected}점'
   untested: 미평가
-  states:
-    not-started: 시작 전
-    tried: 시도함
-    learned: 학습함
-    practiced: 연습함
-    proven: 검증됨
-    due: 재검증 필요
   skillLegend: '%: 그 역량의 테스트에서 예상되는 득점률. 결과가 적으면 낮게 추정합니다.'
   legend: '날짜별 예상 점수   ┄ 합격 점수({pass}점)'
   mockExams: '모의고사: {dates}'
@@ -178,122 +189,121 @@ progress:
   streak: '연속 학습: {count}일(최장 {longest}일)'
   lostStreak: '연속 학습: 없음(최장 {longest}일)'
   noStreak: '연속 학습: 아직 없음'
-  unseen: 테스트와 처음 보는 문제 {count}개의 평균은 100점 중 {average}점입니다. 최근 결과와 시험이 가장 크게 반영됩니다.
+  unseen:
+    other: '예상 점수는 테스트와 시험의 문제 {count}개를 근거로 합니다. 최근 결과와 시험이 가장 크게 반영됩니다.'
+  skipped: 여기에는 건너뛴 시험 문제 {count}개가 0점으로 포함됩니다.
+  withdrawn: 철회한 결과 {count}개는 제외했습니다.
+  withWithdrawn: '포함하면 예상 점수는 {expected}점입니다.'
   pace: 목표 시간의 {percent}%를 사용합니다. 이 속도로는 120분 안에 시험의 {reached}%를 풀 수 있습니다.
   paceEnough: 목표 시간의 {percent}%를 사용합니다. 이 속도라면 120분 안에 모든 문제를 풀 수 있습니다.
   uncalibrated: 이 추정치는 실제 시험 결과로 보정되지 않았습니다.
   gaps:
     title: '합격 예상 판정에 필요한 것:'
-    exam-level-tasks: 테스트 또는 처음 보는 시험 수준의 문제 {needed}개(현재 {count}개)
+    exam-level-tasks: '시험 수준의 테스트나 새 시험 문제 {needed}개. 현재 {count}개입니다.'
     domains: '다음 영역마다 테스트 1개: {domains}'
-    score: 예상 점수의 하한 {needed}점 이상(현재 {low}점)
-    withdrawn: 철회한 결과를 포함해도 예상 점수의 하한 {needed}점 이상(현재 {low}점)
-    exam-minutes: 최근 {days}일 동안 여러 영역에 걸쳐 대부분 처음 보는 문제로 치른 시간제한 시험 {needed}분(현재 {minutes}분)
-    exam-score: 최근 시간제한 시험에서 {needed}점 이상(현재 {score}점). 처음 보는 문제만 계산해도 넘어야 합니다.
+    score: '예상 점수의 하한이 {needed}점 이상이어야 합니다. 현재 하한은 {low}점입니다.'
+    withdrawn: '철회한 결과를 포함한 예상 점수의 하한이 {needed}점 이상이어야 합니다. 현재 하한은 {low}점입니다.'
+    exam-minutes: '최근 {days}일 동안 여러 영역의 새 문제 위주로 치른 시간 제한 시험 {needed}분. 현재 {minutes}분입니다.'
+    exam-score: '가장 최근의 시간 제한 시험과 그 안의 새 문제에서 {needed}점. 현재 {score}점입니다.'
+  verdicts:
+    early: 아직 판단하기 이릅니다.
+    not-ready: 아직 준비되지 않았습니다.
+    close: 합격선에 가깝습니다.
+    on-track: 순조롭습니다.
+    unconfirmed: 시간 제한이 있는 시험으로 아직 확인되지 않았습니다.
+    withdrawn: 철회한 결과를 포함하면 아직 합격이 유력하지 않습니다.
+    ready: 합격이 유력합니다.
+  states:
+    new: 시작 전
+    practiced: 연습함
+    proven: 검증됨
 
 result:
-  labels:
-    drills: 드릴
-    tutorial: 튜토리얼
-    day: 오늘
-    exam: 시험
-  times:
-    time: 시간
-    best: 최고
-    oldBest: 이전 최고
-    target: 목표
   columns:
     time: 시간
     target: 목표
     extraKeys: 추가 입력
     skipped: 건너뜀
-  round:
-    passed: 모두 해결
-    partial: 일부 해결
-    failed: 해결 못 함
-  bestTime: 최고 기록
-  changed: 달라진 점
+    points: 점수
+    practiced: 연습함
   next: 다음
-  until: '{date}까지'
-  then:
-    lab: 랩을 푼 뒤 다시 테스트
-    test: 테스트로 검증
   andMore: '{names} 외 {count}개'
   finished: 완료
-  steps: '{count}단계 모두 완료'
   tutorialPosition: 튜토리얼 {n}/{of}
   commands: 이 튜토리얼의 명령
   roundNumber: '{n}번째 라운드'
-  drillsSolved: '{attempted}개 중 {done}개 해결'
   withinTarget: 목표 시간 내 {inPar}개
   shorter: 더 짧게
-  moreDrills: 자세히 보기에 {count}개 더 있음
+  moreDrills: '{count}개 더 (Tab)'
   retryMissed: 놓친 드릴 {count}개 다시 풀기
-  exam:
-    score: 점수
-    domains: 영역
-    passed: 합격
-    failed: 불합격
-    level: 현재 수준
-    margin: '{score}/100점'
-    fullPoints: 문제 {total}개 중 {count}개 만점
-    minutes: '{duration}분 중 {time}분'
-    from: '{before}점에서 {change}'
-    firstEstimate: 첫 예상 점수
-    seeDetails: d를 누르면 모든 채점 항목을 볼 수 있습니다.
-    pointsLost: 잃은 점수
-    taskCount: '{count}문제'
-    noSolution: 이 문제의 풀이는 보고서에 없습니다. 연습으로 열면 볼 수 있습니다.
-    unchanged: 이 시험으로 예상 점수가 바뀌지 않았습니다. 처음 보는 문제 중 시도했고 철회하지 않은 것만 반영됩니다.
-    noEstimate: 아직 예상 점수가 없습니다. 다섯 영역 모두에 결과가 있어야 합니다. 부족한 영역은 홈 화면에 나옵니다.
-    task: 문제 {n}
-    unopened: 열지 않음
-    proven: '{total}개 중 {before} → {count}개 검증됨'
-
-estimate:
-  basis: 근거
-  trend: 추이
-  title: 예상 점수
-  range: 범위 {low}~{high}
-  pass: 합격 {pass}
-  none: 아직 예상 점수가 없습니다
-  placement: 진단 테스트를 보면 첫 예상 점수가 나옵니다.
-  tests: 영역마다 테스트를 하나씩 보면 첫 예상 점수가 나옵니다.
+  round:
+    passed: '{time} 만에 모두 해결'
+    partial: '{time} 만에 {attempted}개 중 {done}개 해결'
+    failed: 해결한 드릴 없음
+    none: 풀이를 보고 연습함
   verdicts:
-    not-ready: 아직 준비 부족
-    borderline: 합격선 근처
-    unconfirmed: 모의고사 필요
-    ready: 합격 예상
-  evidence:
-    other: 결과 {count}개 기준
-  thisWeek: 최근 7일
-  today: 오늘
-  uncalibrated: 실제 시험으로 보정되지 않음
-  fewResults: 결과가 적으면 영역 점수는 전체 수준에 가깝게, 테스트하지 않은 역량은 더 낮게 추정합니다. 테스트를 더 볼수록 정확해집니다.
-  noTrend: 예상 점수가 이틀 쌓이면 추이가 나타납니다.
+    passed: '{time} 만에 해결'
+    best: '{time} 만에 해결, 최고 기록'
+    partial: '{time} 동안 일부 해결'
+    failed: '{time} 동안 해결하지 못함'
+    skipped: 건너뜀
+  underTarget: '목표 시간보다 {time} 빠름'
+  overTarget: '목표 시간보다 {time} 느림'
+  faster: '이전보다 {time} 단축, {toTarget}'
+  notes:
+    seen: 이미 본 문제이므로 예상 점수에 반영되지 않음
+    retry: 다시 시도한 결과는 진도에 반영되지 않음
+    solution: 풀이를 보고 해결
+  estimate:
+    first: '첫 예상 점수 {after}'
+    same: '예상 점수 {after}, 변화 없음'
+    changed: '예상 점수 {before} → {after}'
+  skillIs: '{state}: {names}'
+  skillStays: '{names}: {state} 유지'
+  finish: 멈춘 곳에서 이 문제 마무리하기
+  startLab: 이 문제를 랩으로 시작하기
+  dayDone: 오늘 할 일을 모두 마쳤습니다
+  leftToday: '오늘 {count}분 남음'
+  noHint: 아직 실수를 찾지 못했습니다. 힌트를 보려면 랩으로 마무리하세요.
+  showAll: '{key} 모두 보기'
+  target: '목표 시간 {time}'
+  inEditor: '편집기 {time}'
+  finishedIn: '{time} 만에 완료'
+  exam:
+    verdicts:
+      passed:
+        other: '{count}점 차로 합격'
+      failed:
+        other: '불합격: {count}점 부족'
+      none: 첫 시험 점수
+    solved: '{minutes}분 동안 {total}문제 중 {count}문제 해결'
+    proven:
+      other: '역량 {count}개 추가 검증'
+    taskCount:
+      other: '{count}문제'
+    skipped: 열지 않은 문제이므로 0점입니다.
+    noSolution: 이 문제의 풀이가 보고서에 없습니다. 랩으로 시작하면 볼 수 있습니다.
+    about: '{title} (문제 {n})'
+
 
 map:
   title: 역량
-  proven: '{total}개 중 {count}개 검증됨'
-  started: '{total}개 중 {count}개 시작함, 0개 검증됨'
-  share: '{share} 검증됨'
-  skills: 역량 {count}개
-  reached:
-    learned: 학습함
-    practiced: 연습함
-    proven: 검증됨
-    due: 재검증 필요
-  steps:
-    learned: 튜토리얼 마치기
-    practiced: 랩 풀기
-    proven: 테스트 통과하기
-  tried: 랩을 시도했지만 아직 스스로 해결한 랩은 없습니다.
-  lostPoints: 최근 테스트에서 감점되었습니다.
   drills:
     other: 짧은 시간제한 과제 {count}개
   test: 도움 없이 푸는 새 과제
   moreLabs:
     other: 랩 {count}개 더 보기
+  weakest: 점수를 가장 많이 올릴 영역
+  counts:
+    practiced: '{total}개 중 {count}개 연습함'
+    proven: '{total}개 중 {count}개 검증됨'
+  advice:
+    tutorial: 튜토리얼로 시작하세요.
+    lab: 다음으로, 풀이 없이 랩을 해결하세요.
+    test: 테스트에서 만점을 받으면 이 역량이 검증됩니다.
+    lostPoints: 지난 테스트에서 점수를 잃었습니다. 랩을 해결한 뒤 테스트를 다시 치르세요.
+    proven: 이 역량의 최근 테스트에서 만점을 받았습니다.
+  noTest: 지금까지 배운 내용에 맞는 이 역량의 테스트가 없습니다.
 
 firstStart:
   intro: CKA(Certified Kubernetes Administrator) 시험을 연습하세요.
@@ -305,8 +315,9 @@ firstStart:
     minutes: 하루에 몇 분 연습할까요?
   experience:
     new: '{tutorial}분 튜토리얼'
-    some: '{placement}분 진단 테스트'
-    exam-soon: 진단 테스트 후 시험 수준의 과제
+    some: '{placement}분짜리 첫 시험'
+    exam-soon: 첫 시험 후 시험 수준의 랩
+  shortage: '모든 랩을 하려면 하루 {count}분이 필요합니다. 시간이 부족하면 약한 역량부터 합니다.'
 
 dates:
   months: 1월 2월 3월 4월 5월 6월 7월 8월 9월 10월 11월 12월
@@ -378,12 +389,11 @@ skillNames:
 report:
   passed: '100점 중 {score}점: 합격(합격 점수 {pass}점)'
   notPassed: '100점 중 {score}점: 불합격(합격 점수 {pass}점)'
-  startingLevel: '현재 수준: 100점 중 {score}점'
+  startingLevel: '100점 중 {score}점'
   time: '{duration} 중 {time} 사용'
   change: 이전 시험 대비 {change}점
   started: '{at} 시작, 시드 {seed}'
-  allSeen: 모두 전에 본 문제여서 이 시험은 준비도에 반영되지 않습니다.
-  estimate: '현재 예상 점수는 {expected}점(범위 {low}~{high}점)입니다. 테스트를 더 보면 범위가 좁아집니다.'
+  allSeen: 모든 문제를 이미 본 적이 있어 이 시험은 예상 점수에 반영되지 않습니다.
   someSeen: 문제 {total}개 중 {seen}개는 전에 본 문제입니다. 나머지 문제의 점수는 100점 중 {score}점입니다.
   pointsOf: '{earned}/{weight}'
   task:
@@ -414,24 +424,22 @@ report:
     exam: 시험
     time: 시간
   tasks: 문제
-  explanation: 해설
   solution: 풀이
-  related: '관련 문서: {pages}'
   notes: 시험 메모
   analysis: 분석
   mistakes: 피해야 할 실수
   changes: 이 시험의 변경 사항
   next: 다음에 연습할 것
-  first: 첫 번째 시험입니다.
-  findMistakes: 해결하지 못한 문제를 흔한 실수와 비교하려면 `cka-lab report`를 실행하세요.
-  scoreLevel: '시작 수준 {score}/100점'
+  showSolutions: 해결하지 못한 문제의 풀이를 보려면 `cka-lab exam report {number} --solutions`를 실행하세요.
+  findMistakes: 해결하지 못한 문제의 실수를 찾으려면 `cka-lab exam report`를 실행하세요.
+  scoreLevel: '100점 중 {score}점'
   scorePassed: '{score}/100, 합격'
   scoreNotPassed: '{score}/100, 불합격'
-  practice: '{title}(연습)'
+  practice: '{title} (일시 정지 허용)'
   previous: 이전 시험
 
 work:
-  below: '아래에 {count}줄, Shift-↓'
+  below: '아래 {count}줄'
   closeBusy: 이 터미널을 닫고 실행 중인 명령을 중지할까요?
   exited: 셸을 종료하여 터미널이 닫혔습니다.
   replaced: 다른 창에서 클러스터가 교체되어 이 터미널이 닫혔습니다.
@@ -439,14 +447,14 @@ work:
     이 클러스터에서 자유롭게 실험하세요. 변경 사항은 저장되며 채점되지 않습니다. 노드에 접속하려면 `ssh node01` 명령을 실행하세요. 클러스터를 초기화하려면 앱 밖에서 `cka-lab cluster
     new` 명령을 실행하세요.
   labels:
-    practice: '연습'
-    retry: '다시 풀기'
     test: '테스트'
     exam: '시험'
     drills: '드릴'
     tutorial: '튜토리얼'
     scenario: '시나리오'
     sandbox: '샌드박스'
+    lab: 랩
+    live: 실시간
   notes:
     task: '과제'
     step: '단계'
@@ -456,11 +464,15 @@ work:
     search: '검색'
     close: '닫기'
     unzoom: '확대 해제'
-  whyAgain: '명령을 실행해 보거나, Ctrl-G y로 다음 단서를 보세요.'
+    scroll: 스크롤
+    wholeTask: 문제 전체
+    enlarge: 크게 보기
+  whyAgain: 명령을 실행하거나 F3을 눌러 다음 단계를 보세요.
+  above:
+    other: '위 {count}줄'
+  keys: 앱에서 F2는 채점, F3은 힌트, F1은 키 목록, Ctrl-G는 메뉴입니다.
 
 objects:
-  title: '오브젝트'
-  live: '실시간'
   none: '과제에 나오는 오브젝트가 생성되면 여기에 표시됩니다.'
   unavailable: 'API 서버에서 오브젝트를 조회할 수 없습니다.'
   ready: '{ready}/{count} 준비됨'
@@ -473,16 +485,13 @@ objects:
     other: '파드 {count}개 선택'
 
 test:
-  title: '테스트: {title}'
   submit: '클러스터를 지금 상태 그대로 한 번만 채점합니다.'
   end: '"{title}" 테스트를 끝낼까요? 지금 상태로 채점됩니다.'
   endForExam: '"{title}" 테스트를 지금 상태로 채점하고 {minutes}분 시험을 시작할까요?'
-  noHelpCommand: '테스트가 진행 중입니다. `cka-lab submit` 명령으로 제출한 뒤 연습으로 계속하세요.'
+  noHelpCommand: 테스트가 진행 중입니다. `cka-lab submit`으로 채점한 뒤 랩으로 이어 가세요.
   none: '진행 중인 테스트가 없습니다. 작업을 채점하려면 `cka-lab check` 명령을 실행하세요.'
-  notNew: '본 과제라 점수 미반영'
   submitTitle: '제출할까요?'
   keepWorking: '계속 풀기'
-  fix: '멈춘 곳부터 이 과제 고치기'
 
 dispute:
   withdraw: '이 결과를 철회하고 홈 디렉터리에 버그 보고서를 저장할까요?'
@@ -494,14 +503,10 @@ dispute:
 
 lab:
   nothingOpen: '진행 중인 랩이나 시험이 없습니다.'
-  hint: '힌트 {number}'
   hintOf: '힌트 {number}/{total}'
   or: '또는'
   connect: '{commands} 명령으로 접속하세요. sudo에는 비밀번호가 필요 없습니다.'
   namespace: '네임스페이스: `{namespace}`'
-  outcome:
-    retry: '진도에 반영되지 않음'
-    solution: '풀이 참고'
   commands:
     usage: '사용법: cka-lab COMMAND'
     check: '작업 채점'
@@ -521,8 +526,7 @@ lab:
   reset: 작업을 버리고 이 랩을 초기화할까요?
   restart: '작업을 버리고 "{title}" 랩을 다시 시작할까요?'
   switch: '"{title}" 랩의 작업을 버리고 전환할까요?'
-  stop: '작업을 버리고 "{title}" 랩을 중지할까요?'
-  showSolution: 아직 해결하지 않은 랩입니다. 풀이를 볼까요?
+  stop: '"{title}" 랩을 끝내고 작업 내용을 버릴까요?'
   unsolved: 먼저 이 랩을 해결하거나 F6 키로 다른 랩을 선택하세요.
   inExam: 시험 중에는 랩을 사용할 수 없습니다.
   paused: '일시 정지'
@@ -540,7 +544,7 @@ steps:
   opening: 다음 단계를 준비하는 중...
   skip: 이 단계를 건너뛸까요? 이후 단계에 영향을 줄 수 있습니다.
   noHints: 이 페이지에는 힌트가 더 없습니다.
-  setupFailed: 설정 중 오류가 발생했습니다. Ctrl-G d를 눌러 확인하세요.
+  setupFailed: 준비 과정에서 오류가 있었습니다. F1을 눌러 확인하세요.
   continued: 중단한 곳부터 계속합니다. 처음부터 하려면 Ctrl-G r을 누르세요.
   preflight: 그대로 시작할 수 있습니다. 통과할 수 없는 단계는 Ctrl-G k로 건너뛰세요.
   course:
@@ -558,8 +562,8 @@ check:
   why: '중요한 이유:'
   output: '출력:'
   more: '외 {count}개'
-  likelyMistake: '추정되는 실수:'
   deferred: '조건을 충족했습니다. 다른 채점 항목을 통과하면 점수에 반영됩니다.'
+  sameAsAbove: '위의 검사와 같은 이유로 실패합니다.'
   deferredTitle: '{title} (다른 항목을 통과하면 반영)'
   total: '100점 중 {points}점'
   step:
@@ -567,21 +571,24 @@ check:
     unchecked: '{n}/{of}단계는 채점 없이 완료되었습니다.'
     failed: '{n}/{of}단계를 통과하지 못했습니다{reason}.'
   count: '{count}개 중 {passed}개'
-  checks: '검사 {count}개 중 {passed}개 통과'
   heading: '검사'
-  seeDetails: 'd 자세히'
   others:
     other: '다른 검사 {count}개'
-  suggestWhy: 'Ctrl-G y를 누르면 실패의 원인을 추적합니다.'
-  verdicts:
-    passed: '해결'
-    partial: '일부 해결'
-    failed: '미해결'
+  othersDeferred:
+    other: '다른 검사 {count}개는 위 항목 중 하나를 통과하면 채점됩니다'
+
+walkthrough:
+  start: 이 단계들은 문제의 시작 상태에서 출발합니다.
+  docs: '{site}에서 "{search}"을(를) 검색하고 "{title}" 문서를 여세요.'
+  docsSection: '{site}에서 "{search}"을(를) 검색하고 "{title}" 문서의 "{section}" 절로 이동하세요.'
+  wait:
+    other: 약 {count}초 기다리세요.
+  copy: 자신의 출력에서 {name} 값을 복사하세요.
+  reveal: 다음 단계에는 답의 일부가 있어 풀이를 본 것으로 기록됩니다. 볼까요?
 
 alternatives:
   mistakes: 흔한 실수
   solutions: 다른 풀이
-  sameChecks: (이번 시도와 일치합니다.)
 
 review:
   examTitle: '문제 {task}: {title} ({exam})'
@@ -608,6 +615,8 @@ review:
       other: '채점 {count}회'
     hint:
       other: '힌트 {count}개'
+    why:
+      other: 'why {count}회'
     solution: '풀이 확인'
     inProgress: '진행 중'
     retry: '시도 {attempt}의 명령 {command}부터 다시 풀기'
@@ -633,10 +642,10 @@ review:
   request:
     check: '채점'
     hint: '힌트'
+    why: 'why'
     solution: '풀이'
     after: '{time}: 명령 {number} 이후 {request}.'
     first: '{time}: 첫 명령 전에 {request}.'
-  hidden: '랩을 해결하거나 풀이를 확인하면 표시됩니다.'
   outcome:
     passed: '통과'
     passedWith: '명령 {command}에서 통과'
@@ -670,19 +679,13 @@ review:
   attempt: '시도 {id}'
   progress: '상태 채점 중({n}/{of})...'
   command: '명령 {number}'
-  solution: 모범 풀이
-  summary: 요약
-  noCommands: 기록된 명령이 없습니다.
-  notRecorded: 이 시도의 기록이 없습니다.
-  discard: '"{title}" 랩을 닫고 명령 {number}부터 다시 풀까요?'
   earlierCommands: 다음 명령은 이미 실행되었습니다. 출력은 기록되지 않았습니다.
-  restored: '명령 {number} 이전 상태로 복원했습니다.'
   practice: 연습
-  label: 리뷰
   commands: 입력한 명령어
-  showAll: 모두 보기
 
 sentences:
+  needsVim: '이 학습에는 vim이 필요합니다. 설치 명령: {command}'
+  updated: 'cka-lab이 업데이트되어 다시 시작해야 합니다. 작업은 저장되어 있습니다.'
   finding: '기대값: {expected}. 실제값: {found}.'
   otherNamespace: '실패한 뒤 {namespace} 네임스페이스에서 성공했습니다.'
   otherHost: '{first}에서 실패한 뒤 {second}에서 성공했습니다.'
@@ -715,6 +718,7 @@ sentences:
 editor:
   position: '{line}/{count}행, {column}열'
   modified: '{name} (수정됨)'
+  standIn: '{name}이(가) 없어 내장 편집기를 열었습니다. 사용할 키는 아래에 있습니다.'
   taskKey: 'F1 또는 :Task'
   docsKey: 'F8 또는 :Docs'
   closeTask: '과제를 닫으려면 F1 키를 누르거나 :Task를 실행하세요'
@@ -722,8 +726,7 @@ editor:
   pageKeys: 'Tab 다음 예제  Enter 삽입  Backspace 모든 페이지  F8 닫기'
 
 docs:
-  title: '문서'
-  search: '검색:'
+  title: 문서
   noMatch: '"{query}"에 해당하는 페이지가 없습니다.'
   groups:
     task: '이 과제의 문서'
@@ -735,6 +738,8 @@ docs:
     troubleshooting: '트러블슈팅'
   saved: '저장 위치: {path}'
   busy: 터미널이 사용 중이어서 명령을 클립보드에만 복사했습니다.
+  closed: F8을 누르면 이 문제의 문서가 열립니다.
+  match: '일치 {n}/{count}'
 
 actions:
   close:
@@ -787,11 +792,8 @@ actions:
     label: 상세 정보
     help: '선택한 항목에 `kubectl describe` 실행'
   why:
-    label: 원인
-    help: 마지막으로 실패한 명령이나 비정상 오브젝트의 원인 설명
-  components:
-    label: 컴포넌트
-    help: 명령에 반응하는 클러스터 컴포넌트 보기
+    label: 힌트
+    help: 마지막으로 실패한 명령이나 비정상 상태를 설명합니다
   steps:
     start:
       label: 시작
@@ -837,14 +839,14 @@ actions:
     skip:
       label: '{seconds}초 건너뛰기'
     restart:
-      label: '처음부터'
-      help: '새 클러스터에서 튜토리얼을 처음부터 다시 시작합니다'
+      label: 다시 시작
+      help: 이 단계나 튜토리얼 전체를 다시 시작합니다
     hint:
       label: 힌트
       help: 이 단계의 힌트 보기
     answer:
-      label: 정답
-      help: 이 단계를 완료하는 명령 보기
+      label: 풀이
+      help: 이 단계를 완료하는 명령을 봅니다
     finish:
       label: 마치기
       help: 튜토리얼을 마치고 오브젝트 삭제
@@ -859,9 +861,6 @@ actions:
       help: 튜토리얼에 이어지는 랩 시작
     following:
       label: 다음 튜토리얼
-    restore:
-      label: '단계 복원'
-      help: '튜토리얼의 오브젝트와 파일을 이 단계의 처음 상태로 되돌립니다'
     skipStep:
       label: '건너뛰기'
       help: '이 단계를 자동으로 완료합니다'
@@ -885,15 +884,15 @@ actions:
       label: 상태
       help: '상태로 필터링: 새 랩, 진행 중, 시도함, 해결, 복습'
     stop:
-      label: 랩 중지
-      help: 현재 랩 중지
+      label: 랩 끝내기
+      help: 진행 중인 랩을 끝냅니다
   dispute:
     label: 이의 제기
     help: 잘못되었다고 생각하는 결과를 철회하고 버그 보고서를 저장하거나, 철회한 결과를 복원
   lab:
     submit:
       label: 제출
-      help: 테스트 채점. 그 뒤에는 연습으로 이어집니다
+      help: 테스트를 채점합니다. 이후 문제는 랩으로 이어집니다
     check:
       label: 채점
       help: 작업 채점
@@ -902,26 +901,25 @@ actions:
       help: 다음 힌트 보기
     solution:
       label: 풀이
-      help: 풀이와 해설 보기
+      help: 풀이를 한 단계씩 보기
+    nextStep:
+      label: 다음 단계
+      help: 풀이의 다음 단계 보기
     reset:
       label: '다시 시작'
       help: 랩을 시작 상태로 초기화
     next:
       label: 다음
       help: 이 랩을 해결한 뒤 오늘 할 일의 다음 항목으로 이동
-    details:
-      label: 상세 결과
-      help: 마지막 채점의 점수와 모든 결과 보기
-    hideObjects:
-      label: '오브젝트 숨기기'
-    showObjects:
-      label: '오브젝트 표시'
+    result:
+      label: 결과
+      help: 채점 결과와 명령을 보고, 원하는 명령부터 다시 시도합니다
   drill:
     next:
       label: 다음 드릴
     solution:
-      label: 풀이 보기
-      help: 포기하고 풀이를 한 번 입력. 이 드릴은 나중에 다시 나옵니다
+      label: 풀이
+      help: 포기하고 풀이를 한 번 입력합니다. 이 드릴은 나중에 다시 나옵니다
     skip:
       label: 건너뛰기
       help: 풀이를 입력하지 않고 계속
@@ -950,13 +948,15 @@ actions:
       help: 모든 드릴의 명령, 목표, 풀이 검색
   work:
     scrollUp:
-      label: '도움말 패널이나 과제를 위로 스크롤'
+      label: 스크롤
+      help: 터미널을 스크롤합니다
     scrollDown:
-      label: '도움말 패널이나 과제를 아래로 스크롤'
+      label: 아래로 스크롤
     shrink:
-      label: 과제 창 줄이기
+      label: 문제 영역 줄이기
     enlarge:
-      label: 과제 창 늘리기
+      label: 문제 크기
+      help: 문제 영역을 키웁니다
     wholeTask:
       label: 과제 전체
       help: '다음 명령 전까지 과제 전체를 표시합니다'
@@ -983,9 +983,15 @@ actions:
       help: '도움말 패널의 다음 명령이나 과제의 다음 이름을 입력합니다'
     insertPrevious:
       label: '이전 명령이나 이름 입력'
-    insertAll:
-      label: '모두 입력'
-      help: '도움말 패널의 명령을 모두 입력합니다'
+    focus:
+      label: 포커스
+      help: 스크롤할 다음 영역으로 포커스를 옮깁니다
+    pageUp:
+      label: 위 페이지
+      help: 패널이나 터미널을 위로 스크롤합니다
+    pageDown:
+      label: 아래 페이지
+      help: 패널이나 터미널을 아래로 스크롤합니다
   exam:
     number:
       label: 번호로 문제 선택
@@ -1015,8 +1021,8 @@ actions:
       label: 메모
       help: 시험 메모 열기
     pause:
-      label: 일시 중지
-      help: 연습 시험 일시 중지
+      label: 일시 정지
+      help: 시험을 일시 정지합니다
     resume:
       label: 재개
     finish:
@@ -1032,46 +1038,38 @@ actions:
       label: 짧게
       help: 제한 시간과 문제 수 줄이기
     practice:
-      label: 일시 중지 허용
-      help: 연습 모드 켜기 또는 끄기. 연습 시험은 일시 중지할 수 있습니다
+      label: 일시 정지 허용
   review:
-    open:
-      label: 리뷰
-      help: 실행한 명령을 검토하고 원하는 명령부터 다시 풀기
     details:
-      label: 상세
-      help: 전체 명령과 입력 보기
+      label: 열기
+      help: 명령 전체와 입력을 봅니다
     retry:
-      label: 여기부터 다시
-      help: 클러스터를 이 명령 실행 전 상태로 복원하고 연습으로 계속하기
-    summary:
-      label: 요약
-      help: 채점 항목, 실수, 실패한 명령, 시간 보기
-    solution:
-      label: 풀이
-      help: 모범 풀이 전체 보기
+      label: 여기서 다시
+      help: 이 명령 직전의 클러스터로 되돌려 랩으로 이어 갑니다
   result:
     next:
       label: 다음
       help: '''다음''에서 선택한 항목 시작'
-    details:
-      label: 자세히
     restart:
       label: 다시 시작
-    practice:
-      label: 연습
-      help: 선택한 문제를 연습으로 열기
-    why:
-      label: 원인
-      help: 선택한 문제의 검사가 실패한 이유 보기
-    solution:
-      label: 풀이
     analysis:
       label: 분석
       help: 조언, 실수, 이전 시험 보기
-    continue:
-      label: 다음
-      help: '다음 항목: {title}'
+    finish:
+      label: 랩으로 마무리
+    startLab:
+      label: 랩으로 시작
+    terminal:
+      label: 터미널
+      help: 터미널로 돌아갑니다
+    commands:
+      label: 명령
+    checks:
+      label: 모든 채점 항목
+      help: 항목별 점수와 결과를 모두 봅니다
+    task:
+      label: 내 명령
+      help: 선택한 문제의 결과를 엽니다
   map:
     skills:
       label: 역량
@@ -1083,12 +1081,6 @@ actions:
       help: 이 역량의 다른 연습 선택
     today:
       label: 오늘 할 일
-    estimate:
-      label: 예상 점수
-      help: 예상 점수의 근거와 부족한 것 보기
-    day:
-      label: 하루 요약
-      help: 오늘 달라진 점과 내일 할 일 보기
   firstStart:
     continue:
       label: 계속
@@ -1131,10 +1123,12 @@ actions:
       label: 컴포넌트
     dashboard:
       label: 대시보드
+    objects:
+      label: 오브젝트
   pages:
     keep:
-      label: '터미널'
-      help: '이 페이지를 옆에 둔 채 터미널에 입력'
+      label: 터미널
+      help: 이 문서를 패널로 남기고 터미널에 입력합니다
     search:
       label: 입력하여 검색
       help: 모든 페이지 검색
@@ -1184,20 +1178,36 @@ actions:
   clearSearch:
     label: 지우기
     help: 검색어와 필터 지우기
+  search:
+    label: 검색
+  endSearch:
+    label: 완료
+    help: 검색어를 유지하고 입력을 끝냅니다
+  startEarly:
+    label: 미리 시작
+  live:
+    label: 실시간
+    help: 명령에 따라 바뀌는 클러스터 그림을 봅니다
+  hints:
+    after:
+      where:
+        label: 무엇이 다른가
+        help: 다음 힌트를 봅니다
+      what:
+        label: 고치는 법
+        help: 마지막 힌트를 봅니다
+    next:
+      label: 다음 힌트
+    whole:
+      label: 힌트 전체
 
 help:
-  modes: '연습에서는 채점, 힌트, 풀이를 자유롭게 사용할 수 있습니다. 테스트에서는 사용할 수 없으며, 한 번만 채점되어 준비도에 반영됩니다. 앱을 종료하면 테스트가 일시 정지됩니다.'
+  modes: 랩에서는 채점, 힌트, 풀이를 자유롭게 쓸 수 있습니다. 테스트에는 이런 도움이 없고, 한 번만 채점되며, 예상 점수에 반영됩니다. 앱을 종료하면 일시 정지됩니다.
   title: 키보드 단축키
-  anyText: 텍스트 입력
-  review: >-
-    ✓ 표시는 채점 항목을 통과시킨 명령, × 표시는 통과하던 항목을 실패하게 만든 명령, ! 표시는 실수 또는 실패한
-    명령입니다. 점수는 해당 명령 이후부터 다음 변경 직전까지의 결과입니다.
+  review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 Ctrl-G 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: >-
-    튜토리얼을 마치면 학습함, 풀이 없이 랩을 해결하면 연습함, 테스트나 시험에서 만점을 받으면 14일 동안 검증됨 상태가 됩니다.
-    예상 점수는 테스트와 시험으로만 바뀝니다. 문제를 풀어 보았지만 스스로 해결하지 못한 역량은 시도함 상태입니다. 드릴은 역량의 상태를
-    바꾸지 않습니다.
+  home: '튜토리얼을 마치거나 풀이 없이 랩을 해결하면 역량은 연습함이 됩니다. 최근 테스트나 시험에서 만점을 받으면 검증됨이 됩니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
@@ -1308,9 +1318,11 @@ drill:
     target: 목표
     keys: 타수
     skipped: 건너뜀
-  intro: '드릴은 목표 시간이 있는 짧은 과제입니다. 명령을 실행할 때마다 검사합니다. 막히면 F4로 풀이를 보세요. **Enter를 누르면 첫 과제가 나오고 타이머가 시작됩니다.**'
+  intro: 드릴은 목표 시간이 있는 짧은 과제입니다. 명령을 실행할 때마다 채점되며, `k`는 `kubectl`의 줄임말입니다. 막히면 F4로 포기하고 풀이를 볼 수 있습니다. **Enter를 누르면 첫 목표가 나오고 타이머가 시작됩니다.**
   results: '이번 라운드'
   previousDrill: '이전 드릴: {title}'
+  wrong: 틀렸습니다.
+  restored: 되돌릴 수 없어 클러스터를 복원했습니다. 다시 해 보세요.
 
 labs:
   total: '{count}개 중 {solved}개 해결'
@@ -1337,12 +1349,13 @@ labs:
   kinds:
     generated: 매번 새 과제
     test: 테스트
-  incident: '인시던트: 고장 난 클러스터 복구'
+  incident: 고장 난 클러스터 복구
   level: 레벨 {level}
   level1: 시험보다 쉬움
   level2: 실전 수준
   level3: 시험보다 어려움
   test: 도움 없이 푸는 새 과제
+  reserved: '{count}개는 모의고사용으로 예약됨'
 
 dashboard:
   node: '노드 {name}: {status}, 생성 후 {age}'
@@ -1362,7 +1375,7 @@ dashboard:
   details: 세부 정보
 
 tutorial:
-  type: '`$` 뒤의 명령을 아래 프롬프트에 입력하고 Enter를 누르세요.'
+  type: '`$` 뒤의 명령을 터미널에 입력하고 Enter를 누르세요:'
   wait: '이 단계에는 명령이 없습니다. Ctrl-G k를 누르면 기다리지 않고 넘어갑니다.'
   already: '이미 완료된 단계입니다. Enter를 눌러 계속하세요.'
   notYet: '아직 완료되지 않은 단계입니다. 건너뛰려면 Ctrl-G k를 누르세요.'
@@ -1373,18 +1386,16 @@ tutorial:
   confirmRestart: 샌드박스 클러스터를 삭제하고 다시 시작할까요?
   repairs: '튜토리얼에서 변경한 내용이 아직 클러스터에 영향을 줍니다. 되돌리려면 샌드박스 터미널에서 다음 명령을 실행하세요.'
   connect: '이 단계는 {host} 호스트에서 실행합니다. 먼저 `ssh {host}` 명령을 실행하세요.'
-  unexpectedOutput: '아직 완료되지 않았습니다. 명령을 단계의 설명과 비교하거나 원인(Ctrl-G y), 힌트(F3)를 이용하세요.'
+  unexpectedOutput: 아직 완료되지 않았습니다. 입력한 명령을 단계와 비교하거나 힌트(F3)를 보세요.
   challenge: '명령을 직접 작성하세요. 힌트를 보려면 F3 키를 누르세요.'
   task: 도움 없이 직접 풀어 보세요.
   confirmRestartOwn: 새 클러스터에서 다시 시작할까요? 샌드박스는 유지됩니다.
-  hint: '힌트: {hint}'
-  answer: '정답 예시:'
   derivedHint:
     demonstration: '{commands} 명령을 표시된 인자와 함께 입력하세요. Tab 키로 이름을 자동 완성하고, ↑ 키로 이전 명령을 불러와 고칠 수 있습니다.'
     challenge: '{commands} 명령으로 풀 수 있습니다. 예시는 이전 단계에서 확인하세요.'
     edit: '`+` 줄은 추가하고 `-` 줄은 삭제하세요. vim에서는 Esc와 `u`로 변경을 취소하고, `:wq`로 저장하고 종료합니다.'
     wait: 명령은 필요 없습니다. 시간이 지나면 완료되며, 대기 시간을 건너뛸 수도 있습니다.
-  notRestored: 샌드박스 클러스터의 다른 변경 사항 때문에 일부를 복원하지 못했습니다. 원인을 확인하거나 새 클러스터에서 튜토리얼을 다시 시작하세요.
+  notRestored: 샌드박스 클러스터의 다른 변경 때문에 완전히 복원하지 못했습니다. `cka-lab why`로 찾거나 새 클러스터에서 튜토리얼을 다시 시작하세요.
   list:
     intro: 튜토리얼은 한 번에 한 주제씩 가르칩니다. 쿠버네티스가 처음이라면 순서대로 진행하세요.
     note: '{total}개 중 {count}개 완료'
@@ -1395,10 +1406,12 @@ tutorial:
   finished:
     cleaned: 이 튜토리얼의 오브젝트를 샌드박스 클러스터에서 삭제했습니다.
   waiting: '기다리는 중: {what}.'
-  stalled: '기다려도 완료되지 않았습니다. 원인(Ctrl-G y)이나 복원(Ctrl-G r)을 이용하세요.'
-  broken: '문제가 생겼습니다. 다시 시도하거나 원인(Ctrl-G y), 복원(Ctrl-G r)을 이용하세요.'
+  stalled: 기다려도 해결되지 않습니다. 힌트(F3)를 보거나 단계를 다시 시작(Ctrl-G r)하세요.
+  broken: 문제가 있습니다. 힌트(F3)를 보거나 단계를 다시 시작(Ctrl-G r)하세요.
   confirmRestore: '이 단계를 복원할까요? 튜토리얼의 오브젝트와 파일에서 수정한 내용은 사라집니다. 다른 작업은 유지됩니다.'
   confirmSkip: '이 단계를 건너뛸까요? 단계는 자동으로 완료됩니다.'
+  wholeTutorial: 튜토리얼 전체
+  thisStep: 이 단계
 # 시험 화면
 exam:
   task:
@@ -1419,7 +1432,6 @@ exam:
     task: '문제'
   title:
     notes: 시험 메모(자동 저장)
-    results: 'cka-lab: {title} 결과'
     grading: 채점
   confirm:
     start: '{minutes}분 시험을 시작할까요? 일시 중지할 수 없습니다.'
@@ -1436,19 +1448,16 @@ exam:
   intro: 문제마다 클러스터가 따로 있습니다. 시험을 마치면 채점되며, 합격 점수는 66점입니다.
   list:
     custom: 맞춤 시험
-    unseen: 미공개
+    unseen: 새 시험
     best: 최고 {best}점
     about:
       custom: 영역, 역량, 풀지 못한 랩을 고르고 제한 시간을 정합니다.
       placement: 여러 영역의 짧은 과제로 어디서부터 시작할지 알아봅니다.
-      generated: 시험을 시작할 때 문제가 생성됩니다.
+      generated: 문제는 매번 새로 만들어집니다.
       fixed: 문제 {tasks}개.
-      unseen: 미공개 문제 {tasks}개. 시험을 마치면 랩으로 풀 수 있습니다. 마지막에 응시하세요.
+      unseen: '예약된 문제 {tasks}개입니다. 이 시험을 마치면 랩이 됩니다. 마지막에 치르세요.'
       replaced: 문제 {tasks}개. 사용할 수 없는 랩 {count}개는 같은 영역의 랩으로 대체됩니다.
       report: 이 시험의 보고서를 엽니다.
-    generated30: 새 문제로 보는 짧은 시험
-    generated60: 새 문제로 보는 절반 분량 시험
-    generated120: 새 문제로 보는 전체 시험
   custom:
     labs: 랩 {count}개
     size: 문제 {count}개, {minutes}분.
@@ -1456,7 +1465,7 @@ exam:
     noFailedLabs: 이 조건으로 다시 풀 랩이 없습니다.
     noLabs: 이 주제에는 제한 시간 안에 풀 수 있는 랩이 없습니다.
   customIntro: 시험 주제를 선택하세요. 선택하지 않으면 모든 주제가 포함됩니다. 제한 시간은 실제 시험의 속도에 맞춰집니다.
-  practiceMode: 연습 모드(일시 중지 가능)
+  practiceMode: 일시 정지 허용
   failedOnly: 지난번에 완전히 풀지 못한 랩만
   preparing: 문제를 준비하는 중...
   grading: '문제 {n}/{of} 채점 중...'
@@ -1465,7 +1474,7 @@ exam:
   pausing: 일시 중지하는 중...
   resuming: 재개하는 중...
   isPaused: 시험이 일시 중지되었습니다. = 키를 누르면 다시 시작합니다.
-  cannotPause: 연습 시험만 일시 중지할 수 있습니다.
+  cannotPause: 이 시험은 일시 정지할 수 없습니다.
   finishedElsewhere: 다른 창에서 시험이 제출되었습니다.
   continuedElsewhere: 다른 창에서 시험이 진행되었습니다.
   reportSaved: '보고서를 {path} 파일에 저장했습니다.'
@@ -1670,8 +1679,49 @@ parts:
     whole: 이 단계 이후의 오브젝트
 
 incident:
-  title: 인시던트
-  intro: 인시던트는 정상 클러스터를 매번 새로운 방식으로 고장 냅니다. 과제에는 증상만 나오며, 다른 문제를 일으키지 않고 복구하면 만점입니다.
+  title: 고장 난 클러스터 복구
+  intro: 정상 클러스터가 매번 새로운 방식으로 고장 납니다. 문제에는 증상만 나오며, 다른 피해 없이 정상으로 되돌리면 어떤 방법이든 만점입니다.
   level1: 장애 하나
   level2: 서로 다른 계층의 장애 둘
   level3: 숨은 장애를 포함한 셋 이상의 장애와 무관한 단서
+
+estimate:
+  title: 예상 점수
+  trend: 날짜별 예상 점수
+  pass: '합격 {pass}'
+  range: '({low}~{high})'
+  probably: '실제 점수는 {low}~{high}점으로 예상됩니다.'
+  today: 오늘
+  thisWeek: 이번 주
+  skills:
+    practiced:
+      other: '연습한 역량 (전체 {total}개)'
+    proven:
+      other: '검증된 역량 (전체 {total}개)'
+  howToPractice: 튜토리얼을 마치거나 랩을 해결하면 역량을 연습한 것이 됩니다. 테스트에서 만점을 받으면 검증됩니다.
+  howToProve: 테스트에서 만점을 받으면 역량이 검증됩니다. 테스트나 시험 문제 10개를 풀면 예상 점수가 나옵니다.
+  needsTasks: '예상 점수에 필요한 {needed}문제 중 {count}문제'
+  needsDomain: '{domain} 테스트 필요'
+  evidence: '{count}문제 기준: {parts}'
+  counts:
+    passed: '해결 {count}'
+    partial: '일부 해결 {count}'
+    failed: '실패 {count}'
+    skipped: '건너뜀 {count} (0점 처리)'
+    withdrawn: '철회 {count} (제외)'
+  verdicts:
+    early: 판단하기 이름
+    not-ready: 아직 준비 부족
+    close: 합격선에 가까움
+    on-track: 순조로움
+    unconfirmed: 시간 제한 시험 필요
+    withdrawn: 이의 제기에 따라 다름
+    ready: 합격 유력
+  next:
+    score: '합격이 유력하려면 {low}점을 {pass}점으로 올리세요.'
+    withdrawn: '철회한 결과를 포함하면 {pass}점 미만일 수 있습니다.'
+    exam-minutes: 합격이 유력하려면 시간 제한 시험을 치르세요.
+    exam-score: 합격이 유력하려면 시간 제한 시험에 합격하세요.
+    domains: 합격이 유력하려면 영역마다 테스트를 치르세요.
+    exam-level-tasks: 합격이 유력하려면 테스트를 더 치르세요.
+    none: 실제 시험 결과로 보정한 값은 아닙니다.

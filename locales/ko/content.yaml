@@ -41,10 +41,10 @@ exams:
   mock-c: '모의고사 C: 심화 트러블슈팅'
   mock-d: '모의고사 D: 실제 시험보다 어려움'
   mock-e: '모의고사 E: 최종 리허설'
-  generated: 생성형 모의고사
+  generated: '{minutes}분 시험'
   random: 무작위 모의고사
   custom: 맞춤 시험
-  placement: 진단 테스트
+  placement: 첫 시험
 skills:
   inspect-resources: 오브젝트와 이벤트 확인
   pod-failures: 파드 장애 해결
@@ -118,6 +118,7 @@ families:
   gen-storage: 스토리지
   gen-workloads: 워크로드
 pages:
+  architecture: 클러스터 아키텍처
   kubectl: kubectl 빠른 참조
   output: '출력: JSONPath, 열, 정렬'
   exam-technique: 시험 요령
@@ -179,6 +180,7 @@ pages:
   probes: 컨테이너 프로브
 # Shorter than the first sentence of the page, so that it fits next to the title in 80 columns.
 pageSummaries:
+  architecture: '컨트롤 플레인과 노드의 컴포넌트가 하는 일입니다.'
   certificate-signing: 'CSR로 사용자 인증서를 요청합니다.'
   certificates: '컴포넌트는 인증서로 서로 인증합니다.'
   control-plane-settings: '매니페스트와 kubeadm 설정을 고칩니다.'
@@ -243,7 +245,7 @@ drills:
   dr-run-pod-command: run -- 명령
   dr-dryrun-variable: --dry-run용 변수
   dr-ingress: create ingress
-  dr-endpoints-count: get endpoints
+  dr-endpoints-count: get endpointslices
   dr-ingress-tls: create ingress (TLS)
   dr-untaint-node: taint 키-
   dr-manual-schedule: nodeName
@@ -309,6 +311,12 @@ drills:
   dr-log-path: 컨테이너 로그 파일
   dr-patch-json: label 키-
   dr-context-use: config use-context
+  dr-lookup-claim-templates: volumeClaimTemplates
+  dr-lookup-hpa-memory: 메모리 기준 오토스케일러
+  dr-lookup-token: 프로젝티드 토큰
+  dr-lookup-gatewayclass: GatewayClass
+  dr-lookup-kustomization: secretGenerator가 있는 베이스
+  dr-lookup-ephemeral: 임시 스토리지
   dr-lookup-pv: PersistentVolume
   dr-lookup-pvc: PersistentVolumeClaim
   dr-lookup-mount: PVC를 쓰는 파드
@@ -409,6 +417,12 @@ tips:
   dr-jsonpath-taints: '테인트는 노드의 `metadata`나 `status`가 아니라 `spec`에 있습니다.'
   dr-jsonpath-last-item: '정렬은 출력 형식보다 먼저 적용되며, 인덱스 `-1`은 마지막 항목을 선택합니다.'
   dr-jsonpath-kubeconfig: '`config view`는 `-o jsonpath`를 지원합니다. 클러스터, 사용자, 컨텍스트는 목록이므로 `name`으로 필터링하세요.'
+  dr-lookup-claim-templates: '`statefulset` 검색 후 "StatefulSets" 문서의 "Components" 절을 보세요.'
+  dr-lookup-hpa-memory: '`hpa walkthrough` 검색 후 "HorizontalPodAutoscaler Walkthrough" 문서의 "Autoscaling on multiple metrics and custom metrics" 절을 보세요.'
+  dr-lookup-token: '`service account token projection` 검색 후 "Configure Service Accounts for Pods" 문서의 "Launch a Pod using service account token projection" 절을 보세요.'
+  dr-lookup-gatewayclass: '`gateway api` 검색 후 "Gateway API" 문서의 "GatewayClass" 절을 보세요.'
+  dr-lookup-kustomization: '`kustomize` 검색 후 "Declarative Management of Kubernetes Objects Using Kustomize" 문서의 "secretGenerator" 절을 보세요.'
+  dr-lookup-ephemeral: '`local ephemeral storage` 검색 후 "Local ephemeral storage" 문서의 "Setting requests and limits for local ephemeral storage" 절을 보세요.'
   dr-lookup-pv: '`hostPath PersistentVolume` 검색 후 "Configure a Pod to Use a PersistentVolume for Storage" 문서의 "Create a PersistentVolume" 절을 보세요.'
   dr-lookup-pvc: '`persistent volumes` 검색 후 "Persistent Volumes" 문서의 "PersistentVolumeClaims" 절을 보세요. 셀렉터는 일치하는 PV가 없으므로 삭제하세요.'
   dr-lookup-mount: '`persistent volumes` 검색 후 "Persistent Volumes" 문서의 "Claims As Volumes" 절을 보세요.'
@@ -487,7 +501,7 @@ tips:
   dr-headless: '헤드리스 서비스에는 `clusterIP: None`이 있습니다. 플래그는 `create svc`에서는 `--clusterip`, `expose`에서는 `--cluster-ip`입니다.'
   dr-externalname: 'ExternalName 서비스는 클러스터 DNS의 CNAME 레코드일 뿐입니다. 셀렉터와 클러스터 IP가 없습니다.'
   dr-ingress: '규칙은 `HOST/PATH=SERVICE:PORT` 형식입니다. 경로 끝에 `*`를 붙이면 경로 유형이 `Exact` 대신 `Prefix`가 됩니다.'
-  dr-endpoints-count: '`addresses`에는 준비된 파드만 있고 나머지는 `notReadyAddresses`에 있습니다. 서비스는 소유자가 서로 다른 파드도 선택할 수 있습니다.'
+  dr-endpoints-count: '엔드포인트슬라이스에는 준비되지 않은 파드도 있으므로 `conditions.ready`를 확인하세요. 예전의 Endpoints API는 사용 중단되었습니다.'
   dr-set-selector: '`k get svc -o wide`와 `k get po --show-labels`를 비교하세요. `set selector`는 셀렉터 전체를 바꿉니다.'
   dr-ingress-tls: '규칙 뒤에 `,tls=SECRET`을 붙이세요. 경로 `/*`는 모든 경로와, `/`는 루트와만 일치합니다.'
   dr-pv-reclaim: '`Retain`이면 PVC를 삭제해도 PV는 데이터와 함께 Released 단계로 남습니다.'

@@ -177,8 +177,8 @@ export class AppController implements App {
   }
 
   get actions(): Action[] {
-    const quit = (): void =>
-      this.editor?.isChanged ? this.confirm(this.translate('app.quitUnsaved'), () => this.quit()) : this.quit();
+    const question = this.editor?.isChanged ? 'app.quitUnsaved' : this.exam.view?.state === 'running' && 'app.quitExam';
+    const quit = (): void => (question ? this.confirm(this.translate(question), () => this.quit()) : this.quit());
     return [
       { name: 'settings', key: 'settings', run: () => this.openSettings() },
       { name: this.hasMouse ? 'mouseOff' : 'mouseOn', key: 'mouse', run: () => this.toggleMouse() },
@@ -309,13 +309,13 @@ export class AppController implements App {
   /**
    * Opens the built-in editor as an overlay. Resolves to the text, or to undefined if the user exits without saving.
    */
-  readonly edit: App['edit'] = (name, text, reference) =>
+  readonly edit: App['edit'] = (name, text, reference, requested) =>
     new Promise((resolve) => {
       this.editor = new EditState(name, text, (result) => {
         this.editor = undefined;
         resolve(result);
       });
-      this.editor.reference = reference;
+      Object.assign(this.editor, { reference, requested });
       this.changed();
     });
 

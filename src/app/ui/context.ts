@@ -1,7 +1,7 @@
 // The interface between the app and its screens. Screens import this file and never app.ts, which imports them.
 import type { ReactNode } from 'react';
 import type { MessageParams } from '#practice/i18n/index.ts';
-import type { DocsPage, ExamTask, ExamView, Session } from '#practice/session/index.ts';
+import type { DocsPage, ExamTask, ExamView, Lab, Session } from '#practice/session/index.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import type { EditorReference } from '../system/terminalWindow.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
@@ -26,9 +26,8 @@ export type ScreenName =
   | 'lab'
   | 'labs'
   | 'notepad'
-  | 'components'
+  | 'live'
   | 'sandbox'
-  | 'summary'
   | 'tutorial'
   | 'tutorials';
 
@@ -56,6 +55,8 @@ export interface AppScreen {
   readonly isOfLab?: boolean;
   /** Returns the documentation pages for the screen's task. */
   listPages?(): readonly DocsPage[];
+  /** The task whose objects Live shows. */
+  readonly liveTask?: Pick<Lab, 'task' | 'namespace'>;
   /** Called once per second while the screen is shown. */
   tick?(): void;
   /** Called each time the screen becomes visible. */
@@ -70,6 +71,8 @@ export interface AppScreen {
 export interface PagerPage {
   title: string;
   lines(width: number): string[];
+  /** The page scrolls to this line whenever it changes. */
+  findAnchor?(width: number): number;
   /** Whether lines may use the full window width, as program output needs to. */
   isWide?: boolean;
   /** Actions in addition to scrolling and going back. An action with the letter `b` replaces going back. */
@@ -91,7 +94,7 @@ interface ExamTracker {
   timeOf(task: ExamTask): number;
 }
 
-/** A documentation page that stays beside the terminal while the user types. */
+/** A documentation page that stays above the terminal while the user types. */
 export interface KeptPage {
   lines(width: number): readonly string[];
   /** The first visible line. */
@@ -106,7 +109,7 @@ export interface DocsTarget {
   /** Returns the inner size of the Docs panel. */
   measure(): { width: number; height: number };
   /** Renders the work screen with the content in its Docs panel. */
-  view(actions: readonly Action[], content: ReactNode): ReactNode;
+  view(scope: InputScope, note: string, content: ReactNode): ReactNode;
 }
 
 /** Replace the title of a question and the labels of its answers. */
@@ -114,6 +117,8 @@ export interface QuestionLabels {
   title?: string;
   yes?: string;
   no?: string;
+  /** A third answer, on the key `r`. */
+  other?: { label: string; run(): void };
 }
 
 export interface PendingQuestion {
@@ -131,7 +136,7 @@ export interface AppInput {
   readonly menu: readonly Action[] | undefined;
   /** Returns a function that removes the handler. */
   listen(handler: KeyHandler): () => void;
-  answer(isYes: boolean): void;
+  answer(choice: boolean | 'other'): void;
   readonly openMenu: () => void;
   readonly closeMenu: () => void;
 }
@@ -165,7 +170,7 @@ export interface App {
   /** Schedules a redraw. Multiple changes are batched into one frame. */
   readonly changed: () => void;
   /** Opens the built-in editor. Resolves to the text, or to undefined if the user exits without saving. */
-  edit(name: string, text: string, reference?: EditorReference): Promise<string | undefined>;
+  edit(name: string, text: string, reference?: EditorReference, requested?: string): Promise<string | undefined>;
   readonly handOver: TerminalWindow['handOver'];
   /** Formats a message of locales/*.yaml in the user's language. */
   translate(key: string, params?: MessageParams): string;

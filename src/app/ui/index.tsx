@@ -1,4 +1,5 @@
 // Runs the app in this terminal and restores the terminal on exit, including after a failure.
+import { watchForUpdate } from '../content/packageFolder.ts';
 import { setLockWaitReporter } from '../system/report.ts';
 import { AppController } from './app.ts';
 import type { AppDeps } from './appDeps.ts';
@@ -115,6 +116,10 @@ class AppWindow {
     const ink = mountApp(this.app, (frame) => this.screen.show(frame));
     this.ink = ink;
     ink.waitUntilExit().catch(this.fail);
+    watchForUpdate(() => {
+      this.app.showMessage(this.app.translate('sentences.updated'));
+      this.app.changed();
+    });
     if (!entry) return;
     entryPoints[entry](this.app, id);
     this.app.changed();

@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { ScreenName } from '#app/ui/context.ts';
-import { type Action, actionHelp, directKeys, isFunctionKey } from '#app/ui/frame/actions.ts';
+import { type Action, actionHelp } from '#app/ui/frame/actions.ts';
 import { keyTable } from '#app/ui/frame/keys.ts';
 import { renderCodeLines } from '#app/ui/text/code.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
-import { findMisusedKeys } from './keyRules.ts';
+import { findMissingWayBack, findMisusedKeys, findUnreachableActions } from './keyRules.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
 it.each<ScreenName>([
@@ -20,20 +20,19 @@ it.each<ScreenName>([
   'exams',
   'draw',
   'drills',
-])('%s follows the table of keys, and has no action that needs a function key', (name) => {
+])('%s follows the table of keys, and has every action in the menu', (name) => {
   const { app, deps } = openTestApp(80, 24);
   deps.session.start('web');
   app.navigate(name);
   app.flush();
   const { actions } = app.input.scope;
-  const unreachable = actions.filter((action) => action.run && directKeys(action).every(isFunctionKey));
-  expect(unreachable.map((action) => action.name)).toEqual([]);
+  expect(findUnreachableActions(actions)).toEqual([]);
   expect(findMisusedKeys(actions)).toEqual([]);
   for (const action of actions) expect(actionHelp(action, deps.translations)).not.toMatch(/\{\w+\}/);
 });
 
 it('gives each key of the table one meaning', () => {
-  const bound = Object.values(keyTable).flatMap((binding) => Object.values(binding));
+  const bound = Object.values(keyTable).flatMap((binding) => Object.values(binding).flat());
   expect(bound).toEqual([...new Set(bound)]);
 });
 
@@ -48,6 +47,14 @@ it('finds keys that bypass the table, or run two actions', () => {
     'f2 runs both lab.check and lab.submit',
     'exam.flag binds f11 outside the table',
     'exam.flag binds d outside the table',
+  ]);
+});
+
+it('finds an action that needs a chord, and a screen without a way back', () => {
+  const actions: Action[] = [{ name: 'work.enlarge', keys: ['alt-down'], run() {} }];
+  expect([...findUnreachableActions(actions), ...findMissingWayBack(actions)]).toEqual([
+    'work.enlarge is not in the menu',
+    'no way back beside work.enlarge',
   ]);
 });
 

@@ -21,7 +21,7 @@ const textsOf = (diagram: string): Set<string> =>
     diagram.match(/[^>]+(?=<\/text>)/g)?.map((text) =>
       text
         .replace(/\d:\d\d|\d+ min/g, '0:00')
-        .replace(/[─-╿: ]+/g, ' ')
+        .replace(/[─-▟: ]+/g, ' ')
         .trim(),
     ),
   );

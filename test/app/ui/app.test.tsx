@@ -12,7 +12,7 @@ it.each(sizes)('is at home at %dx%d', async (columns, rows) => {
 
 it('lists labs by domain and filters them as the user types', async () => {
   const { frame, type, hasQuit } = openTestApp(80, 24);
-  await type('2', 'claim');
+  await type('2', '/claim');
   expect(frame().split('\n').slice(2, 7)).toEqual([
     expect.stringMatching(/^ Labs ─+ 1 of 3 labs matches$/),
     expect.stringContaining(' Search: claim'),
@@ -83,7 +83,7 @@ it.each(sizes)('has a built-in editor at %dx%d', { tags: 'long' }, async (column
 
 it('resizes the task pane', { tags: 'long' }, async () => {
   const { frame, type } = openTestApp(80, 24);
-  await type('2', keys.down, '\r', ...Array<string>(4).fill('\x1b[1;3A'));
+  await type('2', keys.down, '\r', ...Array<string>(4).fill(`${keys.menu}-`));
   expect(
     frame()
       .split('\n')
@@ -114,13 +114,19 @@ it('lays out lists again when the window is resized', { tags: 'long' }, async ()
   expect(seen).toBe(frame());
 });
 
-it('F7 advances only from a solved lab, and messages are shown on one line', async () => {
+it('shows a message on one line', async () => {
   const { frame, type, app } = openTestApp(80, 24);
-  await type('2', keys.down, '\r', keys.f7);
-  expect(frame()).toMatch(/\n Solve this lab first, or press F6 to choose another lab\. +\^G Menu$/);
+  await type('2', keys.down, '\r');
   app.showMessage('one\n  two\n');
   await waitForStableFrame();
   expect(frame()).toMatch(/\n one; two +\^G Menu$/);
+});
+
+it('discards an untouched lab without a question', async () => {
+  const { type, app } = openTestApp(80, 24);
+  app.session.isUntouched = () => true;
+  await type('2', 'j', '\r', keys.f6, 'j', '\r');
+  expect(app.session.current()?.lab.id).toBe('claim');
 });
 
 it('redraws on resize and reports a window that is too small', async () => {

@@ -34,7 +34,7 @@ it.each(sizes)('shows at %dx%d who does what because of a command', { tags: 'lon
   type('create deployment hello --image=nginx --replicas=2');
   pass(10);
   const app = openTestApp(columns, rows, { observeCluster: observerFactory(cluster) });
-  app.app.navigate('components');
+  app.app.navigate('live');
   await app.type('');
   expect(app.frame()).toMatch(/^.* step 1 of \d+\n/i);
   await app.type('\x1b[F', keys.left.repeat(8));
@@ -59,7 +59,7 @@ it.each(sizes)('shows the sandbox and the tutorial at %dx%d', { tags: 'long' }, 
 it('stops a component as an administrator would, shows pending work, and restarts it', { tags: 'long' }, async () => {
   const { type, cluster, pass } = createKubectlTerminal();
   const app = openTestApp(100, 30, { observeCluster: observerFactory(cluster) });
-  app.app.navigate('components');
+  app.app.navigate('live');
   // Tab from the API server past etcd and the controller manager.
   await app.type('\t', '\t', '\t', ' ');
   expect(type('create deployment hello --image=nginx --replicas=2')).toBe('deployment.apps/hello created\n');
@@ -82,7 +82,7 @@ it("shows a request's client, Service, rule and target, and the NetworkPolicy th
   pass(30);
   type('exec client -- curl -s web');
   const app = openTestApp(80, 24, { observeCluster: observerFactory(cluster) });
-  app.app.navigate('components');
+  app.app.navigate('live');
   await app.type('2');
   expect(app.frame()).toContain('No requests since you opened this view.');
   expect(type('exec client -- curl -sI web')).toContain('HTTP/1.1 200 OK');
@@ -94,6 +94,25 @@ it("shows a request's client, Service, rule and target, and the NetworkPolicy th
   expect(type('exec client -- curl -s -m 3 web')).toContain('exit code 28');
   await app.type('\x1b[F');
   expect(maskDiagram(app.frame())).toMatchSnapshot('stopped by a policy');
+});
+
+it('shows the path of the last request, but not in a lab that hides a fault until a hint is used', async () => {
+  const { type, cluster, pass } = createKubectlTerminal();
+  type('create service clusterip web --tcp=80 --clusterip=10.96.0.80');
+  type('run client --image=busybox -- sleep 1d');
+  pass(30);
+  type('exec client -- wget web');
+  const { app, deps, frame, type: press } = openTestApp(80, 24, { observeCluster: observerFactory(cluster) });
+  const show = async (open: object | undefined): Promise<string> => {
+    Object.assign(deps.session, { current: () => open });
+    await press('1', '4');
+    return frame();
+  };
+  app.navigate('live');
+  expect(await show(undefined)).toMatchSnapshot();
+  const open = { mode: 'practice', lab: { domain: 'troubleshooting' }, hintsUsed: 0 };
+  expect(await show(open)).not.toContain('no ready endpoints');
+  expect(await show({ ...open, hintsUsed: 1 })).toContain('no ready endpoints');
 });
 
 it.each(['en', 'ko'])('fits in every size, and says the same without colors (%s)', async (language) => {
@@ -109,7 +128,7 @@ it.each(['en', 'ko'])('fits in every size, and says the same without colors (%s)
     const frames = [];
     for (const level of [0, 3] as const) {
       const { app, frame } = openTestApp(columns, rows, deps, createTheme(level));
-      app.navigate('components');
+      app.navigate('live');
       app.flush();
       await Promise.resolve();
       frames.push(frame());

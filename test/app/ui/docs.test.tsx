@@ -15,14 +15,14 @@ it.each(sizes)('is listed, and a page of it read, at %dx%d', async (columns, row
   const { frame, type } = await openLab(columns, rows);
   await type(keys.f8);
   expect(frame()).toMatchSnapshot('list');
-  await type('pvc', '\r');
+  await type('/claims', '\r');
   expect(frame()).toMatchSnapshot('page');
   expect(frame().split('\n')).toHaveLength(rows);
 });
 
 it('writes a manifest to a file and inserts commands at the prompt', { tags: 'long' }, async () => {
   const { frame, type, deps, copied } = await openLab(80, 24);
-  await type(keys.f8, 'pvc', '\r', '\r');
+  await type(keys.f8, '/claims', '\r', '\r');
   expect(frame()).toContain('Saved to ~/notes.yaml on base.');
   expect(Object.entries(deps.shell.files)).toEqual([['notes.yaml', copied()]]);
   expect(copied()).toBe('apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: notes\n');
@@ -35,19 +35,17 @@ it('writes a manifest to a file and inserts commands at the prompt', { tags: 'lo
 
 it('reopens at the last position, and opens a search result at the match', { tags: 'long' }, async () => {
   const { frame, type } = await openLab(80, 24);
-  await type(keys.f8, 'costs', '\r');
+  await type(keys.f8, '/costs', '\r');
   expect(frame()).toContain('What it costs');
-  await type(keys.down, keys.down, keys.escape);
+  await type('j', 'j');
   const left = frame();
-  await type(keys.escape);
+  await type(keys.escape, keys.escape);
   expect(frame()).not.toContain('What it costs');
   await type(keys.f8);
   expect(frame()).toBe(left);
-  await type(keys.f8);
-  expect(frame()).toContain(' Search: costs\n');
-  await type('zeppelin');
-  expect(frame()).toMatch(/No page matches "costs.+"\./);
-  await type('\x15', 'costz', '\r');
+  await type('/zeppelin');
+  expect(frame()).toContain('No page matches "zeppelin".');
+  await type(keys.escape, '/costz', '\r');
   expect(frame()).toContain('What it costs');
 });
 
@@ -59,16 +57,16 @@ it('shows the exam clock and closes when time is up', { tags: 'long' }, async ()
     await waitForStableFrame();
   };
   startExam(app, 'mock-a', 120, {});
-  await type('\r', keys.f8, 'pvc', '\r');
+  await type('\r', keys.f8, '/claims', '\r');
   await at(80);
-  expect(frame()).toMatch(/^ {2}EXAM .* 40:00 left\n\n Docs ─+\n Claims\n/);
+  expect(frame()).toMatch(/^ {2}EXAM .* 40:00 left\n.*\n Docs ─.*\n Claims\n/s);
   await at(600);
   expect(frame()).not.toMatch(/Docs ─|left\n/);
 });
 
 it('inserts a manifest at the cursor of the built-in editor', { tags: 'long' }, async () => {
   const { frame, type } = await openLab(80, 24);
-  await type('edit\r', keys.f8, 'pvc', '\r');
+  await type('edit\r', keys.f8, '/claims', '\r');
   expect(frame()).toContain('Enter  Insert at cursor');
   await type('\r');
   expect(frame().split('\n').slice(1, 8)).toEqual([

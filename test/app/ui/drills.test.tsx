@@ -80,7 +80,7 @@ it('ends the round on Ctrl-D', async () => {
   await enter(1, '?');
   expect(frame()).toContain('The drill returns in the next round.');
   await type('\x04');
-  expect(frame()).toContain('0 of 1 solved');
+  expect(frame()).toContain('× None solved');
 });
 
 it('waits while the user reads a result, and then shows only the new goal', async () => {

@@ -280,6 +280,7 @@ export function fakeDrills(): DrillRunner {
     missed: [],
   };
   const fake: Partial<DrillRunner> = {
+    needsRestore: () => false,
     offers: () => offers,
     start: () => view,
     nextStart: () => undefined,
@@ -327,7 +328,6 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
     tomorrow: () => unused.tomorrow(),
     snapshot: () => unused.snapshot(),
     changesOf: unused.changesOf.bind(unused),
-    streak: () => view().streak,
     isNewUser: false,
   };
   return fake as Partial<ProgressTracker> as ProgressTracker;

@@ -7,7 +7,12 @@ import { viewSteps } from '#practice/session/labs/steps.ts';
 function loadShortTutorial(): Tutorial {
   const [first] = readTutorials();
   if (!first) throw new Error('there are no tutorials');
-  return { ...first, steps: [tutorialStepAt(first, 1), ...first.steps.filter(({ id }) => id === 'lost')] };
+  // A picture needs a cluster.
+  const stepAt = (page: number) => {
+    const { live: _live, ...step } = tutorialStepAt(first, page);
+    return step;
+  };
+  return { ...first, steps: [stepAt(1), stepAt(first.steps.findIndex(({ id }) => id === 'lost') + 1)] };
 }
 
 export class FakeTutorial {

@@ -8,10 +8,12 @@ import {
   DocsCatalog,
   type LabScore,
   type Session,
+  type WorkedSolution,
 } from '#practice/session/index.ts';
 import { GeneratedTasks } from '#practice/session/labs/generatedTasks.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { AttemptReviews } from '#practice/session/review/index.ts';
+import { listScriptSteps } from '#practice/session/walkthrough/derive.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { FakeTutorial } from './fakeTutorial.ts';
 import { fakeDrills, fakeExam, fakeProgress } from './fakeRounds.ts';
@@ -33,7 +35,7 @@ const labOf = (id: string, domain: Lab['domain'], title: string, minutes: number
   ...{ prepare: [], given: [], checks: [], files: {}, wrong: {}, also: {} },
   task: `Create the Deployment \`${id}\` in namespace **shop**.\n\n- image \`nginx:1.29\`\n- two replicas\n`,
   hints: ['Look at `kubectl create --help`.', 'It is `kubectl create deployment`.'],
-  solution: `#!/bin/bash\nset -e\nkubectl create deployment ${id} --image=nginx:1.29\n`,
+  solution: `#!/bin/bash\n# Create the Deployment\nkubectl create deployment ${id} --image=nginx:1.29\n\n# Verify it\nkubectl get deployment ${id}\n`,
   explanation: 'A Deployment makes a ReplicaSet.',
 });
 
@@ -80,6 +82,13 @@ const pages: DocsPage[] = [
   },
 ];
 
+const solutionOf = (lab: Lab): WorkedSolution => ({
+  lab,
+  steps: listScriptSteps(lab),
+  explanation: lab.explanation,
+  investigationSteps: 0,
+});
+
 /** A session whose labs open immediately and score 60 of 100. */
 function fakeSession(now: () => number): Session {
   const labs = [
@@ -93,6 +102,8 @@ function fakeSession(now: () => number): Session {
     open = { ...opened(), ...part };
     return open;
   };
+  let shownSteps = 0;
+  const peekSolution = () => ({ ...solutionOf(opened().lab), shown: shownSteps });
   const fake: Partial<Session> = {
     labs: () => labs.map((lab) => ({ lab, state: open?.lab === lab ? 'open' : 'new', record: undefined })),
     current: () => open,
@@ -112,6 +123,8 @@ function fakeSession(now: () => number): Session {
       });
     },
     taskShown: () => {},
+    isUntouched: () => false,
+    countReservedLabs: () => 0,
     terminal: () => undefined,
     check: (): LabScore => ({
       points: 60,
@@ -122,7 +135,11 @@ function fakeSession(now: () => number): Session {
       change({ hintsShown: opened().lab.hints.slice(0, 1), hintsLeft: 1 });
       return { text: opened().lab.hints[0] as string, number: 1, of: 2 };
     },
-    solution: () => ({ script: opened().lab.solution, explanation: opened().lab.explanation }),
+    peekSolution,
+    revealSolutionStep: () => {
+      shownSteps = Math.min(shownSteps + 1, peekSolution().steps.length);
+      return peekSolution();
+    },
     ...{
       exam: fakeExam(labs, now),
       drills: fakeDrills(),

@@ -1,5 +1,5 @@
 // Enforces the table of keys. `openTestApp` checks the actions of every frame of every test.
-import { type Action, directKeys, isFunctionKey } from '#app/ui/frame/actions.ts';
+import { type Action, directKeys, findWayBack, isFunctionKey, letterOf } from '#app/ui/frame/actions.ts';
 
 /** Only the table may bind these keys. */
 const isTableKey = (key: string): boolean => isFunctionKey(key) || key === 'ctrl-t' || /^\S$/.test(key);
@@ -17,3 +17,15 @@ export function findMisusedKeys(actions: readonly Action[]): string[] {
       }),
   ]);
 }
+
+/** Esc and Ctrl-C close the menu itself. They are not listed, because every terminal sends them. */
+export function findUnreachableActions(actions: readonly Action[]): string[] {
+  const isPlain = (key: string): boolean => !/^(f\d+|(shift|alt|ctrl)-.*)$/.test(key);
+  const isReachable = (action: Action): boolean =>
+    action.isShortcut === true || letterOf(action) !== undefined || (action.keys ?? []).some(isPlain);
+  return actions.filter((action) => action.run && !isReachable(action)).map(({ name }) => `${name} is not in the menu`);
+}
+
+/** The footer always shows the action that `findWayBack` returns. */
+export const findMissingWayBack = (actions: readonly Action[]): string[] =>
+  actions.length === 0 || findWayBack(actions) ? [] : [`no way back beside ${actions[0]?.name}`];

@@ -45,7 +45,7 @@ describe.each([
   it('lists, searches and previews the labs', async () => {
     const { frame, type } = await openLabList(columns, rows);
     expect(frame()).toMatchSnapshot('all');
-    await type('networkpolicy');
+    await type('/networkpolicy');
     expect(frame()).toMatchSnapshot('one match');
     expect(frame().split('\n')).toHaveLength(rows);
     await type('x');
@@ -69,17 +69,17 @@ it('filters by difficulty and state with keys, the menu, the mouse, or words', a
   expect(await titlesAfter(keys.right)).toEqual(['A role']);
   expect(await titlesAfter(keys.right)).toEqual(['A claim that is bound']);
   expect(await titlesAfter(click(56, 3))).toEqual(['A web server']);
-  expect(await titlesAfter(keys.menu, 'l')).toEqual([]);
+  expect(await titlesAfter('\t')).toEqual([]);
   expect(await titlesAfter(keys.left)).toEqual(['A claim that is bound']);
-  expect(await titlesAfter(keys.menu, 'l')).toEqual([]);
+  expect(await titlesAfter('\t')).toEqual([]);
   expect(frame()).toContain(' No lab matches these filters. Press Esc to clear them.');
   expect(await titlesAfter(keys.escape)).toEqual(['A role', 'A web server', 'A claim that is bound']);
-  expect(await titlesAfter('solved easy')).toEqual(['A role']);
+  expect(await titlesAfter('/solved easy')).toEqual(['A role']);
 });
 
 it('keeps the end of a long query visible', async () => {
   const { app, frame, type } = await openLabList(80, 24);
-  await type(`${'x'.repeat(90)}end`);
+  await type(`/${'x'.repeat(90)}end`);
   expect(frame().split('\n')[3]?.slice(0, app.cursor?.x)).toMatch(/^ Search: x+end$/);
 });
 
@@ -102,7 +102,7 @@ it('ranks the labs with the query in their title first', async () => {
     24,
   );
   app.navigate('labs');
-  await type('one client');
+  await type('/one client');
   expect(frame()).toMatch(/^ ▌ Allow ingress from one client /m);
 });
 
@@ -111,7 +111,7 @@ it('starts a generated task at the chosen level', async () => {
   const start = vi.spyOn(student.session, 'start');
   const { app, frame, type } = await openHome(student, 80, 24);
   app.navigate('labs');
-  await type('gen-network-policy', '\r', keys.down);
+  await type('/gen-network-policy', '\r', '\r', keys.down);
   expect(frame()).toMatchSnapshot();
   await type('\r');
   expect(start).toHaveBeenCalledWith(expect.stringMatching(/^gen-network-policy-3-\d+$/));
@@ -124,10 +124,10 @@ it('lists the levels of an incident, and returns to the search', async () => {
   });
   const { app, frame, type } = await openHome(student, 80, 24);
   app.navigate('labs');
-  await type('인시던트', '\r', keys.down);
+  await type('/broken cluster', '\x1b[F', '\r', '\r', keys.down);
   expect(frame()).toMatchSnapshot();
   await type('\r');
   expect(start).toHaveBeenCalledWith(expect.stringMatching(/^inc\w*-2-\d+$/));
   await type(keys.f6);
-  expect(frame()).toContain(' Search: 인시던트 ');
+  expect(frame()).toContain(' Search: broken cluster ');
 });

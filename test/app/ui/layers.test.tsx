@@ -13,7 +13,14 @@ const rows = Array.from({ length: 30 }, (_, item) => ({ cells: [`Pod ${item}`, '
 function Pods({ onOpen }: { onOpen(item: number): void }) {
   const [selected, setSelected] = useState(0);
   return (
-    <Screen title="Pods" margin={1} actions={[{ name: 'open', keys: ['enter'], run: () => onOpen(selected) }]}>
+    <Screen
+      title="Pods"
+      margin={1}
+      actions={[
+        { name: 'open', keys: ['enter'], run: () => onOpen(selected) },
+        { name: 'back', key: 'back' },
+      ]}
+    >
       <Box flexGrow={1} columnGap={3}>
         <Column width={20}>
           <List columns={['fill', 'right']} rows={rows} selected={selected} onSelect={setSelected} />
@@ -62,7 +69,7 @@ it('keeps the state of a covered screen, which receives no keys or clicks', asyn
   await type(`${keys.down}\r${click(5, 5)}`);
   expect([frame().split('\n')[0], app.cursor]).toEqual([' Other', undefined]);
   app.show(screen);
-  await type(`?${keys.down}?${keys.menu}${keys.down}${click(5, 5)}`);
+  await type(`?${keys.down}?${keys.menu}${click(5, 5)}`);
   app.resize({ columns: 20, rows: 5 });
   await waitForStableFrame();
   app.resize({ columns: 50, rows: 12 });

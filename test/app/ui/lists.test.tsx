@@ -13,12 +13,12 @@ it.each(sizes)('expands, collapses and searches the drills at %dx%d', async (col
   expect(frame()).toMatchSnapshot('expanded');
   await type(keys.left);
   expect(frame()).toBe(collapsed);
-  await type('파드');
+  await type('/파드');
   expect(frame()).toMatchSnapshot('found');
   await type('xyz');
   expect(frame()).toContain('No drill matches "파드xyz".');
   await type(keys.escape);
-  expect(frame()).toContain('Search: type a command or a topic');
+  expect(frame()).toContain('Press / to search');
 });
 
 it('starts a custom exam with the selected topic and length, which can be paused', async () => {

@@ -14,7 +14,12 @@ const root = join(import.meta.dirname, '../../..');
 const directory = join(root, 'src/app/ui');
 const readKeys = (path: string, prefix?: string): string[] =>
   Object.keys(parseMessageCatalog(readFileSync(join(root, 'locales', path), 'utf8'), prefix));
-const messageKeys = [...readKeys('en.yaml'), ...readKeys('en/why/output.yaml', 'why.output')];
+const messageKeys = [
+  ...readKeys('en.yaml'),
+  ...readKeys('en/live.yaml'),
+  ...readKeys('en/why/output.yaml', 'why.output'),
+  ...readKeys('en/diagnosis.yaml', 'diagnosis'),
+];
 
 /** These directories imitate bash and handle the terminal. Their text is that of the real programs. */
 const notScreens = /^(terminal|inline|tty)\//;
@@ -199,7 +204,11 @@ it('translates the slips, notices and exam notes of the core, and knows only sen
     });
   expect(sentences.filter(({ text, isShown }) => isShown && !korean.recognize(text))).toEqual([]);
   const recognized = new Set(sentences.map(({ text }) => korean.recognize(text)?.name));
-  expect(messageKeys.filter((key) => key.startsWith('sentences.') && !recognized.has(key))).toEqual([]);
+  // These two are not whole sentences of the session: one ends with a command, and the other comes from the loader.
+  expect(messageKeys.filter((key) => key.startsWith('sentences.') && !recognized.has(key))).toEqual([
+    'sentences.needsVim',
+    'sentences.updated',
+  ]);
 });
 
 it('translates a saved sentence with its values, and keeps any other text', () => {

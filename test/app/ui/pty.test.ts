@@ -77,7 +77,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     child.write('cka-lab hint\r');
     await see(/\nHint 1 of \d\n.*:~\$ *\n/);
     child.write('cka-lab check; echo $?\r');
-    await see(/ Check ─.* Hint 1 of \d: .*\n0 of 100 points\n1\n/s);
+    await see(/ Check ─.*\n0 of 100 points\n1\n/s);
     child.write('\x07m');
     await expect.poll(() => screen.modes.mouseTrackingMode, { timeout: 30_000 }).toBe('none');
   });
@@ -166,7 +166,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     child.write('ZZ');
     await see('base:~$');
     child.write('cat x\r');
-    await see(/│ one +│/);
+    await see('cat x\none\n');
   });
 
   it.skipIf(!hasVim)('F1 shows the task in vim, and :wq closes both', { tags: 'long' }, async () => {
@@ -243,9 +243,9 @@ describe.skipIf(!pty || process.platform === 'win32')('in the background', () =>
     child.write('kubectl create configmap extra\r');
     await see('configmap/extra created');
     child.write('\x07u');
-    await see(/^ Grading state 1 of 2\.\.\..*create configmap extra +\? *$/ms);
+    await see(/ Your commands ─+ Checking\.\.\..*create configmap extra/s);
     process.kill(worker, 'SIGCONT');
-    await see(/^ 0 of 100 points (?!.*Grading).*create configmap extra +0 *$/ms);
+    await see(/ Your commands ─+ Tab Select *\n.*create configmap extra/s);
   });
 
   it.each(['q', 'SIGKILL'])('leaves no process after %s', async (how) => {

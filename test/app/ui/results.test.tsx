@@ -1,17 +1,17 @@
 // Tests the results of a round, a tutorial and an exam with the real skill model.
 // @module-tag long
-import { stripVTControlCharacters } from 'node:util';
 import { expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import { renderChangeGroups } from '#app/ui/screens/results/changed.tsx';
 import { roundResultScreen } from '#app/ui/screens/results/round.tsx';
-import { resultsScreen } from '#app/ui/screens/results/screen.tsx';
+import { resultsScreen } from '#app/ui/screens/results/exam.tsx';
 import { finishTutorial } from '#app/ui/screens/results/tutorial.tsx';
 import { renderTaskChecks } from '#app/ui/text/report.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { computeRoundTotals } from '#practice/session/drills/rounds.ts';
-import type { CheckResult, DrillResult, DrillRound } from '#practice/session/index.ts';
+import type { CheckResult, DrillResult, DrillRound, Lab } from '#practice/session/index.ts';
+import { listScriptSteps } from '#practice/session/walkthrough/derive.ts';
 import { isPending } from '#practice/study/index.ts';
+import { sampleDiagnosis } from '../../practice/session/diagnosis/sample.ts';
 import { Student } from '../../practice/study/student.ts';
 import { openHome } from './study.ts';
 import { keys, waitForStableFrame } from './window.tsx';
@@ -83,7 +83,7 @@ it('shows the cells that a tutorial has filled, but not when it is repeated', as
   student.sleep();
   app.show(finishTutorial(app));
   await waitForStableFrame();
-  expect(frame()).not.toMatch(/Changed|Time/);
+  expect(frame()).not.toMatch(/Now practiced|Finished in/);
 });
 
 const failedCheck: CheckResult = {
@@ -104,10 +104,11 @@ async function openReport(columns: number, rows: number, language = 'en') {
   });
   const window = await openHome(student, columns, rows, language);
   const report = student.session.exam.report();
-  const lost = report.tasks.find(({ points }) => points < 100);
-  const staged = student.session.reviews.openLikelyMistakes(report);
-  const read = () => new Map([[lost?.n ?? 0, 'You left out the storage class.']]);
-  vi.spyOn(student.session.reviews, 'openLikelyMistakes').mockReturnValue({ ...staged, read });
+  const [lost] = report.tasks.toSorted((a, b) => b.weight - b.earned - (a.weight - a.earned));
+  const staged = student.session.reviews.openExamDiagnoses(report);
+  const found = { key: '', diagnosis: sampleDiagnosis, hasStarted: true, isComplete: true };
+  const read = () => new Map([[lost?.n ?? 0, found]]);
+  vi.spyOn(student.session.reviews, 'openExamDiagnoses').mockReturnValue({ ...staged, read });
   window.app.show(resultsScreen(window.app, report));
   await waitForStableFrame();
   return { ...window, student, lost };
@@ -120,20 +121,8 @@ it.each([
 ])('reports an exam at %dx%d in %s', async (columns, rows, language) => {
   const { frame, type } = await openReport(columns, rows, language);
   expect(frame()).toMatchSnapshot();
-  await type('l');
+  await type('\t');
   if (language === 'ko') expect(frame()).toContain('시험 시간 120분 중 90분 분량뿐입니다.');
-});
-
-it('shows every state that a group of skills came from, and keeps names with commas apart', () => {
-  const change = { title: '', domain: 'services-networking', state: 'practiced', nextStep: 'test' } as const;
-  const skills = [
-    { ...change, id: 'external-services', before: 'not-started' },
-    { ...change, id: 'extension-interfaces', before: 'learned' },
-  ] as const;
-  const style = { theme: createTheme(0), width: 78, translations: loadTranslations('en') };
-  expect(renderChangeGroups(skills, style).map(stripVTControlCharacters)).toEqual([
-    `  ·□ →  ◧   ${'NodePort, LoadBalancer; CNI, CSI and CRI'.padEnd(52)}practiced`,
-  ]);
 });
 
 it('styles the code in the reason for a check, but not backticks in what it found', () => {
@@ -146,14 +135,22 @@ it('styles the code in the reason for a check, but not backticks in what it foun
   ]);
 });
 
-it('opens the first task that lost points: its checks, its solution, its dispute, and as practice', async () => {
+it('selects the task that lost most: its repair, its solution, its dispute, and as a lab', async () => {
   const { frame, type, student, lost } = await openReport(80, 24);
   const start = vi.spyOn(student.session, 'start').mockImplementation(refuse);
+  const lab = student.store.labs().find(({ id }) => id === lost?.lab) as Lab;
+  const worked = {
+    lab,
+    steps: listScriptSteps({ ...lab, solution: '# Look\nls\n\n# Verify\nls\n' }),
+    explanation: '',
+    investigationSteps: 1,
+  };
+  vi.spyOn(student.session.solutions, 'ofExamTask').mockReturnValue(worked);
+  await type(keys.f3);
   const report = frame();
-  await type('d');
-  expect(frame()).toMatchSnapshot();
+  expect(report).toMatchSnapshot();
   await type(keys.f4);
-  expect(frame()).toContain('\n Explanation\n');
+  expect(frame()).toMatch(/\n 1\/\d {2}\S/);
   await type(keys.escape);
   expect(frame()).toBe(report);
   await type('!', '\r');
@@ -170,7 +167,7 @@ it('opens the first task that lost points: its checks, its solution, its dispute
   expect(start.mock.calls).toEqual([[lost?.lab]]);
 });
 
-it("gives the placement test no verdict but a first estimate, and continues with today's list", async () => {
+it("gives the first exam no verdict, and continues with today's list", async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some', minutes: 90 });
   student.takeExam('placement', 10);

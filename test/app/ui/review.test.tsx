@@ -1,9 +1,9 @@
-// Tests full frames of the review screen, and the output of `cka-lab review`.
+// Tests full frames of the commands in a result, and the output of `cka-lab review`.
 import { expect, it, vi } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview, reviewJson } from '#app/cli/text/reviewText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { renderHeadline, renderSummary } from '#app/ui/screens/review/text.ts';
+import { renderHeadline, renderSummary } from '#app/ui/text/review.ts';
 import type { AttemptReview, ReviewedCommand } from '#practice/session/review/index.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
@@ -78,22 +78,20 @@ function openApp(columns: number, rows: number, language = 'en') {
   return { ...window, retry, recordDocsVisit, openLab };
 }
 
-it.each(sizes)('reviews a lab and retries from a command at %dx%d', async (columns, rows) => {
+it.each(sizes)('lists the commands in the result, and retries from one, at %dx%d', async (columns, rows) => {
   const { frame, type, openLab, retry } = openApp(columns, rows);
   openLab();
   await type(keys.menu, 'u');
+  expect(frame()).toMatchSnapshot('result');
+  await type('\t');
   expect(frame()).toMatchSnapshot('commands');
-  await type(keys.menu);
-  expect(frame()).toMatchSnapshot('menu');
-  await type('u');
-  expect(frame()).toMatchSnapshot('summary');
-  await type('b', keys.up, '\r');
-  expect(frame()).toMatchSnapshot('details');
+  await type('k', '\r');
+  expect(frame()).toMatchSnapshot('one command');
   await type('r');
-  expect(frame()).toContain('Leave "A web server" and retry from command 7?');
+  expect(frame()).toContain('Restart "A web server" and discard your work?');
   await type('y');
   expect(retry.mock.calls).toEqual([[7, 7, expect.stringContaining('have already run')]]);
-  expect(frame()).toMatch(/^[^\n]* A web server.*Restored the state before command 7\. +\^G Menu$/s);
+  expect(frame()).toMatch(/^ LAB {2}A web server/);
 });
 
 it('fills in the points while the user reads, and runs a job itself if it fails in the background', async () => {
@@ -110,17 +108,15 @@ it('fills in the points while the user reads, and runs a job itself if it fails 
   Object.assign(deps.session.reviews, { open: () => staged });
   deps.background.runReviewJob = () => new Promise((resolve, reject) => jobs.push({ resolve, reject }));
   openLab();
-  await type(keys.menu, 'u', keys.down);
-  expect(frame()).toMatchSnapshot();
+  await type(keys.menu, 'u', '\t');
+  expect(frame()).not.toContain('+70');
   jobs[0]?.resolve({});
   await waitForStableFrame();
-  expect(frame()).toMatch(/^ 50 of 100 points · .*Grading\s+state\s+2\s+of\s+2\.\.\./ms);
   expect(run).not.toHaveBeenCalled();
   jobs[1]?.reject();
   await waitForStableFrame();
   expect(run).toHaveBeenCalledOnce();
-  expect(frame()).not.toContain('Grading');
-  expect(frame()).toMatch(/▌ 2 .*k delete svc web -n shop +× +50\n/s);
+  expect(frame()).toMatch(/k apply -f web.yaml +\+70\n.*▌ 4:50 +k delete svc web -n shop +-20\n/s);
 });
 
 it('has a Korean footer and menu', { tags: 'long' }, async () => {
@@ -136,13 +132,14 @@ it('opens from a task of an exam report, and returns to the report', { tags: 'lo
   const { app, frame, type } = openApp(80, 24);
   app.navigate('exams');
   await type('\r', 'y', keys.menu, 'x', 'y');
+  await type(keys.down);
   const report = frame();
-  await type('u');
-  expect(frame()).toMatch(/^ REVIEW {2}A web server +attempt 2\n/);
-  await type('b');
+  await type(keys.right);
+  expect(frame()).toMatchSnapshot();
+  await type(keys.left);
   expect(frame()).toBe(report);
-  await type(keys.down, 'u');
-  expect(frame()).toMatch(/There is no record of this attempt\. +\^G Menu$/);
+  await type(keys.up, keys.right);
+  expect(frame()).not.toContain('Your commands');
 });
 
 it('records the time in the documentation only on top of a task', { tags: 'long' }, async () => {
@@ -156,11 +153,13 @@ it('records the time in the documentation only on top of a task', { tags: 'long'
 
 it('prints the review without control characters', () => {
   const text = formatReview(review, { theme: plainTheme, width: 100 });
-  expect(text.replace(/`.* review 7/, '`cka-lab review 7')).toMatchSnapshot();
+  expect(text.replace(/`.* review 7/g, '`cka-lab review 7')).toMatchSnapshot();
   expect(reviewJson(review)).not.toMatch(/[\x1b\x9b]/);
   expect(JSON.parse(reviewJson(review))).toEqual({
     ...review,
     faults: review.faults.map((fault) => ({ ...fault, chain: null })),
+    chain: null,
+    diagnosis: null,
     exam: null,
     retryOf: null,
   });

@@ -1,7 +1,7 @@
 // Tests what the frame gives every screen: the sections, the settings, ASCII marks, and keys typed in Korean.
 import { expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import { renderLargeDigits, toAscii } from '#app/ui/text/glyphs.ts';
+import { renderLargeNumber, toAscii } from '#app/ui/text/glyphs.ts';
 import { createTheme, needsAscii } from '#app/ui/text/theme.ts';
 import { toLatinKeys } from '#app/ui/tty/hangulKeys.ts';
 import { Student } from '../../practice/study/student.ts';
@@ -14,7 +14,7 @@ it('switches sections with digits, Shift-arrows and the mouse, but not in the mi
   const { app, frame, type } = openTestApp(80, 24);
   app.navigate('tutorials');
   const seen = [];
-  for (const key of ['2', shiftRight, '5', shiftLeft, '\x1b[<0;22;1M', 'node0', '3']) {
+  for (const key of ['2', shiftRight, '5', shiftLeft, '\x1b[<0;22;1M', '/node0', '3']) {
     await type(key);
     seen.push(app.input.scope.section);
   }
@@ -76,9 +76,9 @@ it.each([
 });
 
 it('converts marks and lines, and keeps letters', () => {
-  expect(toAscii('· □ ◧ ■! ✓ × ▌ ● ╭─━┃┼╯ ↑↓ … 파드 é')).toBe('. o + #! v x > * +-=|++ ^v . 파드 é');
-  expect(renderLargeDigits('9:1', createTheme(0))).toEqual(['┏━┓ ╺┓ ', '┗━┫: ┃ ', '╺━┛ ╺┻╸']);
-  expect(renderLargeDigits('61', { ...createTheme(0), isAscii: true })).toEqual(['  ', '\x1b[1m61\x1b[22m', '  ']);
+  expect(toAscii('· ○ ◧ ■! ✓ × ▌ ● ╭─━┃┼╯ ↑↓ … 파드 é')).toBe('. o + #! v x > * +-=|++ ^v . 파드 é');
+  expect(renderLargeNumber(50.9, createTheme(0))).toEqual(['█▀▀▀ ▄▀▀▄', '▀▀▀▄ █  █', '▀▄▄▀ ▀▄▄▀']);
+  expect(renderLargeNumber(61, { ...createTheme(0), isAscii: true })).toEqual(['  ', '\x1b[1m61\x1b[22m', '  ']);
 });
 
 it('maps Hangul to the keys that produce it', () => {
@@ -89,7 +89,7 @@ it('maps Hangul to the keys that produce it', () => {
 it('runs letter keys while the Korean input method is on, but types Hangul into a search', async () => {
   const { app, frame, type, hasQuit } = openTestApp(80, 24, { translations: loadTranslations('ko') });
   app.navigate('labs');
-  await type('ㅂ');
+  await type('/', 'ㅂ');
   expect([hasQuit(), frame().includes(' 검색: ㅂ ')]).toEqual([false, true]);
   await type(`${keys.menu}ㅡ`);
   expect(app.hasMouse).toBe(false);

@@ -9,7 +9,7 @@ it('lists a page once, without the sections that have the examples', () => {
   const links = [{ ...volumes, section: 'emptyDir' }, pods, { ...volumes, section: 'hostPath' }];
   expect(docsLinkLines(links, inEnglish({ width: 80, theme: plainTheme }))).toEqual([
     '',
-    'Documentation',
+    'Docs',
     'Volumes: https://kubernetes.io/docs/concepts/storage/volumes/',
     'Pods: https://kubernetes.io/docs/concepts/workloads/pods/',
   ]);

@@ -16,44 +16,42 @@ async function openLab(columns: number, rows: number, id = 'web') {
   return { ...window, session };
 }
 
-it('asks for the solution only once', async () => {
+it('asks for the solution only once, and adds a step only while it is open', async () => {
   const { type, frame, session } = await openLab(80, 24);
   await type(keys.f4);
-  expect(frame()).toContain('\n You have not solved this lab yet. Show the solution?\n');
+  expect(frame()).toContain('The next step shows part of the answer');
   session.opened().helped = true;
   await type('\r', keys.escape);
   expect(frame()).not.toContain('Solution ─');
   await type(keys.f4);
-  expect(frame()).toContain('\n Solution ─');
+  expect(frame()).toMatch(/\n Solution ─.* 1\/2\b/);
+  await type(keys.f4);
+  expect(frame()).toMatchSnapshot();
 });
 
 /** The storage skill goes from `before` to `state`, and the estimate rises. */
 function fakeChanges({ progress }: Session, before: SkillState, state: SkillState, isTest: boolean): void {
-  const skill = { id: 'claims', title: 'Claims', domain: 'storage', before, state, nextStep: 'test' } as const;
+  const skill = { id: 'claims', title: 'Claims', domain: 'storage', before, state } as const;
   const estimate = { before: { expected: 61, low: 53, high: 69 }, after: { expected: 63, low: 55, high: 71 } };
   progress.changesOf = () => ({ skills: [skill], best: 190_000, ...(isTest && { estimate }) });
   progress.describeTest = () => ({ isEvidence: true, proven: [] });
 }
 
-it.each(sizes)('shows the result above the terminal, and Enter goes on after a second, at %dx%d', async (...size) => {
-  const { type, frame, session, deps, app } = await openLab(...size, 'claim');
+it.each(sizes)('shows the result of a solved lab, and returns to its terminal, at %dx%d', async (...size) => {
+  const { type, frame, session } = await openLab(...size, 'claim');
   const results = session.check().results.map((result) => ({ ...result, passed: true }));
-  fakeChanges(session, 'learned', 'practiced', false);
+  fakeChanges(session, 'not-started', 'practiced', false);
   session.check = () => {
     session.opened().solved = true;
     return { points: 100, passed: true, results };
   };
-  deps.typeAheadDelays.enter = 600_000;
-  await type(keys.f2, '\r');
-  expect(frame()).toMatch(/✓ Solved.*\n {2}F7 {2}Next [^\n]*$/s);
-  deps.typeAheadDelays.enter = 1;
-  app.changed();
-  await type('');
-  expect(frame()).toMatchSnapshot();
-  await type('ls\r');
-  expect(frame()).toMatch(/✓ Solved.*said: ls/s);
-  await type('\r');
-  expect(frame()).not.toContain('✓ Solved');
+  await type('ls\r', keys.f2);
+  const result = frame();
+  expect(result).toMatchSnapshot();
+  await type(keys.escape);
+  expect(frame()).toContain('said: ls');
+  await type(`${keys.menu}d`);
+  expect(frame()).toBe(result);
 });
 
 async function openTest(columns = 80, rows = 24) {
@@ -63,14 +61,14 @@ async function openTest(columns = 80, rows = 24) {
   fakeChanges(session, 'due', 'practiced', true);
   session.submit = () => {
     Object.assign(session.opened(), { mode: 'practice', isAfterTest: true });
-    return session.check();
+    return { ...session.check(), open: session.opened() };
   };
   app.sessionChanged();
   await window.type('');
   return window;
 }
 
-it('a test has no help, asks once before it is submitted, and continues as practice', async () => {
+it('a test has no help, asks once before it is submitted, and continues as a lab', async () => {
   const { type, frame, app } = await openTest();
   const before = frame();
   expect(before).toMatchSnapshot('task');
@@ -83,11 +81,11 @@ it('a test has no help, asks once before it is submitted, and continues as pract
   // The app ignores Enter, and does not offer it, until the user has stopped typing.
   app.deps.typeAheadDelays.typing = 600_000;
   await type('\r', '\r');
-  expect(frame()).toMatch(/Fix this task from where you stopped.*\n +\^G Menu$/s);
+  expect(frame()).toMatch(/Finish this task from where you stopped.*\n +\^G Menu$/s);
   await pauseTyping(app);
   expect(frame()).toMatchSnapshot('result');
   await type('\r');
-  expect(frame()).toMatch(/^ PRACTICE .*× It has two replicas\n.*base:~\$/s);
+  expect(frame()).toMatch(/^ LAB .*× It has two replicas\n.*base:~\$/s);
 });
 
 it('asks before another lab ends a test, but not after it was submitted', async () => {
@@ -102,15 +100,12 @@ it('asks before another lab ends a test, but not after it was submitted', async 
   expect(session.opened().lab.id).toBe('role');
 });
 
-it('has Objects in wide practice until the user hides it, and never in a test', async () => {
-  const { type, frame, deps } = await openLab(140, 45);
-  expect(frame()).toContain('╭─ Objects ─');
-  await type(`${keys.menu}j`);
-  expect(frame()).not.toContain('Objects');
-  expect(deps.readPreferences().objects).toBe(false);
-  const test = await openTest(140, 45);
+it('has Live beside the task from 160 columns, and never in a test', async () => {
+  expect((await openLab(160, 45)).frame()).toContain('╭─ Live ─');
+  expect((await openLab(159, 45)).frame()).not.toContain('╭');
+  const test = await openTest(160, 45);
   await test.type(keys.menu);
-  expect(test.frame()).not.toContain('Objects');
+  expect(test.frame()).not.toContain('Live');
 });
 
 it('leaves eight rows to the terminal at 80x24, and lists all failed checks', async () => {
@@ -153,17 +148,17 @@ it.each([
   expect(cutAtSentence(lines, 2)).toEqual(expected);
 });
 
-it("keeps the task's page below the task while the user types, and searches on the second F8", async () => {
+it("lists the task's page first, and keeps a page beside the task while the user types", async () => {
   const { type, frame } = await openLab(160, 45, 'claim');
-  await type(keys.f8, 'one\r');
-  expect(frame()).toMatch(/Create the Deployment claim.*said: one.*╭─ Docs ─.*A claim asks for a volume/s);
-  await type(keys.f8, 'containers', '\r', keys.escape, 'two\r');
-  expect(frame()).toMatch(/Create the Deployment claim.*said: two.*╭─ Docs ─.*A pod has containers/s);
+  await type(keys.f8, '\r', keys.escape, 'one\r');
+  expect(frame()).toMatch(/╭─ Docs ─.*A claim asks for a volume.*said: one/s);
+  await type(keys.f8, '/containers', '\r', keys.escape, 'two\r');
+  expect(frame()).toMatch(/╭─ Docs ─.*A pod has containers.*said: two/s);
   await type(keys.escape);
   expect(frame()).not.toContain('╭─ Docs');
 });
 
-it('does not order the pages by the task in an exam, and records the ones that are opened', async () => {
+it('lists no page first for an exam task without links, and records the ones that are opened', async () => {
   const { app, deps, type, frame } = openTestApp(80, 24);
   const recorded: string[] = [];
   deps.session.exam.recordPages = (ids) => void recorded.push(...ids);
@@ -171,6 +166,6 @@ it('does not order the pages by the task in an exam, and records the ones that a
   await type('\r', keys.f7, keys.f8);
   expect(frame()).toContain('Claims');
   expect(frame()).not.toContain('For this task');
-  await type('pvc', '\r');
+  await type('/claims', '\r');
   expect(recorded).toEqual(['claims']);
 });

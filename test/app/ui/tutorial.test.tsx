@@ -48,17 +48,17 @@ it('warns only when the result differs, and keeps the title and the command on t
   expect(frame()).toContain(' You are logged in to node02. Run exit first.\n');
 });
 
-it('offers a hint, the answer and why, and restores or skips the step', async () => {
+it('offers a hint and the solution, and restores or skips the step', async () => {
   const { frame, type, deps } = await openFirstStep();
   await type(keys.f3);
   expect(frame()).toContain('\n Hint ─');
   await type(keys.f4, keys.shiftTab);
-  expect(frame()).toMatch(/\n Answer ─.*base:~\$ kubectl create deployment hello/s);
+  expect(frame()).toMatch(/\n Solution ─.*base:~\$ kubectl create deployment hello/s);
   deps.tutorial.status = { kind: 'broken' };
   await type(keys.escape, '\r');
   expect(frame()).toMatchSnapshot('broken');
   await type(`${keys.menu}r`, '\r');
-  expect(frame()).not.toContain('Something failed');
+  expect(frame()).not.toContain('Something is wrong');
   await type(`${keys.menu}k`, '\r');
   expect(frame()).toMatch(/\n After 40 seconds\n.*prevented a full restore/s);
 });
@@ -66,7 +66,7 @@ it('offers a hint, the answer and why, and restores or skips the step', async ()
 it('restarts on a new cluster on request', async () => {
   const { frame, type, deps } = await openFirstStep(100, 30);
   deps.tutorial.completeStep();
-  await type(`${keys.menu}<`);
+  await type(`${keys.menu}r`, 'r');
   expect(frame()).toContain(' Delete the sandbox cluster and restart the tutorial?');
   await type('\r');
   expect(frame()).toContain('\n Create a Deployment\n');

@@ -1,11 +1,13 @@
 // Tests full frames of the tutorial list, a step that hides its commands, and the screen after a tutorial.
 import { expect, it } from 'vitest';
+import { runScript } from '#practice/session/scripts/userScript.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { readLabs, readTutorials } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { openTutorial } from '#app/ui/screens/sandbox/open.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
+import { maskDiagram } from '../../masks.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 /** Opens the list with the first real tutorials. `first` is finished, and `pods` is at its last step. */
@@ -18,6 +20,7 @@ async function openTutorialList(columns: number, rows: number, language = 'en') 
   });
   const runner = new TutorialRunner(store);
   const recheck = (): void => void store.withCluster((cluster) => runner.recheck(cluster));
+  let redraw = (): void => {};
   const opened = openTestApp(columns, rows, {
     translations: loadTranslations(language),
     watchTutorial: () => ({ recheck, skip: () => {}, close: () => {} }),
@@ -25,7 +28,9 @@ async function openTutorialList(columns: number, rows: number, language = 'en') 
       cluster: store.withCluster((cluster) => cluster),
       listens: false,
       type: () => undefined,
-      watch: () => {},
+      watch: (changed) => {
+        redraw = changed;
+      },
       close: () => {},
     }),
   });
@@ -36,7 +41,17 @@ async function openTutorialList(columns: number, rows: number, language = 'en') 
     store.changeProgress((draft) => Object.assign(draft.walk ?? {}, { done: 'here' }));
     await opened.type('true\r', keys.f7);
   };
-  return { ...opened, finish };
+  /** The shell is a fake, so this also runs the line on the cluster. */
+  const run = async (line: string): Promise<void> => {
+    store.withCluster((cluster) => {
+      cluster.advance(cluster.now + 10_000);
+      runScript(cluster, line);
+      cluster.advance(cluster.now + 10_000);
+    });
+    redraw();
+    await opened.type(`${line}\r`);
+  };
+  return { ...opened, finish, run };
 }
 
 it.each(sizes)('leads from the list to the end of a tutorial at %dx%d', { tags: 'long' }, async (columns, rows) => {
@@ -84,9 +99,7 @@ it('names the host of a step, and completes the step with the output of a comman
   await type('something else\r');
   expect(frame()).not.toContain('Not complete');
   await type('systemctl status kubelet\r');
-  expect(frame()).toContain(
-    ' Not complete yet. Compare your command with the step, see why (Ctrl-G y) or\n   get a hint (F3).\n',
-  );
+  expect(frame()).toContain(' Not complete yet. Compare your command with the step, or get a hint (F3).\n');
   await type('kubelet.service Active: active\r');
   expect(frame()).toContain(' ✓ Check the kubelet\n');
 });
@@ -99,4 +112,31 @@ it('shows an earlier step as complete with F5, and returns to the current one wi
   expect(frame()).toMatch(/^ TUTORIAL .*\n\n ✓ /);
   await type(keys.f7);
   expect(frame()).toBe(current);
+});
+
+it.each([
+  [80, 24],
+  [120, 30],
+])('takes a prediction, and shows what the components did at %dx%d', { tags: 'long' }, async (columns, rows) => {
+  const { frame, type, run, app } = await openTutorialList(columns, rows);
+  openTutorial(app, 'first');
+  await type('');
+  await run('kubectl create deployment hello --image=nginx --replicas=2');
+  await type(keys.f7);
+  app.session.tutorial.recordCommand({ line: 'kubectl get pods', output: 'hello-a 1/1 Running', status: 0 });
+  await type('true\r', keys.f7, '7', '1');
+  expect(frame()).toMatch(/ 1 None .* 3 Two new Pods\n.*:~\$ 71\n/s);
+  await type('\x15', '1');
+  expect(frame()).toContain(' ● You chose "None".\n');
+  await run('kubectl delete pod -l app=hello');
+  expect(maskDiagram(frame())).toMatchSnapshot();
+});
+
+it('skips a prediction when the user runs a command', { tags: 'long' }, async () => {
+  const { frame, type, app } = await openTutorialList(80, 24);
+  openTutorial(app, 'first');
+  await type('', `${keys.menu}k`, '\r', `${keys.menu}k`, '\r', 'cat notes\r');
+  expect(frame()).toContain('Which Pods will exist afterward?');
+  await type('ls\r', '1');
+  expect(frame()).not.toMatch(/Which Pods|You chose/);
 });

@@ -38,43 +38,41 @@ const f6 = '\x1b[17~';
 const filledCells = /Workloads & Scheduling +◧ {2}◧ {2}· /;
 
 it.skipIf(!pty || process.platform === 'win32')(
-  'fills cells on the first day, and keeps its promises on the second',
+  'fills cells and keeps the list on the first day, and has a new list on the second',
   async () => {
     const home = mkdtempSync(join(tmpdir(), 'pty-'));
     const first = startOnDay(home, '2031-03-03');
     await first.see('Where do you want to begin?');
     await first.press('\x1b[B\r', 'When is your exam?');
     await first.press('2031-04-14\r', 'How many minutes a day?');
-    await first.press('14\r', /Exam in 42 days.*▌ Exam +Placement test.* 0 of 60 started.*Menu/s);
+    await first.press('14\r', /skills practiced of 60.*▌ Exam +First exam.*Menu/s);
     await first.press('\r', 'Start the 25-minute exam?');
     await first.press('\r', 'base:~$');
     await first.press('\x07x', 'Finish the exam?');
-    await first.press('\r', /Your starting level.*Menu/s);
-    await first.press(f6, /~ Exam +Placement test +not counted *\n ▌ Test .*Menu/s);
+    await first.press('\r', /points in your first exam.*Menu/s);
+    await first.press(f6, /1 done +First exam *\n ▌ Test .*Menu/s);
 
     await first.press('\r', /TEST .*base:~\$/s);
     await first.press('\x1bOQ', 'Submit?');
-    await first.press('\r', /Fix this task from where you stopped.*Enter {2}Next/s);
-    await first.press(f6, /× Test .* of 100.* [1-9] of 60 started, 0 proven.*Menu/s);
+    await first.press('\r', /Finish this task from where you stopped.*Enter {2}Finish as a lab/s);
+    await first.press(f6, /1 of 10 tasks.* 2 done .*Menu/s);
+    const planned = first.listItems('Today');
+    expect(planned).not.toEqual([]);
 
     await first.press('2', 'Search');
-    await first.press('wl-rollout-undo-revision', /▌ .*Roll back a Deployment/);
-    await first.press('\r', /PRACTICE {2}Roll back.*base:~\$/s);
+    await first.press('/wl-rollout-undo-revision\r', /▌ .*Roll back a Deployment.*Enter {2}Open/s);
+    await first.press('\r', /LAB {2}Roll back.*base:~\$/s);
     await first.press('k -n studio rollout undo deploy leaflet --to-revision=3\r', 'rolled back');
-    await first.press('echo 6 > ~/revision.txt; cka-lab check\r', /· {2}→ {2}◧ +Rollouts +practiced/);
-    await first.press(f6, /Search.*Enter {2}Open/s);
-    await first.press('1', /[3-9] of 60 started.*Menu/s);
+    await first.press('echo 6 > ~/revision.txt; cka-lab check\r', /◧ Now practiced: Rollouts and 1 more.*F6 Home/s);
+    await first.press(f6, /skills practiced of 60 +\+2 today.*Deployments, Rollouts.* 3 done .*Menu/s);
     expect(first.seen()).toMatch(filledCells);
-    await first.press('u', /TODAY {2}Day 1 .*· {2}→ {2}◧ +Deployments; Rollouts +practiced.* Tomorrow ─.*Menu/s);
-    const promised = first.listItems('Tomorrow');
-    expect(promised).not.toEqual([]);
+    expect(first.listItems('Today')).toEqual(planned);
     first.child.write('q');
     expect(await first.exit()).toBe(0);
 
     const second = startOnDay(home, '2031-03-04');
-    await second.see(/[3-9] of 60 started.*Menu/s);
+    await second.see(/skills practiced of 60 *\n.* Today ─.*Menu/s);
     expect(second.seen()).toMatch(filledCells);
-    expect(second.listItems('Today')).toEqual(promised);
-    await second.press('u', /TODAY {2}Day 2 +Exam in 41 days.*No cell has changed today/s);
+    expect(second.seen()).not.toContain(' done ');
   },
 );

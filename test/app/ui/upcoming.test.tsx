@@ -27,7 +27,7 @@ const today = [0, 1].map((position) => ({ kind: 'today', position, drawnAt: 0 })
 it("prepares the selected lab before today's items, and forgets it when the list closes", async () => {
   const { app, type, expectRequest, background } = openApp();
   app.navigate('labs');
-  await type('claim');
+  await type('/claim\r');
   await expectRequest([{ kind: 'lab', id: 'claim' }, ...today]);
   await type('\r');
   await expectRequest(today);

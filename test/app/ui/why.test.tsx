@@ -49,11 +49,10 @@ Where: node/node01
 `);
 });
 
-it('shows the answer above the terminal after Ctrl-G y', async () => {
-  const { app, deps, frame, type } = openApp();
-  deps.session.start('web');
-  app.work('lab', 'web');
-  await type('', '\x07', 'y');
+it('shows the answer above the terminal of the sandbox after F3', async () => {
+  const { app, frame, type } = openApp();
+  app.work('sandbox', 'sandbox');
+  await type('', '\x1bOR');
   expect(frame()).toContain(`
  × Node node01 is cordoned.
  │   base$ kubectl get nodes

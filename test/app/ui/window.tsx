@@ -6,7 +6,7 @@ import { Keyboard } from '#app/ui/tty/keyboard.ts';
 import type { AppDeps } from '#app/ui/appDeps.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { fakeMachine } from './fakes.ts';
-import { findMisusedKeys } from './keyRules.ts';
+import { findMissingWayBack, findMisusedKeys, findUnreachableActions } from './keyRules.ts';
 
 let opened: { frame(): string } | undefined;
 
@@ -53,7 +53,9 @@ export function openTestApp(columns: number, rows: number, more: Partial<AppDeps
   const misusedKeys = new Set<string>();
   const ink = mountApp(app, (shown) => {
     lastFrame = shown;
-    for (const misuse of findMisusedKeys(app.input.scope.actions)) misusedKeys.add(misuse);
+    // The built-in editor has the keys of nano, and no menu.
+    const rules = app.editor ? [findMisusedKeys] : [findMisusedKeys, findUnreachableActions, findMissingWayBack];
+    for (const misuse of rules.flatMap((rule) => rule(app.input.scope.actions))) misusedKeys.add(misuse);
   });
   /** Returns the last frame without styles or trailing spaces. */
   const frame = (): string =>
@@ -67,7 +69,7 @@ export function openTestApp(columns: number, rows: number, more: Partial<AppDeps
   onTestFinished(() => {
     ink.unmount();
     app.close();
-    expect([...misusedKeys], 'keys with another meaning').toEqual([]);
+    expect([...misusedKeys], 'broken rules for keys').toEqual([]);
   });
   return {
     app,
@@ -109,5 +111,5 @@ export const keys = {
 
 export const sizes = [
   [80, 24],
-  [140, 45],
+  [160, 45],
 ] as const;

@@ -38,8 +38,8 @@ it('cuts the context when the terminal needs its rows, and shows the whole task 
 
 it.each(sizes)('scrolls a task that cannot fit at %dx%d', { tags: 'long' }, async (columns, rows) => {
   const { frame, type } = await openLab(columns, rows, { task: longTask(40) });
-  expect(frame()).toMatch(/\d+ more lines {2}\^T Task/);
-  await type(...Array<string>(4).fill('\x1b[6~'));
+  expect(frame()).toMatch(/\^T Whole task/);
+  await type(keys.ctrlT, ...Array<string>(4).fill('\x1b[6~'));
   expect(frame()).toMatch(/• step 40\b.*base:~\$|base:~\$.*• step 40\b/s);
 });
 
@@ -49,16 +49,23 @@ it.each(sizes)('opens each kind of help next to the terminal at %dx%d', async (c
   expect(frame()).toMatchSnapshot('menu');
   await type('h', `${keys.menu}c`);
   expect(frame()).toMatchSnapshot('check after a hint');
-  await type(`${keys.menu}d`);
-  expect(frame()).toMatchSnapshot('details');
   await type(`${keys.menu}s`, '\r', keys.shiftTab);
   expect(frame()).toMatchSnapshot('solution, with its command inserted');
 });
 
-it('keeps the hint below the result of a check at 100x30', async () => {
-  const { frame, type } = await openLab(100, 30, { task: longTask(12) });
-  await type(keys.f3, keys.f2);
-  expect(frame()).toMatch(/× It has two replicas\n.*\n Hint 1 of 2: Look at kubectl create --help\.\n/s);
+it('scrolls the terminal after Ctrl-G and an arrow, until another key is pressed', async () => {
+  const { frame, type } = await openSandbox();
+  await type(Array.from({ length: 20 }, (_, i) => `line ${i}\r`).join(''));
+  await type(keys.menu, keys.up, 'k', 'k');
+  expect(frame()).toMatchSnapshot();
+  await type('x');
+  expect(frame()).toContain('said: line 19\ncandidate@base:~$ x\n');
+});
+
+it('names the keys when the user types help or hint', async () => {
+  const { frame, type } = await openSandbox();
+  await type('hint\r');
+  expect(frame()).toContain('said: hint\nIn the app, F2 checks your work, F3 gives a hint');
 });
 
 it('inserts one whole command after another, including a here-document', async () => {
@@ -169,7 +176,7 @@ it('scrolls with the wheel, runs clicked actions, and copies a selection within 
   await type(click('nginx').repeat(2));
   clock.mockRestore();
   expect(copied()).toBe('nginx:1.29');
-  await type('3\r4\r5\r6\r7\r', mouse(64, 100, 5));
+  await type('3\r4\r5\r6\r7\r', mouse(64, 100, 12));
   expect(frame()).toContain('3 more below');
   await type(click('^G Menu'));
   await type(click('Mouse off'));

@@ -17,10 +17,18 @@ export interface Action {
   keys?: readonly string[];
   /** How the footer and the help name the keys, if `keys` does not list them. */
   keyLabel?: string;
+  /** How the menu names the keys, if that is not the letter. */
+  menuLabel?: string;
   /** Shows the action in the footer. When the footer is too narrow, the lowest priority is dropped first. */
   priority?: number | undefined;
   /** Whether the action is the next step, which the footer shows first and highlights. */
   isMain?: boolean | undefined;
+  /** Whether the menu leaves the action out, although its key works there. */
+  isUnlisted?: boolean;
+  /** Set if the action needs no key in the menu, because others do the same, or because it only edits text. */
+  isShortcut?: boolean;
+  /** Whether its `keys` work only in the menu, because the terminal needs them. */
+  isInMenuOnly?: boolean;
   /** Omitted if the entry only documents keys that `useKeys` handles, such as the arrow keys. */
   run?(): void;
 }
@@ -33,12 +41,12 @@ export interface InputScope {
   readonly actions: readonly Action[];
   /** Whether typed characters are input. If so, letters and `?` work only in the menu. */
   readonly acceptsText?: boolean;
-  /** Whether the input is a search that is still empty, so that the digits and `?` are shortcuts. */
-  readonly isSearchEmpty?: boolean;
   /** Whether a key handler needs this key even though it is a shortcut, as a history search needs Ctrl-G. */
   claims?(key: KeyPress): boolean;
   /** The keys of the messages that the help page shows below the shortcuts. */
   readonly about?: readonly string[] | undefined;
+  /** Plain lines that the help page shows first. */
+  readonly notices?: readonly string[] | undefined;
   /** Whether the help page also lists the shortcuts of the shell prompt. */
   readonly hasPrompt?: boolean;
 }
@@ -133,11 +141,20 @@ export const isFunctionKey = (key: string): boolean => /^f\d+$/.test(key);
 export const letterOf = ({ key, digit }: Action): string | undefined =>
   key ? keyTable[key].letter : digit?.toString();
 
+export const unlistedLetters = ({ key }: Action): readonly string[] => (key && keyTable[key].unlisted) || [];
+
 /** Returns the keys that run the action without the menu. */
 export function directKeys(action: Action, acceptsText = false): string[] {
   const letter = acceptsText ? undefined : letterOf(action);
-  return [...(action.keys ?? []), letter, action.key && keyTable[action.key].key].filter((key) => key !== undefined);
+  const keys = action.isInMenuOnly ? [] : (action.keys ?? []);
+  return [...keys, letter, action.key && keyTable[action.key].key].filter((key) => key !== undefined);
 }
+
+/** Returns the action that leaves the screen or its open panel. The footer always names it. */
+export const findWayBack = (actions: readonly Action[]): Action | undefined =>
+  actions.find(({ keys, priority }) => keys?.includes('escape') && priority !== undefined) ??
+  actions.find(({ key }) => key === 'back') ??
+  actions.find(({ key }) => key === 'quit');
 
 export const actionLabel = ({ name, params }: Action, translations: Translations): string =>
   translations.format(`actions.${name}.label`, params);

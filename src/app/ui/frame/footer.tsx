@@ -7,6 +7,7 @@ import {
   type Action,
   actionLabel,
   directKeys,
+  findWayBack,
   formatKey,
   type InputScope,
   isFunctionKey,
@@ -15,7 +16,6 @@ import {
 } from './actions.ts';
 import { useApp } from './hooks.ts';
 import { Region } from './layout.tsx';
-import { isWide } from './panel.tsx';
 import { Line } from './text.tsx';
 
 interface FooterItem {
@@ -52,16 +52,19 @@ function fitItems(items: readonly FooterItem[], count: number, width: number): r
   return fitItems(items.toSpliced(dropped, 1), count, width);
 }
 
-function listItems({ theme, deps, size }: App, { actions, acceptsText }: InputScope, width: number): FooterItem[] {
+const maxOtherItems = 5;
+
+function listItems({ theme, deps }: App, { actions, acceptsText }: InputScope, width: number): FooterItem[] {
   const main = actions.find(({ isMain }) => isMain);
+  const back = findWayBack(actions);
   const toItem = (action: Action): FooterItem => {
     const format = action === main ? formatMainShortcut : formatShortcut;
     const text = format(formatFooterKey(action, acceptsText), actionLabel(action, deps.translations), theme);
     return { text, priority: action.priority, run: action.run };
   };
-  const first = main ? [toItem(main)] : [];
-  const others = actions.filter((action) => action !== main && action.priority !== undefined).map(toItem);
-  return [...first, ...fitItems(others, isWide(size) ? 7 : 5, width - totalWidth(first))];
+  const [first, last] = [main ? [toItem(main)] : [], back && back !== main ? [toItem(back)] : []];
+  const others = actions.filter((one) => one !== main && one !== back && one.priority !== undefined).map(toItem);
+  return [...first, ...fitItems(others, maxOtherItems - last.length, width - totalWidth([...first, ...last])), ...last];
 }
 
 const Shortcuts = ({ items }: { items: readonly FooterItem[] }) => (
@@ -88,7 +91,10 @@ export function Footer(scope: InputScope) {
   if (input.question) {
     const { yes = app.translate('app.yes'), no = app.translate('app.cancel') } = input.question.labels;
     const confirm = { text: formatMainShortcut('Enter', yes, theme), run: () => input.answer(true) };
-    return <FooterRow left={[confirm, { text: formatShortcut('Esc', no, theme), run: () => input.answer(false) }]} />;
+    const { other } = input.question.labels;
+    const others = other ? [{ text: formatShortcut('r', other.label, theme), run: () => input.answer('other') }] : [];
+    const cancel = { text: formatShortcut('Esc', no, theme), run: () => input.answer(false) };
+    return <FooterRow left={[confirm, ...others, cancel]} />;
   }
   // Any click closes the menu.
   if (input.menu) return <FooterRow left={[{ text: formatShortcut('Esc', app.translate('app.close'), theme) }]} />;

@@ -14,7 +14,7 @@ import { Line } from './text.tsx';
 export interface HeaderProps {
   /** Shows the sections, with this one selected, instead of a label and a title. */
   readonly section?: SectionName | undefined;
-  /** The kind of work, such as PRACTICE. */
+  /** The kind of work, such as LAB. */
   label?: string | undefined;
   /** Whether the work counts toward the estimate, which makes the label inverse. */
   isGraded?: boolean | undefined;
@@ -38,8 +38,8 @@ export function listSectionActions(app: App, current: SectionName): Action[] {
       digit: index + 1,
       run: () => app.openSection(section),
     })),
-    { name: 'sections.previous', keys: ['shift-left'], run: () => step(-1) },
-    { name: 'sections.next', keys: ['shift-right'], run: () => step(1) },
+    { name: 'sections.previous', keys: ['shift-left'], isShortcut: true, run: () => step(-1) },
+    { name: 'sections.next', keys: ['shift-right'], isShortcut: true, run: () => step(1) },
   ];
 }
 

@@ -1,4 +1,5 @@
 // Routes keys and mouse events to the pending question, the menu, an action, or the current screen, in that order.
+import { getOwn } from '#lib/json.ts';
 import { printable } from '#practice/session/index.ts';
 import type { App, AppInput, PendingQuestion } from '../context.ts';
 import { toLatinKeys } from '../tty/hangulKeys.ts';
@@ -13,8 +14,17 @@ import {
   menuKey,
   rendersItself,
   shortcutOf,
+  unlistedLetters,
 } from './actions.ts';
 import { TextSelection } from './selection.ts';
+
+const moveKeys: Readonly<Record<string, string>> = { j: 'down', k: 'up' };
+
+/** Where letters are not text, `j` and `k` are the arrow keys. */
+export function toMoveKey(key: KeyPress): KeyPress {
+  const name = key.name === 'text' ? getOwn(moveKeys, key.text) : undefined;
+  return name ? { name, text: '' } : key;
+}
 
 export class InputRouter implements AppInput {
   scope: InputScope = { actions: [] };
@@ -43,7 +53,7 @@ export class InputRouter implements AppInput {
     }
     if (key.position) this.point(key, key.position);
     else if (key.name !== 'text') this.route(key);
-    else if (!this.startsWithShortcut(key.text)) this.callHandlers(key);
+    else if (this.scope.acceptsText && !this.question && !this.menu) this.callHandlers(key);
     else {
       // Characters that are typed quickly arrive together, but the first one is a shortcut.
       const [first = '', ...others] = key.text;
@@ -52,12 +62,6 @@ export class InputRouter implements AppInput {
       this.route({ name: 'text', text: letter });
       if (rest !== '') this.app.press({ name: 'text', text: rest });
     }
-  }
-
-  private startsWithShortcut(text: string): boolean {
-    const { acceptsText, isSearchEmpty } = this.scope;
-    if (this.question || this.menu || !acceptsText) return true;
-    return Boolean(isSearchEmpty) && /^[\d?]/.test(text) && this.findAction(text.charAt(0)) !== undefined;
   }
 
   private callHandlers(key: KeyPress): void {
@@ -70,7 +74,9 @@ export class InputRouter implements AppInput {
   }
 
   private findAction(name: string): Action | undefined {
-    return [...this.scope.actions, ...this.app.actions].find((one) => one.run && directKeys(one).includes(name));
+    const actions = [...this.scope.actions, ...this.app.actions].filter(({ run }) => run);
+    const isUnlistedKey = (action: Action): boolean => !moveKeys[name] && unlistedLetters(action).includes(name);
+    return actions.find((one) => directKeys(one).includes(name)) ?? actions.find(isUnlistedKey);
   }
 
   private route(key: KeyPress): void {
@@ -78,14 +84,14 @@ export class InputRouter implements AppInput {
     if (run) {
       run();
       this.app.changed();
-    } else this.callHandlers(key);
+    } else this.callHandlers(toMoveKey(key));
   }
 
   private findShortcut(key: KeyPress): (() => void) | undefined {
     const { question, menu } = this;
     const name = shortcutOf(key);
     if (question) return () => this.pressInQuestion(name.toLowerCase());
-    if (menu) return () => this.pressInMenu(name, menu);
+    if (menu) return () => this.pressInMenu(key, menu);
     if (this.scope.claims?.(key)) return undefined;
     return name === menuKey || name === `alt-${menuKey}` ? this.openMenu : this.findAction(name)?.run;
   }
@@ -93,19 +99,22 @@ export class InputRouter implements AppInput {
   private pressInQuestion(name: string): void {
     if (['enter', 'y'].includes(name)) this.answer(true);
     else if (['escape', 'ctrl-c', 'n'].includes(name)) this.answer(false);
+    else if (name === 'r' && this.question?.labels.other) this.answer('other');
   }
 
-  private pressInMenu(name: string, menu: readonly Action[]): void {
+  /** A key that no entry has, such as an arrow in a list, goes to the screen. */
+  private pressInMenu(key: KeyPress, menu: readonly Action[]): void {
+    const name = shortcutOf(key);
+    this.closeMenu();
+    if (['escape', 'ctrl-c', menuKey].includes(name)) return;
     // Ctrl may still be held down from Ctrl-G.
     const letter = name.replace(/^ctrl-/, '').toLowerCase();
-    const isClosing = ['escape', 'ctrl-c', menuKey].includes(name);
-    const action = isClosing
-      ? undefined
-      : (menu.find((one) => letterOf(one) === letter) ?? menu.find((one) => directKeys(one).includes(name)));
-    const isUnknownLetter = !action && [...name].length === 1;
-    if (isClosing || action || isUnknownLetter) this.closeMenu();
-    if (isUnknownLetter) this.app.showMessage(this.app.translate('app.noAction', { letter: printable(name) }));
-    action?.run?.();
+    const action =
+      menu.find((one) => letterOf(one) === letter) ??
+      menu.find((one) => [...directKeys(one), ...(one.keys ?? []), ...unlistedLetters(one)].includes(name));
+    if (action) action.run?.();
+    else if (key.name === 'text') this.app.showMessage(this.app.translate('app.noAction', { letter: printable(name) }));
+    else if (!this.scope.hasPrompt) this.callHandlers(key);
   }
 
   private point({ name }: KeyPress, position: CursorPosition): void {
@@ -150,10 +159,11 @@ export class InputRouter implements AppInput {
     app.showMessage(app.translate('app.selectionCopied'));
   }
 
-  answer(isYes: boolean): void {
+  answer(choice: boolean | 'other'): void {
     const { question } = this;
     this.question = undefined;
-    if (isYes) question?.yes();
+    if (choice === 'other') question?.labels.other?.run();
+    else if (choice) question?.yes();
   }
 
   readonly openMenu = (): void => {
@@ -161,9 +171,7 @@ export class InputRouter implements AppInput {
     const isShared = (action: Action): boolean => this.app.actions.some(({ key }) => key === action.key);
     // The app's actions come last, also where the screen lists one of them for its footer.
     const shared = this.app.actions.map((action) => actions.find(({ key }) => key === action.key) ?? action);
-    this.menu = [...actions.filter((action) => !isShared(action)), ...shared].filter(
-      (action) => letterOf(action) !== undefined && action.run !== undefined,
-    );
+    this.menu = [...actions.filter((action) => !isShared(action)), ...shared].filter(({ run }) => run);
   };
 
   readonly closeMenu = (): void => {

@@ -2,29 +2,29 @@
 
 interface KeyBinding {
   /** Follows Ctrl-G, or works alone on a screen without typing. */
-  letter?: string;
+  letter: string;
   /** Works on every screen without the menu. */
   key?: string;
+  /** Further letters, which no menu or help lists. */
+  unlisted?: readonly string[];
 }
 
 const bindings = {
   help: { letter: '?', key: 'f1' },
   grade: { letter: 'c', key: 'f2' },
-  hint: { letter: 'h', key: 'f3' },
+  hint: { letter: 'h', key: 'f3', unlisted: ['y'] },
   solution: { letter: 's', key: 'f4' },
   previous: { letter: 'p', key: 'f5' },
   back: { letter: 'b', key: 'f6' },
   next: { letter: 'n', key: 'f7' },
   docs: { letter: 'o', key: 'f8' },
-  components: { letter: 'v', key: 'f9' },
+  live: { letter: 'v', key: 'f9', unlisted: ['j'] },
   quit: { letter: 'q', key: 'f10' },
-  why: { letter: 'y' },
+  result: { letter: 'd', unlisted: ['u'] },
+  search: { letter: '/' },
   zoom: { letter: 'z' },
   restart: { letter: 'r' },
-  startOver: { letter: '<' },
   skip: { letter: 'k' },
-  details: { letter: 'd' },
-  review: { letter: 'u' },
   finish: { letter: 'x' },
   flag: { letter: 'f' },
   answered: { letter: 'a' },
@@ -34,9 +34,8 @@ const bindings = {
   settings: { letter: 'g' },
   mouse: { letter: 'm' },
   insert: { letter: 'i', key: 'shift-tab' },
-  wholeTask: { key: 'ctrl-t' },
-  objects: { letter: 'j' },
-  showAll: { letter: 'l' },
+  insertPrevious: { letter: ',', key: 'alt-,' },
+  wholeTask: { letter: '.', key: 'ctrl-t' },
   dispute: { letter: '!' },
   pause: { letter: '=' },
   save: { letter: '>' },

@@ -3,13 +3,15 @@ import { Box } from 'ink';
 import { type ReactNode, useState } from 'react';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import { wrapText } from '../text/textStyle.ts';
+import { stripStyles } from '../text/width.ts';
 import { type Action, enterAction } from './actions.ts';
 import { ExcerptPanel, type ExcerptProps } from './excerptPanel.tsx';
 import { useApp, useUpcoming } from './hooks.ts';
 import { useColumnWidth } from './layout.tsx';
-import { List, type ListContent, selectAction } from './list.tsx';
-import { isWide, Panel, panelInset } from './panel.tsx';
+import { List, type ListContent, type ListRow, selectAction } from './list.tsx';
+import { isWide, Panel, panelRows } from './panel.tsx';
 import { bodyHeight, Screen, type ScreenProps } from './screen.tsx';
+import { SearchField, useSearch } from './search.tsx';
 
 export type ItemDetails = Pick<ExcerptProps, 'title' | 'note' | 'render'>;
 
@@ -30,54 +32,43 @@ export function ListPanels({ title, note, details, detailRows = 3, children }: L
   const isBeside = isWide(size) && details !== undefined;
   const listWidth = isBeside ? Math.floor(width * 0.62) : width;
   // In a low window, the list needs all rows.
-  const detailHeight = isBeside ? height : details && height >= 16 ? detailRows + panelInset(size).rows : 0;
+  const detailHeight = isBeside ? height : details && height >= 16 ? detailRows + panelRows : 0;
   return (
-    <Box flexDirection={isBeside ? 'row' : 'column'} columnGap={1}>
+    <Box flexDirection={isBeside ? 'row' : 'column'} columnGap={3}>
       <Panel title={title} note={note} width={listWidth} height={isBeside ? height : height - detailHeight} isFocused>
         {children}
       </Panel>
       {details && detailHeight > 0 && (
-        <ExcerptPanel {...details} width={isBeside ? width - listWidth - 1 : width} height={detailHeight} />
+        <ExcerptPanel {...details} width={isBeside ? width - listWidth - 3 : width} height={detailHeight} />
       )}
     </Box>
   );
 }
 
-interface ListScreenProps<Item>
-  extends ListContent<Item>,
-    Pick<ScreenProps, 'section' | 'label' | 'note' | 'about' | 'children'> {
+interface ListScreenProps<Item> extends ListContent<Item>, Pick<ScreenProps, 'section' | 'label' | 'note' | 'about'> {
   title: string;
   /** Defaults to the first item. */
   initial?: Item | undefined;
   onOpen(item: Item): void;
   /** The name of the action on Enter, if it is not `open`. */
   openName?: string;
-  actions(selected: Item | undefined, select: (item: Item | undefined) => void): readonly Action[];
+  actions(selected: Item | undefined): readonly Action[];
   /** Returns the text about the selected item. */
   describe?(item: Item): string;
   /** Returns what to prepare in the background while the item is selected. */
   upcoming?(item: Item): UpcomingItem | undefined;
 }
 
-/** The children appear above the list. */
 export function ListScreen<Item>(props: ListScreenProps<Item>) {
-  const {
-    section,
-    label,
-    about,
-    title,
-    note,
-    initial,
-    onOpen,
-    openName,
-    actions,
-    describe,
-    upcoming,
-    children,
-    ...list
-  } = props;
+  const { section, label, about, title, note, initial, onOpen, openName, actions, describe, upcoming, ...list } = props;
   const app = useApp();
-  const [selected, setSelected] = useState(initial ?? list.rows.find(({ item }) => item !== undefined)?.item);
+  const [chosen, setChosen] = useState(initial);
+  const search = useSearch();
+  const matches = ({ item, cells }: ListRow<Item>): boolean =>
+    item !== undefined && stripStyles(cells.join(' ')).toLowerCase().includes(search.query.toLowerCase());
+  const rows = search.query ? list.rows.filter(matches) : list.rows;
+  const items = rows.flatMap(({ item }) => (item === undefined ? [] : [item]));
+  const selected = items.find((item) => item === chosen) ?? items[0];
   useUpcoming(selected && upcoming?.(selected));
   const open = enterAction(() => selected && onOpen(selected), openName);
   const text = selected && describe?.(selected);
@@ -87,19 +78,14 @@ export function ListScreen<Item>(props: ListScreenProps<Item>) {
       : undefined;
   return (
     <Screen
-      section={section}
-      label={label}
+      {...{ section, label, about }}
       title={label ? title : 'cka-lab'}
-      about={about}
-      actions={[open, selectAction, ...actions(selected, setSelected)]}
+      actions={search.withActions([open, selectAction, ...actions(selected)])}
+      acceptsText={search.isTyping}
     >
       <ListPanels title={title} note={note} details={details}>
-        {children && (
-          <Box flexDirection="column" flexShrink={0} marginBottom={1}>
-            {children}
-          </Box>
-        )}
-        <List {...list} selected={selected} onSelect={setSelected} />
+        {(search.isTyping || search.query !== '') && <SearchField search={search} />}
+        <List {...list} rows={rows} selected={selected} onSelect={setChosen} />
       </ListPanels>
     </Screen>
   );

@@ -3,11 +3,11 @@ import { Box } from 'ink';
 import type { ReactNode } from 'react';
 import type { App, PendingQuestion } from '../context.ts';
 import { wrapText } from '../text/textStyle.ts';
-import { widthOf } from '../text/width.ts';
-import { type Action, actionLabel, letterOf } from './actions.ts';
+import { fitToWidth, widthOf } from '../text/width.ts';
+import { type Action, actionLabel, letterOf, spellArrows } from './actions.ts';
 import { useApp } from './hooks.ts';
 import { Column, Region, useColumnWidth } from './layout.tsx';
-import { isWide, Panel, panelInset } from './panel.tsx';
+import { Panel, panelRows } from './panel.tsx';
 import { Line, Lines } from './text.tsx';
 
 const maxColumns = 5;
@@ -16,16 +16,21 @@ const columnGap = 3;
 /** Splits the menu into the most columns that fit. If it is then taller than the window, labels are truncated. */
 function layOutMenu(app: App, width: number): { action: Action; text: string }[][] {
   const { theme, input, deps, size } = app;
-  const entries = (input.menu ?? []).map((action) => ({
+  const listed = (input.menu ?? []).flatMap((action) => {
+    const key = action.menuLabel ?? letterOf(action);
+    return key === undefined || action.isUnlisted ? [] : [{ action, key: theme.isAscii ? spellArrows(key) : key }];
+  });
+  const keyWidth = Math.max(...listed.map(({ key }) => widthOf(key)));
+  const entries = listed.map(({ action, key }) => ({
     action,
-    text: `${theme.selected(letterOf(action) ?? '')}  ${actionLabel(action, deps.translations)}`,
+    text: `${theme.selected(fitToWidth(key, keyWidth))}  ${actionLabel(action, deps.translations)}`,
   }));
   const split = (height: number) =>
     Array.from({ length: Math.ceil(entries.length / height) }, (_, x) => entries.slice(x * height, (x + 1) * height));
   const fits = (height: number): boolean =>
     split(height).reduce((sum, column) => sum + columnGap + Math.max(...column.map(({ text }) => widthOf(text))), 0) <=
-    width;
-  const maxHeight = size.rows - 2 - panelInset(size).rows;
+    width - 2;
+  const maxHeight = size.rows - 2 - panelRows;
   let height = Math.max(1, Math.ceil(entries.length / maxColumns));
   while (height < maxHeight && !fits(height)) height += 1;
   return split(Math.min(height, maxHeight));
@@ -37,7 +42,7 @@ export const menuRows = (app: App, width: number): number => layOutMenu(app, wid
 function MenuEntries() {
   const app = useApp();
   return (
-    <Box flexShrink={0} paddingLeft={isWide(app.size) ? 0 : 2} columnGap={columnGap}>
+    <Box flexShrink={0} paddingLeft={2} columnGap={columnGap}>
       {layOutMenu(app, useColumnWidth()).map((column) => (
         <Box key={column[0]?.text} flexDirection="column" flexGrow={1}>
           {column.map(({ action, text }) => (
@@ -51,8 +56,8 @@ function MenuEntries() {
   );
 }
 
-export const MenuPanel = ({ height }: { height?: number | undefined }) => (
-  <Panel title={useApp().translate('app.menu')} height={height} isModal>
+export const MenuPanel = (props: { height?: number; isBoxed?: boolean }) => (
+  <Panel title={useApp().translate('app.menu')} {...props} isModal>
     <MenuEntries />
   </Panel>
 );
@@ -60,7 +65,7 @@ export const MenuPanel = ({ height }: { height?: number | undefined }) => (
 /** Covers the rows above the footer with a panel that has `rows` rows of content. */
 function Overlay({ rows, children }: { rows: number; children: ReactNode }) {
   const { size } = useApp();
-  const height = Math.min(size.rows - 1, rows + panelInset(size).rows);
+  const height = Math.min(size.rows - 1, rows + panelRows);
   return (
     <Box position="absolute" flexDirection="column" marginTop={size.rows - 1 - height}>
       {/* A Box is transparent, so these spaces cover the screen. */}
@@ -72,7 +77,7 @@ function Overlay({ rows, children }: { rows: number; children: ReactNode }) {
   );
 }
 
-const overlayWidth = ({ size }: App): number => size.columns - 2 - panelInset(size).columns;
+const overlayWidth = ({ size }: App): number => size.columns - 2;
 
 export function MenuOverlay() {
   const app = useApp();
@@ -85,7 +90,7 @@ export function MenuOverlay() {
 
 export function QuestionOverlay({ question }: { question: PendingQuestion }) {
   const app = useApp();
-  const lines = [...wrapText(question.text, overlayWidth(app)), ...(isWide(app.size) ? [] : [''])];
+  const lines = [...wrapText(question.text, overlayWidth(app)), ''];
   return (
     <Overlay rows={lines.length}>
       <Panel title={question.labels.title ?? app.translate('app.confirm')} isModal>

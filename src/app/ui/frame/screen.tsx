@@ -8,7 +8,6 @@ import { Header, type HeaderProps, listSectionActions } from './header.tsx';
 import { useActions, useApp } from './hooks.ts';
 import { Column } from './layout.tsx';
 import { MenuOverlay, QuestionOverlay } from './menu.tsx';
-import { isWide } from './panel.tsx';
 
 export interface ScreenProps extends InputScope, HeaderProps {
   /** The empty columns on each side of the body. */
@@ -24,11 +23,8 @@ export interface ScreenProps extends InputScope, HeaderProps {
   children?: ReactNode;
 }
 
-/** A wide window has a blank row below the header. In a narrow one, each panel has its own. */
-const headerGap = (size: TerminalSize): number => (isWide(size) ? 1 : 0);
-
 /** Returns the rows between the header and the footer. */
-export const bodyHeight = (size: TerminalSize): number => size.rows - 2 - headerGap(size);
+export const bodyHeight = (size: TerminalSize): number => size.rows - 2;
 
 export function Screen(props: ScreenProps) {
   const { section, margin = 1, width, placesMenu, header, footer, children } = props;
@@ -42,7 +38,6 @@ export function Screen(props: ScreenProps) {
       <Column
         width={width ?? size.columns - 2 * margin}
         height={bodyHeight(size)}
-        marginTop={headerGap(size)}
         marginLeft={margin}
         overflowY="hidden"
       >

@@ -24,15 +24,15 @@ interface ScrollState {
   scrollTo(line: number): void;
 }
 
-/** Keeps the scroll position of `length` lines in `height` rows. */
+/** Keeps the scroll position of `length` lines in `height` rows. It returns to `initial` when that changes. */
 export function useScroll(length: number, height: number, initial = 0): ScrollState {
   const app = useApp();
-  const [wanted, setWanted] = useState(initial);
+  const [position, setPosition] = useState({ initial, line: initial });
   const clamp = (line: number): number => Math.max(0, Math.min(length - height, line));
-  const first = clamp(wanted);
-  const position =
+  const first = clamp(position.initial === initial ? position.line : initial);
+  const range =
     length > height ? app.translate('app.lines', { first: first + 1, last: first + height, count: length }) : '';
-  return { first, height, position, scrollTo: (line) => setWanted(clamp(line)) };
+  return { first, height, position: range, scrollTo: (line) => setPosition({ initial, line: clamp(line) }) };
 }
 
 export function ScrollView({ lines, scroll }: { lines: readonly string[]; scroll: ScrollState }) {

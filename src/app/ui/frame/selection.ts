@@ -1,5 +1,5 @@
 // Selects text with the mouse. While the app receives mouse events, the terminal selects text only if Shift is held, and
-// its selection would span both panes.
+// its selection would span several panes.
 import type { CursorPosition } from '../tty/screen.ts';
 import type { Theme } from '../text/theme.ts';
 import { charWidth, stripStyles } from '../text/width.ts';

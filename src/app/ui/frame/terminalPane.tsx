@@ -1,6 +1,7 @@
 // Shows a terminal. Its rows are prerendered, because the terminal wraps and styles its own output.
 import { useLayoutEffect, useSyncExternalStore } from 'react';
 import type { Terminal } from '../terminal/terminal.ts';
+import { useApp } from './hooks.ts';
 import { Region } from './layout.tsx';
 import { wheelLines } from './regions.ts';
 import { Lines } from './text.tsx';
@@ -18,8 +19,12 @@ interface TerminalPaneProps {
   hasPrompt: boolean;
 }
 
+/** The prompt is dim, so that commands stand out from their output. */
+const promptPattern = /^[\w.-]+@[\w.-]+:\S*[$#](?= |$)/;
+
 /** The only component that is rendered for a typed character. */
 export function TerminalPane({ terminal, width, height, hasCursor, hasPrompt }: TerminalPaneProps) {
+  const { theme } = useApp();
   useTerminalValue(terminal, () => terminal.keyCount);
   useLayoutEffect(() => terminal.resize(width, height), [terminal, width, height]);
   const { rows, cursor, open } = terminal.draw(width, height);
@@ -34,7 +39,12 @@ export function TerminalPane({ terminal, width, height, hasCursor, hasPrompt }: 
       wrappedRows={open.slice(0, height - 1).flatMap((isOpen, y) => (isOpen ? [y] : []))}
       onWheel={scroll}
     >
-      <Lines lines={hasPrompt ? rows : rows.slice(0, cursor?.y)} height={height} />
+      <Lines
+        lines={(hasPrompt ? rows : rows.slice(0, cursor?.y)).map((row) =>
+          row.replace(promptPattern, (prompt) => theme.quiet(prompt)),
+        )}
+        height={height}
+      />
     </Region>
   );
 }

@@ -1,9 +1,7 @@
 // Components that show text. The text carries its own styles, which come from the theme.
 import { Box, type BoxProps, Text } from 'ink';
 import { memo } from 'react';
-import { renderRule } from '../text/rule.ts';
 import { type TextStyle, wrapText } from '../text/textStyle.ts';
-import { cutAtSentence } from '../text/wrap.ts';
 import { useApp } from './hooks.ts';
 import { useColumnWidth } from './layout.tsx';
 
@@ -36,30 +34,3 @@ export function Paragraph({ children, indent = 0, ...box }: TextBoxProps & { chi
 
 /** The style for the renderers that the commands use too, in the width of the enclosing `Column`. */
 export const useTextStyle = (indent = 0): TextStyle => useApp().textStyle(useColumnWidth() - indent);
-
-/** A horizontal line with optional labels at its ends. */
-export function Rule({ left, right }: { left?: string | undefined; right?: string }) {
-  return <Line>{renderRule(useApp().theme, useColumnWidth(), left, right)}</Line>;
-}
-
-/** Shows the first sentences of a text in exactly `height` rows, below a rule that counts the remaining lines. */
-export function Excerpt({
-  title,
-  lines,
-  height,
-}: {
-  title?: string | undefined;
-  lines: readonly string[];
-  height: number;
-}) {
-  const app = useApp();
-  if (height < 1) return null;
-  const shown = cutAtSentence(lines, height - 1);
-  const count = lines.length - shown.length;
-  return (
-    <>
-      <Rule left={title} right={count > 0 ? app.theme.quiet(app.translate('app.moreLines', { count })) : ''} />
-      <Lines lines={shown} height={height - 1} />
-    </>
-  );
-}

@@ -1,6 +1,6 @@
 // The screen registry. Screens refer to each other only by these names.
 import type { App, AppScreen, ScreenName } from '../context.ts';
-import { componentsScreen, dashboardScreen } from './components/screen.tsx';
+import { dashboardScreen, liveScreen } from './components/screen.tsx';
 import { customExamScreen } from './lists/customExam.tsx';
 import { drillScreen } from './drill/screen.tsx';
 import { drillsScreen } from './lists/drills.tsx';
@@ -11,7 +11,6 @@ import { examsScreen } from './lists/exams.tsx';
 import { homeScreen } from './home/screen.tsx';
 import { labScreen } from './lab/screen.tsx';
 import { labsScreen } from './lists/labs.tsx';
-import { dayResultScreen } from './results/day.tsx';
 import { sandboxScreen } from './sandbox/screen.tsx';
 import { tutorialScreen } from './steps/tutorial.tsx';
 import { tutorialsScreen } from './lists/tutorials.tsx';
@@ -28,9 +27,8 @@ export const screens: Readonly<Record<ScreenName, (app: App) => AppScreen>> = {
   lab: labScreen,
   labs: labsScreen,
   notepad: notepadScreen,
-  components: componentsScreen,
+  live: liveScreen,
   sandbox: sandboxScreen,
-  summary: dayResultScreen,
   tutorial: tutorialScreen,
   tutorials: tutorialsScreen,
 };

@@ -28,9 +28,12 @@ export class TerminalDisplay {
       'alt-pagedown': -page,
     }[name];
     if (step === undefined) return false;
-    const most = Math.max(0, this.printed.height(this.size.width) + 1 - this.size.height);
-    this.scrolled = Math.min(most, Math.max(0, this.scrolled + step));
+    this.scrolled = Math.min(this.maxScroll, Math.max(0, this.scrolled + step));
     return true;
+  }
+
+  get maxScroll(): number {
+    return Math.max(0, this.printed.height(this.size.width) + 1 - this.size.height);
   }
 
   toNewest(): void {

@@ -29,6 +29,10 @@ export class DrillShell implements AppShell {
     if (this.hasExited || this.isPaused) return undefined;
     if (isGiveUp(line)) return { view: this.giveUp(), hasVerdict: true };
     const view = this.drills.ran(line, keys);
+    if (this.drills.needsRestore(line)) {
+      this.reopenAfter(() => this.drills.restore());
+      return { view: { ...view, isRestored: true }, hasVerdict: false };
+    }
     return { view, hasVerdict: view.phase === 'finished' };
   }
 

@@ -92,6 +92,20 @@ export class Scrollback {
     this.toEnd();
   }
 
+  /** Replaces the first line of the last command's output that has the words of `line`. */
+  replaceOutputLine(line: string, styled: string): void {
+    const wordsOf = (text: string): string => text.trim().replace(/\s+/g, ' ');
+    const isLine = ({ runs }: TerminalLine): boolean =>
+      wordsOf(runs.map(({ text }) => text).join('')) === wordsOf(line);
+    const index = this.lines.findIndex((each, i) => i >= this.begin && isLine(each));
+    if (index < 0) return;
+    const { row, column, style } = this;
+    this.lines[index] = createTerminalLine();
+    Object.assign(this, { row: index, column: 0, style: '' });
+    this.append(styled);
+    Object.assign(this, { row, column, style });
+  }
+
   private enterScreen(): void {
     if (!this.screenSince) {
       this.toEnd();

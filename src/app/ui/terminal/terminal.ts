@@ -161,6 +161,11 @@ export class Terminal {
     this.options.changed();
   }
 
+  /** Emphasizes a line of the last command's output, and adds a mark to it. */
+  markOutput(line: string, style: (text: string) => string, mark: string): void {
+    this.display.printed.replaceOutputLine(line, `${line.trimEnd().replace(/\S.*/, (text) => style(text))}  ${mark}`);
+  }
+
   clearScreen(): void {
     this.display.printed.clearScreen();
     this.options.changed();
@@ -359,6 +364,14 @@ export class Terminal {
   /** The rows of newer output below those that the user has scrolled to. */
   get rowsBelow(): number {
     return this.display.scrolled;
+  }
+
+  showNewest(): void {
+    this.display.toNewest();
+  }
+
+  get rowsAbove(): number {
+    return this.display.maxScroll - this.display.scrolled;
   }
 
   get width(): number {

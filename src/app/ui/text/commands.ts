@@ -53,6 +53,20 @@ function breakCommand(line: string, width: number, continuation: string): string
   return [...rows, line.endsWith(' \\') ? `${row} \\` : row];
 }
 
+/** Breaks a line only between words, so a row can be too long. The first row has its own width. */
+export function breakAtWords(line: string, firstWidth: number, width: number): string[] {
+  const continuation = ' \\';
+  const words = groupWords(line.match(shellWord) ?? [], width - continuation.length);
+  const rows: string[] = [];
+  for (const [i, word] of words.entries()) {
+    const joined = `${rows.at(-1)} ${word}`;
+    const room = (rows.length === 1 ? firstWidth : width) - (i === words.length - 1 ? 0 : continuation.length);
+    if (i > 0 && widthOf(joined) <= room) rows[rows.length - 1] = joined;
+    else rows.push(word);
+  }
+  return rows.map((row, y) => (y < rows.length - 1 ? row + continuation : row));
+}
+
 /** Returns the rows for each line of a script. Comments and the lines of a here-document get no backslash. */
 export function breakLines(lines: readonly string[], width: number): string[][] {
   let delimiter: string | undefined;

@@ -9,7 +9,7 @@ export function formatMonthDay(date: string, translations: Translations): string
 }
 
 /** From 0 for Monday to 6. Day 0, January 1, 1970, was a Thursday. */
-export const weekdayOf = (day: number): number => (day + 3) % 7;
+const weekdayOf = (day: number): number => (day + 3) % 7;
 
 export const formatWeekday = (day: number, translations: Translations): string =>
   translations.format('dates.weekdays').split(' ')[weekdayOf(day)] ?? '';

@@ -90,13 +90,20 @@ export function renderVerdict(view: DrillView, style: TextStyle): string[] {
   return [...wrapSpans(verdict, width), ...renderSolution(result, style)];
 }
 
-export function renderNearMiss({ missing }: DrillView, { width, theme, translations }: TextStyle): string[] {
+export function renderNearMiss(
+  { missing, isRestored }: DrillView,
+  { width, theme, translations }: TextStyle,
+): string[] {
   if (missing.length === 0) return [];
   const lines = missing.slice(0, maxMissing).map(({ subject, expected, found }) => {
     const finding = translations.format('drill.finding', { expected, found });
     return subject === undefined ? finding : `${subject}: ${finding}`;
   });
-  const heading = { text: `× ${translations.format('drill.notYet')}`, style: theme.failure };
+  if (isRestored) lines.push(translations.format('drill.restored'));
+  const heading = {
+    text: `× ${translations.format(isRestored ? 'drill.wrong' : 'drill.notYet')}`,
+    style: theme.failure,
+  };
   return wrapSpans([heading, { text: ` ${lines.join('\n')}` }], width);
 }
 

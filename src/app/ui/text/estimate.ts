@@ -1,11 +1,20 @@
-// Renders where the user stands: the estimate in large digits or how to get one, and its trend.
+// Renders where the user stands: one large number with its evidence, and the trend of the estimate.
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
-import { parseDay, passMark, type Readiness, type StudyPlan } from '#practice/study/index.ts';
-import { formatMonthDay } from './dates.ts';
-import { renderEstimate } from './readiness.ts';
-import { renderEstimateFigure } from './scales.ts';
+import {
+  minEstimateTasks,
+  parseDay,
+  passMark,
+  type Readiness,
+  type SkillChange,
+  type StudyPlan,
+} from '#practice/study/index.ts';
+import { formatMonthDay, formatWeekday } from './dates.ts';
+import { markOfPoints, renderMark } from './glyphs.ts';
+import { nameVerdict } from './readiness.ts';
+import { renderDifference, renderEstimateScale, renderFigure } from './scales.ts';
+import { countProgress, formatShortName, listGained } from './skillMap.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
-import { alignLeftRight } from './width.ts';
+import { alignLeftRight, widthOf } from './width.ts';
 
 /** Counts the days with practice, including today. */
 export const describeDay = ({ practiceDays, today }: ProgressSnapshot, { translations }: TextStyle): string =>
@@ -14,29 +23,124 @@ export const describeDay = ({ practiceDays, today }: ProgressSnapshot, { transla
 export const describeExamDay = ({ daysLeft }: StudyPlan, { translations }: TextStyle): string =>
   daysLeft === null ? '' : translations.format(daysLeft === 0 ? 'home.examToday' : 'home.examIn', { count: daysLeft });
 
-/** Returns at most three rows. A title above the rows makes `isTitled` true. */
-export function renderStanding(
-  readiness: Readiness,
-  plan: StudyPlan,
-  note: string,
-  style: TextStyle,
-  isTitled = false,
-): string[] {
+export interface Standing {
+  readiness: Readiness;
+  evidence: ReturnType<ProgressSnapshot['listEvidence']>;
+  /** With their states before today. */
+  skills: readonly SkillChange[];
+  today: number;
+  /** The estimate of a week ago. */
+  before?: number | null | undefined;
+}
+
+/** The columns of two large digits and their margin. */
+const figureWidth = 12;
+
+/** One mark for each task, of which the newest are shown. With `hasDays`, those of this week follow their day. */
+function renderMarks(
+  { evidence, today }: Standing,
+  hasDays: boolean,
+  { theme, translations, width }: TextStyle,
+): string {
+  const render = (tasks: Standing['evidence']): string =>
+    tasks
+      .map(({ day, score }, i) => {
+        const mark = score === undefined ? theme.quiet('-') : renderMark(markOfPoints(100 * score), theme);
+        const isNamed = hasDays && day !== tasks[i - 1]?.day && today - day < 7;
+        return isNamed ? `${i > 0 ? '  ' : ''}${theme.quiet(formatWeekday(day, translations))} ${mark}` : mark;
+      })
+      .join(' ');
+  let shown = evidence.slice(-Math.floor(width / 2));
+  while (shown.length > 1 && widthOf(render(shown)) > width) shown = shown.slice(1);
+  return render(shown);
+}
+
+function describeEvidence({ evidence, readiness }: Standing, { translations }: TextStyle): string {
+  const marks = evidence.map(({ score }) => (score === undefined ? 'skipped' : markOfPoints(100 * score)));
+  const counts = [
+    ...['passed', 'partial', 'failed', 'skipped'].map((name) => ({
+      name,
+      count: marks.filter((mark) => mark === name).length,
+    })),
+    { name: 'withdrawn', count: readiness.withdrawn },
+  ];
+  const parts = counts.flatMap(({ name, count }) =>
+    count > 0 ? translations.format(`estimate.counts.${name}`, { count }) : [],
+  );
+  return translations.format('estimate.evidence', {
+    count: evidence.length + readiness.withdrawn,
+    parts: parts.join(', '),
+  });
+}
+
+/** What the estimate still needs, or else the skills that the user has gained. */
+function describeStart(standing: Standing, gained: readonly SkillChange[], style: TextStyle): string[] {
   const { theme, translations, width } = style;
-  const { expected, low, high, verdict } = readiness;
-  if (verdict === 'unknown' || expected === null || low === null || high === null) {
-    const hasPlacement = plan.items.some(({ cause }) => cause.kind === 'placement');
-    const isUntested = readiness.unseen.tasks === 0;
-    const text = translations.format(hasPlacement ? 'estimate.placement' : 'estimate.tests');
-    const advice = isUntested ? wrapText(text, width) : renderEstimate(readiness, style);
-    const heading = [theme.strong(translations.format('estimate.none')), note].filter(Boolean).join(' · ');
-    return [heading, ...advice].slice(0, 3);
+  const { readiness, evidence, skills } = standing;
+  const { low, high, missing } = readiness;
+  if (evidence.length > 0 && (low !== null || gained.length === 0)) {
+    const [domain] = missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
+    const need =
+      domain && evidence.length >= minEstimateTasks
+        ? translations.format('estimate.needsDomain', { domain: translations.format(`home.domains.${domain}`) })
+        : translations.format('estimate.needsTasks', { count: evidence.length, needed: minEstimateTasks });
+    const range = low === null || high === null ? '' : ` ${translations.format('estimate.range', { low, high })}`;
+    return [
+      `${translations.format('estimate.title')}: ${translations.format('estimate.verdicts.early')}${range}`,
+      `${renderMarks(standing, false, { ...style, width: width - widthOf(need) - 2 })}  ${theme.quiet(need)}`,
+    ];
   }
-  const isUnconfirmed = verdict === 'borderline' && readiness.missing[0]?.kind.startsWith('exam-');
-  const word = translations.format(`estimate.verdicts.${isUnconfirmed ? 'unconfirmed' : verdict}`);
-  const heading = isTitled ? theme.strong(word) : `${theme.strong(translations.format('estimate.title'))} · ${word}`;
-  const range = translations.format('estimate.range', { low, high });
-  return renderEstimateFigure({ expected, low, high }, [heading, range, note], style);
+  if (gained.length === 0)
+    return wrapText(
+      translations.format(`estimate.${countProgress(skills).count > 0 ? 'howToProve' : 'howToPractice'}`),
+      width,
+    ).map(theme.quiet);
+  const names = gained.map((skill) => formatShortName(translations, skill));
+  const forms = names.map((_, count) => {
+    const shown = names.slice(0, names.length - count).join(', ');
+    return wrapText(count === 0 ? shown : translations.format('result.andMore', { names: shown, count }), width);
+  });
+  return forms.find(({ length }) => length <= 2) ?? [];
+}
+
+/** Counts skills until the estimate has enough tasks. */
+export function renderStanding(standing: Standing, style: TextStyle): string[] {
+  const { theme, translations } = style;
+  const { readiness, skills, before = null } = standing;
+  const { expected, low, high, missing, pass } = readiness;
+  const verdict = nameVerdict(readiness);
+  const beside = { ...style, width: style.width - figureWidth };
+  const formatGain = (points: number, period: string): string =>
+    points === 0
+      ? ''
+      : `   ${renderDifference(points, theme)} ${theme.quiet(translations.format(`estimate.${period}`))}`;
+  if (verdict === 'early' || expected === null || low === null || high === null) {
+    const { level, count, total } = countProgress(skills);
+    const gained = listGained(skills, level);
+    const title =
+      theme.strong(translations.format(`estimate.skills.${level}`, { count, total })) +
+      formatGain(gained.length, 'today');
+    return renderFigure({ value: count, lines: [title, ...describeStart(standing, gained, beside)] }, style);
+  }
+  const lines = [
+    theme.strong(`${translations.format('estimate.title')}: ${translations.format(`estimate.verdicts.${verdict}`)}`) +
+      formatGain(expected - (before ?? expected), 'thisWeek'),
+    translations.format('estimate.probably', { low, high }),
+    theme.quiet(translations.format(`estimate.next.${missing[0]?.kind ?? 'none'}`, { low, pass })),
+  ];
+  const renderSide = (width: number): string[] => [
+    '',
+    ...renderEstimateScale({ expected, low, high }, { ...style, width }),
+  ];
+  const evidence = [
+    renderMarks(standing, true, beside),
+    ...wrapText(describeEvidence(standing, style), beside.width).map(theme.quiet),
+  ];
+  return [
+    ...renderFigure({ value: expected, lines, renderSide }, style),
+    '',
+    ...evidence.map((line) => ' '.repeat(figureWidth) + line),
+  ];
 }
 
 const labelWidth = 4;

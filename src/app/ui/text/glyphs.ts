@@ -1,6 +1,6 @@
 // The app's marks, cells, bars and large digits. Screens always draw these glyphs, and `toAscii` converts a whole frame
 // for terminals that draw them badly.
-import type { SkillState } from '#practice/study/index.ts';
+import type { SkillLevel } from '#practice/study/index.ts';
 import type { Theme } from './theme.ts';
 
 type GlyphStyle = (text: string) => string;
@@ -23,18 +23,9 @@ export function renderMark(name: MarkName, theme: Theme): string {
   return style(glyph);
 }
 
-/** Renders a cell of the skill map. A `due` cell is two columns wide. */
-export function renderCell(state: SkillState, theme: Theme, isDim = false): string {
-  const cells: Record<SkillState, [glyph: string, style: GlyphStyle]> = {
-    'not-started': ['·', theme.quiet],
-    tried: ['~', theme.accent],
-    learned: ['□', theme.accent],
-    practiced: ['◧', theme.accent],
-    proven: ['■', theme.success],
-    due: ['■!', theme.warning],
-  };
-  const [glyph, style] = cells[state];
-  return (isDim ? theme.quiet : style)(glyph);
+/** Renders a cell of the skill map. */
+export function renderCell(level: SkillLevel, theme: Theme): string {
+  return { new: theme.quiet('·'), practiced: theme.accent('◧'), proven: theme.success('■') }[level];
 }
 
 /** `fraction` is from 0 to 1. The empty part is a thin line, so the bar is also readable without colors. */
@@ -51,23 +42,25 @@ export function renderSegments(done: number, total: number, width: number, theme
 }
 
 const largeDigits = [
-  ['┏━┓', '╺┓ ', '╺━┓', '╺━┓', '╻ ╻', '┏━╸', '┏━╸', '╺━┓', '┏━┓', '┏━┓'],
-  ['┃ ┃', ' ┃ ', '┏━┛', ' ━┫', '┗━┫', '┗━┓', '┣━┓', '  ┃', '┣━┫', '┗━┫'],
-  ['┗━┛', '╺┻╸', '┗━╸', '╺━┛', '  ╹', '╺━┛', '┗━┛', '  ╹', '┗━┛', '╺━┛'],
+  ['▄▀▀▄', '▄█ ', '▄▀▀▄', '▀▀▀▄', '█  █', '█▀▀▀', '▄▀▀ ', '▀▀▀█', '▄▀▀▄', '▄▀▀▄'],
+  ['█  █', ' █ ', '  ▄▀', ' ▀▀▄', '█▄▄█', '▀▀▀▄', '█▀▀▄', ' ▄▀ ', '▄▀▀▄', '▀▄▄█'],
+  ['▀▄▄▀', '▄█▄', '▄█▄▄', '▄▄▄▀', '   █', '▀▄▄▀', '▀▄▄▀', ' █  ', '▀▄▄▀', ' ▄▄▀'],
 ];
 
-/** Returns three rows of equal width. Any character other than a digit, such as a colon, is in the middle row. */
-export function renderLargeDigits(text: string, theme: Theme, style: GlyphStyle = (row) => row): string[] {
+/** Returns three rows of equal width. The number is rounded down, so that a failed exam never shows the pass mark. */
+export function renderLargeNumber(value: number, theme: Theme, style: GlyphStyle = String): string[] {
+  const text = String(Math.floor(value));
   if (theme.isAscii) return [' '.repeat(text.length), style(theme.strong(text)), ' '.repeat(text.length)];
-  return largeDigits.map((digits, row) =>
-    style([...text].map((char) => (/\d/.test(char) ? digits[Number(char)] : row === 1 ? char : ' ')).join('')),
-  );
+  return largeDigits.map((digits) => style([...text].map((digit) => digits[Number(digit)]).join(' ')));
 }
+
+export const markOfPoints = (points: number): 'passed' | 'partial' | 'failed' =>
+  points >= 100 ? 'passed' : points > 0 ? 'partial' : 'failed';
 
 /** Each ASCII character replaces a glyph of the same width, so the layout does not change. */
 const glyphsByAscii: Readonly<Record<string, string>> = {
   '.': '·…',
-  o: '□○',
+  o: '○',
   '+': '◧▸',
   '#': '■█',
   v: '✓↓▼',

@@ -39,12 +39,12 @@ const listReadinessRows = ({ domains, skills }: Readiness, style: TextStyle): Re
       ),
     ]);
 
-export function describeStreak({ days, longest }: ProgressOverview['streak'], { translations }: TextStyle): string {
+function describeStreak({ days, longest }: ProgressOverview['streak'], { translations }: TextStyle): string {
   if (longest === 0) return translations.format('progress.noStreak');
   return translations.format(days === 0 ? 'progress.lostStreak' : 'progress.streak', { count: days, longest });
 }
 
-export function renderTimeWarning({ time }: StudyCalendar, { theme, translations, width }: TextStyle): string[] {
+function renderTimeWarning({ time }: StudyCalendar, { theme, translations, width }: TextStyle): string[] {
   if (!time || time.enough) return [];
   return wrapText(translations.format('home.notEnoughTime', { count: time.minutesPerDay }), width).map(theme.warning);
 }

@@ -1,6 +1,13 @@
-// Renders readiness, the one measure of progress, for the app and the commands.
+// Renders the estimate and its evidence for the app and the commands.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { DomainReadiness, Readiness, ReadinessGap, SkillState } from '#practice/study/index.ts';
+import {
+  type DomainReadiness,
+  levelOf,
+  minEstimateTasks,
+  type Readiness,
+  type ReadinessGap,
+  type SkillLevel,
+} from '#practice/study/index.ts';
 import { renderBar } from './glyphs.ts';
 import { renderBullets, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import { formatDomainTitle, formatSkillTitle } from './titles.ts';
@@ -15,6 +22,19 @@ function describeGap(gap: ReadinessGap, translations: Translations): string {
   return translations.format('progress.gaps.domains', { domains });
 }
 
+const verdictLimits = { notReady: 60, close: 72 };
+
+type VerdictName = 'early' | 'not-ready' | 'close' | 'on-track' | 'unconfirmed' | 'withdrawn' | 'ready';
+
+/** The verdict in words follows the expected score, unless the whole range is above the pass mark. */
+export function nameVerdict({ verdict, expected, unseen, skipped, missing: [gap] }: Readiness): VerdictName {
+  if (verdict === 'ready') return verdict;
+  if (expected === null || unseen.tasks + skipped < minEstimateTasks) return 'early';
+  if (gap?.kind === 'withdrawn') return 'withdrawn';
+  if (gap?.kind.startsWith('exam-')) return 'unconfirmed';
+  return expected < verdictLimits.notReady ? 'not-ready' : expected <= verdictLimits.close ? 'close' : 'on-track';
+}
+
 /** The expected score with its range and the verdict, or else what an estimate needs. */
 export function renderEstimate(readiness: Readiness, style: TextStyle): string[] {
   const { verdict, expected, low, high, pass, missing } = readiness;
@@ -25,8 +45,8 @@ export function renderEstimate(readiness: Readiness, style: TextStyle): string[]
     const name = domains.length === readiness.domains.length ? 'all' : domains.length > 0 ? 'domains' : 'level';
     return wrapText(translations.format(`progress.needs.${name}`, { domains: titles }), width);
   }
-  const color = { ready: theme.success, borderline: theme.warning, 'not-ready': theme.failure }[verdict];
-  const name = verdict === 'borderline' && missing[0]?.kind.startsWith('exam-') ? 'unconfirmed' : verdict;
+  const name = nameVerdict(readiness);
+  const color = name === 'ready' ? theme.success : theme.strong;
   const score = translations.format('progress.expected', { expected, low, high, pass });
   return wrapSpans(
     [{ text: `${score} ` }, { text: translations.format(`progress.verdicts.${name}`), style: color }],
@@ -58,13 +78,13 @@ export const renderDomainScore = ({ expected, weight }: DomainReadiness, style: 
     ? renderScore(style.translations.format('progress.untested'), undefined, style)
     : renderScore(style.translations.format('progress.points', { expected, weight }), expected / weight, style);
 
-export const formatSkillState = ({ translations }: TextStyle, state: SkillState): string =>
-  translations.format(`progress.states.${state}`);
+export const formatSkillLevel = ({ translations }: TextStyle, level: SkillLevel): string =>
+  translations.format(`progress.states.${level}`);
 
 export const renderSkillScore = ({ tested, strength, state }: SkillReadiness, style: TextStyle): string =>
   tested
-    ? renderScore(`${formatSkillState(style, state)} ${alignRight(`${strength}%`, 4)}`, strength / 100, style)
-    : renderScore(`${formatSkillState(style, state)}     `, undefined, style);
+    ? renderScore(`${formatSkillLevel(style, levelOf(state))} ${alignRight(`${strength}%`, 4)}`, strength / 100, style)
+    : renderScore(`${formatSkillLevel(style, levelOf(state))}     `, undefined, style);
 
 export const renderSkillLegend = ({ theme, translations, width }: TextStyle): string[] =>
   wrapText(translations.format('progress.skillLegend'), width).map(theme.quiet);
@@ -96,13 +116,22 @@ export function renderAdvice(
   ].flatMap((text) => wrapText(text, width));
 }
 
-/** What the estimate is based on. Empty if there is none. */
-export function renderEvidence({ verdict, unseen, pace, timed, reached }: Readiness, style: TextStyle): string[] {
-  const { translations, width } = style;
-  if (verdict === 'unknown') return [];
+/** What the estimate is based on. Without an estimate, it is empty unless tasks were skipped or withdrawn. */
+export function renderEvidence(readiness: Readiness, { translations, width }: TextStyle): string[] {
+  const { verdict, unseen, skipped, withdrawn, expectedWithWithdrawn, pace, timed, reached } = readiness;
+  const hasEstimate = verdict !== 'unknown';
   const speed = { percent: Math.max(1, Math.round(pace * 100)), reached };
+  const basis = [
+    (hasEstimate || skipped > 0) && translations.format('progress.unseen', { count: unseen.tasks + skipped }),
+    skipped > 0 && translations.format('progress.skipped', { count: skipped }),
+    withdrawn > 0 && translations.format('progress.withdrawn', { count: withdrawn }),
+    expectedWithWithdrawn !== null &&
+      translations.format('progress.withWithdrawn', { expected: expectedWithWithdrawn }),
+  ].filter(Boolean);
   return [
-    translations.format('progress.unseen', { average: unseen.average ?? 0, count: unseen.tasks }),
-    ...(timed > 0 ? [translations.format(reached === 100 ? 'progress.paceEnough' : 'progress.pace', speed)] : []),
+    ...(basis.length > 0 ? [basis.join(' ')] : []),
+    ...(hasEstimate && timed > 0
+      ? [translations.format(reached === 100 ? 'progress.paceEnough' : 'progress.pace', speed)]
+      : []),
   ].flatMap((text) => wrapText(text, width));
 }

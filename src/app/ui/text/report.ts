@@ -10,8 +10,9 @@ import {
 } from '#practice/session/index.ts';
 import { placementTest } from '#practice/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
-import { maxFindings, renderLabeled, renderLikelyMistake } from '../screens/pager/checks.ts';
-import { extractScriptCommands } from './code.ts';
+import { maxFindings, renderLabeled } from '../screens/pager/checks.ts';
+import { renderChain } from './review.ts';
+import { renderDiagnosis, renderRepair } from './diagnosis.ts';
 import { formatClockDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';
 import { type MarkName, renderBar, renderMark } from './glyphs.ts';
@@ -28,10 +29,14 @@ import { alignLeftRight, alignRight } from './width.ts';
 import { wrapSpans } from './wrap.ts';
 
 export function formatReportTitle(
-  { exam, title, practice }: Pick<ExamReport, 'exam' | 'title' | 'practice'>,
+  { exam, title, practice, duration }: Pick<ExamReport, 'exam' | 'title' | 'practice'> & { duration?: number },
   translations: Translations,
 ): string {
-  const name = formatExamTitle(translations, { id: exam, title });
+  const name = formatExamTitle(translations, {
+    id: exam,
+    title,
+    ...(duration && { minutes: Math.round(duration / 60_000) }),
+  });
   return practice ? translations.format('report.practice', { title: name }) : name;
 }
 
@@ -42,11 +47,12 @@ export function describeExamScore(
   translations: Translations,
 ): string {
   const name = exam === placementTest.id ? 'scoreLevel' : isPassed ? 'scorePassed' : 'scoreNotPassed';
-  return translations.format(`report.${name}`, { score: Math.round(score * 10) / 10 });
+  return translations.format(`report.${name}`, { score: Math.floor(score) });
 }
 
 /** The placement test only shows where to start, so a low score is not reported as a failure. */
-export function describeVerdict({ exam, score, pass, passed }: ExamReport, translations: Translations): string {
+export function describeVerdict({ exam, pass, passed, ...report }: ExamReport, translations: Translations): string {
+  const score = Math.floor(report.score);
   if (passed) return translations.format('report.passed', { score, pass });
   return translations.format(exam === placementTest.id ? 'report.startingLevel' : 'report.notPassed', { score, pass });
 }
@@ -57,17 +63,16 @@ export function describeTimeAndTrend({ time, duration, change }: ExamReport, tra
   const trend =
     change === undefined
       ? []
-      : [translations.format('report.change', { change: `${change >= 0 ? '+' : ''}${change}` })];
+      : [translations.format('report.change', { change: `${change >= 0 ? '+' : ''}${Math.trunc(change)}` })];
   return ['', translations.format('report.time', times), ...trend].join(', ');
 }
 
-/** What the exam means for the estimate: the first one after the placement test, and the tasks that were not new. */
-export function describeUnseen({ exam, estimate, unseen, tasks }: ExamReport, translations: Translations): string[] {
+/** Says which tasks do not count toward the estimate, because they were not new. */
+export function describeUnseen({ unseen, tasks }: ExamReport, translations: Translations): string[] {
   const seen = tasks.length - unseen.tasks;
-  const first = exam === placementTest.id && estimate ? [translations.format('report.estimate', estimate)] : [];
-  if (seen === 0) return first;
-  const params = { seen, total: tasks.length, score: unseen.score ?? 0 };
-  return [translations.format(unseen.score === null ? 'report.allSeen' : 'report.someSeen', params), ...first];
+  if (seen === 0) return [];
+  const params = { seen, total: tasks.length, score: Math.floor(unseen.score ?? 0) };
+  return [translations.format(unseen.score === null ? 'report.allSeen' : 'report.someSeen', params)];
 }
 
 export function renderVerdict(report: ExamReport, { theme, translations, width }: TextStyle): string[] {
@@ -87,7 +92,7 @@ export const renderDomainPoints = (
 ): string[] =>
   domains.map(({ domain, earned, weight, percent }) => {
     const bar = renderBar(percent / 100, width < 100 ? 10 : 30, theme, percent >= pass ? theme.success : theme.failure);
-    const points = alignRight(translations.format('report.pointsOf', { earned, weight }), 12);
+    const points = alignRight(translations.format('report.pointsOf', { earned: Math.floor(earned), weight }), 12);
     return alignLeftRight(
       formatDomainTitle(translations, domain),
       `${bar}${points}${alignRight(`${percent}%`, 5)}`,
@@ -99,7 +104,7 @@ export const renderDomainPoints = (
 export function describeTaskResult(task: TaskReport, translations: Translations): string {
   const { earned, weight, opened, time, minutes, hosts = [], seen, withdrawn } = task;
   return [
-    translations.format('report.task.points', { earned, weight }),
+    translations.format('report.task.points', { earned: Math.floor(earned), weight }),
     translations.format(opened ? 'report.task.time' : 'report.task.neverOpened', {
       time: formatClockDuration(time),
       minutes,
@@ -128,11 +133,11 @@ function renderFailure(result: CheckResult, isBrief: boolean, style: TextStyle):
 }
 
 /**
- * The likely mistake, the failed checks, and then the others. Checks show no points, because the report counts only
+ * The diagnosis, the failed checks, and then the others. Checks show no points, because the report counts only
  * the points of the exam. Those of an unopened task were not graded, so none of them has failed.
  */
 export function renderTaskChecks(
-  task: Pick<TaskReport, 'opened' | 'results' | 'likelyMistake'>,
+  task: Pick<TaskReport, 'opened' | 'results' | 'diagnosis'>,
   style: TextStyle,
   isBrief = false,
 ): string[] {
@@ -149,30 +154,18 @@ export function renderTaskChecks(
         : renderTitle('passed', title, theme.quiet),
     );
   const blocks = [
-    renderLikelyMistake(task, style),
+    renderDiagnosis(task.diagnosis, style),
     ...failed.map((result) => [...renderTitle('failed', result.title), ...renderFailure(result, isBrief, style)]),
     others,
   ];
   return blocks.filter(({ length }) => length > 0).flatMap((block, i) => (i > 0 ? ['', ...block] : block));
 }
 
-/** `renderCommands` formats the commands of the solution. */
-export function renderTaskSolution(
-  { explanation, solution }: TaskReport,
-  style: TextStyle,
-  renderCommands = (commands: string[]): string[] => commands,
-): string[] {
-  const { theme, translations, width } = style;
-  const commands = solution ? renderCommands(extractScriptCommands(solution)) : [];
-  return [
-    ...renderSection(
-      translations.format('report.explanation'),
-      explanation ? renderMarkdown(explanation, width, theme) : [],
-      style,
-    ),
-    ...renderSection(translations.format('report.solution'), commands, style),
-  ];
-}
+/** The chain of `why` and the repair, each after an empty line. */
+export const renderTaskCause = ({ chain, diagnosis }: TaskReport, style: TextStyle): string[] =>
+  [renderChain(chain, style), renderRepair(diagnosis, style)].flatMap((lines) =>
+    lines.length > 0 ? ['', ...lines] : [],
+  );
 
 /** A drill is suggested by its goal, which is task text like the title of a lab. */
 export const formatSuggestionTitle = (suggestion: PracticeSuggestion, translations: Translations): string =>

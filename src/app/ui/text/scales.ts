@@ -1,6 +1,6 @@
 // Renders a score against the pass mark, and a time against its target.
 import { passMark, type ScoreRange } from '#practice/study/index.ts';
-import { renderLargeDigits } from './glyphs.ts';
+import { renderLargeNumber } from './glyphs.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { alignLeftRight, fitToWidth, widthOf } from './width.ts';
@@ -49,19 +49,24 @@ export function renderTargetBar(share: number, width: number, theme: Theme, colo
   );
 }
 
-/** Puts three lines beside large digits. */
-export const renderFigure = (figure: string, lines: readonly string[], theme: Theme, color?: GlyphStyle): string[] =>
-  renderLargeDigits(figure, theme, color).map((row, y) => `${row}  ${lines[y] ?? ''}`);
+const minSideWidth = 30;
 
-const minScaleWidth = 20;
+export interface FigureParts {
+  /** Labs and drills have no large number. */
+  value?: number | undefined;
+  color?: GlyphStyle | undefined;
+  lines: readonly string[];
+  /** The rows beside the lines, if at least 30 columns remain. */
+  renderSide?(width: number): readonly string[];
+}
 
-/** The estimate in large digits, three lines of text, and its scale if there is room for it. */
-export function renderEstimateFigure(range: ScoreRange, lines: readonly string[], style: TextStyle): string[] {
-  const rows = renderFigure(String(range.expected), lines, style.theme);
-  const textWidth = Math.max(28, ...rows.slice(1).map((row) => widthOf(row) + 2));
-  if (style.width - textWidth < minScaleWidth) return rows;
-  const scale = renderEstimateScale(range, { ...style, width: style.width - textWidth });
-  return rows.map((row, y) => (y === 0 ? row : fitToWidth(row, textWidth) + scale[y - 1]));
+/** Puts a large number, three lines of text and a scale or more text side by side. */
+export function renderFigure({ value, color, lines, renderSide }: FigureParts, { theme, width }: TextStyle): string[] {
+  const digits = value === undefined ? [] : renderLargeNumber(value, theme, color).map((row) => `${row}   `);
+  const rows = [0, 1, 2].map((y) => (digits[y] ?? '') + (lines[y] ?? ''));
+  const left = Math.max(Math.floor(width * 0.55), ...rows.map((row) => widthOf(row) + 3));
+  const side = width - left >= minSideWidth ? (renderSide?.(width - left) ?? []) : [];
+  return rows.map((row, y) => (side[y] ? fitToWidth(row, left) + side[y] : row));
 }
 
 /** A gain is green. */

@@ -1,15 +1,14 @@
 // Renders the map of skills: one row of cells per domain, and its legend.
 import type { Translations } from '#practice/i18n/index.ts';
 import type { ExamDomain } from '#practice/session/index.ts';
-import { isProven, type SkillChange, type SkillState, skillStates } from '#practice/study/index.ts';
+import { levelOf, type SkillChange, type SkillLevel, skillLevels } from '#practice/study/index.ts';
 import { renderCell } from './glyphs.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { formatSkillTitle } from './titles.ts';
-import { alignLeftRight, fitToWidth, stripStyles, widthOf } from './width.ts';
+import { fitToWidth, stripStyles } from './width.ts';
 
-/** A skill with `before` is part of a result, which dims the cells that have not changed. */
-export type MapSkill = Pick<SkillChange, 'id' | 'title' | 'domain' | 'state'> & { before?: SkillState };
+export type MapSkill = Omit<SkillChange, 'before'>;
 
 export interface DomainRow<Skill extends MapSkill> {
   domain: ExamDomain;
@@ -22,60 +21,58 @@ export const groupByDomain = <Skill extends MapSkill>(skills: readonly Skill[]):
     skills: skills.filter((skill) => skill.domain === domain),
   }));
 
-export const renderSkillCell = ({ state, before }: MapSkill, theme: Theme): string =>
-  renderCell(state, theme, before === state);
+export const renderSkillCell = ({ state }: MapSkill, theme: Theme): string => renderCell(levelOf(state), theme);
 
 export const formatShortName = (translations: Translations, skill: Pick<MapSkill, 'id' | 'title'>): string =>
   translations.has(`skillNames.${skill.id}`)
     ? translations.format(`skillNames.${skill.id}`)
     : formatSkillTitle(translations, skill);
 
-/** Without a label, the share is explained by the note of the panel, which is right above it. */
-export function formatProvenShare(skills: readonly MapSkill[], translations: Translations, hasLabel = true): string {
-  const share = `${skills.filter(isProven).length}/${skills.length}`;
-  return hasLabel ? translations.format('map.share', { share }) : share;
+/** Progress is the number of proven skills, or of practiced ones until the first is proven. */
+export function countProgress(skills: readonly MapSkill[]): { level: SkillLevel; count: number; total: number } {
+  const level = skills.some(({ state }) => levelOf(state) === 'proven') ? 'proven' : 'practiced';
+  return { level, count: skills.filter(({ state }) => levelOf(state) === level).length, total: skills.length };
 }
 
-/** Also counts the started skills until the first one is proven. */
-export function describeMap(skills: readonly MapSkill[], translations: Translations): string {
-  const proven = skills.filter(isProven).length;
-  const count = proven || skills.filter(({ state }) => state !== 'not-started').length;
-  return translations.format(proven > 0 ? 'map.proven' : 'map.started', { count, total: skills.length });
-}
+/** The skills that have risen to this level. */
+export const listGained = (skills: readonly SkillChange[], level: SkillLevel): SkillChange[] =>
+  skills.filter(({ before, state }) => levelOf(state) === level && ![level, 'proven'].includes(levelOf(before)));
 
 /** The columns before the first cell, and those of each cell. A narrow map has shorter names and denser cells. */
 export const measureMap = (width: number): { labelWidth: number; cellWidth: number } =>
-  width >= 77 ? { labelWidth: 27, cellWidth: 3 } : { labelWidth: Math.min(27, width - 35), cellWidth: 2 };
+  width >= 73 ? { labelWidth: 28, cellWidth: 3 } : { labelWidth: Math.min(28, width - 30), cellWidth: 2 };
 
 /** The cells start one column early, which leaves room for the bracket of a selected first cell. */
 export function renderCells(skills: readonly MapSkill[], cellWidth: number, theme: Theme, selected?: string): string {
   const position = skills.findIndex(({ id }) => id === selected);
   const cells = skills.map((skill, x) => {
     const cell = renderSkillCell(skill, theme);
-    if (x === position) return fitToWidth(theme.selected(`${stripStyles(cell).charAt(0)}]`), cellWidth);
-    if (x !== position - 1) return fitToWidth(cell, cellWidth);
-    return fitToWidth(cellWidth > 2 ? cell : cell.replace('!', ''), cellWidth - 1) + theme.selected('[');
+    if (x === position) return fitToWidth(theme.selected(`${stripStyles(cell)}]`), cellWidth);
+    return x === position - 1 ? fitToWidth(cell, cellWidth - 1) + theme.selected('[') : fitToWidth(cell, cellWidth);
   });
   return (position === 0 ? theme.selected('[') : ' ') + cells.join('');
 }
 
-const minLabeledWidth = 86;
-
-export function renderMapRows(skills: readonly MapSkill[], style: TextStyle, selected?: string): string[] {
+/** `weakest` is the domain with the most points to gain, which is named if there is room. */
+export function renderMapRows(
+  skills: readonly MapSkill[],
+  style: TextStyle,
+  selected?: string,
+  weakest?: ExamDomain,
+): string[] {
   const { theme, translations, width } = style;
   const { labelWidth, cellWidth } = measureMap(width);
   return groupByDomain(skills).map(({ domain, skills: own }) => {
     const name = fitToWidth(translations.format(`home.domains.${domain}`), labelWidth - 3);
     const label = own.some(({ id }) => id === selected) ? theme.strong(name) : name;
-    const cells = renderCells(own, cellWidth, theme, selected).trimEnd();
-    const share = formatProvenShare(own, translations, width >= minLabeledWidth);
-    return alignLeftRight(`  ${label}${cells}`, theme.quiet(share), width);
+    const row = `  ${label}${renderCells(own, cellWidth, theme, selected).trimEnd()}`;
+    return domain === weakest && width >= 100
+      ? fitToWidth(row, 75) + theme.quiet(`← ${translations.format('map.weakest')}`)
+      : row;
   });
 }
 
-export function renderMapLegend({ theme, translations, width }: TextStyle): string {
-  const entries = skillStates.map(
-    (state) => `${renderCell(state, theme)} ${theme.quiet(translations.format(`progress.states.${state}`))}`,
-  );
-  return entries.join(widthOf(entries.join('   ')) + 2 <= width ? '   ' : ' ');
-}
+export const renderMapLegend = ({ theme, translations }: TextStyle): string =>
+  skillLevels
+    .map((level) => `${renderCell(level, theme)} ${theme.quiet(translations.format(`progress.states.${level}`))}`)
+    .join('  ');

@@ -33,6 +33,8 @@ export function docsLinkLines(
 /** A task as one line, without its headings. */
 export const taskSummary = (task: string): string => plainText(task.replace(/^\*\*(Context|Task)\*\*$/gm, ''));
 
-/** An incident has no fixed number of hints, so its `total` is undefined or 0. */
-export const formatHintTitle = (number: number, total: number | undefined, translations: Translations): string =>
-  total ? translations.format('lab.hintOf', { number, total }) : translations.format('lab.hint', { number });
+/** `topic` is set for the hints of a diagnosis. */
+export function formatHintTitle(number: number, total: number, translations: Translations, topic?: string): string {
+  const title = translations.format('lab.hintOf', { number, total });
+  return topic ? `${title}: ${translations.format(`diagnosis.hint.${topic}`)}` : title;
+}

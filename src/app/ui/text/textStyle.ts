@@ -22,3 +22,10 @@ export const renderSection = (title: string, lines: readonly string[], { theme }
 
 export const renderBullets = (texts: readonly string[], width: number): string[] =>
   texts.flatMap((text) => hangIndent('  - ', wrapText(text, width - 4)));
+
+/** Wraps each line, and keeps its indentation. */
+export const wrapIndented = (lines: readonly string[], width: number): string[] =>
+  lines.flatMap((line) => {
+    const indent = line.startsWith(' ') ? '  ' : '';
+    return wrapText(line, width - indent.length).map((row) => indent + row);
+  });

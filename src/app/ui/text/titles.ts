@@ -1,6 +1,7 @@
 // Titles, and the sentences that the core produces, in the user's language. Lab titles stay in English.
 import { defaultLanguage, type MessageParams, type Translations } from '#practice/i18n/index.ts';
 import { domains, type ExamDomain, parseIncidentId } from '#practice/session/index.ts';
+import { nameExam } from '#practice/study/index.ts';
 
 interface Titled {
   id: string;
@@ -24,8 +25,15 @@ export const formatSkillTitle = (translations: Translations, { id, title }: Titl
   translateContent(translations, `content.skills.${id}`, title);
 
 /** A custom exam has the ID of the random exam. */
-export const formatExamTitle = (translations: Translations, { id, title }: Titled): string =>
-  translateContent(translations, `content.exams.${title.startsWith('Custom exam') ? 'custom' : id}`, title);
+export const formatExamTitle = (translations: Translations, exam: Titled & { minutes?: number }): string =>
+  translateContent(
+    translations,
+    `content.exams.${exam.title.startsWith('Custom exam') ? 'custom' : exam.id}`,
+    nameExam(exam),
+    {
+      minutes: exam.minutes ?? '?',
+    },
+  );
 
 export const formatPageTitle = (translations: Translations, { id, title }: Titled): string =>
   translateContent(translations, `content.pages.${id}`, title);

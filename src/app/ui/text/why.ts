@@ -5,6 +5,8 @@ import type { WhyReport, WhyTarget } from '#practice/session/why/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
 import { splitShellWords } from '#practice/why/slips/words.ts';
 import type { Sentence, Step } from '#practice/why/types.ts';
+import { formatPhrase } from '#practice/session/diagnosis/phrases.ts';
+import { describeDiagnosis, diagnosisFields, renderDiagnosis } from './diagnosis.ts';
 import { hangIndent, type TextStyle } from './textStyle.ts';
 import { widthOf } from './width.ts';
 
@@ -103,7 +105,7 @@ const maxOthers = 8;
 
 function renderWhy(report: WhyReport, style: TextStyle): string[] {
   const { theme, width, translations } = style;
-  const { steps, cause, shownLinks, origin, subject } = report;
+  const { steps, cause, shownLinks, origin, subject, diagnosis } = report;
   const paragraph = (text: string): string[] => wrapWords(printable(text), width);
   const say = (key: string, params = {}): string[] => paragraph(translations.format(`why.output.${key}`, params));
   const label = (key: string): string => `${theme.strong(translations.format(`why.output.${key}`))} `;
@@ -117,9 +119,12 @@ function renderWhy(report: WhyReport, style: TextStyle): string[] {
         ...labeled('where', formatWhere(cause.where, translations)),
         ...(cause.fix === undefined ? [] : renderCommandAfter(label('fix'), cause.fix, style)),
       ]
-    : paragraph(describeVerdict(report, style));
+    : diagnosis
+      ? []
+      : paragraph(describeVerdict(report, style));
   const end = shownLinks === undefined ? conclusion : say('again').map(theme.quiet);
-  return [...heading, ...links, ...end, ...renderWhyNotes(report, style)];
+  const chain = [...heading, ...links, ...end, ...renderWhyNotes(report, style)];
+  return [...renderDiagnosis(diagnosis, style), ...(diagnosis && chain.length > 0 ? [''] : []), ...chain];
 }
 
 /** Renders how far the explanation has looked ahead, the failing check, the other unhealthy objects, and the way back. */
@@ -144,7 +149,11 @@ export function renderWhyNotes(
 
 function formatWhyJson(report: WhyReport, style: TextStyle): string {
   const { translations } = style;
-  const { steps, cause, state, subject = null, others = [] } = report;
+  const { steps, cause, state, subject = null, others = [], diagnosis } = report;
+  const diagnosed = diagnosis && {
+    text: describeDiagnosis(diagnosis, translations),
+    where: formatPhrase(diagnosis.where, translations),
+  };
   const json = {
     subject,
     state,
@@ -159,8 +168,9 @@ function formatWhyJson(report: WhyReport, style: TextStyle): string {
           where: formatWhere(cause.where, translations),
           fix: cause.fix,
         }
-      : null,
-    message: cause ? null : describeVerdict(report, style),
+      : (diagnosed ?? null),
+    diagnosis: diagnosisFields(diagnosis, translations).diagnosis,
+    message: cause || diagnosis ? null : describeVerdict(report, style),
     others,
     unmet: report.unmet && formatSentence(report.unmet, translations),
   };

@@ -2,9 +2,9 @@
 // no color is needed.
 import { Box } from 'ink';
 import { useApp } from '../../frame/hooks.ts';
-import { Viewport } from '../../frame/layout.tsx';
+import { useColumnWidth, Viewport } from '../../frame/layout.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
-import { Line, Lines, Rule } from '../../frame/text.tsx';
+import { Line, Lines } from '../../frame/text.tsx';
 import { renderMark } from '../../text/glyphs.ts';
 import { truncateToWidth, widthOf } from '../../text/width.ts';
 
@@ -94,9 +94,10 @@ interface TraceListProps<Item> {
  */
 export function TraceList<Item>({ items, index, format }: TraceListProps<Item>) {
   const { theme } = useApp();
+  const rule = <Line>{theme.quiet('─'.repeat(useColumnWidth()))}</Line>;
   return (
     <>
-      <Rule />
+      {rule}
       <Viewport>
         {({ height }) => {
           const first = firstVisibleRow(items.length, height, index);
@@ -105,7 +106,7 @@ export function TraceList<Item>({ items, index, format }: TraceListProps<Item>) 
           return <Lines lines={items.slice(first, first + height).map(formatRow)} />;
         }}
       </Viewport>
-      <Rule />
+      {rule}
     </>
   );
 }

@@ -24,7 +24,6 @@ import type { ComponentsScene, StepRow } from './state.ts';
 const minNodeBoxWidth = 22;
 /** Extra width for the controller manager's box, which has more content and a longer name. */
 const managerExtraWidth = 4;
-const bodyHeight = 3;
 /** In a narrower column, a step has no revision and no time, which leaves room for its action. */
 const minDetailWidth = 70;
 
@@ -66,12 +65,19 @@ function split(width: number, count: number, gap: number): number[] {
   );
 }
 
-function ComponentBoxes({ scene: { diagram, chosen } }: { scene: ComponentsScene }) {
+interface ComponentBoxesProps extends Pick<ComponentsScene, 'diagram'> {
+  chosen?: ClusterComponent | undefined;
+  /** Each box is one row lower, and the user's box has room for a command. */
+  isShort?: boolean;
+}
+
+export function ComponentBoxes({ diagram, chosen, isShort }: ComponentBoxesProps) {
+  const rows = isShort ? 1 : 2;
   const { theme } = useApp();
   const width = useColumnWidth();
   const [you, etcd] = [
-    Math.max(width < minDetailWidth ? 11 : 13, Math.floor(width * 0.14)),
-    Math.max(16, Math.floor(width * 0.26)),
+    Math.max(width < minDetailWidth ? 11 : 13, Math.floor(width * (isShort ? 0.32 : 0.14))),
+    Math.max(16, Math.floor(width * (isShort ? 0.18 : 0.26))),
   ];
   const server = width - you - etcd - 2 * arrowWidth;
   const watchers = selectVisibleBoxes(diagram.watchers, chosen, width).map((each) => toBoxSpec(each, chosen));
@@ -85,16 +91,16 @@ function ComponentBoxes({ scene: { diagram, chosen } }: { scene: ComponentsScene
   return (
     <>
       <Box flexShrink={0}>
-        <DiagramBox box={toBoxSpec(diagram.client, undefined)} width={you} rows={2} />
+        <DiagramBox box={toBoxSpec(diagram.client, undefined)} width={you} rows={rows} />
         <Arrow>{diagram.client.isActive ? '━━━▶' : '───▶'}</Arrow>
-        <DiagramBox box={toBoxSpec(diagram.server, chosen)} width={server} rows={2} stem={acting >= 0 ? '┰' : '┬'} />
+        <DiagramBox box={toBoxSpec(diagram.server, chosen)} width={server} rows={rows} stem={acting >= 0 ? '┰' : '┬'} />
         <Arrow>{diagram.etcd.lines.length > 1 ? '━━━▶' : '───▶'}</Arrow>
-        <DiagramBox box={toBoxSpec(diagram.etcd, chosen)} width={etcd} rows={2} />
+        <DiagramBox box={toBoxSpec(diagram.etcd, chosen)} width={etcd} rows={rows} />
       </Box>
       <Line>{theme.quiet(renderBusLine(stem, joints, joints[acting], width))}</Line>
       <Box flexShrink={0} columnGap={1}>
         {watchers.map((box, i) => (
-          <DiagramBox key={box.title} box={box} width={widths[i] ?? 0} rows={bodyHeight} isJoined />
+          <DiagramBox key={box.title} box={box} width={widths[i] ?? 0} rows={rows + 1} isJoined />
         ))}
       </Box>
     </>
@@ -116,7 +122,7 @@ export function ComponentsDiagram({ scene, height }: { scene: ComponentsScene; h
   return (
     <>
       <Line>{theme.strong(scene.startedBy)}</Line>
-      <ComponentBoxes scene={scene} />
+      <ComponentBoxes diagram={scene.diagram} chosen={scene.chosen} />
       <TraceList items={scene.rows} index={scene.index} format={formatStep} />
       <Lines lines={cutAtSentence(explanation, Math.max(4, height >> 2))} minHeight={3} />
     </>

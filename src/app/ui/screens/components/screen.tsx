@@ -1,5 +1,6 @@
-// The screen that shows the cluster at work: component activity, requests between containers, and the dashboard.
+// Live, the screen that shows the cluster at work: the task's objects, the control plane, connections, and the nodes.
 import { Activity, useMemo, useState } from 'react';
+import { tutorialStepAt, viewedPageOf } from '#practice/session/labs/steps.ts';
 import {
   getComponentCommands,
   listClusterComponents,
@@ -10,8 +11,11 @@ import type { AppClusterObserver } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, leaveAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
+import { Column } from '../../frame/layout.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { type ClusterWatch, Dashboard } from '../dashboard/screen.tsx';
+import { TaskObjects } from '../lab/objects.tsx';
+import { Connection } from './connection.tsx';
 import { ComponentsDiagram } from './drawing.tsx';
 import { objectPage } from './objectPage.ts';
 import { Requests } from './requests.tsx';
@@ -46,6 +50,7 @@ function useStepKeys(move: (by: number) => void): void {
 const liveAction = (run: () => void, priority: number | undefined): Action => ({
   name: 'parts.live',
   keys: ['end'],
+  isShortcut: true,
   priority,
   run,
 });
@@ -111,9 +116,9 @@ function Components({ poller, mayStop, frame }: TraceProps) {
     { name: 'parts.step', keyLabel: '←→', priority: 9 },
     ...(mayStop ? [stopAction(app, poller, view, update)] : []),
     { name: 'parts.next', keys: ['tab'], priority: 6, run: () => choose(1) },
-    { name: 'parts.previous', keys: ['shift-tab'], run: () => choose(-1) },
+    { name: 'parts.previous', keys: ['shift-tab'], isShortcut: true, run: () => choose(-1) },
     { name: 'parts.object', keys: ['enter'], priority: 5, run: viewObject },
-    { name: showsAll ? 'parts.fewer' : 'parts.all', key: 'showAll', priority: 1, run: toggleAll },
+    { name: showsAll ? 'parts.fewer' : 'parts.all', key: showsAll ? 'less' : 'more', priority: 1, run: toggleAll },
     liveAction(() => update({ revision: undefined, component: undefined }), revision === undefined ? undefined : 5),
     ...frame.actions,
   ];
@@ -148,9 +153,19 @@ function Traffic({ poller, frame }: TraceProps) {
   );
 }
 
-function createClusterScreen(app: App, initial: ClusterTab): AppScreen {
+const allTabs: readonly ClusterTab[] = ['objects', 'components', 'requests', 'dashboard', 'connection'];
+
+/** From a tutorial, Live opens at the picture of the step. */
+function findStepPicture({ screen, session }: App): ClusterTab | undefined {
+  const open = screen?.leads ? session.tutorial.current() : undefined;
+  return open && tutorialStepAt(open.lab, viewedPageOf(open.steps)).live;
+}
+
+function createClusterScreen(app: App, initial?: ClusterTab): AppScreen {
   const before = app.screen;
-  let tab = initial;
+  const lab = before?.liveTask;
+  const tabs = lab ? allTabs : allTabs.slice(1);
+  let tab = initial ?? findStepPicture(app) ?? tabs[0] ?? 'components';
   let poller: AppClusterObserver | undefined;
   let dashboard: ClusterWatch | undefined;
   const leave = (): void => (before ? app.show(before) : app.quit());
@@ -164,7 +179,7 @@ function createClusterScreen(app: App, initial: ClusterTab): AppScreen {
   const select = (next: ClusterTab): void => {
     if (next === 'dashboard' || dashboard) close();
     if (next === 'dashboard') dashboard = app.deps.openDashboard(changed);
-    else {
+    else if (next !== 'objects') {
       poller ??= app.deps.observeCluster();
       poller.listens = next === 'requests';
       poller.watch(changed);
@@ -173,14 +188,22 @@ function createClusterScreen(app: App, initial: ClusterTab): AppScreen {
   };
   const view = () => {
     // The key that opened the view also closes it.
-    const toggle: Action[] = before ? [{ name: 'close', key: 'components', run: leave }] : [];
-    const frame = createTabFrame(app, tab, select, [leaveAction(before, leave), ...toggle]);
+    const toggle: Action[] = before ? [{ name: 'close', key: 'live', run: leave }] : [];
+    const frame = createTabFrame(app, tabs, tab, select, [leaveAction(before, leave), ...toggle]);
     const props = poller && { poller, mayStop: !before?.leads, frame };
     // The components and the requests keep their selection while another tab is shown.
     return (
       <>
         <Activity mode={tab === 'components' ? 'visible' : 'hidden'}>{props && <Components {...props} />}</Activity>
         <Activity mode={tab === 'requests' ? 'visible' : 'hidden'}>{props && <Traffic {...props} />}</Activity>
+        {tab === 'objects' && lab && (
+          <Screen {...frame}>
+            <Column width={Math.min(100, app.size.columns - 2)} marginTop={1}>
+              <TaskObjects lab={lab} rows={bodyHeight(app.size) - 1} />
+            </Column>
+          </Screen>
+        )}
+        {tab === 'connection' && poller && <Connection request={poller.cluster.state.lastRequest} frame={frame} />}
         {dashboard && <Dashboard dashboard={dashboard} frame={frame} />}
       </>
     );
@@ -197,6 +220,6 @@ function createClusterScreen(app: App, initial: ClusterTab): AppScreen {
   };
 }
 
-export const componentsScreen = (app: App): AppScreen => createClusterScreen(app, 'components');
+export const liveScreen = (app: App): AppScreen => createClusterScreen(app);
 
 export const dashboardScreen = (app: App): AppScreen => createClusterScreen(app, 'dashboard');

@@ -1,10 +1,8 @@
-// The three views of the cluster, which are the tabs of one screen.
+// The pictures of the cluster, which are the tabs of Live.
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 
-const clusterTabs = ['components', 'requests', 'dashboard'] as const;
-
-export type ClusterTab = (typeof clusterTabs)[number];
+export type ClusterTab = 'objects' | 'components' | 'requests' | 'dashboard' | 'connection';
 
 /** What each view adds to its own header and actions. */
 export interface TabFrame {
@@ -14,6 +12,7 @@ export interface TabFrame {
 
 export function createTabFrame(
   app: App,
+  clusterTabs: readonly ClusterTab[],
   current: ClusterTab,
   select: (tab: ClusterTab) => void,
   leave: readonly Action[],
@@ -27,9 +26,9 @@ export function createTabFrame(
   });
   const actions = [
     ...clusterTabs.map((tab, index) => ({ name: `parts.${tab}`, digit: index + 1, run: () => select(tab) })),
-    { name: 'sections.previous', keys: ['shift-left'], run: () => step(-1) },
-    { name: 'sections.next', keys: ['shift-right'], run: () => step(1) },
+    { name: 'sections.previous', keys: ['shift-left'], isShortcut: true, run: () => step(-1) },
+    { name: 'sections.next', keys: ['shift-right'], isShortcut: true, run: () => step(1) },
     ...leave,
   ];
-  return { title: titles.join('  '), actions };
+  return { title: [theme.selected(app.translate('work.labels.live')), ...titles].join('  '), actions };
 }

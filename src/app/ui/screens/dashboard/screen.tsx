@@ -5,7 +5,7 @@ import type { App } from '../../context.ts';
 import { enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
-import { Panel, panelInset } from '../../frame/panel.tsx';
+import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Line } from '../../frame/text.tsx';
@@ -101,10 +101,9 @@ export function Dashboard({ dashboard, frame }: { dashboard: ClusterWatch; frame
   const app = useApp();
   const { size, theme } = app;
   const { overview, error, now } = dashboard;
-  const inset = panelInset(size);
-  const width = size.columns - 2 - inset.columns;
+  const width = size.columns - 2;
   // One row is for the cluster's health.
-  const height = bodyHeight(size) - 2 * inset.rows - minDetailRows - 1;
+  const height = bodyHeight(size) - 2 * panelRows - minDetailRows - 1;
   const lines = overview ? layOutDashboard(overview, width, height, app.deps.translations) : [];
   const { selected, select } = useDashboardSelection(lines, overview);
   const describe = (): void => selected && describeItem(app, dashboard, selected);
@@ -119,7 +118,7 @@ export function Dashboard({ dashboard, frame }: { dashboard: ClusterWatch; frame
   const details = selected ? wrapText(detailLines(app, selected).join('\n').trimEnd(), width) : [];
   // Long details also get the rows that the Nodes leave.
   const detailHeight =
-    inset.rows + Math.max(minDetailRows, Math.min(height - lines.length + minDetailRows, details.length));
+    panelRows + Math.max(minDetailRows, Math.min(height - lines.length + minDetailRows, details.length));
   // The first click selects a Node or Pod, and the second one describes it.
   const click = (item: DashboardItem | undefined): void => item && (item === selected ? describe() : select(item));
   return (

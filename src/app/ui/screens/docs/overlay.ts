@@ -7,8 +7,8 @@ export class DocsOverlay {
   wasOpened = false;
   /** The working view underneath, whose terminal receives copied examples. */
   work: DocsTarget | undefined;
-  /** The open page, which is `isDirect` if another screen requested it. */
-  reading: (FoundPage & { isDirect?: boolean }) | undefined;
+  /** The page that has the focus. */
+  reading: FoundPage | undefined;
   /** The pages for the current task. */
   related: readonly DocsPage[] = [];
   /** Identifies the task. The documentation keeps its position only while this stays the same. */
@@ -17,18 +17,18 @@ export class DocsOverlay {
 
   constructor(private readonly app: App) {}
 
-  /** Opens at `page` if given. Otherwise, opens at the list, or outside a work screen, where the user left off. */
+  /** Opens at `page` if given. Otherwise, opens where the user left off, or for a new task at the list. */
   open(work?: DocsTarget, page?: DocsPage): void {
     const { screen, exam } = this.app;
     this.related = screen.listPages?.() ?? [];
     const taskKey = [exam.view ? (exam.view.current ?? 0) : '', ...this.related.map(({ id }) => id)].join(' ');
-    if (work || taskKey !== this.taskKey) this.reading = undefined;
+    if (taskKey !== this.taskKey) this.reading = undefined;
     this.taskKey = taskKey;
     if (!this.isOpen) this.openedAt = this.app.deps.now();
     this.isOpen = true;
     this.wasOpened = true;
     this.work = work;
-    if (page) this.reading = { page, words: [], isDirect: true };
+    if (page) this.reading = { page, words: [] };
   }
 
   readonly close = (): void => {
@@ -44,7 +44,7 @@ export class DocsOverlay {
     if (app.exam.view) app.busy('', () => app.session.exam.recordPages([page.id]));
   }
 
-  /** Returns to the terminal, and leaves the page next to it. */
+  /** Returns to the terminal, and leaves the page above it. */
   keepPage(page: KeptPage): void {
     this.work?.keepPage(page);
     this.close();

@@ -1,5 +1,5 @@
 // An open documentation page, with a selected example and the matches of the search.
-import { useLayoutEffect, useMemo, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
 import {
   bestMatchingLines,
   codeBlockLines,
@@ -11,6 +11,7 @@ import type { App, KeptPage } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
+import { Lines } from '../../frame/text.tsx';
 import { renderCodeLines } from '../../text/code.ts';
 import { languageOfFence } from '../../text/highlight.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
@@ -31,7 +32,7 @@ interface CodeExample {
 /** The number of lines shown above a line that was jumped to. */
 const contextLines = 3;
 
-function renderPage({ page, line, words }: FoundPage, style: TextStyle) {
+function renderPage({ page, words }: FoundPage, style: TextStyle) {
   const { width } = style;
   const theme = { ...style.theme, hasBoldNames: true };
   const lines: string[] = [...renderMarkdown(`# ${formatPageTitle(style.translations, page)}`, width, theme), ''];
@@ -44,11 +45,13 @@ function renderPage({ page, line, words }: FoundPage, style: TextStyle) {
     lines.push('');
   }
   lines.push(...docsLinkLines(page.docs, style).slice(1));
-  return { lines, examples, matches: bestMatchingLines(lines.map(stripStyles), line === undefined ? [] : words) };
+  // A page that is found by its title opens at its start.
+  const others = words.filter((word) => !page.title.toLowerCase().includes(word.toLowerCase()));
+  return { lines, examples, matches: bestMatchingLines(lines.map(stripStyles), others.length > 0 ? words : []) };
 }
 
 /** The page is rendered once for each width, and not for each keystroke in the terminal. */
-export function keepPage(app: App, found: FoundPage, first = 0): KeptPage {
+function keepPage(app: App, found: FoundPage, first: number): KeptPage {
   let rendered: { width: number; lines: string[] } | undefined;
   const lines = (width: number): string[] => {
     if (rendered?.width !== width) rendered = { width, lines: renderPage(found, app.textStyle(width)).lines };
@@ -57,14 +60,43 @@ export function keepPage(app: App, found: FoundPage, first = 0): KeptPage {
   return { first, lines };
 }
 
-/** The page opens at the first match. `actions` follow the page's own. */
-export function PageReader({ docs, found, actions }: { docs: DocsOverlay; found: FoundPage; actions: Action[] }) {
+/** Renders a page, and returns it with the line at which it opens: just above its first match. */
+function usePage(docs: DocsOverlay, found: FoundPage) {
+  const app = useApp();
+  const { width, height } = measureDocs(app, docs);
+  const page = useMemo(() => renderPage(found, app.textStyle(width)), [app, found, width]);
+  return { ...page, width, height, start: Math.max(0, (page.matches[0] ?? 0) - contextLines) };
+}
+
+/** The page that is selected in the list. */
+export function PagePreview({ docs, found }: { docs: DocsOverlay; found: FoundPage }) {
+  const { lines, start, height } = usePage(docs, found);
+  return <Lines lines={lines.slice(start)} height={height} />;
+}
+
+const nextMatchAction = (run: () => void): Action => ({
+  name: 'pages.nextMatch',
+  key: 'next',
+  keys: ['ctrl-n'],
+  keyLabel: 'n',
+  priority: 5,
+  run,
+});
+
+interface PageReaderProps {
+  docs: DocsOverlay;
+  found: FoundPage;
+  list: ReactNode;
+  /** They follow the page's own. */
+  actions: Action[];
+}
+
+export function PageReader({ docs, found, list, actions }: PageReaderProps) {
   const app = useApp();
   const { theme } = app;
-  const { width, height } = measureDocs(app, docs);
   useLayoutEffect(() => docs.recordPage(found.page), [docs, found.page]);
-  const { lines, examples, matches } = useMemo(() => renderPage(found, app.textStyle(width)), [app, found, width]);
-  const scroll = useScroll(lines.length, height, (matches[0] ?? 0) - contextLines);
+  const { lines, examples, matches, start, width, height } = usePage(docs, found);
+  const scroll = useScroll(lines.length, height, start);
   const [matchIndex, setMatchIndex] = useState(0);
   const [exampleIndex, setExampleIndex] = useState(0);
   const end = scroll.first + scroll.height;
@@ -97,16 +129,15 @@ export function PageReader({ docs, found, actions }: { docs: DocsOverlay; found:
     ...(example ? [applyAction(example)] : []),
     ...(docs.work ? [keep] : []),
     { name: 'pages.nextExample', keys: ['tab'], priority: example && 7, run: () => selectExample(1) },
-    { name: 'pages.previousExample', keys: ['shift-tab'], run: () => selectExample(-1) },
-    ...(matches.length > 1 ? [{ name: 'pages.nextMatch', keys: ['ctrl-n'], priority: 5, run: showNextMatch }] : []),
+    { name: 'pages.previousExample', keys: ['shift-tab'], isShortcut: true, run: () => selectExample(-1) },
+    ...(matches.length > 1 ? [nextMatchAction(showNextMatch)] : []),
   ];
   const marked = lines.map((line, y) => {
     const row = example && y >= example.first && y <= example.last ? theme.accent('┃') + line.slice(1) : line;
     return y === matches[matchIndex] ? theme.chosen(fitToWidth(row, width)) : row;
   });
-  return (
-    <DocsFrame docs={docs} position={scroll.position} actions={[...own, ...actions]}>
-      <ScrollView lines={marked} scroll={scroll} />
-    </DocsFrame>
-  );
+  const position = { n: matchIndex + 1, count: matches.length };
+  const note = matches.length > 0 ? app.translate('docs.match', position) : scroll.position;
+  const page = <ScrollView lines={marked} scroll={scroll} />;
+  return <DocsFrame {...{ docs, note, list, page }} actions={[...own, ...actions]} />;
 }

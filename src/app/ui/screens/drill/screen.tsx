@@ -1,20 +1,17 @@
-// A round of drills: the goal, the last verdict and the terminal. A wide window also lists the results so far.
+// A round of drills: the goal, the last verdict and the terminal.
 import { useLayoutEffect } from 'react';
 import { errorMessage } from '#lib/errors.ts';
-import type { DrillResult, DrillRound, DrillView } from '#practice/session/index.ts';
+import type { DrillRound, DrillView } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
-import { Panel, panelInset } from '../../frame/panel.tsx';
-import { Lines, useTextStyle } from '../../frame/text.tsx';
 import { DrillShell } from '../../terminal/drillShell.ts';
 import { TerminalTabs } from '../../terminal/tabs.ts';
 import { Terminal } from '../../terminal/terminal.ts';
 import { renderNearMiss, renderVerdict, translateRoundTitle } from '../../text/drillFeedback.ts';
-import { formatClockDuration, formatShortDuration } from '../../text/duration.ts';
-import { renderBar, renderMark } from '../../text/glyphs.ts';
+import { formatClockDuration } from '../../text/duration.ts';
+import { renderBar } from '../../text/glyphs.ts';
 import { formatDrillTitle } from '../../text/titles.ts';
-import { alignLeftRight } from '../../text/width.ts';
 import { roundResultScreen } from '../results/round.tsx';
 import { optionalRank } from '../work/fit.ts';
 import { renderTaskLines } from '../work/help.ts';
@@ -75,7 +72,7 @@ function grade(context: RoundContext, panes: Panes, line: string, keys: number):
 
 function listActions(context: RoundContext, panes: Panes, drill: DrillView): Action[] {
   const { app, shell, terminals, finish } = context;
-  const end: Action = { name: 'drill.end', key: 'finish', priority: 8, run: finish };
+  const end: Action = { name: 'drill.end', key: 'finish', run: finish };
   const back: Action = { name: 'back', key: 'back', run: finish };
   const resume = (): void =>
     runReportingErrors(app, () => {
@@ -118,16 +115,6 @@ function formatStatus(app: App, drill: DrillView): string {
   return `${bar} ${String(Math.floor(drill.elapsed / 1000)).padStart(2)} ${target}   ${position}`;
 }
 
-function ResultRows({ results }: { results: readonly DrillResult[] }) {
-  const { theme, width, translations } = useTextStyle();
-  const lines = results.map(({ drill, title, done, inPar, time }) => {
-    const mark = renderMark(done ? (inPar ? 'passed' : 'partial') : 'none', theme);
-    const right = done ? formatShortDuration(time, translations) : translations.format('drill.columns.skipped');
-    return alignLeftRight(`${mark} ${formatDrillTitle(translations, { id: drill, title })}`, right, width);
-  });
-  return <Lines lines={lines} />;
-}
-
 function Round({ context, initial }: { context: RoundContext; initial: { drill: DrillView; round: DrillRound } }) {
   const app = useApp();
   const { shell, terminals } = context;
@@ -142,11 +129,6 @@ function Round({ context, initial }: { context: RoundContext; initial: { drill: 
   });
   const markdown = drill.isWaiting ? app.translate('drill.intro') : drill.goal;
   const lead = drill.isRepeat ? app.translate('drill.repeat') : '';
-  const results = (height: number) => (
-    <Panel title={app.translate('drill.results')} height={height}>
-      <ResultRows results={round.results.slice(panelInset(app.size).rows - height)} />
-    </Panel>
-  );
   return (
     <WorkScreen
       {...{ terminals, panes }}
@@ -154,7 +136,6 @@ function Round({ context, initial }: { context: RoundContext; initial: { drill: 
       title={translateRoundTitle(round, app.deps.translations)}
       note={() => formatStatus(app, drill)}
       task={{ markdown, render: (style) => renderTaskLines(lead, markdown, style) }}
-      side={round.results.length > 0 ? { view: results } : undefined}
       isPaused={shell.isPaused}
       onCommand={(line, keys) => runReportingErrors(app, () => grade(context, panes, line, keys))}
       actions={listActions(context, panes, drill)}
@@ -181,7 +162,7 @@ export function drillScreen(app: App): AppScreen {
   const { changed, handOver } = app;
   const terminal = new Terminal({
     ...{ shell, changed, handOver },
-    edit: (name, text) => app.edit(name, text, terminals.tabs.reference()),
+    edit: (name, text, requested) => app.edit(name, text, terminals.tabs.reference(), requested),
     onExit: finish,
     onCommand: (...args) => terminals.handlers.onCommand?.(...args),
   });

@@ -14,6 +14,8 @@ const indentOf = (line: string): string => /^ */.exec(line)?.[0] ?? '';
 
 export class EditState {
   reference: EditorReference | undefined;
+  /** The editor that the user requested, which is not installed. */
+  requested: string | undefined;
   lines: readonly string[];
   x = 0;
   y = 0;
@@ -48,9 +50,9 @@ export class EditState {
   editingActions(): Action[] {
     const press = (name: string) => () => this.press({ name, text: '' });
     return [
-      { name: 'editor.cut', keys: ['ctrl-k'], priority: 5, run: press('ctrl-k') },
-      { name: 'editor.paste', keys: ['ctrl-u'], priority: 5, run: press('ctrl-u') },
-      { name: 'editor.undo', keys: ['ctrl-z'], priority: 4, run: press('ctrl-z') },
+      { name: 'editor.cut', keys: ['ctrl-k'], isShortcut: true, priority: 5, run: press('ctrl-k') },
+      { name: 'editor.paste', keys: ['ctrl-u'], isShortcut: true, priority: 5, run: press('ctrl-u') },
+      { name: 'editor.undo', keys: ['ctrl-z'], isShortcut: true, priority: 4, run: press('ctrl-z') },
       { name: 'editor.move', keyLabel: 'Home End, PgUp PgDn, Ctrl-Home Ctrl-End' },
     ];
   }

@@ -30,7 +30,8 @@ export function EditorScreen({ edit, title, reference, ...scope }: EditorScreenP
   const app = useApp();
   const { size, theme } = app;
   const taskWidth = isWide(size) && reference?.task.length ? Math.min(reference.taskWidth, size.columns - 46) : 0;
-  const [width, height] = [size.columns - 1 - (taskWidth && taskWidth + 2), bodyHeight(size)];
+  const notice = edit.requested && app.translate('editor.standIn', { name: edit.requested });
+  const [width, height] = [size.columns - 1 - (taskWidth && taskWidth + 2), bodyHeight(size) - (notice ? 1 : 0)];
   const top = useVisibleStart(edit.y, height);
   const left = useVisibleStart(edit.x, width);
   useLayoutEffect(() => {
@@ -52,6 +53,7 @@ export function EditorScreen({ edit, title, reference, ...scope }: EditorScreenP
       acceptsText
       {...scope}
     >
+      {notice && <Line marginLeft={1}>{theme.warning(notice)}</Line>}
       <Box>
         {taskWidth > 0 && (
           <Box marginX={1}>

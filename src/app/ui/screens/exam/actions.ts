@@ -8,7 +8,7 @@ export function startExam(app: App, id: string, minutes: number, chosen: ExamOpt
   const options = { ...chosen, drawnAt: app.upcoming.drawnAt };
   app.upcoming.select({ kind: 'exam', id, options });
   const open = app.session.current();
-  const question = hasUnsavedWork(open)
+  const question = hasUnsavedWork(app, open)
     ? app.translate(open.mode === 'test' ? 'test.endForExam' : 'exam.confirm.discard', {
         title: open.lab.title,
         minutes,

@@ -2,11 +2,11 @@
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
-import { Panel, panelInset } from '../../frame/panel.tsx';
+import { Panel } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
 import { renderBar } from '../../text/glyphs.ts';
-import { resultsScreen } from '../results/screen.tsx';
+import { resultsScreen } from '../results/exam.tsx';
 
 interface GradingProgress {
   n: number;
@@ -55,9 +55,7 @@ function Grading({ notice, progress }: { notice: string; progress: GradingProgre
     >
       <Panel title={app.translate('exam.title.grading')} isFocused>
         <Line>{progress ? app.translate('exam.grading', { ...progress }) : ''}</Line>
-        <Line>
-          {renderBar(progress ? (progress.n - 1) / progress.of : 0, size.columns - 2 - panelInset(size).columns, theme)}
-        </Line>
+        <Line>{renderBar(progress ? (progress.n - 1) / progress.of : 0, size.columns - 2, theme)}</Line>
       </Panel>
     </Screen>
   );

@@ -4,7 +4,7 @@ import type { App, AppScreen } from '../../context.ts';
 import { type Action, docsAction, enterAction, homeAction } from '../../frame/actions.ts';
 import { useApp, useKeys, useUpcoming } from '../../frame/hooks.ts';
 import { List, selectAction } from '../../frame/list.tsx';
-import { Panel, panelInset } from '../../frame/panel.tsx';
+import { Panel } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { changeExam, markActions, openTask } from './actions.ts';
 import { finishAction } from './grading.tsx';
@@ -75,11 +75,7 @@ function ExamTasks() {
     typed.current = { digits: digits ?? '', at };
     if (digits) setSelected(Number(digits));
   });
-  const { head, rows } = formatTaskTable(
-    tasks,
-    (task) => exam.timeOf(task),
-    app.textStyle(app.size.columns - panelInset(app.size).columns - 4),
-  );
+  const { head, rows } = formatTaskTable(tasks, (task) => exam.timeOf(task), app.textStyle(app.size.columns - 4));
   const done = tasks.filter((task) => task.answered).length;
   const flagged = tasks.filter((task) => task.flagged).length;
   return (

@@ -60,6 +60,7 @@ function ExamTaskScreen({ terminals }: { terminals: WorkTerminals }) {
       actions={listActions(app, current)}
       about={['help.examTask']}
       isGraded
+      allowsBoxes
     />
   );
 }
@@ -75,6 +76,7 @@ export function examTaskScreen(app: App): AppScreen {
     showsCluster: true,
     isOfExam: true,
     view: () => <ExamTaskScreen terminals={terminals} />,
+    listPages: () => app.session.pages.linkedBy(app.exam.current?.lab.docs ?? []),
     shown: () => app.exam.refresh(),
     close: () => terminals.tabs.close(),
   };

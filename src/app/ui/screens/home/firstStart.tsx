@@ -1,13 +1,13 @@
 // The first start: the language, and one question at a time about experience, the exam date and the daily time.
 import { Box } from 'ink';
-import { useState } from 'react';
-import { experienceLevels, placementTest, type SkillState } from '#practice/study/index.ts';
+import { useMemo, useState } from 'react';
+import { experienceLevels, placementTest, type SkillLevel } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { Column, Region } from '../../frame/layout.tsx';
 import { List, selectAction } from '../../frame/list.tsx';
-import { Panel, panelInset } from '../../frame/panel.tsx';
+import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Line, Lines, Paragraph, useTextStyle } from '../../frame/text.tsx';
 import { renderCell } from '../../text/glyphs.ts';
@@ -28,8 +28,8 @@ const maxWidth = 62;
 const logoRows = 4;
 
 /** A corner of a map that fills from the left. */
-const logoStates = (['proven', 'practiced', 'learned', 'not-started'] as const).flatMap((state, i) =>
-  Array<SkillState>([5, 2, 2, 3][i] ?? 0).fill(state),
+const logoStates = (['proven', 'practiced', 'new'] as const).flatMap((level, i) =>
+  Array<SkillLevel>([5, 4, 3][i] ?? 0).fill(level),
 );
 
 function Logo({ skillCount }: { skillCount: number }) {
@@ -65,8 +65,14 @@ function Languages() {
   );
 }
 
-function TextAnswer({ field, value, today }: { field: 'examDate' | 'minutes'; value: string; today: string }) {
+function TextAnswer({ field, answers, today }: { field: 'examDate' | 'minutes'; answers: Answers; today: string }) {
   const app = useApp();
+  const { experience, examDate, [field]: value } = answers;
+  const time = useMemo(
+    () => (field === 'minutes' && examDate ? app.session.progress.previewTime({ experience, examDate }) : null),
+    [app, field, experience, examDate],
+  );
+  const isShort = time !== null && Number(value) < time.minutesPerDay;
   const placeholder = field === 'examDate' ? app.theme.quiet(app.translate('settings.datePlaceholder')) : '';
   return (
     <>
@@ -74,6 +80,11 @@ function TextAnswer({ field, value, today }: { field: 'examDate' | 'minutes'; va
         <Line>{value === '' ? placeholder : app.theme.selected(value)}</Line>
       </Region>
       <Paragraph indent={2}>{app.translate(`settings.fields.${field}.about`, { today })}</Paragraph>
+      {isShort && (
+        <Paragraph indent={2} marginTop={1}>
+          {app.translate('firstStart.shortage', { count: time.minutesPerDay })}
+        </Paragraph>
+      )}
     </>
   );
 }
@@ -119,9 +130,8 @@ function FirstStart(props: FirstStartProps) {
   const app = useApp();
   const { size } = app;
   const { answers, setAnswers, index, field, actions } = useQuestions(props);
-  const inset = panelInset(size);
-  const width = Math.min(maxWidth + inset.columns, size.columns - 2);
-  const spare = bodyHeight(size) - inset.rows - 6 - logoRows - 2;
+  const width = Math.min(maxWidth, size.columns - 2);
+  const spare = bodyHeight(size) - panelRows - 7 - logoRows - 2;
   const minutes = { tutorial: props.tutorialMinutes, placement: placementTest.minutes };
   const rows = experienceLevels.map((item) => ({
     item,
@@ -139,7 +149,7 @@ function FirstStart(props: FirstStartProps) {
           note={app.translate('firstStart.position', { n: index + 1, of: questions.length })}
           isFocused
         >
-          <Box flexDirection="column" marginTop={inset.columns > 0 ? 0 : 1}>
+          <Box flexDirection="column" marginTop={1}>
             {field === 'experience' ? (
               <List
                 rows={rows}
@@ -150,7 +160,7 @@ function FirstStart(props: FirstStartProps) {
                 rowGap={1}
               />
             ) : (
-              <TextAnswer field={field} value={answers[field]} today={props.today} />
+              <TextAnswer field={field} answers={answers} today={props.today} />
             )}
           </Box>
         </Panel>

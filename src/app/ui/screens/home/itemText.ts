@@ -3,13 +3,7 @@ import { parseIncidentId, type Tutorial } from '#practice/session/index.ts';
 import type { PlanItem } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';
-import {
-  formatPageTitle,
-  formatDomainTitle,
-  formatExamTitle,
-  formatSkillTitle,
-  formatTaskTitle,
-} from '../../text/titles.ts';
+import { formatPageTitle, formatExamTitle, formatSkillTitle, formatTaskTitle } from '../../text/titles.ts';
 import { formatShortName } from '../../text/skillMap.ts';
 import { tutorialText } from '../tutorial/text.ts';
 
@@ -18,10 +12,7 @@ const findTutorial = ({ session }: App, id: string): Tutorial | undefined =>
 
 export function formatItemTitle(app: App, item: PlanItem): string {
   const { translations } = app.deps;
-  const { kind, id, title, cause } = item;
-  // A test is named after its skill, which for an incident would give the cause away.
-  if (kind === 'test' && 'skill' in cause && !parseIncidentId(id))
-    return formatShortName(translations, { id: cause.skill, title: cause.title });
+  const { kind, id, title } = item;
   if (kind === 'exam') return formatExamTitle(translations, item);
   if (kind === 'page') return formatPageTitle(translations, item);
   if (kind === 'drill') return translateRoundTitle({ name: id, title }, translations);
@@ -29,18 +20,28 @@ export function formatItemTitle(app: App, item: PlanItem): string {
   return tutorial ? tutorialText(translations, tutorial, 'title') : formatTaskTitle(translations, item);
 }
 
-/** Why the item is in the plan, or how it ended. */
-export function describeItem(app: App, { id, cause }: Pick<PlanItem, 'id' | 'cause'>): string {
+function formatCause(app: App, group: 'causes' | 'reasons', { id, cause }: Pick<PlanItem, 'id' | 'cause'>): string {
   const { translations } = app.deps;
-  if (cause.kind === 'tutorial') {
-    const tutorial = findTutorial(app, id);
-    return tutorial ? tutorialText(translations, tutorial, 'summary') : cause.summary;
-  }
+  // The skill of an incident would give its fault away.
+  if (parseIncidentId(id) && 'skill' in cause) return app.translate(`home.${group}.incident`);
   const days = 'daysAgo' in cause ? cause.daysAgo : 0;
-  return app.translate(`home.causes.${cause.kind}`, {
+  const formatSkill = group === 'causes' ? formatSkillTitle : formatShortName;
+  return app.translate(`home.${group}.${cause.kind}`, {
     ...cause,
-    ...('domain' in cause && { domain: formatDomainTitle(translations, cause.domain) }),
-    ...('skill' in cause && { skill: formatSkillTitle(translations, { id: cause.skill, title: cause.title }) }),
+    ...('lost' in cause && { lost: Math.ceil(cause.lost) }),
+    ...('domain' in cause && { domain: app.translate(`home.domains.${cause.domain}`) }),
+    ...('skill' in cause && { skill: formatSkill(translations, { id: cause.skill, title: cause.title }) }),
     when: app.translate(`home.when.${days < 1 ? 'today' : days === 1 ? 'yesterday' : 'earlier'}`, { days }),
   });
 }
+
+/** Why the item is in the plan, or how it ended. */
+export function describeItem(app: App, item: Pick<PlanItem, 'id' | 'cause'>): string {
+  if (item.cause.kind !== 'tutorial') return formatCause(app, 'causes', item);
+  const tutorial = findTutorial(app, item.id);
+  return tutorial ? tutorialText(app.deps.translations, tutorial, 'summary') : item.cause.summary;
+}
+
+/** Fits beside the title. Empty if the kind and the title say enough. */
+export const formatShortReason = (app: App, item: PlanItem): string =>
+  app.deps.translations.has(`home.reasons.${item.cause.kind}`) ? formatCause(app, 'reasons', item) : '';

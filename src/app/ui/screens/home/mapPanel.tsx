@@ -1,14 +1,14 @@
 // The Skills panel: five rows of cells, or in the wide layout five columns with the name of every skill.
-import { isProven } from '#practice/study/index.ts';
+import type { ExamDomain } from '#practice/session/index.ts';
+import { levelOf } from '#practice/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
 import { Panel } from '../../frame/panel.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';
-import { renderBar, renderMark } from '../../text/glyphs.ts';
+import { renderMark } from '../../text/glyphs.ts';
 import {
   type DomainRow,
-  describeMap,
-  formatProvenShare,
+  countProgress,
   formatShortName,
   groupByDomain,
   type MapSkill,
@@ -18,21 +18,22 @@ import {
   renderSkillCell,
 } from '../../text/skillMap.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
-import { alignLeftRight, alignRight, fitToWidth } from '../../text/width.ts';
+import { fitToWidth } from '../../text/width.ts';
 
 interface MapProps {
   skills: readonly MapSkill[];
   selected: MapSkill | undefined;
   onSelect(skill: MapSkill): void;
   isFocused: boolean;
-  hasNames?: boolean;
-  hasLegend: boolean;
+  hasNames: boolean;
+  /** Set while the estimate leads the screen. The title line then counts the proven skills. */
+  weakest: ExamDomain | undefined;
+  /** The blank rows below the title line. */
+  gap: number;
 }
 
 const columnGap = 3;
-const shareWidth = 13;
-/** The name of a domain, its bar, and a blank row. */
-const headingRows = 3;
+const headingRows = 1;
 
 /** Returns the skill that an arrow key selects. With `hasNames`, a domain is a column instead of a row. */
 export function moveInMap(
@@ -58,23 +59,18 @@ function renderColumn(
   selected: MapSkill | undefined,
   style: TextStyle,
 ): string[] {
-  const { theme, translations, width } = style;
-  const title = theme.strong(translations.format(`home.domains.${domain}`));
-  const bar = renderBar(skills.filter(isProven).length / skills.length, width - shareWidth, theme, theme.success);
+  const { theme, translations } = style;
   return [
-    title,
-    alignLeftRight(bar, theme.quiet(formatProvenShare(skills, translations)), width),
-    '',
+    theme.strong(translations.format(`home.domains.${domain}`)),
     ...skills.map((skill) => {
       const [cell, name] = [renderSkillCell(skill, theme), formatShortName(translations, skill)];
       if (skill === selected) return `${fitToWidth(cell, 2)}${renderMark('selected', theme)}${theme.selected(name)}`;
-      return fitToWidth(cell, 3) + (skill.state === 'not-started' ? theme.quiet(name) : name);
+      return fitToWidth(cell, 3) + (levelOf(skill.state) === 'new' ? theme.quiet(name) : name);
     }),
   ];
 }
 
-function MapContent({ skills, selected, onSelect, hasNames, hasLegend }: MapProps) {
-  const { size } = useApp();
+function MapContent({ skills, selected, onSelect, hasNames, weakest }: MapProps) {
   const style = useTextStyle();
   const domains = groupByDomain(skills);
   const width = Math.floor((style.width + columnGap) / Math.max(1, domains.length)) - columnGap;
@@ -91,22 +87,33 @@ function MapContent({ skills, selected, onSelect, hasNames, hasLegend }: MapProp
       : domains[y]?.skills[Math.max(0, Math.round((x - labelWidth) / cellWidth))];
     if (skill) onSelect(skill);
   };
-  const legend = hasNames ? alignRight(renderMapLegend(style), style.width) : `  ${renderMapLegend(style)}`;
-  const rows = hasNames ? renderColumns() : renderMapRows(skills, style, selected?.id);
-  // In a short window, the blank row separates the legend from the footer instead.
-  const ending = size.rows > 24 ? ['', legend] : [legend];
   return (
     <Region onClick={click}>
-      <Lines lines={hasLegend ? [...rows, ...ending] : rows} />
+      <Lines lines={hasNames ? renderColumns() : renderMapRows(skills, style, selected?.id, weakest)} />
     </Region>
   );
 }
 
+/** The rows of the panel's content. */
+export function measureMapRows(skills: readonly MapSkill[], hasNames: boolean): number {
+  const domains = groupByDomain(skills);
+  return hasNames ? headingRows + Math.max(0, ...domains.map((domain) => domain.skills.length)) : domains.length;
+}
+
 export function MapPanel(props: MapProps) {
   const app = useApp();
-  const note = describeMap(props.skills, app.deps.translations);
+  const { level, count, total } = countProgress(props.skills);
+  const share =
+    props.weakest && level === 'proven'
+      ? app.theme.quiet(`: ${app.translate('check.count', { passed: count, count: total })}`)
+      : '';
   return (
-    <Panel title={app.translate('map.title')} note={note} isFocused={props.isFocused} fills={props.hasNames}>
+    <Panel
+      title={app.translate('map.title')}
+      note={renderMapLegend(useTextStyle()) + share}
+      isFocused={props.isFocused}
+      gaps={[1, props.gap]}
+    >
       <MapContent {...props} />
     </Panel>
   );

@@ -1,106 +1,93 @@
-// The home screen: the estimate against the pass mark, today's list, and the map of skills.
+// The home screen: one figure with its evidence, the list of the day, and the map of skills.
 import { Box } from 'ink';
-import { type ComponentProps, useState } from 'react';
-import type { ProgressSnapshot } from '#practice/session/index.ts';
-import { rankBySkills, type StudyPlan } from '#practice/study/index.ts';
+import { type ComponentProps, useEffect, useState } from 'react';
+import type { DailyEstimate, ExamDomain, ProgressSnapshot } from '#practice/session/index.ts';
+import { type Readiness, rankBySkills } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, closeAction, docsAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
-import { Region } from '../../frame/layout.tsx';
 import { selectAction } from '../../frame/list.tsx';
-import { isWide, panelInset } from '../../frame/panel.tsx';
+import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { describeDay, describeExamDay, renderStanding } from '../../text/estimate.ts';
-import { groupByDomain, type MapSkill } from '../../text/skillMap.ts';
-import { hasWideLayout } from '../results/layout.ts';
-import { EstimatePanel, renderTimeShortage, showEstimateDetails } from './estimate.tsx';
+import { describeDay, describeExamDay, renderStanding, renderTrend, type Standing } from '../../text/estimate.ts';
+import { nameVerdict } from '../../text/readiness.ts';
+import type { MapSkill } from '../../text/skillMap.ts';
 import { firstStartScreen } from './firstStart.tsx';
-import { MapPanel, moveInMap } from './mapPanel.tsx';
-import { type HomeRow, listTodayRows } from './rows.ts';
+import { MapPanel, measureMapRows, moveInMap } from './mapPanel.tsx';
 import { SkillPanel, useSkillChoice } from './skillPanel.tsx';
-import { readToday } from './today.ts';
-import { measureToday, reasonRows, TodayPanel, type TodayProps } from './todayPanel.tsx';
+import { isToDo, readToday } from './today.ts';
+import { type DayList, measureDayList, renderDayDone, TodayPanel, useDayList } from './todayPanel.tsx';
 
-interface HomeContent {
-  plan: StudyPlan;
+interface HomeContent extends Pick<DayList, 'plan' | 'tomorrow'> {
   snapshot: ProgressSnapshot;
-  rows: readonly HomeRow[];
+  standing: Standing;
 }
 
-interface LayoutProps {
-  today: Omit<TodayProps, 'height'>;
-  map: Omit<ComponentProps<typeof MapPanel>, 'hasLegend'>;
-  /** Undefined while Today has the focus. */
-  detail: Omit<ComponentProps<typeof SkillPanel>, 'height'> | undefined;
+interface BodyProps {
+  content: HomeContent;
+  day: DayList;
+  map: Omit<ComponentProps<typeof MapPanel>, 'gap'>;
+  /** Undefined while the list of the day has the focus. */
+  detail: Pick<ComponentProps<typeof SkillPanel>, 'choice' | 'isFocused'> | undefined;
 }
 
 type HomeFocus = 'today' | 'map' | 'detail';
 
-const legendRows = 2;
-const minDetailRows = 9;
-const minTodayRows = 3;
-/** The Skills panel with the names of the largest domain. */
-const wideMapHeight = 24;
-const maxTopHeight = 26;
-/** Today grows to fit its titles and skills, if that leaves the estimate this width for its scale. */
-const minEstimateWidth = 58;
+const minListHeight = panelRows + 3;
+const minDetailHeight = panelRows + 7;
+const trendWidth = 44;
+const daysPerWeek = 7;
 
-function WideLayout({ today, map, detail }: LayoutProps) {
-  const { size } = useApp();
-  const height = Math.min(maxTopHeight, bodyHeight(size) - wideMapHeight);
-  const wanted = measureToday(today.rows) + panelInset(size).columns;
-  const width = Math.max(
-    Math.round((size.columns - 2) * 0.54),
-    wanted <= size.columns - 3 - minEstimateWidth ? wanted : 0,
-  );
+/** Undefined at first, because estimating the earlier days would delay the first frame. */
+function usePastEstimates(snapshot: ProgressSnapshot, hasTrend: boolean) {
+  const [past, setPast] = useState<{ history: DailyEstimate[]; before: number | null }>();
+  useEffect(() => {
+    if (nameVerdict(snapshot.readiness) === 'early') return undefined;
+    const timer = setTimeout(() =>
+      setPast({ history: hasTrend ? snapshot.listHistory() : [], before: snapshot.expectedAfter(daysPerWeek) }),
+    );
+    return () => clearTimeout(timer);
+  }, [snapshot, hasTrend]);
+  return past;
+}
+
+/** If rows are short, the detail of a skill replaces the figure, and the list of the day pushes out the map. */
+function HomeBody({ content, day, map, detail }: BodyProps) {
+  const app = useApp();
+  const { size } = app;
+  const { history = [], before } = usePastEstimates(content.snapshot, map.hasNames) ?? {};
+  const [body, style] = [bodyHeight(size) - 1, app.textStyle(size.columns - 4)];
+  const top = [
+    '',
+    ...renderStanding({ ...content.standing, before }, style),
+    ...(day.tomorrow ? renderDayDone(day.plan, style) : []),
+  ].slice(0, Math.max(4, body - minListHeight));
+  const mapHeight = panelRows + measureMapRows(map.skills, map.hasNames);
+  const hasMap = detail !== undefined || body - top.length - mapHeight >= minListHeight;
+  const hasTop = !detail || body - top.length - mapHeight >= minDetailHeight;
+  const room = body - (hasTop ? top.length : 0) - (hasMap ? mapHeight : 0);
+  const wanted = Math.max(measureDayList(day), map.hasNames ? room - 2 : minDetailHeight);
+  const gap = isWide(size) && room > wanted - 2 ? 1 : 0;
+  const height = Math.min(room - gap, detail && !hasTop ? room : wanted);
+  const trend = renderTrend(history, Math.min(10, height - panelRows - 1), app.textStyle(trendWidth));
+  const width = size.columns - 2 - (trend.length > 0 ? trendWidth + 3 : 0);
   return (
     <>
-      <Box columnGap={1} flexShrink={0}>
+      {hasTop && <Lines lines={top} marginLeft={2} />}
+      <Box columnGap={3} flexShrink={0}>
         {detail ? (
           <SkillPanel {...detail} {...{ width, height }} />
         ) : (
-          <TodayPanel {...today} {...{ width, height }} hasWeek />
+          <TodayPanel {...{ day, width, height }} isFocused />
         )}
-        <EstimatePanel snapshot={today.snapshot} plan={today.plan} width={size.columns - 3 - width} height={height} />
+        {trend.length > 0 && (
+          <Panel title={app.translate('estimate.trend')} width={trendWidth} gaps={[1, 1]}>
+            <Lines lines={trend} />
+          </Panel>
+        )}
       </Box>
-      <MapPanel {...map} hasNames hasLegend />
-    </>
-  );
-}
-
-/** If rows are short, the detail of a skill replaces the estimate and Today, and Today pushes out the legend and the map. */
-function StackedLayout({ today, map, detail }: LayoutProps) {
-  const app = useApp();
-  const { size, theme } = app;
-  const { snapshot, plan, rows } = today;
-  const [body, inset, style] = [bodyHeight(size), panelInset(size).rows, app.textStyle(size.columns - 4)];
-  const note = isWide(size) ? '' : theme.quiet(describeExamDay(plan, style));
-  const shortage = size.rows >= 20 ? renderTimeShortage(plan, style) : [];
-  const standing = [...renderStanding(snapshot.readiness, plan, note, style), ...shortage];
-  const mapHeight = groupByDomain(map.skills).length + inset;
-  const spare = body - standing.length - 1 - inset;
-  const wanted = Math.max(minTodayRows, rows.length + 1) + reasonRows;
-  const hasMap = spare - mapHeight >= minTodayRows;
-  const hasLegend = !detail && spare - mapHeight - legendRows >= minTodayRows + reasonRows;
-  const room = spare - (hasMap ? mapHeight : 0) - (hasLegend ? legendRows : 0);
-  const hasToday = !detail || room - wanted >= minDetailRows + inset;
-  const todayRows = Math.min(room, wanted);
-  return (
-    <>
-      {hasToday && (
-        <Region
-          marginLeft={2}
-          marginTop={isWide(size) ? 0 : 1}
-          marginBottom={isWide(size) ? 1 : 0}
-          onClick={() => showEstimateDetails(app, today)}
-        >
-          <Lines lines={standing} />
-        </Region>
-      )}
-      {hasToday && <TodayPanel {...today} height={todayRows + inset} />}
-      {(hasMap || detail) && <MapPanel {...map} hasLegend={hasLegend} />}
-      {detail && <SkillPanel {...detail} height={hasToday ? room - todayRows : body - mapHeight} />}
+      {hasMap && <MapPanel {...map} gap={gap} />}
     </>
   );
 }
@@ -123,48 +110,50 @@ function findFirstSkill({ plan, snapshot }: HomeContent): MapSkill | undefined {
   return skills.find((skill) => skill.id === id) ?? skills[0];
 }
 
-function Home(content: HomeContent) {
+function findWeakestDomain(readiness: Readiness): ExamDomain | undefined {
+  const gainOf = ({ weight, expected }: Readiness['domains'][number]): number => weight - (expected ?? 0);
+  const [weakest] = readiness.domains.toSorted((a, b) => gainOf(b) - gainOf(a));
+  return nameVerdict(readiness) === 'early' ? undefined : weakest?.domain;
+}
+
+function Home({ content }: { content: HomeContent }) {
   const app = useApp();
-  const { plan, snapshot, rows } = content;
+  const { plan, tomorrow, snapshot } = content;
   const { skills } = snapshot.readiness;
   const [focus, setFocus] = useState<HomeFocus>('today');
-  const [row, setRow] = useState(rows.find(({ isNext }) => isNext));
   const [chosen, setChosen] = useState<MapSkill>();
+  const day = useDayList(plan, tomorrow);
   const skill = focus === 'today' ? undefined : (chosen ?? findFirstSkill(content));
   const choice = useSkillChoice(snapshot, skill);
-  const hasNames = hasWideLayout(app.size);
+  const hasNames = app.size.columns >= 160 && app.size.rows >= 45;
   useKeys(({ name }) => {
     if (focus === 'map' && skill) setChosen(moveInMap(skills, skill, name, hasNames) ?? skill);
   });
   const openDocs = (): void => app.docs.open(undefined, skill && rankBySkills(app.session.pages.all(), [skill.id])[0]);
+  const isEarly = tomorrow && !choice && day.selected?.mark !== 'current';
   const actions: Action[] = [
-    enterAction(() => (choice ? choice.selected : row)?.run(), 'start'),
+    enterAction(() => (choice ?? day).selected?.run(), isEarly ? 'startEarly' : 'start'),
     ...listFocusActions(focus, setFocus),
-    {
-      name: 'map.estimate',
-      key: 'details',
-      priority: skill ? undefined : 7,
-      run: () => showEstimateDetails(app, content),
-    },
-    { name: 'map.day', key: 'review', run: () => app.load('summary') },
     { ...docsAction(openDocs), priority: skill || isWide(app.size) ? 6 : undefined },
-    ...(isWide(app.size) ? [appAction(app, 'settings', 4)] : []),
     { ...appAction(app, 'quit', 5), keys: ['ctrl-c', 'ctrl-d'], priority: skill ? undefined : 5 },
   ];
-  const selectSkill = (next: MapSkill): void => {
+  const onSelect = (next: MapSkill): void => {
     setChosen(next);
     setFocus('map');
   };
-  const layout: LayoutProps = {
-    today: { ...content, selected: row, onSelect: setRow, isFocused: focus === 'today' },
-    map: { skills, selected: skill, onSelect: selectSkill, isFocused: focus === 'map' },
-    detail: choice && { choice, isFocused: focus === 'detail' },
+  const map = {
+    skills,
+    selected: skill,
+    onSelect,
+    isFocused: focus === 'map',
+    hasNames,
+    weakest: findWeakestDomain(snapshot.readiness),
   };
   const style = app.textStyle(app.size.columns);
   const note = isWide(app.size) ? [describeDay(snapshot, style), describeExamDay(plan, style)] : [];
   return (
     <Screen section="home" note={note.filter(Boolean).join(' · ')} actions={actions} about={['help.home']}>
-      {hasNames ? <WideLayout {...layout} /> : <StackedLayout {...layout} />}
+      <HomeBody {...{ content, day, map }} detail={choice && { choice, isFocused: focus === 'detail' }} />
     </Screen>
   );
 }
@@ -173,6 +162,13 @@ export function homeScreen(app: App): AppScreen {
   const { progress } = app.session;
   if (progress.isNewUser) return firstStartScreen(app);
   const [plan, snapshot] = [readToday(app), progress.snapshot()];
-  const content = { plan, snapshot, rows: listTodayRows(app, plan, snapshot) };
-  return { view: () => <Home {...content} /> };
+  const { readiness, today } = snapshot;
+  const standing = { readiness, today, evidence: snapshot.listEvidence(), skills: snapshot.listTodaysChanges() };
+  const content = {
+    plan,
+    snapshot,
+    standing,
+    tomorrow: plan.items.some(isToDo) ? undefined : progress.tomorrow().items,
+  };
+  return { view: () => <Home content={content} /> };
 }

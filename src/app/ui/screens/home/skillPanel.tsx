@@ -1,17 +1,14 @@
-// The detail of the selected skill: its way from learned to proven, and its exercises with the next step selected.
+// The exercises of the selected skill, with the next step selected.
 import { useMemo, useState } from 'react';
 import type { ProgressSnapshot, SkillDetail } from '#practice/session/index.ts';
+import { levelOf } from '#practice/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
-import { Panel, panelInset } from '../../frame/panel.tsx';
-import { Lines, useTextStyle } from '../../frame/text.tsx';
-import { formatMonthDay } from '../../text/dates.ts';
-import { renderCell } from '../../text/glyphs.ts';
+import { Panel, panelRows } from '../../frame/panel.tsx';
+import { Lines } from '../../frame/text.tsx';
 import { renderListRows } from '../../text/listRows.ts';
-import type { MapSkill } from '../../text/skillMap.ts';
-import type { TextStyle } from '../../text/textStyle.ts';
+import { type MapSkill, renderSkillCell } from '../../text/skillMap.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
-import { widthOf } from '../../text/width.ts';
 import { type HomeRow, listSkillRows, markOf } from './rows.ts';
 
 interface SkillChoice {
@@ -59,51 +56,25 @@ export function useSkillChoice(snapshot: ProgressSnapshot, skill: MapSkill | und
   return { skill: content.skill, detail: content.detail, rows, selected, select: setChosen };
 }
 
-const stages = [
-  ['learned', 'tutorial'],
-  ['practiced', 'lab'],
-  ['proven', 'test'],
-] as const;
-
-/** The stages that the skill has reached, with their dates if those fit, and what reaches the others. */
-function renderStages({ state, dates, step }: SkillDetail, { theme, translations, width }: TextStyle): string {
-  const render = (hasDates: boolean): string =>
-    stages
-      .map(([stage, kind]) => {
-        const [date, isNext] = [dates[stage], step?.kind === kind];
-        if (date === undefined) {
-          const text = translations.format(`map.steps.${stage}`);
-          return `${renderCell(stage, theme, true)} ${isNext ? text : theme.quiet(text)}`;
-        }
-        const shown = stage === 'proven' ? state : stage;
-        const name = translations.format(`map.reached.${shown}`);
-        const when = hasDates && shown !== 'due' ? ` ${theme.quiet(formatMonthDay(date, translations))}` : '';
-        return `${renderCell(shown, theme)} ${shown === state ? theme.strong(name) : name}${when}`;
-      })
-      .join(theme.quiet(hasDates ? '  →  ' : ' → '));
-  return `  ${render(widthOf(render(true)) <= width - 2)}`;
-}
-
 interface SkillPanelProps {
   choice: SkillChoice;
   isFocused: boolean;
-  /** The outer size. */
-  width?: number;
+  width: number;
   height: number;
 }
 
-function SkillContent({ choice: { detail, rows, selected, select }, isFocused, height }: SkillPanelProps) {
+export function SkillPanel({
+  choice: { skill, detail, rows, selected, select },
+  isFocused,
+  width,
+  height,
+}: SkillPanelProps) {
   const app = useApp();
-  const style = useTextStyle();
-  const inset = panelInset(app.size);
-  const available = height - inset.rows;
-  const setback = detail.hasLostPoints ? 'lostPoints' : detail.state === 'tried' && 'tried';
-  const lost = setback ? [`  ${app.translate(`map.${setback}`)}`] : [];
-  const stagesRow = renderStages(detail, style);
-  const forms = [[...(inset.columns > 0 ? [] : ['']), stagesRow, ...lost, ''], [stagesRow, ...lost, ''], [stagesRow]];
-  const heading =
-    forms.find(({ length }) => length + Math.min(7, rows.length) <= available) ?? (available > 1 ? [stagesRow] : []);
-  const listHeight = available - heading.length;
+  const { theme } = app;
+  const level = levelOf(skill.state);
+  const advice = detail.hasLostPoints ? 'lostPoints' : skill.state === 'proven' ? 'proven' : detail.step?.kind;
+  const heading = advice && height > panelRows + 3 ? [theme.quiet(`  ${app.translate(`map.advice.${advice}`)}`)] : [];
+  const listHeight = height - panelRows - heading.length;
   const content = rows.map((item) => ({
     item,
     mark: markOf(app, item),
@@ -112,25 +83,15 @@ function SkillContent({ choice: { detail, rows, selected, select }, isFocused, h
   }));
   // While the arrow keys move through the map, the list still shows what Enter starts.
   const first = Math.max(0, (selected ? rows.indexOf(selected) : 0) - listHeight + 1);
+  const note = `${renderSkillCell(skill, theme)} ${app.translate(`progress.states.${level}`)}`;
   return (
-    <>
+    <Panel title={formatSkillTitle(app.deps.translations, skill)} {...{ note, isFocused, width, height }}>
       <Lines lines={heading} />
       {isFocused ? (
         <List rows={content} selected={selected} onSelect={select} height={listHeight} />
       ) : (
-        <Lines
-          lines={renderListRows({ rows: content }, style.width, style.theme, selected).slice(first, first + listHeight)}
-        />
+        <Lines lines={renderListRows({ rows: content }, width, theme, selected).slice(first, first + listHeight)} />
       )}
-    </>
-  );
-}
-
-export function SkillPanel(props: SkillPanelProps) {
-  const { choice, isFocused, width, height } = props;
-  return (
-    <Panel title={formatSkillTitle(useApp().deps.translations, choice.skill)} {...{ isFocused, width, height }}>
-      <SkillContent {...props} />
     </Panel>
   );
 }

@@ -52,11 +52,10 @@ export function openPlanItem(app: App, item: PlanItem): void {
 }
 
 /**
- * The item that follows the one that the user is leaving, or undefined if only the day's summary is left. The list
+ * The item that follows the one that the user is leaving, or undefined if the list is done. The list
  * continues from there, so that an item which the user has passed over comes last.
  */
-export function findNextItem(app: App, left: Pick<PlanItem, 'kind' | 'id'>): PlanItem | undefined {
-  const { items } = readToday(app);
+export function findNextItem(items: readonly PlanItem[], left: Pick<PlanItem, 'kind' | 'id'>): PlanItem | undefined {
   const position = items.findIndex(({ kind, id }) => kind === left.kind && id === left.id);
   const others = [...items.slice(position + 1), ...items.slice(0, Math.max(0, position))];
   return others.find(({ cause }) => cause.kind === 'in-progress') ?? others.find(isToDo);
@@ -64,5 +63,5 @@ export function findNextItem(app: App, left: Pick<PlanItem, 'kind' | 'id'>): Pla
 
 /** Opens the result of `findNextItem`, which the screen must have announced. */
 export function continueDay(app: App, next: PlanItem | undefined): void {
-  app.busy('', () => (next ? openPlanItem(app, next) : app.navigate('summary')));
+  app.busy('', () => (next ? openPlanItem(app, next) : app.navigate('home')));
 }

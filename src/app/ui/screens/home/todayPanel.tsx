@@ -1,131 +1,141 @@
-// The Today panel: the list, the reason for the selected item, and in the wide layout the week.
-import type { ProgressSnapshot } from '#practice/session/index.ts';
-import { parseDay, type StudyPlan } from '#practice/study/index.ts';
+// The list of the day: one row for what is done, and then what is left. Once nothing is, it is tomorrow's list.
+import { useMemo, useState } from 'react';
+import { type PlanItem, type StudyPlan, targetOf } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
-import { Panel, panelInset } from '../../frame/panel.tsx';
-import { firstVisibleRow } from '../../frame/scrollView.tsx';
-import { Lines, useTextStyle } from '../../frame/text.tsx';
-import { formatMonthDay, formatWeekday, weekdayOf } from '../../text/dates.ts';
-import { renderMark } from '../../text/glyphs.ts';
+import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
+import { Lines } from '../../frame/text.tsx';
+import { formatMonthDay } from '../../text/dates.ts';
+import { renderMark, renderSegments } from '../../text/glyphs.ts';
 import { measureList } from '../../text/listRows.ts';
-import { type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatExamTitle } from '../../text/titles.ts';
-import { alignLeftRight, truncateToWidth, widthOf } from '../../text/width.ts';
-import { type HomeRow, markOf } from './rows.ts';
+import { fitToWidth, widthOf } from '../../text/width.ts';
+import { findOpenWork, formatMinutes, type HomeRow, markOf, toItemRow } from './rows.ts';
 import { isToDo } from './today.ts';
 
-export interface TodayProps {
+export interface DayList {
   plan: StudyPlan;
-  snapshot: ProgressSnapshot;
+  /** Set once today's list is done. */
+  tomorrow: readonly PlanItem[] | undefined;
   rows: readonly HomeRow[];
   selected: HomeRow | undefined;
-  onSelect(row: HomeRow): void;
-  isFocused: boolean;
-  /** The outer size. */
-  width?: number;
-  height: number;
-  hasWeek?: boolean;
+  select(row: HomeRow): void;
 }
 
-export const reasonRows = 2;
-const weekRows = 2;
-/** The width from which a row names its skill, if that cuts no title. */
-const minSkillWidth = 79;
-const columns = ['kind', 'fill', 'left', 'right'] as const;
+const sumTargets = (items: readonly PlanItem[]): number => items.reduce((sum, item) => sum + targetOf(item), 0);
 
-const listCells = ({ kind, title, skill = '', right }: HomeRow, hasSkill: boolean): string[] => [
-  kind,
-  title,
-  hasSkill ? skill : '',
-  right,
-];
-
-/** The width at which the list shows all titles and skills in full. */
-export const measureToday = (rows: readonly HomeRow[]): number =>
-  measureList({ columns, rows: rows.map((item) => ({ item, cells: listCells(item, true) })) });
-
-/** The days of this week, and the next mock exam. */
-function renderWeek({ practiceDays, today }: ProgressSnapshot, plan: StudyPlan, style: TextStyle): string[] {
-  const { theme, translations, width } = style;
-  const days = Array.from({ length: 7 }, (_, i) => {
-    const day = today - weekdayOf(today) + i;
-    const name = formatWeekday(day, translations);
-    if (day === today) return `${renderMark('current', theme)} ${theme.strong(name)}`;
-    return `${renderMark(practiceDays.includes(day) ? 'passed' : 'none', theme)} ${theme.quiet(name)}`;
-  }).join('  ');
-  const exam = plan.mockExams.find(({ date }) => date > plan.today);
-  const when =
-    exam &&
-    (parseDay(exam.date) === today + 1
-      ? translations.format('summary.tomorrow')
-      : formatMonthDay(exam.date, translations));
-  const next = exam && when ? `${theme.quiet(when)}  ${formatExamTitle(translations, exam).replace(/:.*/, '')}` : '';
-  return [
-    theme.quiet('─'.repeat(width)),
-    alignLeftRight(days, truncateToWidth(next, width - widthOf(days) - 2), width),
-  ];
-}
-
-function divideRows(app: App, { rows, height, hasWeek }: TodayProps) {
-  const available = height - panelInset(app.size).rows - (hasWeek ? weekRows : 0);
-  const hasReason = available - reasonRows >= Math.min(3, rows.length);
-  return { available, hasReason, listHeight: available - (hasReason ? reasonRows : 0) };
-}
-
-function TodayContent(props: TodayProps) {
-  const { plan, snapshot, rows, selected, onSelect, isFocused, hasWeek } = props;
+/** Enter on the first row unfolds the finished items. Work in progress gets a row unless it is on the list. */
+export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow']): DayList {
   const app = useApp();
-  const style = useTextStyle();
-  const { available, hasReason, listHeight } = divideRows(app, props);
-  const hasSkills = style.width >= Math.max(minSkillWidth, measureToday(rows));
-  const content = rows.map((item) => ({
-    item,
-    mark: markOf(app, item),
-    isFinished: item.isFinished,
-    cells: listCells(item, hasSkills),
-  }));
-  const reason = wrapText((isFocused && selected?.about) || '', style.width - 2).map(app.theme.quiet);
-  const rowGap = hasWeek && 2 * rows.length <= listHeight ? 1 : 0;
-  const used = Math.min(listHeight, rows.length * (1 + rowGap) - rowGap);
-  const gap = listHeight + reasonRows - used > Math.max(1, reason.length) ? 1 : 0;
-  return (
-    <>
-      <List {...{ selected, onSelect, isFocused, rowGap }} rows={content} columns={columns} height={used} />
-      {hasReason && <Lines lines={reason} marginLeft={2} marginTop={gap} height={available - used - gap} />}
-      {hasWeek && <Lines lines={renderWeek(snapshot, plan, style)} />}
-    </>
+  const [chosen, select] = useState<HomeRow>();
+  const [isUnfolded, setUnfolded] = useState(false);
+  const { done, others } = useMemo(() => {
+    const open = plan.items.some(({ cause }) => cause.kind === 'in-progress') ? undefined : findOpenWork(app);
+    const toRows = (items: readonly PlanItem[]): HomeRow[] => items.map((item) => toItemRow(app, item));
+    return {
+      done: toRows(plan.items.filter((item) => !isToDo(item))),
+      others: [...(open ? [open] : []), ...toRows(tomorrow ?? plan.items.filter(isToDo))],
+    };
+  }, [app, plan, tomorrow]);
+  const folded = useMemo(
+    (): HomeRow => ({
+      kind: app.translate('home.done', { count: done.length }),
+      title: done.map(({ title }) => title).join('; '),
+      right: '',
+      isFinished: true,
+      about: app.translate('home.unfold'),
+      run: () => setUnfolded(true),
+    }),
+    [app, done],
   );
+  const rows = [...(tomorrow || done.length === 0 ? [] : isUnfolded ? done : [folded]), ...others];
+  const first = chosen === folded ? done[0] : (others.find(({ isNext }) => isNext) ?? others[0]);
+  return { plan, tomorrow, rows, selected: rows.find((row) => row === chosen) ?? first, select };
 }
 
-/** Counts the rows above and below the visible ones. Empty if the list does not scroll. */
-function describeHiddenRows(app: App, props: TodayProps): string {
-  const { rows, selected } = props;
-  const { listHeight } = divideRows(app, props);
-  const above = firstVisibleRow(rows.length, listHeight, selected ? rows.indexOf(selected) : 0);
-  return Object.entries({ '↑': above, '↓': rows.length - above - listHeight })
-    .flatMap(([arrow, count]) => (count > 0 ? `${arrow} ${app.translate('summary.more', { count })}` : []))
-    .join('  ');
+/** The sentence that ends a day, after a blank line. */
+export function renderDayDone({ items }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
+  const kinds = items.map(({ kind }) => (kind === 'incident' ? 'lab' : kind));
+  const parts = [...new Set(kinds)].map((kind) =>
+    translations.format(`home.counts.${kind}`, { count: kinds.filter((one) => one === kind).length }),
+  );
+  const list = new Intl.ListFormat(translations.language).format(parts);
+  const text = wrapText(translations.format('home.dayDone', { list }), width - 2);
+  return items.length === 0 ? [] : ['', ...hangIndent(`${renderMark('passed', theme)} `, text)];
 }
 
-/** A list that scrolls also counts its items. */
-function describeTimeLeft(app: App, { items }: StudyPlan, scrolls: boolean): string {
+function formatNote(app: App, { plan: { items }, tomorrow }: DayList): string {
+  if (tomorrow) return formatMinutes(app, sumTargets(tomorrow));
+  return formatDayProgress(app, items, 'home.toGo');
+}
+
+/** One segment for each item of the day, and the time that is left. */
+export function formatDayProgress(app: App, items: readonly PlanItem[], key: string): string {
   const toDo = items.filter(isToDo);
-  const count = toDo.reduce((sum, { minutes }) => sum + minutes, 0);
-  if (toDo.length === 0) return app.translate('home.allDone');
-  const done = app.translate('summary.done', { count: items.length - toDo.length, total: items.length });
-  return [...(scrolls ? [done] : []), app.translate('home.toGo', { count })].join(' · ');
+  const left = app.theme.quiet(app.translate(key, { count: sumTargets(toDo) }));
+  return toDo.length === 0 ? '' : `${renderSegments(items.length - toDo.length, items.length, 24, app.theme)} ${left}`;
 }
 
-export function TodayPanel(props: TodayProps) {
+/** Moves the column of the reasons toward the titles. */
+export const padReason = (reason: string, width: number): string =>
+  fitToWidth(reason, Math.max(widthOf(reason), Math.min(width - 78, Math.floor(width / 2))));
+
+const columns = ['kind', 'fill', 'left', 'right'] as const;
+/** A blank row and two lines. */
+const aboutRows = 3;
+
+/** The rows that the panel can use. */
+export const measureDayList = ({ rows }: DayList): number => panelRows + Math.max(1, rows.length) + aboutRows + 1;
+
+interface TodayProps {
+  day: DayList;
+  isFocused: boolean;
+  width: number;
+  height: number;
+}
+
+export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const app = useApp();
-  const { plan, isFocused, width, height } = props;
-  const hidden = describeHiddenRows(app, props);
-  const note = [describeTimeLeft(app, plan, hidden !== ''), hidden].filter(Boolean).join(' · ');
+  const { plan, tomorrow, rows, selected, select } = day;
+  const toContent = (hasReasons: boolean) =>
+    rows.map((item) => ({
+      item,
+      mark: markOf(app, item),
+      isFinished: item.isFinished,
+      cells: [item.kind, item.title, hasReasons ? padReason(item.reason ?? '', width) : '', item.right],
+    }));
+  const hasReasons =
+    measureList({ columns, rows: toContent(true).filter(({ isFinished }) => !isFinished) }) + 2 <= width;
+  const gap = isWide(app.size) && height > panelRows + rows.length + 2 ? 1 : 0;
+  const room = height - panelRows - gap;
+  const listHeight = Math.min(rows.length, Math.max(Math.min(room, 3), room - (hasReasons ? 0 : 2)));
+  const exam = plan.mockExams.find(({ date }) => date > plan.today);
+  const date = exam && fitToWidth(formatMonthDay(exam.date, app.deps.translations), 10);
+  const nextExam = exam ? [date + formatExamTitle(app.deps.translations, exam).replace(/:.*/, '')] : [];
+  const about = wrapText((isFocused && selected?.about) || '', width - 2);
+  const below =
+    rows.length === 0 ? [app.translate('home.nothingPlanned')] : hasReasons && selected?.reason ? nextExam : about;
+  const margin = room - listHeight > below.length ? 1 : 0;
+  const more =
+    listHeight < rows.length
+      ? app.theme.quiet(`↓ ${app.translate('home.more', { count: rows.length - listHeight })}  `)
+      : '';
   return (
-    <Panel title={app.translate('home.today')} {...{ note, isFocused, width, height }}>
-      <TodayContent {...props} />
+    <Panel
+      title={app.translate(tomorrow ? 'home.tomorrow' : 'home.today')}
+      note={more + formatNote(app, day)}
+      gaps={[1, gap]}
+      {...{ isFocused, width, height }}
+    >
+      <List {...{ selected, isFocused, columns }} onSelect={select} rows={toContent(hasReasons)} height={listHeight} />
+      <Lines
+        lines={below.map(app.theme.quiet)}
+        marginLeft={2}
+        marginTop={margin}
+        height={Math.max(0, room - listHeight - margin)}
+      />
     </Panel>
   );
 }

@@ -1,27 +1,30 @@
-// The help panels of a lab: the last check and its details, the hints, and the solution.
-import { type CheckResult, checkStatusOf, type LabScore, type OpenLab, printable } from '#practice/session/index.ts';
+// The help panels of a lab: the last check, and the hints.
+import { findEvidenceLine } from '#practice/session/diagnosis/evidence.ts';
+import {
+  type CheckResult,
+  checkStatusOf,
+  type Diagnosis,
+  printable,
+  type RevealedHint,
+} from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
-import { renderAlternatives } from '../../text/alternatives.ts';
-import { extractScriptCommands } from '../../text/code.ts';
-import { renderMark } from '../../text/glyphs.ts';
+import { describeDiagnosis, renderRepairStep } from '../../text/diagnosis.ts';
+import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
-import { formatHintTitle } from '../../text/task.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { alignLeftRight } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
-import { listReasons, renderCheckResult, renderLabeled } from '../pager/checks.ts';
+import { listReasons, mergeRepeatedFindings, renderLabeled } from '../pager/checks.ts';
 import { type HelpPart, optionalRank } from '../work/fit.ts';
-import { renderProse, renderScript } from '../work/help.ts';
+import { renderProse } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
 
-export const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
+const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
 
-export const countChecks = ({ results }: LabScore): { passed: number; count: number } => ({
-  passed: results.filter(({ passed }) => passed).length,
-  count: results.length,
-});
+export const formatCheckCount = (app: App, results: readonly CheckResult[]): string =>
+  app.translate('check.count', { passed: results.filter(({ passed }) => passed).length, count: results.length });
 
-/** Only the first finding is shown. The details list more. */
-export function renderFinding({ findings: [finding], output }: CheckResult, style: TextStyle): string[] {
+function renderFinding({ findings: [finding], output }: CheckResult, style: TextStyle): string[] {
   return [
     ...(finding ? renderLabeled('check.expected', finding.expected, style) : []),
     ...(finding ? renderLabeled('check.found', finding.found, style) : []),
@@ -29,81 +32,129 @@ export function renderFinding({ findings: [finding], output }: CheckResult, styl
   ];
 }
 
-function renderCheck(result: CheckResult, isFirst: boolean, style: TextStyle): HelpPart[] {
-  const { width, theme, translations } = style;
-  const status = checkStatusOf(result);
-  const mark = renderMark(status === 'not scored' ? 'none' : status, theme);
-  const title =
-    status === 'not scored' ? translations.format('check.deferredTitle', { title: result.title }) : result.title;
-  const lines = hangIndent(`${mark} `, wrapText(printable(title), width - 2));
-  if (status !== 'failed') return [{ lines, rank: optionalRank + 2 }];
-  const reasons = listReasons(result).flatMap(([key, text]) => renderLabeled(key, text, style));
+interface CheckListOptions {
+  /** A diagnosis says more than what a check has expected and found. */
+  isDiagnosed: boolean;
+  hasPoints?: boolean;
+}
+
+/** Lists the failed checks, and counts the others. If none has failed, it lists all. */
+export function renderChecks(
+  results: readonly CheckResult[],
+  { isDiagnosed, hasPoints }: CheckListOptions,
+  style: TextStyle,
+): HelpPart[] {
+  const { theme, width, translations } = style;
+  const renderRow = (mark: MarkName, title: string, group: readonly CheckResult[]): string[] => {
+    const sum = (field: 'points' | 'weight'): number =>
+      Math.floor(group.reduce((total, result) => total + result[field], 0));
+    const [first = '', ...more] = hangIndent(
+      `${renderMark(mark, theme)} `,
+      wrapText(printable(title), width - (hasPoints ? 10 : 2)),
+    );
+    return [
+      hasPoints ? alignLeftRight(first, `${sum('points')}${theme.quiet(`/${sum('weight')}`)}`, width) : first,
+      ...more,
+    ];
+  };
+  const failed = mergeRepeatedFindings(results).filter(isFailed);
+  if (failed.length === 0)
+    return results.map((result, i) => ({ lines: renderRow('passed', result.title, [result]), rank: i }));
+  const others = results.filter((result) => !isFailed(result));
+  const mark = others.some((result) => checkStatusOf(result) === 'passed') ? 'passed' : 'none';
   return [
-    { lines, rank: isFirst ? 0 : 3 },
-    { lines: renderFinding(result, style), rank: isFirst ? 0 : optionalRank },
-    { lines: reasons, rank: isFirst && result.cause ? 1 : optionalRank + 1 },
+    ...failed.flatMap((result, i): HelpPart[] => {
+      const reasons = listReasons(result).flatMap(([key, text]) => renderLabeled(key, text, style));
+      const details = [
+        { lines: renderFinding(result, style), rank: i === 0 ? 0 : optionalRank },
+        { lines: reasons, rank: i === 0 && result.cause ? 1 : optionalRank + 1 },
+      ];
+      return [
+        { lines: renderRow('failed', result.title, [result]), rank: i === 0 ? 0 : 3 },
+        ...(isDiagnosed ? [] : details),
+      ];
+    }),
+    {
+      lines:
+        others.length > 0
+          ? renderRow(
+              mark,
+              translations.format(mark === 'none' ? 'check.othersDeferred' : 'check.others', { count: others.length }),
+              others,
+            )
+          : [],
+      rank: 4,
+    },
   ];
 }
 
-const titleOfHint = ({ hintsShown, lab }: OpenLab, number: number, { translations }: Pick<TextStyle, 'translations'>) =>
-  formatHintTitle(number, lab.hints.length && Math.max(lab.hints.length, hintsShown.length), translations);
-
-const renderHint = (open: OpenLab, number: number, style: TextStyle): readonly string[] =>
-  renderProse(`**${titleOfHint(open, number, style)}:** ${open.hintsShown[number - 1] ?? ''}`, style);
-
-const renderMistake = (text: string, { width, theme }: TextStyle): string[] =>
-  wrapSpans(splitInlineCode(text, theme), width).map(theme.strong);
-
-/** Leads with the user's own mistake and the failed checks. The latest hint stays visible below them. */
-export function checkHelp(app: App, score: LabScore, open: OpenLab): HelpContent {
-  const { likelyMistake = '', suggestsWhy, results } = score;
-  const ordered = [...results.filter(isFailed), ...results.filter((result) => !isFailed(result))];
-  const { passed, count } = countChecks(score);
-  const hints = open.hintsShown.length;
-  return {
-    title: app.translate('actions.lab.check.label'),
-    note: `${renderMark(passed > 0 ? 'partial' : 'failed', app.theme)} ${app.translate('check.count', { passed, count })}`,
-    render: (style) => [
-      { lines: likelyMistake ? renderMistake(likelyMistake, style) : [] },
-      ...ordered.flatMap((result, index) => renderCheck(result, index === 0, style)),
-      { lines: suggestsWhy ? wrapText(app.translate('check.suggestWhy'), style.width) : [], rank: optionalRank },
-      { lines: hints > 0 ? renderHint(open, hints, style) : [], rank: 2 },
-    ],
-  };
+function renderCause(diagnosis: Diagnosis, { theme, translations, width }: TextStyle): string[] {
+  const texts = [describeDiagnosis(diagnosis, translations), diagnosis.concept ?? []].flat();
+  const mark = renderMark(diagnosis.kind === 'unfinished' ? 'link' : 'cause', theme);
+  return hangIndent(
+    `${mark} `,
+    texts.flatMap((text) => wrapSpans(splitInlineCode(text, theme), width - 2)),
+  );
 }
 
-export const detailsHelp = (app: App, { points, results }: LabScore): HelpContent => ({
-  title: app.translate('actions.lab.details.label'),
-  note: app.translate('check.total', { points }),
-  render: (style) => [{ lines: results.flatMap((result) => renderCheckResult(result, style)).filter(Boolean) }],
+/** Leads with the diagnosis, once it is known. */
+export const checkHelp = (
+  app: App,
+  results: readonly CheckResult[],
+  readDiagnosis: () => Diagnosis | undefined,
+): HelpContent => ({
+  title: app.translate('actions.lab.check.label'),
+  note: `${renderMark(results.some(({ passed }) => passed) ? 'partial' : 'failed', app.theme)} ${formatCheckCount(app, results)}`,
+  readVersion: () => readDiagnosis()?.key,
+  render(style) {
+    const diagnosis = readDiagnosis();
+    const cause = diagnosis ? [{ lines: renderCause(diagnosis, style) }, { lines: [''], rank: optionalRank }] : [];
+    return [...cause, ...renderChecks(results, { isDiagnosed: diagnosis !== undefined }, style)];
+  },
 });
 
-/** The latest hint comes first. */
-export function hintHelp(app: App, open: OpenLab): HelpContent {
-  const { length } = open.hintsShown;
-  return {
-    title: titleOfHint(open, length, app.deps),
-    render: (style) => [
-      { lines: renderProse(open.hintsShown.at(-1) ?? '', style) },
-      ...open.hintsShown
-        .slice(1)
-        .map((_, index) => ({ lines: ['', ...renderHint(open, length - 1 - index, style)], rank: optionalRank })),
-    ],
-  };
+function renderFound(line: string, { width, theme, translations }: TextStyle): string[] {
+  const found = `${translations.format('diagnosis.hint.found')} ${printable(line.trim())}`;
+  const rows = [
+    ...wrapText(found, width - 2).map(theme.strong),
+    ...wrapText(translations.format('diagnosis.hint.compare'), width - 2),
+  ];
+  return hangIndent(`${renderMark('passed', theme)} `, rows);
 }
 
-/** Records that the user has seen the solution. */
-export function revealSolution(app: App, { lab }: OpenLab): HelpContent {
-  const { script, explanation } = app.session.solution();
-  const alternatives = { ...app.session.reviews.openAlternatives(lab).read(), commonMistakes: [] };
+/** The name of the action that shows the next hint, if there is one. */
+const nameNextHint = ({ number, of, topic }: RevealedHint): string | undefined =>
+  number >= of ? undefined : topic ? `hints.after.${topic}` : 'hints.next';
+
+/** If the hint asks for evidence, the panel says when the user's output has shown it. `earlier` hints follow it. */
+export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[] = []): HelpContent {
+  const { text, number, of, topic, repair = [], evidence } = hint;
+  const name = app.translate('actions.lab.hint.label');
+  const renderHint = (markdown: string, mark: MarkName, style: TextStyle): string[] =>
+    hangIndent(`${renderMark(mark, style.theme)} `, [...renderProse(markdown, { ...style, width: style.width - 2 })]);
+  let found: string | undefined;
   return {
-    title: app.translate('actions.lab.solution.label'),
+    title: topic ? `${name}: ${app.translate(`diagnosis.hint.${topic}`)}` : name,
+    note: `${renderSegments(number, of, 20, app.theme)} ${number}${app.theme.quiet(`/${of}`)}`,
+    series: { key: 'hint', action: nameNextHint(hint) },
+    readVersion: () => found,
+    onOutput(command, output) {
+      const line = evidence && findEvidenceLine(evidence, command, output);
+      found = line ?? found;
+      return line;
+    },
     render: (style) => [
-      ...renderScript(extractScriptCommands(script), style),
       {
-        lines: ['', ...renderProse(explanation, style), ...renderAlternatives(alternatives, style)],
-        rank: optionalRank,
+        lines:
+          found === undefined
+            ? renderHint(text, number > 1 && topic ? 'cause' : 'link', style)
+            : renderFound(found, style),
       },
+      ...repair.map((step) => ({
+        lines: renderRepairStep(step, style),
+        ...(step.command && { command: step.command }),
+      })),
+      ...earlier.toReversed().map((one) => ({ lines: ['', ...renderHint(one, 'none', style)], rank: optionalRank })),
     ],
   };
 }

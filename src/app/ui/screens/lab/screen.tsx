@@ -1,19 +1,18 @@
-// The open lab: practice, with checks, hints and the solution, or a test, which is submitted once.
-import { useMemo, useState } from 'react';
-import { type Lab, type LabScore, type OpenLab, taskHosts } from '#practice/session/index.ts';
+// The open lab, with checks, hints and the solution, or a test, which is submitted once.
+import { useMemo, useRef } from 'react';
+import { formatHint } from '#practice/session/diagnosis/hints.ts';
+import { type Lab, type LabScore, type OpenLab, type RevealedHint, taskHosts } from '#practice/session/index.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
-import { isWide } from '../../frame/panel.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { connectionNote, formatHintTitle } from '../../text/task.ts';
-import { formatDomainTitle } from '../../text/titles.ts';
+import { completeInBackground } from '../results/background.ts';
 import { type NextRow, nextPlanRow } from '../results/next.tsx';
-import { reviewAction } from '../review/screen.tsx';
 import { scenarioScreen } from '../steps/scenario.tsx';
-import { componentsAction } from '../work/actions.ts';
+import { liveAction } from '../work/actions.ts';
 import type { TaskText } from '../work/fit.ts';
 import { renderTaskLines } from '../work/help.ts';
 import { type Panes, usePanes } from '../work/panes.ts';
@@ -22,37 +21,34 @@ import { openTerminals, type WorkTerminals } from '../work/terminals.ts';
 import { useSession } from '../work/useSession.ts';
 import type { LabCommands } from './commands.ts';
 import { disputeAction } from './dispute.ts';
-import { checkHelp, detailsHelp, hintHelp, revealSolution } from './help.ts';
-import { useObjectsPanel } from './objects.tsx';
-import { createLabResult, type LabOutcome, testResultScreen } from './result.tsx';
-import { resetAction } from './start.ts';
-import { whyAction } from './why.ts';
+import { checkHelp, hintHelp } from './help.ts';
+import { TaskObjects } from './objects.tsx';
+import { type LabOutcome, showLabResult } from './result.ts';
+import { revealSolutionStep, solutionAction } from './solution.ts';
+import { resetAction, stopAction } from './start.ts';
 
 /** How often the timer is read, in seconds. It stops when the user is away. */
 const timerInterval = 10;
+
+const liveRows = 10;
 
 interface LabContext {
   app: App;
   open: OpenLab;
   panes: Panes;
-  outcome: LabOutcome | undefined;
-  setOutcome(outcome: LabOutcome): void;
+  /** Of the last check. */
+  outcome: { current: LabOutcome | undefined };
   /** Set once the user can move on. */
   next: NextRow | undefined;
 }
 
 function describeTask(app: App, lab: Lab): TaskText {
   const { namespace, task } = lab;
-  const isUnnamed = namespace !== undefined && !task.includes(namespace) && !isWide(app.size);
   const lead = [
     connectionNote(taskHosts(lab), app.deps.translations),
-    isUnnamed && app.translate('lab.namespace', { namespace }),
+    namespace !== undefined && !task.includes(namespace) && app.translate('lab.namespace', { namespace }),
   ];
-  return {
-    markdown: task,
-    note: namespace && `${app.theme.quiet(app.translate('work.notes.namespace'))} ${namespace}`,
-    render: (style) => renderTaskLines(lead.filter(Boolean).join(' '), task, style),
-  };
+  return { markdown: task, render: (style) => renderTaskLines(lead.filter(Boolean).join(' '), task, style) };
 }
 
 function formatClock({ deps, theme }: App, { timeUsed, solved, isPaused, lab }: OpenLab, readAt: number): string {
@@ -62,47 +58,50 @@ function formatClock({ deps, theme }: App, { timeUsed, solved, isPaused, lab }: 
   return [pause, mark, formatClockDuration(used), theme.quiet(`/ ${lab.minutes}:00`)].filter(Boolean).join(' ');
 }
 
-function check({ app, panes, outcome, setOutcome }: LabContext): LabScore {
-  const score = app.session.check();
-  const open = app.session.opened();
-  const counts = score.passed && !open.retry;
-  const changes = counts
-    ? outcome?.score.passed
-      ? outcome.changes
-      : app.session.progress.changesOf({ kind: 'lab', id: open.lab.id })
-    : undefined;
-  setOutcome({ score, open, changes });
-  panes.showHelp(score.passed ? undefined : checkHelp(app, score, open));
-  if (score.passed) panes.change({ isPageOpen: false });
-  return score;
-}
-
-function submit({ app, panes, setOutcome }: LabContext): LabScore {
-  const score = app.session.submit();
-  const open = app.session.opened();
-  const { id } = open.lab;
-  const outcome = { score, open, changes: app.session.progress.changesOf({ kind: 'test', id }) };
-  const helps = {
-    check: () => checkHelp(app, score, open),
-    details: () => detailsHelp(app, score),
-    solution: () => revealSolution(app, open),
-  };
-  const resume = (help: keyof typeof helps): void =>
+/** From the result, the user can return to the terminal, where a test continues as a lab. */
+function showResult({ app, panes }: LabContext, outcome: LabOutcome): void {
+  const { score, open, diagnosis } = outcome;
+  showLabResult(app, outcome, (withSolution) =>
     app.busy('', () => {
-      if (app.session.current()?.lab.id !== id) throw new Error(app.translate('work.replaced'));
-      panes.showHelp(helps[help]());
-      app.work('lab', id);
-    });
-  setOutcome(outcome);
-  app.show(testResultScreen(app, outcome, resume));
-  // A second Enter was meant for the question or the prompt.
+      if (app.session.current()?.lab.id !== open.lab.id) throw new Error(app.translate('work.replaced'));
+      app.work('lab', open.lab.id);
+      panes.showHelp(score.passed ? undefined : checkHelp(app, score.results, diagnosis.read));
+      if (withSolution) revealSolutionStep(app, panes);
+      completeInBackground(app, diagnosis);
+    }),
+  );
+  // A second Enter was meant for a question or the prompt.
   app.terminalLeft();
+}
+
+function check(context: LabContext): LabScore {
+  const { app, panes } = context;
+  const { session } = app;
+  const wasSolved = session.opened().solved;
+  const score = session.check();
+  const open = session.opened();
+  const isNew = score.passed && !wasSolved && !open.retry;
+  const changes = isNew ? session.progress.changesOf({ kind: 'lab', id: open.lab.id }) : undefined;
+  const outcome = { score, open, changes, diagnosis: session.reviews.openDiagnosis(score), isTest: false };
+  context.outcome.current = outcome;
+  panes.showHelp(score.passed ? undefined : checkHelp(app, score.results, outcome.diagnosis.read));
+  if (score.passed) showResult(context, outcome);
+  else completeInBackground(app, outcome.diagnosis);
   return score;
 }
 
-function hint({ app, panes }: LabContext): ReturnType<App['session']['hint']> {
-  const revealed = app.session.hint();
-  panes.showHelp(hintHelp(app, app.session.opened()));
+function submit(context: LabContext): LabScore {
+  const { session } = context.app;
+  const { open, ...score } = session.submit();
+  const changes = session.progress.changesOf({ kind: 'test', id: open.lab.id });
+  context.outcome.current = { score, open, changes, diagnosis: session.reviews.openDiagnosis(score), isTest: true };
+  showResult(context, context.outcome.current);
+  return score;
+}
+
+function hint({ app, panes }: LabContext): RevealedHint {
+  const revealed = app.session.hint(app.deps.translations, { skipsKnown: true });
+  panes.showHelp(hintHelp(app, revealed, revealed.topic ? [] : app.session.opened().hintsShown.slice(0, -1)));
   return revealed;
 }
 
@@ -118,29 +117,27 @@ function listTestActions(context: LabContext): Action[] {
   return [{ name: 'lab.submit', key: 'grade', isMain: true, priority: 9, run: ask }];
 }
 
-function listPracticeActions(context: LabContext): Action[] {
+function listLabActions(context: LabContext): Action[] {
   const { app, open, panes, outcome, next } = context;
-  const { solved, helped, lab } = open;
-  const unlessSolved = (priority: number): number | undefined => (solved ? undefined : priority);
-  const show = (): void => app.busy('', () => panes.showHelp(revealSolution(app, open)));
-  const solution = (): void => (solved || helped ? show() : app.confirm(app.translate('lab.showSolution'), show));
-  const findAttempt = (): number | undefined => app.session.reviews.findCurrent();
-  const goOn = (): void => (next ? next.run() : app.showMessage(app.translate('lab.unsolved')));
+  const { solved, lab } = open;
   const grade = (): void => app.busy(app.translate('lab.checking'), () => check(context));
-  const details: Action[] = outcome
-    ? [{ name: 'lab.details', key: 'details', run: () => panes.showHelp(detailsHelp(app, outcome.score)) }]
+  const openResult = (): void =>
+    app.busy('', () => {
+      const last = outcome.current;
+      if (last || !check(context).passed) showResult(context, last ?? (outcome.current as LabOutcome));
+    });
+  const goOn: Action[] = next
+    ? [{ name: 'lab.next', key: 'next', run: next.run, ...(solved && { keys: ['enter'], isMain: true }) }]
     : [];
   return [
-    { name: 'lab.check', key: 'grade', isMain: !solved, priority: unlessSolved(9), run: grade },
-    { name: 'lab.hint', key: 'hint', priority: unlessSolved(8), run: () => app.busy('', () => hint(context)) },
-    whyAction(app, panes, unlessSolved(7)),
-    reviewAction(app, findAttempt, solved ? 8 : undefined),
-    { name: 'lab.solution', key: 'solution', priority: 6, run: solution },
-    ...details,
+    { name: 'lab.check', key: 'grade', isMain: !solved, priority: solved ? undefined : 9, run: grade },
+    { name: 'lab.hint', key: 'hint', priority: solved ? undefined : 8, run: () => app.busy('', () => hint(context)) },
+    solutionAction(app, panes),
+    { name: 'lab.result', key: 'result', isUnlisted: !solved, run: openResult },
+    ...goOn,
+    liveAction(app),
+    ...(outcome.current ? [disputeAction(app, lab.id, () => app.session.reviews.findCurrent())] : []),
     resetAction(app, lab),
-    { name: 'lab.next', key: 'next', run: goOn, ...(solved && { keys: ['enter'], isMain: true }) },
-    { ...disputeAction(app, lab.id, findAttempt), priority: solved ? 1 : undefined },
-    componentsAction(app, unlessSolved(2)),
   ];
 }
 
@@ -161,8 +158,9 @@ function listCommands(context: LabContext, task: TaskText): LabCommands {
     check: inMode('practice', () => report(check(context))),
     submit: inMode('test', () => report(submit(context))),
     hint: inMode('practice', (isTerminal) => {
-      const { text, number, of } = hint(context);
-      const title = formatHintTitle(number, of, app.deps.translations);
+      const revealed = hint(context);
+      const title = formatHintTitle(revealed.number, revealed.of, app.deps.translations, revealed.topic);
+      const text = formatHint(revealed, app.deps.translations);
       return { status: 0, stdout: `${title}\n${isTerminal ? '' : `${text.trimEnd()}\n`}` };
     }),
     task: createTaskCommand(app, panes, task),
@@ -190,26 +188,27 @@ function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTe
   const { lab, solved, isAfterTest } = open;
   const isTest = open.mode === 'test';
   const panes = usePanes();
-  const [outcome, setOutcome] = useState<LabOutcome>();
+  const outcome = useRef<LabOutcome>(undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: building the plan is slow, and only grading changes it
   const next = useMemo(() => findNextRow(app, open), [solved, isAfterTest, app.deps.translations]);
-  const objects = useObjectsPanel(isTest ? undefined : lab);
-  const context = { app, open, panes, outcome, setOutcome, next };
+  const context = { app, open, panes, outcome, next };
   const task = describeTask(app, lab);
   const clock = (): string => formatClock(app, open, readAt);
-  const domain = (): string =>
-    isWide(app.size) && !isTest ? `${formatDomainTitle(app.deps.translations, lab.domain)} · ` : '';
-  const back: Action = { name: 'back', key: 'back', priority: isTest ? undefined : 2, run: () => app.returnToOrigin() };
+  const leave = (): void => app.returnToOrigin();
   return (
     <WorkScreen
       {...{ terminals, panes, task, clock }}
-      label={app.translate(isTest ? 'work.labels.test' : open.retry ? 'work.labels.retry' : 'work.labels.practice')}
+      label={app.translate(isTest ? 'work.labels.test' : 'work.labels.lab')}
       isGraded={isTest}
       title={lab.title}
-      readTimer={() => app.theme.quiet(domain()) + clock()}
-      result={outcome?.score.passed && next ? createLabResult(app, outcome, next) : undefined}
-      side={objects.side}
-      actions={[...(isTest ? listTestActions(context) : listPracticeActions(context)), ...objects.actions, back]}
+      readTimer={clock}
+      allowsBoxes
+      live={isTest ? undefined : { rows: liveRows, view: (rows) => <TaskObjects lab={initial.lab} rows={rows} /> }}
+      actions={[
+        ...(isTest ? listTestActions(context) : listLabActions(context)),
+        stopAction(app, open, leave),
+        { name: 'back', key: 'back', priority: 2, run: leave },
+      ]}
       commands={listCommands(context, task)}
       about={['help.modes', 'help.labCommands', 'help.baseHost']}
     />
@@ -232,6 +231,7 @@ export function labScreen(app: App): AppScreen {
     },
     showsCluster: true,
     isOfLab: true,
+    liveTask: open.lab,
     view: () => <LabScreen initial={open} terminals={terminals} />,
     listPages: () => (session.current()?.mode === 'test' ? [] : session.pages.forTask(open.lab)),
     close() {

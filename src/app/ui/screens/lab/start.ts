@@ -17,9 +17,25 @@ export function resetAction(app: App, lab: Lab, priority?: number): Action {
   return { name: 'lab.reset', key: 'restart', priority, run: () => app.confirm(app.translate('lab.reset'), reset) };
 }
 
-/** Whether to ask before the lab is left. A submitted test already has its result. */
-export const hasUnsavedWork = (open: OpenLab | undefined): open is OpenLab & { solved: false } =>
-  open !== undefined && !open.solved && !open.isAfterTest;
+/** Whether to ask before the lab is left. A submitted test already has its result, and an untouched lab has no work. */
+export const hasUnsavedWork = ({ session }: App, open: OpenLab | undefined): open is OpenLab & { solved: false } =>
+  open !== undefined && !open.solved && !open.isAfterTest && !session.isUntouched();
+
+/** Stops the open lab and returns to the user's sandbox cluster. */
+export function stopAction(app: App, open: OpenLab, onStopped: () => void): Action {
+  const stop = (): void =>
+    app.busy('', () => {
+      app.closeWork();
+      app.session.stop();
+      onStopped();
+    });
+  const question = formatLeaveQuestion(app, open, 'lab.stop');
+  return {
+    name: 'labs.stop',
+    key: 'finish',
+    run: () => (hasUnsavedWork(app, open) ? app.confirm(question, stop) : stop()),
+  };
+}
 
 /** The question before the open lab is left. `key` is that for practice. */
 export const formatLeaveQuestion = (app: App, { lab, mode }: OpenLab, key: string): string =>
@@ -34,7 +50,7 @@ export function startLab(
   const open = session.current();
   const begin = (): void => enterLab(app, lab, start);
   if (session.exam.isRunning) app.showMessage(app.translate('lab.inExam'));
-  else if (!hasUnsavedWork(open)) begin();
+  else if (!hasUnsavedWork(app, open)) begin();
   else app.confirm(formatLeaveQuestion(app, open, open.lab.id === lab.id ? 'lab.restart' : 'lab.switch'), begin);
 }
 

@@ -7,6 +7,7 @@ import type { LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { renderCommand } from '../../text/commands.ts';
+import { renderDiagnosis } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark } from '../../text/glyphs.ts';
 import { plainText } from '../../text/inlineText.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
@@ -39,6 +40,7 @@ function renderChain(report: WhyReport, style: TextStyle): HelpPart[] {
     hangIndent(`${renderMark(mark, theme)} `, wrapText(printable(text), width - 2).map(styleLine));
   const links = steps.slice(0, shownLinks).map(({ text, host, command }, index) => ({
     command,
+    isAnchor: index + 1 === shownLinks,
     lines: [
       ...hang(index === 0 ? 'failed' : 'link', formatSentence(text, translations)),
       ...renderCommand(command, { ...style, width: width - 4 }, `${host === 'base' ? base : host}$`).map(
@@ -48,6 +50,7 @@ function renderChain(report: WhyReport, style: TextStyle): HelpPart[] {
   }));
   if (shownLinks !== undefined) return [...links, { lines: hang('none', translations.format('work.whyAgain')) }];
   const notes = { lines: renderWhyNotes(report, style), rank: optionalRank };
+  if (!cause && report.diagnosis) return [...links, notes];
   if (!cause)
     return [...links, { lines: wrapText(plainText(printable(describeVerdict(report, style))), width) }, notes];
   const label = `    ${theme.quiet(translations.format('why.output.where'))} `;
@@ -64,9 +67,10 @@ export function whyAction(app: App, panes: Panes, priority?: number, target?: Wh
   const show = (): void => {
     const report = app.deps.openWhy()(target, false);
     if ('key' in report) throw new Error(printable(formatSentence(report, app.deps.translations)));
-    panes.showHelp({ title: app.translate('actions.why.label'), render: (style) => renderChain(report, style) });
-    // The newest link is the last one.
-    if (report.isStepwise) panes.change({ helpFirst: 'end' });
+    panes.showHelp({
+      title: app.translate('actions.lab.hint.label'),
+      render: (style) => [{ lines: renderDiagnosis(report.diagnosis, style) }, ...renderChain(report, style)],
+    });
   };
-  return { name: 'why', key: 'why', priority, run: () => app.busy('', show) };
+  return { name: 'why', key: 'hint', priority, run: () => app.busy('', show) };
 }

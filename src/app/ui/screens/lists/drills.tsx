@@ -8,11 +8,11 @@ import { useApp, useUpcoming } from '../../frame/hooks.ts';
 import { List, selectAction } from '../../frame/list.tsx';
 import { type ItemDetails, ListPanels } from '../../frame/listScreen.tsx';
 import { Screen } from '../../frame/screen.tsx';
-import { SearchField } from '../../frame/searchField.tsx';
+import { SearchField, useSearch } from '../../frame/search.tsx';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { startDrills } from '../drill/start.ts';
-import { listSearchActions } from './actions.ts';
+import { listSectionFooter } from './actions.ts';
 import { listRows } from './drillRows.ts';
 import { formatDrillTitle } from '../../text/titles.ts';
 
@@ -46,19 +46,16 @@ function summarize(app: App, offers: readonly DrillSummary[], query: string): st
 function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRound: string | undefined }) {
   const app = useApp();
   const groupOf = (name = ''): string => offers.find(({ id }) => id === name)?.group ?? name;
-  const [query, setQuery] = useState('');
   const [openGroups, setOpenGroups] = useState<readonly string[]>(
     offers.filter(({ id }) => id === lastRound).map(({ group }) => group),
   );
   const [chosen, setChosen] = useState(lastRound);
+  const search = useSearch(() => setChosen(undefined));
+  const { query } = search;
   const rows = listRows({ offers, openGroups, query }, app.textStyle(app.size.columns));
   const items = rows.flatMap(({ item }) => item ?? []);
   const selected = items.find((item) => item === chosen) ?? items[0];
   useUpcoming(selected === undefined ? undefined : { kind: 'round', name: selected, drawnAt: app.upcoming.drawnAt });
-  const search = (text: string): void => {
-    setQuery(text);
-    setChosen(undefined);
-  };
   const expand = (): void => setOpenGroups([...openGroups, groupOf(selected)]);
   const collapse = (): void => {
     setOpenGroups(openGroups.filter((group) => group !== groupOf(selected)));
@@ -72,23 +69,22 @@ function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRo
     enterAction(() => selected && startDrills(app, selected), 'start'),
     selectAction,
     ...(query === '' ? browsing : []),
-    { name: 'drills.search', keyLabel: '' },
-    ...listSearchActions(app, query === '' ? undefined : () => search('')),
+    ...listSectionFooter(app),
   ];
   return (
-    <Screen section="drills" actions={actions} about={['help.drills']} isSearchEmpty={query === ''} acceptsText>
+    <Screen
+      section="drills"
+      actions={search.withActions(actions)}
+      about={['help.drills']}
+      acceptsText={search.isTyping}
+    >
       <ListPanels
         title={app.translate('actions.sections.drills.label')}
         note={summarize(app, offers, query)}
         details={describeSelection(app, offers, selected, query)}
       >
         <Box flexDirection="column" flexShrink={0} marginBottom={1}>
-          <SearchField
-            prompt={app.theme.quiet(app.translate('app.search'))}
-            query={query}
-            placeholder={app.translate('drills.placeholder')}
-            onChange={search}
-          />
+          <SearchField search={search} placeholder={app.translate('drills.placeholder')} />
         </Box>
         <List columns={['fill', 'right', 'right']} rows={rows} selected={selected} onSelect={setChosen} />
       </ListPanels>

@@ -13,7 +13,7 @@ import { describeExamScore, formatReportTitle } from '../../text/report.ts';
 import { formatExamTitle } from '../../text/titles.ts';
 import { alignRight } from '../../text/width.ts';
 import { startExam } from '../exam/actions.ts';
-import { resultsScreen } from '../results/screen.tsx';
+import { resultsScreen } from '../results/exam.tsx';
 import { formatPracticeMode, listSectionFooter, practiceModeAction } from './actions.ts';
 
 type Item = 'draw' | ExamSummary | ExamRecord;
@@ -33,7 +33,7 @@ const optionsOf = ({ id, minutes }: ExamSummary): ExamOptions => (id === 'genera
 function offerRow(app: App, item: ExamSummary): ListRow<Item> {
   const { id, unseen, best, minutes } = item;
   const time = app.translate('app.minutes', { count: minutes });
-  if (id === 'generated') return { cells: [app.translate(`exam.list.generated${minutes}`), '', time], item };
+  if (id === 'generated') return { cells: [formatExamTitle(app.deps.translations, item), '', time], item };
   const state =
     unseen || best !== undefined ? app.translate(`exam.list.${unseen ? 'unseen' : 'best'}`, { best: best ?? 0 }) : '';
   return { cells: [formatExamTitle(app.deps.translations, item), state, time], item };

@@ -5,7 +5,7 @@ import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Column, Region, useColumnWidth } from '../../frame/layout.tsx';
 import { List, type ListRow } from '../../frame/list.tsx';
-import { SearchField } from '../../frame/searchField.tsx';
+import { SearchField } from '../../frame/search.tsx';
 import { Line, Paragraph } from '../../frame/text.tsx';
 import { renderMark } from '../../text/glyphs.ts';
 import { formatDomainTitle } from '../../text/titles.ts';
@@ -73,12 +73,7 @@ export function LabTable({ search }: { search: LabSearch }) {
     <>
       <Box flexShrink={0} columnGap={2} marginBottom={1}>
         <Column width={useColumnWidth() - widthOf(difficultyText + stateText) - 4}>
-          <SearchField
-            prompt={theme.quiet(app.translate('app.search'))}
-            query={query}
-            placeholder={app.translate('labs.placeholder')}
-            onChange={search.setQuery}
-          />
+          <SearchField search={search.text} placeholder={app.translate('labs.placeholder')} />
         </Column>
         <Region onClick={() => search.cycleDifficulty(1)}>
           <Line>{difficultyText}</Line>

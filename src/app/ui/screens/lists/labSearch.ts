@@ -10,6 +10,8 @@ import {
   type LabSummary,
   translateKoreanTerms,
 } from '#practice/session/index.ts';
+import { useSearch } from '../../frame/search.tsx';
+import { useApp } from '../../frame/hooks.ts';
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
@@ -54,22 +56,26 @@ export type LabSearch = ReturnType<typeof useLabSearch>;
 
 /** The first matching lab is selected if the selected entry does not match. */
 export function useLabSearch(labs: readonly LabSummary[], allFamilies: readonly FamilySummary[], initialId?: string) {
-  const [filter, setFilter] = useState<LabFilter>({ query: '' });
+  const incidentTitle = useApp().translate('labs.incident');
+  const [choices, setChoices] = useState<Omit<LabFilter, 'query'>>({});
   const [chosenId, select] = useState(initialId);
+  // Typing selects the first match, since the earlier selection may match a partly typed word only by chance.
+  const text = useSearch((query) => select(query === '' ? selectedId : undefined));
+  const filter = useMemo(() => ({ ...choices, query: text.query }), [choices, text.query]);
   const all = useMemo(() => sortLabs(labs), [labs]);
   const matches = useMemo(() => rankByTitle(filterLabs(all, filter), filter.query), [all, filter]);
   const families = allFamilies.filter(({ id, title, domain, skills }) =>
     matchesGenerated([id, title, domain, ...skills], filter),
   );
-  const hasIncident = matchesGenerated([incidentId, 'troubleshooting'], filter);
+  const hasIncident = matchesGenerated([incidentId, 'troubleshooting', incidentTitle], filter);
   const ids = [
     ...matches.map(({ lab }) => lab.id),
     ...families.map(({ id }) => id),
     ...(hasIncident ? [incidentId] : []),
   ];
-  const selectedId = ids.find((id) => id === chosenId) ?? ids[0];
-  const update = (change: Partial<LabFilter>): void => {
-    setFilter({ ...filter, ...change });
+  const selectedId: string | undefined = ids.find((id) => id === chosenId) ?? ids[0];
+  const update = (change: typeof choices): void => {
+    setChoices({ ...choices, ...change });
     select(selectedId);
   };
   return {
@@ -83,13 +89,10 @@ export function useLabSearch(labs: readonly LabSummary[], allFamilies: readonly 
     selectedFamily: families.find(({ id }) => id === selectedId),
     select,
     isFiltered: Object.values(filter).some(Boolean),
-    /** Typing selects the first match, since the earlier selection may match a partly typed word only by chance. */
-    setQuery(query: string): void {
-      update({ query });
-      if (query.length > filter.query.length) select(undefined);
-    },
+    text,
+    /** Undefined if neither the difficulty nor the state is filtered. */
+    clearChoices: Object.values(choices).some(Boolean) ? () => setChoices({}) : undefined,
     cycleDifficulty: (step: 1 | -1) => update({ difficulty: cycleValue(difficultyNames, filter.difficulty, step) }),
     cycleState: () => update({ state: cycleValue(labStates, filter.state, 1) }),
-    clear: () => update({ query: '', difficulty: undefined, state: undefined }),
   };
 }

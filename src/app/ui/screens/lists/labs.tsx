@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { type OpenLab, previewLab } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, enterAction } from '../../frame/actions.ts';
+import { type Action, closeAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys, useUpcoming } from '../../frame/hooks.ts';
 import { selectAction } from '../../frame/list.tsx';
 import { type ItemDetails, ListPanels } from '../../frame/listScreen.tsx';
@@ -12,14 +12,15 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { formatFamilyTitle } from '../../text/titles.ts';
-import { formatLeaveQuestion, startLab } from '../lab/start.ts';
-import { listSearchActions } from './actions.ts';
+import { startLab, stopAction } from '../lab/start.ts';
+import { listSectionFooter } from './actions.ts';
 import { formatLabState, LabTable } from './labRows.tsx';
 import { incidentId, type LabSearch, useLabSearch } from './labSearch.ts';
 import { showFamilyLevels, showIncidentLevels } from './levels.tsx';
 
 const readLabs = ({ session, deps }: App) => ({
   labs: session.labs(),
+  reserved: session.countReservedLabs(),
   families: session.generated
     .families()
     .map((family) => ({ ...family, title: formatFamilyTitle(deps.translations, family) })),
@@ -35,27 +36,16 @@ function openSelection(app: App, { selected, selectedFamily, selectedId }: LabSe
   else if (selected) startLab(app, selected.lab);
 }
 
-/** Stops the open lab and returns to the user's sandbox cluster. */
-function stopAction(app: App, open: OpenLab, onStopped: () => void): Action {
-  const stop = (): void =>
-    app.busy('', () => {
-      app.closeWork();
-      app.session.stop();
-      onStopped();
-    });
-  const run = (): void => app.confirm(formatLeaveQuestion(app, open, 'lab.stop'), stop);
-  return { name: 'labs.stop', key: 'finish', priority: 5, run };
-}
-
-const listActions = (app: App, search: LabSearch, stop: Action | undefined): Action[] => [
-  enterAction(() => openSelection(app, search)),
-  selectAction,
-  { name: 'labs.filter', keyLabel: '' },
-  { name: 'labs.difficulty', keyLabel: '←→', priority: 7 },
-  { name: 'labs.state', key: 'showAll', priority: 4, run: search.cycleState },
-  ...(stop ? [stop] : []),
-  ...listSearchActions(app, search.isFiltered ? search.clear : undefined),
-];
+const listActions = (app: App, search: LabSearch, stop: Action | undefined): Action[] =>
+  search.text.withActions([
+    enterAction(() => openSelection(app, search)),
+    selectAction,
+    { name: 'labs.difficulty', keyLabel: '←→', priority: 6 },
+    { name: 'labs.state', keys: ['tab'], priority: 5, run: search.cycleState },
+    ...(search.clearChoices ? [closeAction(search.clearChoices, 'clearSearch')] : []),
+    ...(stop ? [{ ...stop, priority: 4 }] : []),
+    ...listSectionFooter(app),
+  ]);
 
 /** Beside the list, the task follows its title. Below it, headings and blank lines are left out to fit more of it. */
 function describeSelection(app: App, { selected, selectedFamily, selectedId }: LabSearch, open?: OpenLab): ItemDetails {
@@ -81,7 +71,7 @@ function describeSelection(app: App, { selected, selectedFamily, selectedId }: L
 
 function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
   const app = useApp();
-  const [{ labs, families, open }, setLabs] = useState(initial);
+  const [{ labs, families, open, reserved }, setLabs] = useState(initial);
   const search = useLabSearch(labs, families, open?.lab.id);
   useKeys(({ name }) => {
     if (name === 'left' || name === 'right') search.cycleDifficulty(name === 'left' ? -1 : 1);
@@ -91,15 +81,13 @@ function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
   const solved = labs.filter(({ record }) => record?.best === 100).length;
   const note = search.isFiltered
     ? app.translate('labs.matches', { count: matches.length, total: labs.length })
-    : app.translate('labs.total', { count: labs.length, solved });
+    : [
+        app.translate('labs.total', { count: labs.length, solved }),
+        ...(reserved > 0 ? [app.translate('labs.reserved', { count: reserved })] : []),
+      ].join(' · ');
   const stop = open && stopAction(app, open, () => setLabs(readLabs(app)));
   return (
-    <Screen
-      section="labs"
-      actions={listActions(app, search, stop)}
-      isSearchEmpty={search.filter.query === ''}
-      acceptsText
-    >
+    <Screen section="labs" actions={listActions(app, search, stop)} acceptsText={search.text.isTyping}>
       <ListPanels
         title={app.translate('actions.sections.labs.label')}
         note={note}

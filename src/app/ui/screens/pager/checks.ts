@@ -1,5 +1,6 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
-import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/index.ts';
+import { groupBy } from '#lib/groupBy.ts';
+import { type CheckResult, checkStatusOf, printable } from '#practice/session/index.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
@@ -52,6 +53,7 @@ function renderDetails(result: CheckResult, style: TextStyle): string[] {
   if (status === 'not scored') return renderDetail(translations.format('check.deferred'), style);
   const count = findings.length - maxFindings;
   return [
+    ...(findings.length === 0 && !result.output ? renderDetail(translations.format('check.sameAsAbove'), style) : []),
     ...findings
       .slice(0, maxFindings)
       .flatMap(({ expected, found }) => [
@@ -83,14 +85,20 @@ export function renderCheckResult(result: CheckResult, style: TextStyle): string
   ];
 }
 
-/** The known mistake that matches, and the pointer to `why`. Returns no lines if there is neither. */
-export function renderLikelyMistake(
-  { likelyMistake, suggestsWhy }: Pick<LabScore, 'likelyMistake' | 'suggestsWhy'>,
-  { width, theme, translations }: TextStyle,
-): string[] {
-  const label = { text: `${translations.format('check.likelyMistake')} `, style: theme.strong };
-  return [
-    ...(likelyMistake === undefined ? [] : wrapSpans([label, ...splitInlineCode(likelyMistake, theme)], width)),
-    ...(suggestsWhy ? wrapText(translations.format('why.output.suggestion'), width) : []),
-  ];
+/** A shorter text, such as a number, can be the same by chance. */
+const minRepeatedLength = 20;
+
+/** Joins the findings of a check that have found the same, and leaves out what an earlier check has said. */
+export function mergeRepeatedFindings(results: readonly CheckResult[]): CheckResult[] {
+  const shown = new Set<string>();
+  const isNew = (value: object): boolean => shown.size < shown.add(JSON.stringify(value)).size;
+  return results.map(({ cause, why, ...result }) => {
+    const fresh = result.findings.filter(({ expected, found }) => isNew({ expected, found }));
+    const groups = groupBy(fresh, (finding) => (finding.found.length < minRepeatedLength ? finding : finding.found));
+    const findings = [...groups.values()].flatMap((group) =>
+      group.slice(0, 1).map((first) => ({ ...first, expected: group.map(({ expected }) => expected).join('; ') })),
+    );
+    const reason = cause ? isNew(cause) && { cause } : why !== undefined && { why };
+    return { ...result, findings, ...reason };
+  });
 }

@@ -10,7 +10,7 @@ import {
   spellArrows,
 } from '../../frame/actions.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
-import { hangIndent, wrapText } from '../../text/textStyle.ts';
+import { hangIndent, wrapIndented, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 
 /** The keys of the messages under `help.prompt`, and their shortcuts. */
@@ -31,7 +31,7 @@ const promptKeys = {
 };
 
 function describeKeys(action: Action, needsMenu: boolean): string {
-  const letter = letterOf(action);
+  const letter = action.isInMenuOnly ? action.keys?.map(formatKey).join(' ') : letterOf(action);
   const menu = needsMenu && letter !== undefined ? [`Ctrl-G ${letter}`] : [];
   const direct = directKeys(action, needsMenu).filter((key) => !needsMenu || key.length > 1);
   return [...menu, ...(action.keyLabel && direct.length === 0 ? [action.keyLabel] : direct.map(formatKey))].join(', ');
@@ -52,21 +52,22 @@ function renderShortcuts({ theme }: App, shortcuts: readonly ShortcutRow[], widt
   });
 }
 
-export function helpPage(app: App, { actions, acceptsText = false, about = [], hasPrompt }: InputScope): PagerPage {
+export function helpPage(
+  app: App,
+  { actions, acceptsText = false, about = [], notices = [], hasPrompt }: InputScope,
+): PagerPage {
   const { theme } = app;
   const shared = app.actions.filter(({ key }) => !actions.some((action) => action.key === key));
-  const shortcuts = [...actions, ...shared].map(
-    (action): ShortcutRow => [
-      describeKeys(action, acceptsText) || app.translate('help.anyText'),
-      actionHelp(action, app.deps.translations),
-    ],
-  );
+  const shortcuts = [...actions, ...shared]
+    .filter(({ key }) => key !== 'result')
+    .map((action): ShortcutRow => [describeKeys(action, acceptsText), actionHelp(action, app.deps.translations)]);
   const prompt = Object.entries(promptKeys).map(
     ([name, keys]): ShortcutRow => [keys, app.translate(`help.prompt.${name}`)],
   );
   const text = ['help.menu', ...about].map((key) => app.translate(key)).join('\n\n');
   const lines = (width: number): string[] => [
     '',
+    ...(notices.length > 0 ? [...wrapIndented(notices, width), ''] : []),
     ...renderShortcuts(app, shortcuts, width),
     '',
     ...renderMarkdown(text, width, theme),

@@ -1,53 +1,73 @@
 // The Next panel of a result: what Enter starts, and the alternatives.
-import type { PlanItem } from '#practice/study/index.ts';
+import { useState } from 'react';
+import { type PlanItem, targetOf } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
+import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
-import { Panel } from '../../frame/panel.tsx';
-import { Lines, useTextStyle } from '../../frame/text.tsx';
-import { type ListRow, renderListRows } from '../../text/listRows.ts';
-import { formatItemTitle } from '../home/itemText.ts';
-import { continueDay, findNextItem } from '../home/today.ts';
+import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
+import { formatItemTitle, formatShortReason } from '../home/itemText.ts';
+import { formatMinutes } from '../home/rows.ts';
+import { continueDay, findNextItem, readToday } from '../home/today.ts';
+import { formatDayProgress, padReason } from '../home/todayPanel.tsx';
 
 export interface NextRow {
-  kind: PlanItem['kind'] | 'summary';
+  kind: PlanItem['kind'] | 'home';
   title: string;
+  reason?: string;
   minutes?: number | undefined;
+  /** The name of Enter's action, unless it is Next. */
+  action?: string;
+  /** How much of today's list is done. */
+  progress?: string;
   run(): void;
 }
 
-/** The item of today's list that follows the one that the user is leaving, or else the result of the day. */
+/** The item of today's list that follows the one that the user is leaving, or else the home screen. */
 export function nextPlanRow(app: App, left: Pick<PlanItem, 'kind' | 'id'>): NextRow {
-  const next = findNextItem(app, left);
+  const { items } = readToday(app);
+  const next = findNextItem(items, left);
   const run = (): void => continueDay(app, next);
-  return next
-    ? { kind: next.kind, title: formatItemTitle(app, next), minutes: next.minutes, run }
-    : { kind: 'summary', title: app.translate('home.summary'), run };
+  if (!next) return { kind: 'home', title: app.translate('result.dayDone'), run };
+  const progress = formatDayProgress(app, items, 'result.leftToday');
+  return {
+    kind: next.kind,
+    title: formatItemTitle(app, next),
+    reason: formatShortReason(app, next),
+    minutes: targetOf(next),
+    progress,
+    run,
+  };
 }
 
-export const formatNextCells = (app: App, { kind, title, minutes }: Omit<NextRow, 'run'>): string[] => [
-  app.translate(`home.kinds.${kind}`),
-  title,
-  minutes === undefined ? '' : app.translate('home.minutes', { count: minutes }),
-];
-
-interface NextPanelProps {
-  rows: readonly NextRow[];
-  selected: number;
-  /** With it, the panel handles the arrow keys and the mouse. */
-  onSelect?(index: number): void;
-}
-
-function NextRows({ rows, selected, onSelect }: NextPanelProps) {
+/** Returns the panel, its height, and the action of Enter. */
+export function useNextPanel(rows: readonly NextRow[], isFocused = true) {
   const app = useApp();
-  const { width, theme } = useTextStyle();
-  const content = rows.map((row, item): ListRow<number> => ({ item, cells: formatNextCells(app, row) }));
-  if (onSelect) return <List rows={content} selected={selected} onSelect={onSelect} height={rows.length} />;
-  return <Lines lines={renderListRows({ rows: content }, width, theme, selected)} />;
+  const [selected, setSelected] = useState(0);
+  const content = rows.map(({ kind, title, reason = '', minutes }, item) => ({
+    item,
+    cells: [
+      app.translate(`home.kinds.${kind}`),
+      title,
+      isWide(app.size) ? padReason(reason, app.size.columns - 2) : '',
+      formatMinutes(app, minutes),
+    ],
+  }));
+  const action: Action = enterAction(() => rows[selected]?.run(), rows[selected]?.action ?? 'result.next');
+  const panel = (
+    <Panel
+      title={app.translate('result.next')}
+      note={rows.find(({ progress }) => progress)?.progress}
+      isFocused={isFocused}
+    >
+      <List
+        rows={content}
+        columns={['kind', 'fill', 'left', 'right']}
+        {...{ selected, isFocused }}
+        onSelect={setSelected}
+        height={rows.length}
+      />
+    </Panel>
+  );
+  return { panel, action, height: panelRows + rows.length };
 }
-
-export const NextPanel = (props: NextPanelProps) => (
-  <Panel title={useApp().translate('result.next')} isFocused={props.onSelect !== undefined && props.rows.length > 1}>
-    <NextRows {...props} />
-  </Panel>
-);

@@ -1,10 +1,9 @@
 // The result of a round of drills: each time against its target, and a shorter command for the worst drill.
-import { useState } from 'react';
 import type { DrillResult, DrillRound } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, backAction, enterAction } from '../../frame/actions.ts';
+import { type Action, backAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
-import { Panel, panelInset } from '../../frame/panel.tsx';
+import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { renderRoundTotals, renderSolution, translateRoundTitle } from '../../text/drillFeedback.ts';
@@ -15,10 +14,10 @@ import type { TextStyle } from '../../text/textStyle.ts';
 import { formatDrillTitle } from '../../text/titles.ts';
 import { alignRight, fitToWidth, widthOf } from '../../text/width.ts';
 import { startDrills } from '../drill/start.ts';
-import { NextPanel, type NextRow, nextPlanRow } from './next.tsx';
-import { ResultSummary } from './summary.tsx';
+import { type NextRow, nextPlanRow, useNextPanel } from './next.tsx';
+import { describeTime, ResultSummary, type Summary } from './summary.tsx';
 
-const timeWidth = 8;
+const timeWidth = 10;
 const keysWidth = 12;
 const maxTableWidth = 110;
 
@@ -42,7 +41,7 @@ function createTable({ theme, translations, width: available }: TextStyle) {
     const seconds = translations.format('drill.seconds', { seconds: Math.round(time / 1000) });
     return join(
       `${renderMark(done ? 'passed' : 'none', theme)} ${formatDrillTitle(translations, { id: result.drill, title: result.title })}`,
-      done ? emphasis(seconds) : label('skipped'),
+      done ? emphasis(seconds) : label(result.isPracticed ? 'practiced' : 'skipped'),
       barWidth > 0 ? renderTargetBar(done ? time / 1000 / par : 0, barWidth, theme, theme.accent) : '',
       (inPar ? theme.quiet : theme.strong)(extra ? `+${extra}` : String(extra ?? '')),
     );
@@ -85,8 +84,7 @@ function renderDetails(round: DrillRound, style: TextStyle): string[] {
 }
 
 /** An earlier round is comparable only if it had the same drills and solved them all. */
-function RoundSummary({ round: { name, results, totals, earlier } }: { round: DrillRound }) {
-  const app = useApp();
+function summarize(app: App, { name, results, totals, earlier }: DrillRound): Summary {
   const solved = results.filter(({ done }) => done);
   const time = solved.reduce((sum, result) => sum + result.time, 0);
   const target = solved.reduce((sum, { par }) => sum + par * 1000, 0);
@@ -95,25 +93,33 @@ function RoundSummary({ round: { name, results, totals, earlier } }: { round: Dr
   const times = earlier.flatMap((one) =>
     one.done === totals.done && one.attempted === one.done ? (one.time ?? []) : [],
   );
-  const mark = isComplete ? 'passed' : totals.done > 0 ? 'partial' : 'failed';
+  const mark = isComplete
+    ? 'passed'
+    : totals.done > 0
+      ? 'partial'
+      : results.some(({ isPracticed }) => isPracticed)
+        ? 'none'
+        : 'failed';
   const best = isComplete && isRepeatable && times.length > 0 ? Math.min(...times) : undefined;
-  return (
-    <ResultSummary
-      figure={totals.done > 0 ? formatClockDuration(time) : '0'}
-      mark={mark}
-      verdict={app.translate(`result.round.${mark}`)}
-      lines={[app.translate('result.drillsSolved', { ...totals }), app.translate('result.withinTarget', { ...totals })]}
-      times={totals.done > 0 ? { time, best, target } : undefined}
-    />
-  );
+  const verdict = app.translate(`result.round.${mark}`, { ...totals, time: formatClockDuration(time) });
+  return {
+    mark,
+    verdict,
+    lines:
+      totals.done > 0
+        ? [
+            isComplete ? describeTime(app, { time, best, target }) : '',
+            app.translate('result.withinTarget', { ...totals }),
+          ]
+        : [],
+  };
 }
 
 function RoundResult({ round, rows }: { round: DrillRound; rows: readonly NextRow[] }) {
   const app = useApp();
-  const [selected, setSelected] = useState(0);
+  const next = useNextPanel(rows);
   const title = translateRoundTitle(round, app.deps.translations);
-  const inset = panelInset(app.size);
-  const height = bodyHeight(app.size) - 4 - rows.length - 2 * inset.rows;
+  const height = bodyHeight(app.size) - 4 - next.height - panelRows;
   const showDetails = (): void => app.read({ title, lines: (width) => renderDetails(round, app.textStyle(width)) });
   const restart: Action = {
     name: 'result.restart',
@@ -122,21 +128,21 @@ function RoundResult({ round, rows }: { round: DrillRound; rows: readonly NextRo
     run: () => startDrills(app, round.name),
   };
   const actions: Action[] = [
-    enterAction(() => rows[selected]?.run(), 'result.next'),
+    next.action,
     ...(round.name === 'missed' ? [] : [restart]),
-    { name: 'result.details', key: 'details', priority: 6, run: showDetails },
+    { name: 'result.commands', keys: ['tab'], priority: 6, run: showDetails },
     backAction(() => app.navigate('drills')),
   ];
   const note = app.translate('result.roundNumber', { n: round.earlier.length + 1 });
   return (
-    <Screen label={app.translate('result.labels.drills')} title={title} note={note} actions={actions}>
-      <RoundSummary round={round} />
+    <Screen label={app.translate('work.labels.drills')} title={title} note={note} actions={actions}>
+      <ResultSummary summary={summarize(app, round)} />
       {round.results.length > 0 && height > 2 && (
         <Panel title={app.translate('home.kinds.drill')}>
-          <Lines lines={renderDrills(round, height, app.textStyle(app.size.columns - 2 - inset.columns))} />
+          <Lines lines={renderDrills(round, height, app.textStyle(app.size.columns - 2))} />
         </Panel>
       )}
-      <NextPanel rows={rows} selected={selected} onSelect={setSelected} />
+      {next.panel}
     </Screen>
   );
 }

@@ -1,12 +1,11 @@
 // The result of a tutorial: its commands, the skills that it has taught, and what to do next.
-import { useState } from 'react';
 import type { Tutorial } from '#practice/session/index.ts';
 import { commandsOf } from '#practice/session/labs/steps.ts';
 import type { ProgressChanges } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { enterAction, homeAction } from '../../frame/actions.ts';
+import { homeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
-import { Panel, panelInset } from '../../frame/panel.tsx';
+import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
@@ -17,9 +16,8 @@ import { startDrills } from '../drill/start.ts';
 import { openLab } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
-import { ChangedPanel } from './changed.tsx';
-import { NextPanel, type NextRow, nextPlanRow } from './next.tsx';
-import { ResultSummary } from './summary.tsx';
+import { type NextRow, nextPlanRow, useNextPanel } from './next.tsx';
+import { describeSkillChanges, ResultSummary, type Summary } from './summary.tsx';
 
 interface TutorialOutcome {
   tutorial: Tutorial;
@@ -55,10 +53,7 @@ function listNextRows(app: App, tutorial: Tutorial): NextRow[] {
     { kind: 'drill', title, run: () => startDrills(app, `tutorial-${tutorial.id}`) },
   ];
   const lab = app.session.tutorial.followUp(tutorial);
-  if (lab) {
-    const minutes = app.session.progress.snapshot().minutesFor(lab.minutes);
-    rows.push({ kind: 'lab', title: lab.title, minutes, run: () => openLab(app, lab) });
-  }
+  if (lab) rows.push({ kind: 'lab', title: lab.title, minutes: lab.minutes, run: () => openLab(app, lab) });
   if (following) {
     const run = (): void => openTutorial(app, following.id);
     rows.push({
@@ -81,34 +76,35 @@ function TutorialResult({
 }: TutorialOutcome & { position: string }) {
   const app = useApp();
   const { size, theme } = app;
-  const [selected, setSelected] = useState(0);
-  const [inset, count] = [panelInset(size), tutorial.steps.length];
-  const style = app.textStyle(size.columns - 2 - inset.columns);
+  const next = useNextPanel(rows);
+  const { length: count } = tutorial.steps;
+  const style = app.textStyle(size.columns - 2);
   const cleaned = isCleaned ? wrapText(app.translate('tutorial.finished.cleaned'), style.width - 2) : [];
   const details = [...renderCommands(tutorial, style), ...cleaned.map((line) => `  ${theme.quiet(line)}`)];
-  const spare = bodyHeight(size) - 4 - rows.length - 2 * inset.rows;
-  const hasDetails = details.length > 0 && spare - details.length - inset.rows >= (changes ? 1 : -inset.rows);
+  const hasDetails = details.length > 0 && bodyHeight(size) - 4 - next.height >= panelRows + details.length;
+  const summary: Summary = {
+    mark: 'passed',
+    verdict:
+      time === undefined
+        ? app.translate('result.finished')
+        : app.translate('result.finishedIn', { time: formatClockDuration(time) }),
+    lines: [position],
+    side: changes ? describeSkillChanges(app, changes, tutorial.skills[0]) : [],
+  };
   return (
     <Screen
-      label={app.translate('result.labels.tutorial')}
+      label={app.translate('work.labels.tutorial')}
       title={tutorialText(app.deps.translations, tutorial, 'title')}
       note={`${renderSegments(count, count, Math.floor(size.columns / 3) + 2, theme)} ${count}/${count}`}
-      actions={[enterAction(() => rows[selected]?.run(), 'result.next'), homeAction(app)]}
+      actions={[next.action, homeAction(app)]}
     >
-      <ResultSummary
-        figure={time === undefined ? String(count) : formatClockDuration(time)}
-        mark="passed"
-        verdict={app.translate('result.finished')}
-        lines={[app.translate('result.steps', { count }), position]}
-        times={time === undefined ? undefined : { time, target: tutorial.minutes * 60_000 }}
-      />
+      <ResultSummary summary={summary} />
       {hasDetails && (
         <Panel title={app.translate('result.commands')}>
           <Lines lines={details} />
         </Panel>
       )}
-      {changes && <ChangedPanel changes={changes} maxRows={spare - (hasDetails ? details.length + inset.rows : 0)} />}
-      <NextPanel rows={rows} selected={selected} onSelect={setSelected} />
+      {next.panel}
     </Screen>
   );
 }

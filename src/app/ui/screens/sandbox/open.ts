@@ -12,7 +12,8 @@ export function openSandbox(app: App, enter = (): void => app.busy('', () => app
     enter();
   };
   if (session.exam.isRunning) app.showMessage(app.translate('home.sandboxInExam'));
-  else if (hasUnsavedWork(open)) app.confirm(formatLeaveQuestion(app, open, 'lab.stop'), () => app.busy('', leave));
+  else if (hasUnsavedWork(app, open))
+    app.confirm(formatLeaveQuestion(app, open, 'lab.stop'), () => app.busy('', leave));
   else if (open || session.tutorial.isOnOwnCluster) leave();
   else enter();
 }

@@ -1,9 +1,8 @@
-// The sandbox: a terminal on the user's own cluster, with no task. A wide window also shows the components.
+// The sandbox: a terminal on the user's own cluster, with no task.
 import type { App, AppScreen } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { whyAction } from '../lab/why.ts';
-import { componentsAction } from '../work/actions.ts';
-import { chooseComponentsPanel } from '../work/components.tsx';
+import { liveAction } from '../work/actions.ts';
 import { renderTaskLines } from '../work/help.ts';
 import { usePanes } from '../work/panes.ts';
 import { WorkScreen } from '../work/screen.tsx';
@@ -20,13 +19,11 @@ function Sandbox({ terminals }: { terminals: WorkTerminals }) {
       title=""
       task={{
         markdown,
-        title: app.translate('actions.sections.sandbox.label'),
         render: (style) => renderTaskLines('', markdown, style),
       }}
-      side={chooseComponentsPanel(app, panes)}
       actions={[
         whyAction(app, panes, 7),
-        componentsAction(app, 6),
+        { ...liveAction(app), priority: 6 },
         { name: 'back', key: 'back', priority: 8, run: () => app.navigate('home') },
       ]}
       about={['help.baseHost']}

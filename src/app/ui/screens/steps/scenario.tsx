@@ -22,7 +22,7 @@ import { stripStyles } from '../../text/width.ts';
 import type { LabCommands } from '../lab/commands.ts';
 import { resetAction } from '../lab/start.ts';
 import { whyAction } from '../lab/why.ts';
-import { componentsAction } from '../work/actions.ts';
+import { liveAction } from '../work/actions.ts';
 import type { TaskText } from '../work/fit.ts';
 import { formatStepPosition } from '../work/help.ts';
 import { type Panes, usePanes } from '../work/panes.ts';
@@ -30,7 +30,6 @@ import { createTaskCommand, WorkScreen } from '../work/screen.tsx';
 import { openTerminals, type WorkTerminals } from '../work/terminals.ts';
 import { useSession } from '../work/useSession.ts';
 import { courseScreen } from './course.tsx';
-import { wrapIndented } from './start.ts';
 
 type OpenScenario = OpenLab & OpenSteps;
 
@@ -102,7 +101,7 @@ function usePage(open: OpenScenario, viewed: number, panes: Panes, { tabs }: Wor
   };
   const typing: Action[] = [
     { name: 'steps.type', key: 'insert', keys: ['alt-e'], keyLabel: 'Shift-Tab', priority: 9, run: () => typeBlock(1) },
-    { name: 'steps.typePrevious', keys: ['alt-,'], run: () => typeBlock(-1) },
+    { name: 'steps.typePrevious', key: 'insertPrevious', isUnlisted: true, run: () => typeBlock(-1) },
   ];
   const fold: Action = {
     name: hasFolded ? 'steps.unfold' : 'steps.fold',
@@ -110,7 +109,7 @@ function usePage(open: OpenScenario, viewed: number, panes: Panes, { tabs }: Wor
     priority: hasFolded ? 8 : undefined,
     run: () => app.busy('', unfold),
   };
-  const actions = [...(blocks.length > 0 ? typing : []), ...(parsed.folds.length > 0 ? [fold] : [])];
+  const actions = [...(blocks.length > 0 ? typing : []), parsed.folds.length > 0 ? fold : whyAction(app, panes)];
   return { task, actions, unfold: hasFolded ? unfold : undefined };
 }
 
@@ -147,32 +146,19 @@ function forwardAction(
   return { name: 'steps.next', ...keys, ...(open.steps.page > 0 && { keys: [] }), run };
 }
 
-function listOtherActions(app: App, open: OpenScenario, viewed: number, panes: Panes): Action[] {
+function listOtherActions(app: App, open: OpenScenario, viewed: number): Action[] {
   const { lab, steps } = open;
-  const { translations } = app.deps;
-  const notes = [
-    ...(lab.source ? formatPreflight(lab.source, translations) : []),
-    ...formatSetupProblems(steps.setup.problems, translations),
-  ];
-  const showNotes = (): void =>
-    panes.showHelp({
-      title: app.translate('actions.steps.warnings.label'),
-      render: ({ width }) => [{ lines: wrapIndented(notes, width) }],
-    });
   const skip = (): void => app.busy(app.translate('steps.opening'), () => app.session.skipStep());
   const skipAction: Action = {
     name: 'steps.skip',
     key: 'skip',
     run: () => app.confirm(app.translate('steps.skip'), skip),
   };
-  const notesAction: Action = { name: 'steps.warnings', key: 'details', run: showNotes };
   return [
     ...(viewed === steps.page && lab.checks.length > 0 ? [skipAction] : []),
-    ...(notes.length > 0 ? [notesAction] : []),
-    whyAction(app, panes),
     resetAction(app, lab),
     { ...leaveAction(app, open), ...(viewed > steps.count && { priority: undefined }) },
-    componentsAction(app),
+    liveAction(app),
   ];
 }
 
@@ -204,6 +190,7 @@ function Scenario({ initial, terminals, isNew }: { initial: OpenScenario; termin
   };
   const [open] = useSession(initial, read, positionInterval);
   const { lab, steps } = open;
+  const { translations } = app.deps;
   const position = viewedPageOf(steps);
   const [reread, setReread] = useState({ position, viewed: position });
   const viewed = reread.position === position ? reread.viewed : position;
@@ -231,10 +218,14 @@ function Scenario({ initial, terminals, isNew }: { initial: OpenScenario; termin
         forwardAction(app, open, terminals, viewed < steps.page ? view(viewed + 1) : undefined),
         ...actions,
         ...(viewed > (lab.intro ? 0 : 1) ? [previous] : []),
-        ...listOtherActions(app, open, viewed, panes),
+        ...listOtherActions(app, open, viewed),
       ]}
       commands={listCommands(app, createTaskCommand(app, panes, task), unfold)}
       about={['help.steps']}
+      notices={[
+        ...(lab.source ? formatPreflight(lab.source, translations) : []),
+        ...formatSetupProblems(steps.setup.problems, translations),
+      ]}
     />
   );
 }

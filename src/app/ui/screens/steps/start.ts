@@ -2,22 +2,15 @@
 import type { Lab } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { formatPreflight } from '../../text/setup.ts';
-import { wrapText } from '../../text/textStyle.ts';
+import { wrapIndented } from '../../text/textStyle.ts';
 import { enterLab, formatLeaveQuestion, hasUnsavedWork } from '../lab/start.ts';
-
-/** Wraps each line, and keeps its indentation. */
-export const wrapIndented = (lines: readonly string[], width: number): string[] =>
-  lines.flatMap((line) => {
-    const indent = line.startsWith(' ') ? '  ' : '';
-    return wrapText(line, width - indent.length).map((row) => indent + row);
-  });
 
 export function startScenario(app: App, lab: Lab): void {
   const { session } = app;
   const begin = (): void => enterLab(app, lab, () => session.play(lab));
   const confirm = (): void => {
     const open = session.current();
-    if (!hasUnsavedWork(open)) begin();
+    if (!hasUnsavedWork(app, open)) begin();
     else {
       const isSame = open.lab.source?.directory === lab.source?.directory;
       app.confirm(formatLeaveQuestion(app, open, isSame ? 'lab.restart' : 'lab.switch'), begin);

@@ -1,8 +1,9 @@
 // A tutorial: one step with the commands to type and, once it is complete, an explanation. Every step has a hint and
-// an answer, and can be restored or skipped.
-import { useLayoutEffect, useRef } from 'react';
-import type { OpenTutorial } from '#practice/session/index.ts';
+// a solution, and can be restored or skipped.
+import { useLayoutEffect, useRef, useState } from 'react';
+import { type OpenTutorial, printable } from '#practice/session/index.ts';
 import { tutorialStepAt, viewedPageOf } from '#practice/session/labs/steps.ts';
+import { formatSentence } from '#practice/why/format.ts';
 import type { AppDeps } from '../../appDeps.ts';
 import type { App, AppScreen, ScreenName } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
@@ -10,11 +11,20 @@ import { useApp } from '../../frame/hooks.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { stripStyles } from '../../text/width.ts';
+import type { KeyPress } from '../../tty/keyboard.ts';
 import { whyAction } from '../lab/why.ts';
 import { finishTutorial } from '../results/tutorial.tsx';
-import { answerHelp, describeStep, hintHelp, type ShownStep, stepText, tutorialText } from '../tutorial/text.ts';
-import { componentsAction } from '../work/actions.ts';
-import { chooseComponentsPanel } from '../work/components.tsx';
+import { useStepPicture } from '../tutorial/picture.tsx';
+import {
+  answerHelp,
+  describeStep,
+  hintHelp,
+  isAsking,
+  type ShownStep,
+  stepText,
+  tutorialText,
+} from '../tutorial/text.ts';
+import { liveAction } from '../work/actions.ts';
 import { formatStepPosition } from '../work/help.ts';
 import { type Panes, usePanes } from '../work/panes.ts';
 import { WorkScreen } from '../work/screen.tsx';
@@ -39,25 +49,43 @@ function reopenAfter(app: App, id: string, change: () => boolean): void {
 function listRecoveryActions(app: App, shown: ShownStep, panes: Panes, skipTime: (seconds: number) => void): Action[] {
   const { tutorial, step, status, unmet } = shown;
   const runner = app.session.tutorial;
-  const isBroken = status.kind === 'broken';
-  const restore = (): void => reopenAfter(app, tutorial.id, () => runner.restoreStep());
   const skip = (): void => reopenAfter(app, tutorial.id, () => runner.skipStep());
   const seconds = unmet?.isPending ? step.skip : undefined;
   const skipAction: Action = seconds
     ? { name: 'tutorial.skip', params: { seconds }, isMain: true, run: () => app.busy('', () => skipTime(seconds)) }
     : { name: 'tutorial.skipStep', run: () => app.confirm(app.translate('tutorial.confirmSkip'), skip) };
+  const hint: Action = { name: 'lab.hint', key: 'hint', priority: 8, run: () => panes.showHelp(hintHelp(app, shown)) };
+  const needsWhy = status.kind === 'stalled' || (status.kind === 'broken' && status.subject !== undefined);
   return [
-    { name: 'tutorial.hint', key: 'hint', priority: 8, run: () => panes.showHelp(hintHelp(app, shown)) },
-    { name: 'tutorial.answer', key: 'solution', priority: 6, run: () => panes.showHelp(answerHelp(app, shown)) },
-    whyAction(app, panes, isBroken || status.kind === 'stalled' ? 9 : undefined, isBroken ? status.subject : undefined),
-    {
-      name: 'tutorial.restore',
-      key: 'restart',
-      priority: 9,
-      run: () => app.confirm(app.translate('tutorial.confirmRestore'), restore),
-    },
-    { ...skipAction, key: 'skip', priority: 9 },
+    needsWhy ? whyAction(app, panes, 8, status.kind === 'broken' ? status.subject : undefined) : hint,
+    { name: 'lab.solution', key: 'solution', priority: 7, run: () => panes.showHelp(answerHelp(app, shown)) },
+    { ...skipAction, key: 'skip' },
   ];
+}
+
+/** Offers to restore the step, or to start the whole tutorial again. */
+function restartAction(app: App, { lab, steps, status }: OpenTutorial): Action {
+  const { tutorial } = app.session;
+  const restore = (): void => reopenAfter(app, lab.id, () => tutorial.restoreStep());
+  const restart = (): void =>
+    reopenAfter(app, lab.id, () => {
+      tutorial.restart(() => app.deps.newCluster());
+      return true;
+    });
+  const question = app.translate(lab.hasOwnCluster ? 'tutorial.confirmRestartOwn' : 'tutorial.confirmRestart');
+  const other = { label: app.translate('tutorial.wholeTutorial'), run: () => app.confirm(question, restart) };
+  const labels = { yes: app.translate('tutorial.thisStep'), other };
+  const run = steps.done ? other.run : () => app.confirm(app.translate('tutorial.confirmRestore'), restore, labels);
+  const isStuck = !steps.done && (status.kind === 'broken' || status.kind === 'stalled');
+  return { name: 'tutorial.restart', key: 'restart', priority: isStuck ? 6 : undefined, run };
+}
+
+/** Returns what `why` knows about the command that has just failed. */
+function explainFailure(app: App): string | undefined {
+  const report = app.deps.openWhy()(undefined, true);
+  return 'key' in report || !report.cause
+    ? undefined
+    : printable(formatSentence(report.cause.text, app.deps.translations));
 }
 
 /** Shows the commands that restore anything the tutorial turned off, so that it does not surprise the user later. */
@@ -90,14 +118,8 @@ function listNavigation(app: App, { lab, steps }: OpenTutorial, startedAt: numbe
     ? { name: 'tutorial.next', params: { title: stepText(translations, { tutorial: lab, step: following }, 'title') } }
     : { name: 'tutorial.finish' };
   const goOn = (): void => app.busy('', () => (following ? tutorial.move(1) : finish()));
-  const restart = (): void =>
-    reopenAfter(app, lab.id, () => {
-      tutorial.restart(() => app.deps.newCluster());
-      return true;
-    });
   const leave = (to: ScreenName) => (): void =>
     app.busy('', () => leaveTutorial(app, to, tutorialText(translations, lab, 'title')));
-  const question = app.translate(lab.hasOwnCluster ? 'tutorial.confirmRestartOwn' : 'tutorial.confirmRestart');
   return [
     steps.done
       ? { ...next, key: 'next', keys: ['enter'], isMain: true, run: goOn }
@@ -105,12 +127,10 @@ function listNavigation(app: App, { lab, steps }: OpenTutorial, startedAt: numbe
     {
       name: 'tutorial.previous',
       key: 'previous',
-      priority: viewed > 1 ? 2 : undefined,
       run: () => app.busy('', () => tutorial.move(-1)),
     },
     { name: 'tutorial.exit', key: 'finish', run: leave('tutorials') },
-    { name: 'tutorial.restart', key: 'startOver', run: () => app.confirm(question, restart) },
-    componentsAction(app, 5),
+    liveAction(app),
     {
       name: 'back',
       key: 'back',
@@ -118,6 +138,23 @@ function listNavigation(app: App, { lab, steps }: OpenTutorial, startedAt: numbe
       run: leave('home'),
     },
   ];
+}
+
+/** A digit at an empty prompt answers the step's prediction. Any command skips it, except one that prints a file. */
+function usePrediction({ step, done }: Pick<ShownStep, 'step' | 'done'>, terminal: WorkTerminals['tabs']['current']) {
+  const [answers, setAnswers] = useState<Readonly<Record<string, ShownStep['answer']>>>({});
+  const answer = answers[step.id];
+  const save = (value: ShownStep['answer']): void => setAnswers((before) => ({ [step.id]: value, ...before }));
+  const digits = isAsking({ step, done, answer }) ? (step.prediction?.choices.map((_, i) => String(i + 1)) ?? []) : [];
+  const actions: Action[] =
+    digits.length > 0 ? [{ name: 'live.choose', keyLabel: digits.join(' '), isMain: true }] : [];
+  const onKey = ({ name, text }: KeyPress): boolean => {
+    const isAnswer = name === 'text' && digits.includes(text) && terminal.isAtEmptyPrompt;
+    if (isAnswer) save(digits.indexOf(text));
+    return isAnswer;
+  };
+  const skip = (line: string): void => void (/^\s*(cat\s|$)/.test(line) || save('skipped'));
+  return { answer, actions, onKey, skip };
 }
 
 interface TutorialProps {
@@ -141,27 +178,41 @@ function TutorialScreen({ initial, terminals, startedAt }: TutorialProps) {
   }, [app]);
   const terminal = terminals.tabs.current;
   const step = tutorialStepAt(lab, viewed);
-  const shown = { tutorial: lab, step, done, status, unmet: done ? undefined : unmet, remoteHost: terminal.remoteHost };
+  const [failure, setFailure] = useState<{ viewed: number; cause: string | undefined }>();
+  const prediction = usePrediction({ step, done }, terminal);
+  const shown = {
+    answer: prediction.answer,
+    failure: failure?.viewed === viewed ? failure : undefined,
+    tutorial: lab,
+    step,
+    done,
+    status,
+    unmet: done ? undefined : unmet,
+    remoteHost: terminal.remoteHost,
+  };
   const onCommand = (line: string, _keys: number, output: string): void => {
+    prediction.skip(line);
     app.session.tutorial.recordCommand({
       line,
       output: stripStyles(output).replaceAll('\r', ''),
       status: terminal.status,
     });
+    setFailure(terminal.status === 0 || done ? undefined : { viewed, cause: explainFailure(app) });
     watcher.current?.recheck();
   };
   const recovery = done
     ? [whyAction(app, panes)]
     : listRecoveryActions(app, shown, panes, (seconds) => watcher.current?.skip(seconds));
+  const task = describeStep(app, shown);
+  const picture = useStepPicture(step, task, panes);
   return (
     <WorkScreen
-      {...{ terminals, panes, onCommand }}
+      {...{ terminals, task, onCommand, ...picture }}
+      onKey={prediction.onKey}
       label={app.translate('work.labels.tutorial')}
       title={tutorialText(app.deps.translations, lab, 'title')}
       note={() => formatStepPosition(app, viewed, done ? viewed : viewed - 1, count)}
-      task={describeStep(app, shown)}
-      side={chooseComponentsPanel(app, panes)}
-      actions={[...recovery, ...listNavigation(app, open, startedAt)]}
+      actions={[...prediction.actions, ...recovery, restartAction(app, open), ...listNavigation(app, open, startedAt)]}
       about={['help.baseHost']}
     />
   );

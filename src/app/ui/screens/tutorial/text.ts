@@ -1,12 +1,13 @@
 // Renders the text of a tutorial step in the user's language, with English as the fallback.
 import type { Translations } from '#practice/i18n/index.ts';
+import { escapeText } from '#practice/session/diagnosis/hints.ts';
 import type { OpenTutorial, Tutorial } from '#practice/session/index.ts';
 import { commandsOf, formatStepHint, type StepView } from '#practice/session/labs/steps.ts';
 import type { App } from '../../context.ts';
 import { renderDiffLine } from '../../text/drillFeedback.ts';
 import { renderMark } from '../../text/glyphs.ts';
-import type { TextStyle } from '../../text/textStyle.ts';
-import { fitToWidth } from '../../text/width.ts';
+import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { fitToWidth, widthOf } from '../../text/width.ts';
 import { joinParts, type TaskLines, type TaskText } from '../work/fit.ts';
 import { renderProse, renderScript } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
@@ -18,6 +19,10 @@ export interface ShownStep extends Pick<OpenTutorial, 'unmet' | 'status'> {
   done?: StepView['done'] | undefined;
   /** The current host, if it is not the base host. */
   remoteHost?: string | undefined;
+  /** The index of the choice with which the user has answered the prediction, or `skipped` after a command. */
+  answer?: number | 'skipped' | undefined;
+  /** Set if the last command failed. */
+  failure?: { cause: string | undefined } | undefined;
 }
 
 function translateOr(translations: Translations, { id }: Tutorial, path: string, english: string): string {
@@ -48,7 +53,8 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
     return translations.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', {
       host: remoteHost ?? step.host ?? '',
     });
-  if (status.kind === 'broken') return translations.format('tutorial.broken');
+  if (status.kind === 'broken' && shown.failure?.cause) return escapeText(shown.failure.cause);
+  if (status.kind === 'broken') return shown.failure || status.subject ? translations.format('tutorial.broken') : '';
   if (status.kind !== 'incomplete' && status.kind !== 'waiting') return '';
   if (!unmet) return translations.format('tutorial.unexpectedOutput');
   const name = unmet.expectation;
@@ -71,6 +77,36 @@ function describeNextAction(
   return [step.id === tutorial.steps[0]?.id ? translations.format('tutorial.type') : '', ...solution];
 }
 
+export const isAsking = ({ step, done, answer }: Pick<ShownStep, 'step' | 'done' | 'answer'>): boolean =>
+  step.prediction !== undefined && !done && answer === undefined;
+
+/** Renders the question with its choices, then the user's choice, and its verdict once the step is complete. */
+function renderPrediction(shown: ShownStep, style: TextStyle): readonly string[] {
+  const { tutorial, step, answer, done } = shown;
+  const { theme, width, translations } = style;
+  if (!step.prediction) return [];
+  const translate = (path: string, english = ''): string =>
+    translateOr(translations, tutorial, `steps.${step.id}.prediction.${path}`, english);
+  const choices = step.prediction.choices.map(({ text, feedback }, i) => ({
+    text: translate(`choices.${i}.text`, text),
+    feedback: translate(`choices.${i}.feedback`, feedback),
+  }));
+  if (isAsking(shown)) {
+    const items = choices.map(({ text }, i) => `  ${theme.selected(String(i + 1))} ${text}`);
+    const row = ['    ', ' '].map((gap) => items.join(gap)).find((line) => widthOf(line) <= width);
+    const question = translate('question', step.prediction.question);
+    return [...wrapText(question, width).map(theme.strong), ...(row ? [row] : items)];
+  }
+  const choice = typeof answer === 'number' ? choices[answer] : undefined;
+  if (!choice) return [];
+  const chosen = translations.format('live.chosen', { choice: choice.text });
+  const mark = renderMark(!done ? 'current' : choice.feedback ? 'partial' : 'passed', theme);
+  return hangIndent(
+    `${mark} `,
+    renderProse(done ? `${chosen} ${choice.feedback}` : chosen, { ...style, width: width - 2 }),
+  );
+}
+
 export function renderStep(shown: ShownStep, style: TextStyle): TaskLines {
   const { theme, width, translations } = style;
   const title = stepText(translations, shown, 'title');
@@ -79,7 +115,8 @@ export function renderStep(shown: ShownStep, style: TextStyle): TaskLines {
       theme.accent(fitToWidth(`  ${line}`, width).trimEnd()),
     );
     const body = [...renderProse(stepText(translations, shown, 'explanation'), style), ...diagram];
-    return { lead: [`${renderMark('passed', theme)} ${theme.strong(theme.success(title))}`], context: [], body };
+    const heading = `${renderMark('passed', theme)} ${theme.strong(theme.success(title))}`;
+    return { lead: [heading, ...renderPrediction(shown, style)], context: [], body };
   }
   const [sentence, ...commands] = describeNextAction(translations, shown);
   const problem = renderProse(describeProblem(translations, shown), { ...style, width: width - 2 });
@@ -88,7 +125,8 @@ export function renderStep(shown: ShownStep, style: TextStyle): TaskLines {
     lead: [theme.title(title)],
     context: renderProse(stepText(translations, shown, 'text'), style),
     body: [
-      ...renderProse(sentence, style),
+      ...renderPrediction(shown, style),
+      ...(isAsking(shown) ? [] : renderProse(sentence, style)),
       ...joinParts(renderScript(commands, { ...style, width: width - 2 })).map((line) => `  ${line}`),
       ...problem.map((line, index) => `${index === 0 ? mark : ' '} ${line}`),
     ],
@@ -98,7 +136,6 @@ export function renderStep(shown: ShownStep, style: TextStyle): TaskLines {
 /** Where the user chooses the commands, the text is the task, so it is not shortened like a context. */
 export const describeStep = (app: App, shown: ShownStep): TaskText => ({
   markdown: stepText(app.deps.translations, shown, 'text'),
-  title: app.translate('work.notes.step'),
   render(style) {
     const { lead, context, body } = renderStep(shown, style);
     const isTask = context.length > 0 && (shown.step.hints || shown.step.challenge || shown.step.edit);
@@ -111,7 +148,7 @@ const renderEdit = ({ edit = '' }: ShownStep['step'], { theme }: TextStyle): str
 
 /** A demonstration already shows its commands, so its hint adds the change to make in the editor. */
 export const hintHelp = (app: App, { tutorial, step }: ShownStep): HelpContent => ({
-  title: app.translate('actions.tutorial.hint.label'),
+  title: app.translate('actions.lab.hint.label'),
   render: (style) => [
     { lines: renderProse(formatStepHint(style.translations, tutorial, step), style) },
     { lines: step.hints || step.challenge ? [] : renderEdit(step, style) },
@@ -119,7 +156,7 @@ export const hintHelp = (app: App, { tutorial, step }: ShownStep): HelpContent =
 });
 
 export const answerHelp = (app: App, { step, unmet }: ShownStep): HelpContent => ({
-  title: app.translate('actions.tutorial.answer.label'),
+  title: app.translate('actions.lab.solution.label'),
   render: (style) => [
     ...renderScript([...commandsOf(unmet?.remove), ...commandsOf(step.solution)], style),
     { lines: step.solution ? [] : renderProse(app.translate('tutorial.wait'), style) },

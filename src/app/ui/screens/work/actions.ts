@@ -1,21 +1,15 @@
 // The actions that all work screens share: terminal tabs, the panes, and inserting a command or a name.
 import type { App } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
-import { isWide } from '../../frame/panel.tsx';
 import type { TerminalTabs } from '../../terminal/tabs.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { extractTaskNames } from '../../text/markdown.ts';
 import { stripStyles } from '../../text/width.ts';
 import { joinParts } from './fit.ts';
-import { pagesHelp, type TextWindow, type WorkContent, type WorkLayout } from './measure.ts';
+import type { WorkContent, WorkLayout } from './measure.ts';
 import type { Panes } from './panes.ts';
 
-export const componentsAction = (app: App, priority?: number): Action => ({
-  name: 'components',
-  key: 'components',
-  priority,
-  run: () => app.load('components'),
-});
+export const liveAction = (app: App): Action => ({ name: 'live', key: 'live', run: () => app.load('live') });
 
 export function tabActions(app: App, tabs: TerminalTabs): Action[] {
   const open: Action = { name: 'work.newTab', key: 'newTerminal', run: () => app.busy('', () => tabs.open()) };
@@ -36,8 +30,8 @@ export function tabActions(app: App, tabs: TerminalTabs): Action[] {
       digit: index + 1,
       run: () => tabs.select(index),
     })),
-    { name: 'work.nextTab', keys: ['shift-right'], run: () => tabs.step(1) },
-    { name: 'work.previousTab', keys: ['shift-left'], run: () => tabs.step(-1) },
+    { name: 'work.nextTab', keys: ['shift-right'], isShortcut: true, run: () => tabs.step(1) },
+    { name: 'work.previousTab', keys: ['shift-left'], isShortcut: true, run: () => tabs.step(-1) },
   ];
 }
 
@@ -51,7 +45,7 @@ export function insertActions(
   layout: WorkLayout,
   terminal: Terminal,
 ): Action[] {
-  const { parts, help } = layout;
+  const { parts, content: help } = layout;
   const commands = parts.filter(({ command }) => command);
   const insertCommand = (step: -1 | 1): void => {
     const inserted = stepIndex(panes.inserted, step, commands.length);
@@ -59,7 +53,7 @@ export function insertActions(
     if (!part?.command) return;
     const line = joinParts(parts.slice(0, parts.indexOf(part))).length;
     const isVisible = line >= help.first && line + part.lines.length <= (help.next ?? help.all.length);
-    panes.change({ inserted, ...(!isVisible && { helpFirst: line }) });
+    panes.change({ inserted, ...(!isVisible && { panelFirst: line }) });
     terminal.typeBlock({ code: part.command, action: 'exec' });
   };
   const insertName = (step: -1 | 1): void => {
@@ -74,45 +68,21 @@ export function insertActions(
     app.copy(name);
   };
   const insert = commands.length > 0 ? insertCommand : insertName;
-  const code = commands.map(({ command }) => command).join('\n');
-  const insertAll: Action = {
-    name: 'work.insertAll',
-    key: 'showAll',
-    run: () => terminal.typeBlock({ code, action: 'exec' }),
-  };
+  const isOffered = commands.length > 0 && layout.panel === 'help';
   return [
-    { name: 'work.insert', key: 'insert', run: () => insert(1) },
-    { name: 'work.insertPrevious', keys: ['alt-,'], run: () => insert(-1) },
-    ...(commands.length > 0 ? [insertAll] : []),
+    { name: 'work.insert', key: 'insert', priority: isOffered ? 10 : undefined, run: () => insert(1) },
+    { name: 'work.insertPrevious', key: 'insertPrevious', isUnlisted: true, run: () => insert(-1) },
   ];
 }
 
-/** Returns the first line of the previous or next page. Scrolling up from the top restores the shortened text. */
-function turnPage({ first, next, rows }: TextWindow, direction: -1 | 1): number | undefined {
-  if (direction > 0) return next ?? first;
-  return first === 0 ? undefined : Math.max(0, first - rows);
-}
-
-function scrollPage(panes: Panes, layout: WorkLayout, direction: -1 | 1): void {
-  const { help, task, hasDocs, docs } = layout;
-  const { page } = panes;
-  if (pagesHelp(layout)) panes.change({ helpFirst: turnPage(help, direction) });
-  else if (hasDocs && page) {
-    const last = page.lines(docs.width).length - docs.height;
-    const first = Math.max(0, Math.min(last, page.first + direction * Math.max(1, docs.height - 1)));
-    panes.change({ page: { ...page, first } });
-  } else panes.change({ taskFirst: turnPage(task, direction) });
-}
-
-/** Minimum, maximum and step of the task's share of the window, in percent. */
+/** Minimum, maximum and step of the share of the window above the terminal, in percent. */
 const [minShare, maxShare, shareStep] = [15, 80, 5];
 
 export function paneActions({ size }: App, panes: Panes, layout: WorkLayout): Action[] {
-  const { isZoomed, isTaskWhole, help, change } = panes;
+  const { isZoomed, isTaskWhole, help, page, change } = panes;
   const resize = (direction: -1 | 1): void => {
-    const shown = isWide(size) ? layout.sideWidth / size.columns : layout.task.rows / (size.rows - 5);
-    const share = panes.share ?? Math.round((100 * shown) / shareStep) * shareStep;
-    change({ share: Math.max(minShare, Math.min(maxShare, share + direction * shareStep)) });
+    const share = panes.share ?? Math.round((100 * (1 - layout.lowerHeight / size.rows)) / shareStep) * shareStep;
+    change({ share: Math.max(minShare, Math.min(maxShare, share + direction * shareStep)), isTaskWhole: false });
   };
   const isCut = layout.task.next !== undefined && layout.task.rows > 0;
   // A task that is too long even then is shown a page at a time.
@@ -120,19 +90,11 @@ export function paneActions({ size }: App, panes: Panes, layout: WorkLayout): Ac
     isTaskWhole && isCut
       ? change({ taskFirst: layout.task.next })
       : change({ isTaskWhole: !isTaskWhole, isZoomed: false, taskFirst: undefined });
-  const close = (): void => (help ? panes.showHelp(undefined) : change({ isPageOpen: false }));
   return [
-    {
-      name: isZoomed ? 'work.unzoom' : 'work.zoom',
-      key: 'zoom',
-      priority: 3,
-      run: () => change({ isZoomed: !isZoomed }),
-    },
-    { name: 'work.wholeTask', key: 'wholeTask', run: showTask },
-    ...(help || panes.isPageOpen ? [{ ...closeAction(close), priority: undefined }] : []),
-    { name: 'work.scrollUp', keys: ['pageup'], run: () => scrollPage(panes, layout, -1) },
-    { name: 'work.scrollDown', keys: ['pagedown'], run: () => scrollPage(panes, layout, 1) },
-    { name: 'work.shrink', keys: ['alt-up'], run: () => resize(-1) },
-    { name: 'work.enlarge', keys: ['alt-down'], run: () => resize(1) },
+    { name: 'work.enlarge', key: 'more', keys: ['alt-down'], menuLabel: '+-', run: () => resize(1) },
+    { name: 'work.shrink', key: 'less', keys: ['alt-up'], isUnlisted: true, run: () => resize(-1) },
+    { name: isZoomed ? 'work.unzoom' : 'work.zoom', key: 'zoom', run: () => change({ isZoomed: !isZoomed }) },
+    { name: 'work.wholeTask', key: 'wholeTask', isUnlisted: true, run: showTask },
+    ...(help || page ? [closeAction(() => panes.showHelp(undefined))] : []),
   ];
 }

@@ -12,9 +12,6 @@ export interface TaskLines {
 export interface TaskText {
   /** Names in this Markdown can be inserted at the prompt. */
   markdown: string;
-  /** Shown in the title line of the wide Task panel. */
-  title?: string;
-  note?: string | undefined;
   render(style: TextStyle): TaskLines;
 }
 
@@ -49,6 +46,8 @@ export interface HelpPart {
   lines: readonly string[];
   /** Parts with a higher rank are hidden first. Defaults to 0. */
   rank?: number;
+  /** Until the user scrolls, the panel shows this part and the essential ones after it. */
+  isAnchor?: boolean;
   /** The command that Shift-Tab inserts. */
   command?: string;
 }
@@ -60,6 +59,14 @@ export const joinParts = (parts: readonly HelpPart[]): string[] => parts.flatMap
 
 export const countEssentialRows = (parts: readonly HelpPart[]): number =>
   joinParts(parts.filter(({ rank = 0 }) => rank < optionalRank)).length;
+
+/** Returns the first line to show for the part that is the anchor, if there is one. */
+export function scrollToAnchor(parts: readonly HelpPart[], height: number): number | undefined {
+  const index = parts.findIndex(({ isAnchor }) => isAnchor);
+  if (index < 0) return undefined;
+  const line = joinParts(parts.slice(0, index)).length;
+  return Math.min(line, line + joinParts(parts.slice(index)).length - height);
+}
 
 /** Returns the parts that fit, in their original order. The last one may be incomplete. */
 export function fitParts(parts: readonly HelpPart[], height: number): string[] {

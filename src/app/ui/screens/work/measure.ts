@@ -1,8 +1,8 @@
 // Computes the size and the visible lines of each pane of a work screen.
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import type { App } from '../../context.ts';
 import { menuRows } from '../../frame/menu.tsx';
-import { isWide, panelInset } from '../../frame/panel.tsx';
+import { boxInset, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight } from '../../frame/screen.tsx';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { extractTaskNames } from '../../text/markdown.ts';
@@ -14,18 +14,27 @@ import {
   type HelpPart,
   joinParts,
   joinTask,
+  scrollToAnchor,
   type TaskLines,
   type TaskText,
 } from './fit.ts';
-import { computeSideWidth, type RowDemand, stackRows } from './layout.ts';
-import type { Panes, ResultContent } from './panes.ts';
+import { divideBoxes, type RowDemand, stackRows } from './layout.ts';
+import type { Panes } from './panes.ts';
+
+/** A picture of the cluster, which is shown while no other panel is open. */
+export interface LivePicture {
+  rows: number;
+  /** Without it, the picture is shown only beside the task. */
+  isStacked?: boolean;
+  view(rows: number): ReactNode;
+}
 
 export interface WorkContent {
   panes: Panes;
   task: TaskText;
-  result?: ResultContent | undefined;
-  /** The panel below the task in a wide window, if there is one, and the outer width that it needs. */
-  side?: { minWidth?: number } | undefined;
+  /** Whether the task and the panel are side by side in a window that is wide enough. */
+  allowsBoxes?: boolean;
+  live?: LivePicture | undefined;
 }
 
 /** The visible part of a text that scrolls. `next` is the line at which the following page starts, if there is one. */
@@ -37,33 +46,36 @@ export interface TextWindow {
   next: number | undefined;
 }
 
-type UpperPane = 'menu' | 'docs' | 'help' | 'result';
+type PanelKind = 'menu' | 'docs' | 'help' | 'live';
 
 export interface WorkLayout {
-  /** Outer widths. In a narrow window there is no side pane. */
-  sideWidth: number;
-  mainWidth: number;
-  /** What is above the terminal, and its rows of content. */
-  upper: UpperPane | undefined;
-  upperRows: number;
-  /** The outer height of the panel below the task in the side pane. */
-  lowerHeight: number;
-  hasDocs: boolean;
-  docs: { width: number; height: number };
+  hasBoxes: boolean;
+  /** The width of the text in the task and in the panel. */
+  textWidth: number;
+  panel: PanelKind | undefined;
   task: TextWindow & { cutAt?: number; hidden: number };
-  help: TextWindow;
+  /** The rows of any panel, with the lines of the help or of the documentation. */
+  content: TextWindow;
   parts: readonly HelpPart[];
+  /** The outer height of the terminal, or of the documentation while that has the focus. */
+  lowerHeight: number;
 }
 
-/** Whether PgUp and PgDn scroll the help panel instead of the documentation or the task. */
-export const pagesHelp = ({ upper, help, hasDocs }: WorkLayout): boolean =>
-  upper === 'help' && (help.all.length > help.rows || !hasDocs);
+const minColumnsForBoxes = 160;
+const maxTextWidth = 118;
+
+function measureWidth({ size }: App, { allowsBoxes, panes }: WorkContent, hasDocsFocus = false) {
+  const hasBoxes = Boolean(allowsBoxes) && size.columns >= minColumnsForBoxes && !panes.isZoomed && !hasDocsFocus;
+  const boxWidth = Math.floor((size.columns - 3) / 2);
+  return { hasBoxes, textWidth: hasBoxes ? boxWidth - boxInset.columns : Math.min(maxTextWidth, size.columns - 2) };
+}
 
 function scrollText(all: readonly string[], fitted: readonly string[], rows: number, wanted?: number): TextWindow {
   const first = Math.max(0, Math.min(all.length - rows, wanted ?? 0));
   const lines = wanted === undefined ? fitted : all.slice(first, first + rows);
   const missing = all.findIndex((line, index) => index >= first && line !== lines[index - first]);
-  return { lines, all, rows, first, next: missing < 0 ? undefined : missing };
+  const isWhole = lines.filter(Boolean).length === all.filter(Boolean).length;
+  return { lines, all, rows, first, next: missing < 0 || isWhole ? undefined : missing };
 }
 
 function scrollTask(text: TaskLines, rows: number, { taskFirst, revealed }: Panes): WorkLayout['task'] {
@@ -74,100 +86,89 @@ function scrollTask(text: TaskLines, rows: number, { taskFirst, revealed }: Pane
   return first === undefined ? { ...fitted, ...window } : { ...window, hidden: Math.max(0, all.length - rows) };
 }
 
-function chooseUpperPane(app: App, { panes, result }: WorkContent, hasDocs: boolean, isSearching: boolean) {
-  const isNarrow = !isWide(app.size);
+function choosePanel(app: App, { panes, live }: WorkContent, hasBoxes: boolean): PanelKind | undefined {
   if (app.input.menu) return 'menu';
-  if (isNarrow && isSearching) return 'docs';
-  if (panes.isZoomed || (isNarrow && panes.isTaskWhole)) return undefined;
-  if (panes.help) return 'help';
-  return isNarrow && hasDocs ? 'docs' : result && 'result';
+  if (panes.isZoomed) return undefined;
+  const isHidden = panes.isTaskWhole && !hasBoxes;
+  if (panes.help && !isHidden) return 'help';
+  if (panes.page && !isHidden) return 'docs';
+  return live && (hasBoxes || live.isStacked) ? 'live' : hasBoxes ? 'docs' : undefined;
 }
 
-/** The smallest panel below the task that is worth showing. */
-const minLowerHeight = 7;
-
-function divideWide(app: App, task: RowDemand, upper: RowDemand | undefined, lower: 'docs' | 'side' | undefined) {
-  const [rows, inset] = [bodyHeight(app.size), panelInset(app.size).rows];
-  const spare = rows - inset - task.all;
-  const lowerHeight =
-    lower === 'docs' ? Math.max(spare, Math.ceil(rows / 2)) : lower && spare >= minLowerHeight ? spare : 0;
-  const help = Math.min(upper?.all ?? 0, Math.max(1, Math.floor(rows / 2) - inset));
-  return { task: Math.max(1, rows - inset - lowerHeight), help, lowerHeight };
+function measurePanel(
+  app: App,
+  kind: PanelKind,
+  content: WorkContent,
+  width: number,
+  parts: readonly HelpPart[],
+): RowDemand {
+  if (kind === 'help') return { all: joinParts(parts).length, essential: countEssentialRows(parts) };
+  const half = Math.floor(app.size.rows / 2) - boxInset.rows;
+  const rows = { menu: menuRows(app, width), live: content.live?.rows ?? 0, docs: content.panes.page ? half : 0 }[kind];
+  return { all: rows, essential: kind === 'live' && content.panes.isTaskWhole ? 0 : rows };
 }
 
-function measureUpperPane(app: App, pane: UpperPane, width: number, parts: readonly HelpPart[]): RowDemand {
-  if (pane === 'help') return { all: joinParts(parts).length, essential: countEssentialRows(parts) };
-  const all = pane === 'menu' ? menuRows(app, width) : app.size.rows;
-  return { all, essential: all };
-}
-
-/** Returns the task with the inserted name highlighted. */
-function renderTask(app: App, { task, panes }: WorkContent, width: number, hasCommands: boolean) {
-  const marked = hasCommands ? undefined : extractTaskNames(task.markdown)[panes.inserted ?? -1];
-  return task.render(app.textStyle(width, marked === undefined ? app.theme : { ...app.theme, marked }));
-}
-
-/** In a narrow window, the task can borrow the rows that the terminal has not filled. */
+/** The task can borrow the rows that the terminal has not filled. */
 export const countUsedRows = ({ size }: App, terminal: Terminal): number =>
-  isWide(size) ? 0 : terminal.draw(size.columns, size.rows).rows.length;
+  terminal.draw(size.columns, size.rows).rows.length;
 
-/** `isSearching` is true while the documentation has the focus. */
+/** With `hasDocsFocus`, the documentation replaces the terminal and the panel. */
 export function measureWork(
   app: App,
   content: WorkContent,
   usedRows: number,
   parts: readonly HelpPart[],
-  isSearching = false,
+  hasDocsFocus = false,
 ): WorkLayout {
-  const { size } = app;
-  const { panes, result, side } = content;
-  const { sideWidth, mainWidth, helpWidth, taskWidth } = measureWidths(app, content, isSearching);
-  const hasDocs = isSearching || Boolean(panes.isPageOpen);
-  const upper = chooseUpperPane(app, content, hasDocs, isSearching);
-  const hasCommands = parts.some(({ command }) => command);
-  const text = renderTask(app, content, taskWidth, hasCommands);
-  const task = { all: joinTask(text).length, essential: countCompactRows(text) };
-  const help = upper && measureUpperPane(app, upper, helpWidth, parts);
-  const lower = hasDocs && (isSearching || !panes.isTaskWhole) ? 'docs' : side && 'side';
-  const rows = isWide(size)
-    ? divideWide(app, task, help, lower)
-    : stackRows({
-        rows: bodyHeight(size),
-        task: panes.isZoomed ? { all: 0, essential: 0 } : task,
-        help,
-        usedRows,
-        isTaskWhole: Boolean(panes.isTaskWhole),
-        share: panes.share,
-      });
-  const lowerHeight = 'lowerHeight' in rows ? Number(rows.lowerHeight) : 0;
-  const exact = upper === 'menu' ? help?.all : upper === 'result' ? Math.min(rows.help, result?.rows ?? 0) : undefined;
-  const helpFirst = panes.helpFirst === 'end' ? countEssentialRows(parts) - rows.help : panes.helpFirst;
+  const { panes, live } = content;
+  const { hasBoxes, textWidth } = measureWidth(app, content, hasDocsFocus);
+  const chosen = hasDocsFocus ? undefined : choosePanel(app, content, hasBoxes);
+  // The name that was inserted last is highlighted.
+  const names = parts.some(({ command }) => command) ? [] : extractTaskNames(content.task.markdown);
+  const marked = names[panes.inserted ?? -1];
+  const text = content.task.render(app.textStyle(textWidth, marked ? { ...app.theme, marked } : app.theme));
+  const body = bodyHeight(app.size);
+  const demand = {
+    ...{ rows: body, usedRows, isTaskWhole: Boolean(panes.isTaskWhole) && !hasDocsFocus },
+    task: panes.isZoomed ? { all: 0, essential: 0 } : { all: joinTask(text).length, essential: countCompactRows(text) },
+    panel: chosen && measurePanel(app, chosen, content, textWidth, parts),
+    share: hasDocsFocus ? 25 : panes.share,
+  };
+  const divided = hasBoxes ? divideBoxes(demand, boxInset.rows + 1) : stackRows(demand);
+  // A picture is never cut, and the menu takes the rows that it needs from the terminal.
+  const panel =
+    chosen === 'live' && !hasBoxes && (divided.panel < (live?.rows ?? 0) || divided.task === 0) ? undefined : chosen;
+  const rows = panel === chosen ? divided : stackRows({ ...demand, panel: undefined });
+  const contentRows = panel === 'menu' && !hasBoxes ? (demand.panel?.all ?? 0) : rows.panel;
+  const stackedHeight = (rows.task && rows.task + 1) + (panel ? contentRows + panelRows : 0);
   return {
-    ...{ sideWidth, mainWidth, upper, lowerHeight, parts },
-    upperRows: exact ?? rows.help,
-    hasDocs: isWide(size) ? lower === 'docs' && sideWidth > 0 : upper === 'docs',
-    docs: { width: taskWidth, height: isWide(size) ? lowerHeight - panelInset(size).rows : rows.help },
+    ...{ hasBoxes, textWidth, panel, parts },
     task: scrollTask(text, rows.task, panes),
-    help: scrollText(joinParts(parts), fitParts(parts, rows.help), rows.help, helpFirst),
+    content: scrollPanel(panel, panes, parts, textWidth, contentRows),
+    lowerHeight: body - (hasBoxes ? rows.task + boxInset.rows + 1 : stackedHeight),
   };
 }
 
-function measureWidths({ size }: App, { panes, side }: WorkContent, isSearching: boolean) {
-  const inset = panelInset(size).columns;
-  const paneWidth = isWide(size) ? computeSideWidth(size.columns, panes.share, side?.minWidth) : size.columns - 2;
-  const sideWidth = isWide(size) && (isSearching || !panes.isZoomed) ? paneWidth : 0;
-  const mainWidth = size.columns - 2 - (sideWidth && sideWidth + 1);
-  return { sideWidth, mainWidth, helpWidth: mainWidth - inset, taskWidth: paneWidth - inset };
+function scrollPanel(
+  kind: PanelKind | undefined,
+  panes: Panes,
+  parts: readonly HelpPart[],
+  width: number,
+  rows: number,
+): TextWindow {
+  const { page, panelFirst } = panes;
+  if (kind === 'docs' && page) return scrollText(page.lines(width), [], rows, panelFirst ?? page.first);
+  const shown = kind === 'help' ? parts : [];
+  return scrollText(joinParts(shown), fitParts(shown, rows), rows, panelFirst ?? scrollToAnchor(shown, rows));
 }
 
 /** Renders the help panel when its content or its width changes, and not for each keystroke. */
 export function useHelpParts(app: App, content: WorkContent): readonly HelpPart[] {
   const { help } = content.panes;
-  const { helpWidth } = measureWidths(app, content, false);
+  const { textWidth: width } = measureWidth(app, content);
   const { theme } = app;
   const { translations } = app.deps;
-  return useMemo(
-    () => help?.render({ width: helpWidth, theme, translations }) ?? [],
-    [help, helpWidth, theme, translations],
-  );
+  const version = help?.readVersion?.();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the version tells when the same content renders differently
+  return useMemo(() => help?.render({ width, theme, translations }) ?? [], [help, version, width, theme, translations]);
 }

@@ -1,5 +1,5 @@
-// What is open next to the terminal, and how far it is scrolled.
-import { type ReactNode, useState } from 'react';
+// What is open above the terminal, and how far it is scrolled.
+import { useState } from 'react';
 import type { KeptPage } from '../../context.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import type { HelpPart } from './fit.ts';
@@ -8,29 +8,31 @@ import type { HelpPart } from './fit.ts';
 export interface HelpContent {
   title: string;
   note?: string;
+  /** The key that shows more, with the name of its action. It has none once everything is shown. */
+  series?: { key: 'hint' | 'solution'; action: string | undefined };
+  /** The content is rendered again when this returns another value. */
+  readVersion?(): unknown;
+  /** Called with each command that the user runs while the panel is open. Returns a line of its output to mark. */
+  onOutput?(command: string, output: string): string | undefined;
   render(style: TextStyle): readonly HelpPart[];
 }
 
-/** A result, which takes the place of the help panel, and in a narrow window also that of the task. */
-export interface ResultContent {
-  rows: number;
-  view(rows: number): ReactNode;
-}
+/** The pane that the arrow keys scroll. */
+export type PaneFocus = 'terminal' | 'panel' | 'task';
 
 export interface PaneState {
   help?: HelpContent | undefined;
-  /** The documentation page. It keeps its position while it is closed. */
   page?: KeptPage | undefined;
-  isPageOpen?: boolean;
+  /** Undefined while the keys go to the prompt. */
+  focus?: PaneFocus | undefined;
   isZoomed?: boolean;
   /** Whether the task takes precedence over everything else, until the next command. */
   isTaskWhole?: boolean;
-  /** The task's percentage of the window, once the user has resized it. */
+  /** The percentage of the window above the terminal, once the user has resized it. */
   share?: number;
   /** The first visible line, once the user has scrolled. */
   taskFirst?: number | undefined;
-  /** `end` shows the last of the essential lines. */
-  helpFirst?: number | 'end' | undefined;
+  panelFirst?: number | undefined;
   /** Until the user scrolls, the task shows the last line that contains this text. */
   revealed?: string | undefined;
   /** The index of the command or name that was inserted last. */
@@ -51,6 +53,6 @@ export function usePanes(subject: string | number = '', initial: PaneState = {})
   if (state !== stored) setStored(state);
   const change = (changes: PaneState): void => setStored((before) => ({ ...before, ...changes }));
   const showHelp = (help: HelpContent | undefined): void =>
-    change({ help, helpFirst: undefined, inserted: undefined, isZoomed: false, isTaskWhole: false });
+    change({ help, page: undefined, panelFirst: undefined, inserted: undefined, isZoomed: false, isTaskWhole: false });
   return { ...state, change, showHelp };
 }

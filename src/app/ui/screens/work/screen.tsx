@@ -1,9 +1,9 @@
 // The screen on which the user works in a terminal. Keys that belong to no action go to the terminal.
 import { useEffect, useLayoutEffect, useState } from 'react';
-import type { App, DocsTarget } from '../../context.ts';
+import type { App } from '../../context.ts';
 import { type Action, directKeys, docsAction, rendersItself } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
-import { isWide } from '../../frame/panel.tsx';
+import { isWide, panelRows } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { useTerminalValue } from '../../frame/terminalPane.tsx';
 import { createTheme } from '../../text/theme.ts';
@@ -11,17 +11,17 @@ import { stripStyles } from '../../text/width.ts';
 import type { KeyPress } from '../../tty/keyboard.ts';
 import type { LabCommands } from '../lab/commands.ts';
 import { createEditorReference } from '../docs/editorReference.ts';
-import { keepPage } from '../docs/pageReader.tsx';
 import { insertActions, paneActions, tabActions } from './actions.ts';
-import { type HelpPart, joinParts, joinTask, type TaskText } from './fit.ts';
+import { joinParts, joinTask, type TaskText } from './fit.ts';
 import { countUsedRows, measureWork, useHelpParts, type WorkLayout } from './measure.ts';
 import type { Panes } from './panes.ts';
+import { listScrollActions, pressWhileScrolling } from './scrolling.ts';
 import type { TerminalHandlers, WorkTerminals } from './terminals.ts';
 import { WorkBody, type WorkBodyProps } from './view.tsx';
 
 interface WorkScreenProps
   extends TerminalHandlers,
-    Pick<WorkBodyProps, 'panes' | 'task' | 'result' | 'side' | 'isPaused'> {
+    Pick<WorkBodyProps, 'panes' | 'task' | 'live' | 'allowsBoxes' | 'isPaused'> {
   terminals: WorkTerminals;
   label: string;
   isGraded?: boolean;
@@ -35,6 +35,9 @@ interface WorkScreenProps
   /** An action with the key `insert` replaces the usual one. Enter runs an action only on an empty prompt. */
   actions: readonly Action[];
   about: readonly string[];
+  notices?: readonly string[];
+  /** Gets a key before the terminal does, and returns true to keep it. */
+  onKey?(key: KeyPress): boolean;
 }
 
 /** A new next step gets Enter only after a delay, because an earlier Enter may be meant for the prompt. */
@@ -65,108 +68,110 @@ export const createTaskCommand =
 function addWorkActions(own: readonly Action[], work: readonly Action[]): Action[] {
   const taken = own.flatMap((action) => directKeys(action));
   const leave = own.find(({ keys }) => keys?.includes('escape'));
-  const inherited = work.flatMap(({ name, params, key, run }): Action[] => {
+  const inherited = work.flatMap(({ name, params, key, isUnlisted = false, run }): Action[] => {
     const leaveAndRun = (): void => {
       leave?.run?.();
       run?.();
     };
-    return key ? [{ name, key, ...(params && { params }), run: leaveAndRun }] : [];
+    return key ? [{ name, key, isUnlisted, ...(params && { params }), run: leaveAndRun }] : [];
   });
   return [...own, ...inherited.filter((action) => !directKeys(action).some((key) => taken.includes(key)))];
 }
 
-/** F8 opens the task's page next to the terminal. If a page is open or there is none, it opens the search. */
-function openDocs(app: App, props: WorkScreenProps, parts: readonly HelpPart[], workActions: readonly Action[]): void {
+/** The documentation replaces the terminal while it has the focus. Its page then stays open as a panel. */
+function openDocs(app: App, props: WorkScreenProps, workActions: readonly Action[]): void {
   const { panes, terminals, label, isGraded, title, note, readTimer } = props;
   const { tabs } = terminals;
-  const show = (page: Panes['page']): void =>
-    panes.change({
-      page,
-      isPageOpen: true,
-      isZoomed: false,
-      isTaskWhole: false,
-      ...(!isWide(app.size) && { help: undefined }),
-    });
-  const [related] = app.screen.listPages?.() ?? [];
-  const known = panes.page ?? (related && keepPage(app, { page: related, words: [] }));
-  const measure = () => measureWork(app, props, countUsedRows(app, tabs.current), parts, true);
-  const target: DocsTarget = {
+  const measure = (): WorkLayout => measureWork(app, props, app.size.rows, [], true);
+  app.docs.open({
     terminal: tabs.current,
-    keepPage: show,
-    measure: () => measure().docs,
-    view: (actions, search) => (
+    keepPage(page) {
+      panes.showHelp(undefined);
+      panes.change({ page });
+    },
+    measure: () => ({ width: app.size.columns - 2, height: measure().lowerHeight - panelRows }),
+    view: (scope, docsNote, content) => (
       <Screen
-        {...{ label, isGraded, title, readTimer }}
-        actions={addWorkActions(actions, workActions)}
+        {...{ ...scope, label, isGraded, title, readTimer }}
+        actions={addWorkActions(scope.actions, workActions)}
         note={note?.()}
-        acceptsText
-        placesMenu
       >
-        <WorkBody {...props} tabs={tabs} layout={measure()} search={search} />
+        <WorkBody {...props} tabs={tabs} layout={measure()} docs={{ note: docsNote, content }} />
       </Screen>
     ),
-  };
-  const isShown = panes.isPageOpen && !panes.isZoomed && (isWide(app.size) || !panes.help);
-  if (known && !isShown) show(known);
-  else app.docs.open(target);
+  });
 }
 
-function useTerminalHandlers(app: App, props: WorkScreenProps, { sideWidth, docs }: WorkLayout): void {
+/** From 120 columns, an editor shows the task beside the file. */
+const measureEditorTask = ({ size }: App): number => (isWide(size) ? Math.min(58, Math.floor(size.columns * 0.3)) : 0);
+
+function useTerminalHandlers(app: App, props: WorkScreenProps): void {
   const { terminals, commands, onCommand, title, task, panes, clock } = props;
   useLayoutEffect(() => {
-    terminals.handlers = { commands, ...(onCommand && { onCommand }) };
+    terminals.handlers = { commands, findLineToMark: panes.help?.onOutput, ...(onCommand && { onCommand }) };
     terminals.tabs.reference = () => {
       // Editors show the task and the open help without colors.
-      const style = app.textStyle(sideWidth > 0 ? docs.width : app.size.columns, createTheme(0));
+      const style = app.textStyle(measureEditorTask(app) || app.size.columns, createTheme(0));
       const help = panes.help ? ['', panes.help.title, ...joinParts(panes.help.render(style))] : [];
       const lines = title === '' ? [] : [title, ...joinTask(task.render(style)), ...help];
-      return createEditorReference(app, lines, sideWidth, clock);
+      return createEditorReference(app, lines, measureEditorTask(app), clock);
     };
   });
 }
 
+/** While a hint or a solution is open, its key is named after what it shows next. */
+function nameNextHelp(action: Action, { help }: Panes): Action {
+  if (!help?.series || action.key !== help.series.key) return action;
+  const name = help.series.action;
+  return name ? { ...action, name, priority: 10 } : { ...action, priority: undefined };
+}
+
 export function WorkScreen(props: WorkScreenProps) {
   const app = useApp();
-  const { terminals, panes, label, isGraded, title, about, isPaused } = props;
-  const { tabs } = terminals;
+  const { terminals, panes, label, isGraded, title, about, notices, isPaused } = props;
+  const terminal = terminals.tabs.current;
   const parts = useHelpParts(app, props);
-  const usedRows = useTerminalValue(tabs.current, () => countUsedRows(app, tabs.current));
+  const usedRows = useTerminalValue(terminal, () => countUsedRows(app, terminal));
   const layout = measureWork(app, props, usedRows, parts);
-  useTerminalHandlers(app, props, layout);
-  const next = props.actions.find(({ keys }) => keys?.includes('enter'));
-  const own = useDelayedEnter(app, props);
+  useTerminalHandlers(app, props);
+  const hasNext = props.actions.some(({ keys }) => keys?.includes('enter'));
+  const own = useDelayedEnter(app, props).map((action) => nameNextHelp(action, panes));
   const claims = ({ name }: KeyPress): boolean => {
+    if (panes.focus) return name === 'enter' || name === 'escape';
     if (isPaused) return false;
-    if (name === 'enter') return !tabs.current.isAtEmptyPrompt;
-    return (name === 'escape' || name.startsWith('ctrl-')) && tabs.current.isAwaitingKey;
+    if (name === 'enter') return !terminal.isAtEmptyPrompt;
+    return (name === 'escape' || name.startsWith('ctrl-')) && terminal.isAwaitingKey;
   };
   useKeys((key) => {
+    if (pressWhileScrolling({ panes, layout, terminal }, key) || props.onKey?.(key)) return true;
     if (key.name === 'enter' && panes.isTaskWhole) panes.change({ isTaskWhole: false, taskFirst: undefined });
-    if (key.isWheel) tabs.current.press({ ...key, name: `shift-${key.name}` });
-    else if (!isPaused || /^(shift-(page)?(up|down)|ctrl-d)$/.test(key.name)) tabs.current.press(key);
+    if (key.isWheel) terminal.press({ ...key, name: `shift-${key.name}` });
+    else if (!isPaused || /^(shift-(page)?(up|down)|ctrl-d)$/.test(key.name)) terminal.press(key);
     return rendersItself;
   });
   const hasOwnInsert = isPaused || props.actions.some(({ key }) => key === 'insert');
-  // The footer names the ways to get help first, then the panes, and then the ways to leave.
-  const isLeaving = ({ key }: Action): boolean => key === 'components' || key === 'back';
+  // The menu names the ways to get help first, then the panes, and then the ways to leave.
+  const isLeaving = ({ key }: Action): boolean => key === 'restart' || key === 'finish' || key === 'back';
   const actions: Action[] = [
-    ...own.filter((action) => !isLeaving(action)),
-    { ...docsAction(() => openDocs(app, props, parts, actions)), priority: next ? undefined : 4 },
-    ...paneActions(app, panes, layout).map((action) => (next ? { ...action, priority: undefined } : action)),
+    ...own.filter((action) => !isLeaving(action) && action.key !== 'live'),
+    { ...docsAction(() => openDocs(app, props, actions)), priority: hasNext ? undefined : 4 },
+    ...own.filter(({ key }) => key === 'live'),
+    ...listScrollActions({ panes, layout, terminal }),
+    ...paneActions(app, panes, layout),
+    ...(hasOwnInsert ? [] : insertActions(app, props, layout, terminal)),
+    ...tabActions(app, terminals.tabs),
     ...own.filter(isLeaving),
-    ...(hasOwnInsert ? [] : insertActions(app, props, layout, tabs.current)),
-    ...tabActions(app, tabs),
   ];
   return (
     <Screen
-      {...{ label, isGraded, title, actions, about, claims }}
+      {...{ label, isGraded, title, actions, about, notices, claims }}
       note={props.note?.()}
       readTimer={props.readTimer}
       acceptsText
       hasPrompt
       placesMenu
     >
-      <WorkBody {...props} tabs={tabs} layout={layout} />
+      <WorkBody {...props} tabs={terminals.tabs} layout={layout} />
     </Screen>
   );
 }

@@ -3,12 +3,16 @@ import type { ShellOptions } from '../../appDeps.ts';
 import type { App, ScreenName } from '../../context.ts';
 import { TerminalTabs } from '../../terminal/tabs.ts';
 import { Terminal, type TerminalOptions } from '../../terminal/terminal.ts';
+import { renderMark } from '../../text/glyphs.ts';
+import { stripStyles } from '../../text/width.ts';
+import type { HelpContent } from './panes.ts';
 import { createLabCommandHandler, type LabCommands, sandboxCommands } from '../lab/commands.ts';
 
 /** How the screen responds to its terminals. `WorkScreen` replaces them after each render. */
 export interface TerminalHandlers extends Pick<TerminalOptions, 'onCommand'> {
   /** The subcommands of `cka-lab` at the prompt. */
   commands?: LabCommands | undefined;
+  findLineToMark?: HelpContent['onOutput'] | undefined;
 }
 
 export interface WorkTerminals {
@@ -38,14 +42,18 @@ export function openTerminals(app: App, exitTo: ScreenName, follow?: ShellOption
       }
       app.changed();
     };
-    const terminal = new Terminal({
+    const terminal: Terminal = new Terminal({
       shell,
       changed: app.changed,
       handOver: (work) => tab.whenSelected().then(() => app.handOver(work)),
-      edit: (name, text) => tab.whenSelected().then(() => app.edit(name, text, tabs.reference())),
+      edit: (name, text, requested) => tab.whenSelected().then(() => app.edit(name, text, tabs.reference(), requested)),
       onExit,
-      onCommand(...args) {
-        terminals.handlers.onCommand?.(...args);
+      onCommand(command, keys, output) {
+        terminals.handlers.onCommand?.(command, keys, output);
+        const line = terminals.handlers.findLineToMark?.(command, stripStyles(output));
+        if (line !== undefined) terminal.markOutput(line, app.theme.strong, renderMark('passed', app.theme));
+        // A newcomer tries these words, which bash does not know in this sense.
+        if (/^\s*(help|hint)\s*$/.test(command)) terminal.printMessage(app.theme.strong(app.translate('work.keys')));
         app.sessionChanged();
       },
     });

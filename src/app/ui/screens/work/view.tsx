@@ -1,4 +1,4 @@
-// The body of a work screen: the task, the help panel and the terminal, and in a wide window the side pane.
+// The body of a work screen: the task and at most one panel, above a terminal that spans the window.
 import { Box, Text } from 'ink';
 import type { ReactNode } from 'react';
 import type { App } from '../../context.ts';
@@ -6,22 +6,20 @@ import { formatShortcut } from '../../frame/footer.tsx';
 import { hasFocus, useApp } from '../../frame/hooks.ts';
 import { Column, Region } from '../../frame/layout.tsx';
 import { MenuPanel } from '../../frame/menu.tsx';
-import { isWide, Panel, panelInset } from '../../frame/panel.tsx';
-import { bodyHeight } from '../../frame/screen.tsx';
+import { boxInset, Panel, panelRows } from '../../frame/panel.tsx';
 import { TerminalPane, useTerminalValue } from '../../frame/terminalPane.tsx';
-import { Lines } from '../../frame/text.tsx';
+import { Lines, Paragraph } from '../../frame/text.tsx';
 import type { TerminalTabs } from '../../terminal/tabs.ts';
 import { alignLeftRight, stripStyles, truncateToWidth, widthOf } from '../../text/width.ts';
-import { pagesHelp, type WorkContent, type WorkLayout } from './measure.ts';
+import type { WorkContent, WorkLayout } from './measure.ts';
 
 export interface WorkBodyProps extends WorkContent {
   tabs: TerminalTabs;
   layout: WorkLayout;
-  side?: { minWidth?: number; view(height: number): ReactNode } | undefined;
   /** Hides the prompt while the terminal takes no input. */
   isPaused?: boolean | undefined;
-  /** The search or the page of the documentation, while it has the focus. */
-  search?: ReactNode;
+  /** The documentation, while it has the focus. */
+  docs?: { note: string; content: ReactNode };
 }
 
 const formatKeyNote = (app: App, key: string, label: string): string =>
@@ -29,14 +27,9 @@ const formatKeyNote = (app: App, key: string, label: string): string =>
 
 const joinNotes = (...notes: (string | false | undefined)[]): string => notes.filter(Boolean).join('  ');
 
-function formatHiddenLines(app: App, count: number): string {
-  return count > 0 ? joinNotes(app.translate('app.moreLines', { count }), formatKeyNote(app, '^T', 'task')) : '';
-}
-
 /** A dot marks a tab that is running a command. */
 function TabTitles({ tabs, isFocused }: { tabs: TerminalTabs; isFocused: boolean }) {
-  const app = useApp();
-  const { theme } = app;
+  const { theme } = useApp();
   const labels = tabs.all.map((terminal, index) => {
     const isCurrent = terminal === tabs.current;
     const name = isCurrent || tabs.all.length < 4 ? `${index + 1} ${terminal.remoteHost ?? 'base'}` : `${index + 1}`;
@@ -50,39 +43,36 @@ function TabTitles({ tabs, isFocused }: { tabs: TerminalTabs; isFocused: boolean
           <Text>{label}</Text>
         </Region>
       ))}
-      {tabs.canOpen && isWide(app.size) && (
-        <Region onClick={() => app.busy('', () => tabs.open())}>
-          <Text>{theme.quiet('+')}</Text>
-        </Region>
-      )}
     </Box>
   );
 }
 
-function TerminalPanel({ tabs, layout, panes, isPaused, search, height }: WorkBodyProps & { height: number }) {
+function TerminalPanel({ tabs, layout, panes, isPaused }: WorkBodyProps) {
   const app = useApp();
-  const inset = panelInset(app.size, true);
-  const rows = Math.max(1, height - inset.rows);
   const terminal = tabs.current;
   const below = useTerminalValue(terminal, () => terminal.rowsBelow);
-  const isFocused = !search && !isPaused;
+  const above = terminal.rowsAbove;
+  const gap = layout.hasBoxes ? 0 : 1;
+  const isFocused = !isPaused && (panes.focus ?? 'terminal') === 'terminal';
+  const count = (key: string, rows: number): string => app.theme.quiet(app.translate(key, { count: rows }));
   const note =
-    (below > 0 && app.translate('work.below', { count: below })) ||
+    (below > 0 && joinNotes(count('work.below', below), formatKeyNote(app, panes.focus ? '↑↓' : '^G ↓', 'scroll'))) ||
     (panes.isZoomed && formatKeyNote(app, '^G z', 'unzoom')) ||
-    (!isWide(app.size) && layout.task.rows > 0 && formatHiddenLines(app, layout.task.hidden));
+    (above > 0 && joinNotes(count('work.above', above), formatKeyNote(app, '^G ↑', 'scroll')));
   return (
     <Panel
       title={<TabTitles tabs={tabs} isFocused={isFocused && hasFocus(app)} />}
       note={note || ''}
-      height={height}
+      height={layout.lowerHeight}
+      gaps={[gap, 0]}
       isFocused={isFocused}
       isTerminal
     >
       <TerminalPane
         terminal={terminal}
-        width={layout.mainWidth - inset.columns}
-        height={rows}
-        hasCursor={isFocused}
+        width={app.size.columns}
+        height={Math.max(1, layout.lowerHeight - 1 - gap)}
+        hasCursor={!isPaused && !panes.focus}
         hasPrompt={!isPaused}
       />
     </Panel>
@@ -95,11 +85,13 @@ function cutAtWord(line: string, width: number): string {
   return truncateToWidth(line, words === '' ? width : widthOf(words) + 1);
 }
 
-function TaskRows({ layout: { task, docs }, panes }: WorkBodyProps) {
+/** A shortened task names the key that shows all of it, in the row at which it was cut. */
+function TaskRows({ layout: { task, textWidth }, panes }: WorkBodyProps) {
   const app = useApp();
-  const marker = formatKeyNote(app, '^T', 'task');
+  const marker = panes.focus === 'task' ? formatKeyNote(app, '↑↓', 'scroll') : formatKeyNote(app, '^T', 'wholeTask');
+  const markedRow = task.cutAt ?? (task.hidden > 0 ? task.lines.length - 1 : undefined);
   const lines = task.lines.map((line, y) =>
-    y === task.cutAt ? alignLeftRight(cutAtWord(line, docs.width - widthOf(marker) - 2), marker, docs.width) : line,
+    y === markedRow ? alignLeftRight(cutAtWord(line, textWidth - widthOf(marker) - 2), marker, textWidth) : line,
   );
   return (
     <Region isPane onWheel={(step) => panes.change({ taskFirst: task.first + step })}>
@@ -108,93 +100,69 @@ function TaskRows({ layout: { task, docs }, panes }: WorkBodyProps) {
   );
 }
 
-function DocsPanel({ layout, panes, search, height }: WorkBodyProps & { height: number }) {
+function UpperPanel({ layout, panes, live }: WorkBodyProps) {
   const app = useApp();
-  const { page } = panes;
-  const { width, height: rows } = layout.docs;
-  const lines = page?.lines(width).slice(page.first) ?? [];
+  const { panel, content, task, hasBoxes: isBoxed } = layout;
+  const box = { isBoxed, height: content.rows + (isBoxed ? boxInset.rows : panelRows) };
+  if (panel === 'menu') return <MenuPanel {...box} />;
+  if (panel === 'live')
+    return (
+      <Panel title={app.translate('actions.live.label')} note={formatKeyNote(app, 'F9', 'enlarge')} {...box}>
+        {live?.view(content.rows)}
+      </Panel>
+    );
+  const help = panel === 'help' ? panes.help : undefined;
   const note = joinNotes(
-    lines.length > rows && !pagesHelp(layout) && formatKeyNote(app, 'PgDn', 'more'),
-    formatKeyNote(app, 'F8', 'search'),
-    layout.task.rows === 0 && formatKeyNote(app, '^T', 'task'),
+    content.next === undefined
+      ? content.first > 0 && formatKeyNote(app, 'PgUp', 'more')
+      : formatKeyNote(app, 'PgDn', 'more'),
+    task.rows === 0 && formatKeyNote(app, '^T', 'wholeTask'),
+    help ? help.note : formatKeyNote(app, 'F8', 'enlarge'),
   );
-  const scroll = (step: number): void => {
-    if (page && (step < 0 || lines.length > rows))
-      panes.change({ page: { ...page, first: Math.max(0, page.first + step) } });
-  };
   return (
-    <Panel title={app.translate('actions.docs.label')} note={search ? '' : note} height={height} isFocused={!!search}>
-      {search ?? (
-        <Region isPane onWheel={scroll}>
-          <Lines lines={lines} height={rows} />
-        </Region>
-      )}
-    </Panel>
-  );
-}
-
-function HelpPanel({ layout: { help, parts, task }, panes, height }: WorkBodyProps & { height: number }) {
-  const app = useApp();
-  const keys = [
-    parts.some(({ command }) => command) && formatKeyNote(app, 'Shift-Tab', 'insert'),
-    help.next === undefined ? help.first > 0 && formatKeyNote(app, 'PgUp', 'more') : formatKeyNote(app, 'PgDn', 'more'),
-    task.rows === 0 && formatKeyNote(app, '^T', 'task'),
-    isWide(app.size) && formatKeyNote(app, 'Esc', 'close'),
-  ];
-  return (
-    <Panel title={panes.help?.title} note={joinNotes(...keys, panes.help?.note)} height={height}>
-      <Region isPane onWheel={(step) => panes.change({ helpFirst: help.first + step })}>
-        <Lines lines={help.lines} height={help.rows} />
+    <Panel
+      title={help?.title ?? app.translate('actions.docs.label')}
+      note={note}
+      isFocused={panes.focus === 'panel'}
+      {...box}
+    >
+      {!help && !panes.page && <Paragraph>{app.translate('docs.closed')}</Paragraph>}
+      <Region isPane onWheel={(step) => panes.change({ panelFirst: content.first + step })}>
+        <Lines lines={content.lines} />
       </Region>
     </Panel>
   );
 }
 
-function SidePane(props: WorkBodyProps) {
-  const app = useApp();
-  const { layout, task, side } = props;
-  const { lowerHeight } = layout;
-  const note =
-    layout.task.next !== undefined && layout.task.hidden > 0 ? formatHiddenLines(app, layout.task.hidden) : task.note;
-  return (
-    <Column width={layout.sideWidth} marginRight={1}>
-      <Panel
-        title={task.title ?? app.translate('work.notes.task')}
-        note={note}
-        height={bodyHeight(app.size) - lowerHeight}
-      >
-        <TaskRows {...props} />
-      </Panel>
-      {layout.hasDocs ? <DocsPanel {...props} height={lowerHeight} /> : lowerHeight > 0 && side?.view(lowerHeight)}
-    </Column>
-  );
-}
-
 export function WorkBody(props: WorkBodyProps) {
-  const { size } = useApp();
-  const { layout, result } = props;
-  const { upper, upperRows, task } = layout;
-  const taskHeight = isWide(size) || task.rows === 0 ? 0 : task.rows + 1;
-  const height = upper ? upperRows + panelInset(size).rows : 0;
+  const app = useApp();
+  const { layout, docs } = props;
+  const { panel, task, textWidth, hasBoxes } = layout;
+  const width = textWidth + (hasBoxes ? boxInset.columns : 0);
   return (
-    <Box>
-      {layout.sideWidth > 0 && <SidePane {...props} />}
-      <Column width={layout.mainWidth}>
-        {taskHeight > 0 && (
-          <Box marginTop={1} flexDirection="column" flexShrink={0}>
+    <>
+      {hasBoxes ? (
+        <Box marginTop={1} columnGap={1} flexShrink={0}>
+          <Panel title={app.translate('work.notes.task')} width={width} height={task.rows + boxInset.rows} isBoxed>
             <TaskRows {...props} />
-          </Box>
-        )}
-        {upper === 'menu' && <MenuPanel height={height} />}
-        {upper === 'docs' && <DocsPanel {...props} height={height} />}
-        {upper === 'help' && <HelpPanel {...props} height={height} />}
-        {upper === 'result' && (
-          <Box height={height} flexDirection="column" flexShrink={0} overflowY="hidden">
-            {result?.view(height)}
-          </Box>
-        )}
-        <TerminalPanel {...props} height={bodyHeight(size) - taskHeight - height} />
-      </Column>
-    </Box>
+          </Panel>
+          <Column width={width}>
+            <UpperPanel {...props} />
+          </Column>
+        </Box>
+      ) : (
+        <Column width={width} marginTop={task.rows > 0 ? 1 : 0}>
+          {task.rows > 0 && <TaskRows {...props} />}
+          {panel && <UpperPanel {...props} />}
+        </Column>
+      )}
+      {docs ? (
+        <Panel title={app.translate('actions.docs.label')} note={docs.note} height={layout.lowerHeight} isFocused>
+          {docs.content}
+        </Panel>
+      ) : (
+        <TerminalPanel {...props} />
+      )}
+    </>
   );
 }

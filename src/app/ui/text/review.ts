@@ -1,4 +1,5 @@
-// The parts of a review, as the review screen and `cka-lab review` show them. All recorded text is made printable here.
+// The parts of a review, as a result and `cka-lab review` show them. All recorded text is made printable here.
+import { deepEqual } from '#lib/json.ts';
 import type { MessageParams, Translations } from '#practice/i18n/index.ts';
 import { printable } from '#practice/session/index.ts';
 import {
@@ -8,13 +9,15 @@ import {
   type ReviewedCommand,
 } from '#practice/session/review/index.ts';
 import { formatSentence } from '#practice/why/format.ts';
-import { extractScriptCommands, renderCodeLines } from '../../text/code.ts';
-import { formatClockDuration } from '../../text/duration.ts';
-import { hangIndent, renderSection, type TextStyle, wrapText } from '../../text/textStyle.ts';
-import type { Theme } from '../../text/theme.ts';
-import { translateContent, translateSentence } from '../../text/titles.ts';
-import { alignLeftRight, alignRight, fitToWidth, widthOf } from '../../text/width.ts';
-import { wrapSpans } from '../../text/wrap.ts';
+import { renderCodeLines } from './code.ts';
+import { renderDiagnosis, renderRepair } from './diagnosis.ts';
+import { renderMarkdown } from './markdown.ts';
+import { formatClockDuration } from './duration.ts';
+import { hangIndent, renderSection, type TextStyle, wrapText } from './textStyle.ts';
+import type { Theme } from './theme.ts';
+import { translateContent, translateSentence } from './titles.ts';
+import { alignLeftRight, alignRight, fitToWidth, widthOf } from './width.ts';
+import { wrapSpans } from './wrap.ts';
 
 const toLines = (text: string): string[] => printable(text).replaceAll('\t', '  ').trimEnd().split('\n');
 
@@ -25,6 +28,12 @@ const renderNote = (mark: string, text: string, width: number): string[] =>
 function describeStep({ kind, line, continued }: ReviewedCommand, translations: Translations): string {
   if (kind !== 'command') return translations.format(`review.step.${kind}`, { line });
   return continued ? translations.format('review.step.continued', { line }) : line;
+}
+
+/** The first line of a command, for a list. */
+export function formatCommandLine(command: ReviewedCommand, translations: Translations): string {
+  const [first, ...more] = toLines(describeStep(command, translations));
+  return `${first}${more.length > 0 ? ' …' : ''}`;
 }
 
 const hostOf = ({ host }: ReviewedCommand): string => printable(host ?? 'local');
@@ -45,7 +54,7 @@ export function renderHeadline(review: AttemptReview, { width, theme, translatio
     format('commands', { count: commands.length }),
     ...formatIfAny('failed', commands.filter(({ status }) => isFailureStatus(status)).length),
     ...formatIfAny('slips', slips.length),
-    ...['check', 'hint', 'solution'].flatMap((name) =>
+    ...['check', 'hint', 'why', 'solution'].flatMap((name) =>
       formatIfAny(name, requests.filter(({ kind }) => kind === name).length),
     ),
     ...(inProgress && points !== 100 && !grading ? [format('inProgress')] : []),
@@ -83,13 +92,12 @@ export function renderCommandRows(review: AttemptReview, { width, theme, transla
   return [
     theme.quiet(formatRow('#', head('time'), head('host'), head('command'), head(review.exam ? 'share' : 'points'))),
     ...commands.map((command) => {
-      const [first, ...more] = toLines(describeStep(command, translations));
       const points = command.changed ? String(command.points ?? '?') : '';
       return formatRow(
         String(command.number),
         formatClockDuration(command.at),
         hostOf(command),
-        `${first}${more.length > 0 ? ' …' : ''}`,
+        formatCommandLine(command, translations),
         ` ${markOf(review, command, theme)} ${points.padStart(3)}`,
       );
     }),
@@ -132,15 +140,25 @@ const describeRequest = ({ kind, at }: AttemptReview['requests'][number], transl
   request: translations.format(`review.request.${kind}`),
 });
 
-/** Renders the first line of a command if its row in a list of this width is cut. */
-export function renderCutCommand(review: AttemptReview, command: ReviewedCommand, style: TextStyle): string[] {
-  const [line = ''] = toLines(describeStep(command, style.translations));
-  const row = renderCommandRows(review, { ...style, width: style.width - 2 })[review.commands.indexOf(command) + 1];
-  return row?.includes(line) ? [] : renderCodeLines([line], style.width, style.theme);
-}
+/** Renders the slips and the shorter commands. */
+export const renderAdvice = (
+  { slips, shorter }: AttemptReview,
+  { width, theme, translations }: TextStyle,
+): string[] => [
+  ...slips.flatMap(({ kind, message }) =>
+    renderNote(
+      theme.warning('!'),
+      `${translations.format(`review.slip.${kind}`)}. ${translateSentence(translations, message)}`,
+      width,
+    ),
+  ),
+  ...shorter.flatMap(({ line, drill }) =>
+    renderNote(theme.accent('→'), translations.format('review.note.shorter', { line, drill }), width),
+  ),
+];
 
 /** Renders where and when a command ran, and its result. */
-export function renderCommandFacts(
+function renderCommandFacts(
   review: AttemptReview,
   command: ReviewedCommand,
   { width, translations }: TextStyle,
@@ -172,11 +190,6 @@ export function renderCommandDetails(review: AttemptReview, command: ReviewedCom
     ]),
   ];
 }
-
-export const renderSolution = ({ solution }: AttemptReview, { width, theme, translations }: TextStyle): string[] =>
-  solution === null
-    ? wrapSpans([{ text: translations.format('review.hidden'), style: theme.quiet }], width)
-    : renderCodeLines(extractScriptCommands(printable(solution)), width, theme);
 
 function renderCheck({ title, outcome, command, findings }: ReviewedCheck, style: TextStyle): string[] {
   const { width, theme, translations } = style;
@@ -216,7 +229,10 @@ function describeFault(
 }
 
 /** The shortest way to find a fault. Commands are not wrapped, so that they can be copied. */
-function renderChain({ chain }: AttemptReview['faults'][number], { theme, width, translations }: TextStyle): string[] {
+export function renderChain(
+  chain: AttemptReview['faults'][number]['chain'],
+  { theme, width, translations }: TextStyle,
+): string[] {
   if (!chain) return [];
   const { symptom, steps, cause } = chain;
   const note = (mark: string, text: string): string[] =>
@@ -233,7 +249,7 @@ function renderChain({ chain }: AttemptReview['faults'][number], { theme, width,
       ...command(step.host, step.command),
     ]),
     ...(cause ? note(translations.format('why.output.cause'), formatSentence(cause.text, translations)) : []),
-  ].map((line) => `  ${line}`);
+  ];
 }
 
 /** Renders the sections about the whole attempt, each after an empty line. */
@@ -244,17 +260,20 @@ export function renderSummary(review: AttemptReview, style: TextStyle): string[]
   const failed = review.commands.filter(({ status }) => isFailureStatus(status));
   const sections = {
     checks: review.grading ? [] : review.checks.flatMap((check) => renderCheck(check, style)),
-    requests: list(
-      review.requests.map((request) =>
+    requests: review.requests.flatMap((request) => [
+      ...list([
         format(request.command > 0 ? 'request.after' : 'request.first', {
           ...describeRequest(request, translations),
           number: request.command,
         }),
+      ]),
+      ...(request.text ? renderMarkdown(printable(request.text), width - 2, style.theme) : []).map(
+        (line) => `  ${line}`,
       ),
-    ),
+    ]),
     faults: review.faults.flatMap((fault) => [
       ...list([describeFault(fault, translations)]),
-      ...renderChain(fault, style),
+      ...renderChain(fault.chain, style).map((line) => `  ${line}`),
     ]),
     slips: list(
       review.slips.map(({ command, kind, message }) =>
@@ -273,5 +292,14 @@ export function renderSummary(review: AttemptReview, style: TextStyle): string[]
     shorter: list(review.shorter.map((shorter) => format('item.shorter', { ...shorter }))),
     time: list(describeTime(review, translations)),
   };
-  return Object.entries(sections).flatMap(([name, lines]) => renderSection(format(`section.${name}`), lines, style));
+  const isRepeated = review.faults.some(({ chain }) => deepEqual(chain?.cause?.where, review.chain?.cause?.where));
+  const diagnosis = [
+    ...renderDiagnosis(review.diagnosis, style),
+    ...renderChain(isRepeated ? null : review.chain, style),
+    ...renderRepair(review.diagnosis, style),
+  ];
+  return [
+    ...(diagnosis.length > 0 ? ['', ...diagnosis] : []),
+    ...Object.entries(sections).flatMap(([name, lines]) => renderSection(format(`section.${name}`), lines, style)),
+  ];
 }

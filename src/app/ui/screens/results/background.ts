@@ -1,4 +1,4 @@
-// Completes a review, or the comparison with a lab's common mistakes, while the user already reads it.
+// Completes a review or a diagnosis while the user already reads it.
 import type { ReviewJobResult, StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 

@@ -1,0 +1,121 @@
+# The diagnosis of a failed task: where the mistake is, what differs, which command caused it, and the repair.
+label:
+  mistake: 'Mistake:'
+  irreversible: 'Mistake:'
+  probable: 'Probable mistake:'
+  unfinished: 'Not done yet:'
+  hidden: 'Cause:'
+  repair: 'Repair:'
+others:
+  one: There is one more mistake.
+  other: There are {count} more mistakes.
+subject:
+  same: the {kind}
+  object: '{kind} {name}'
+  namespaced: '{kind} {name} in namespace {namespace}'
+  volume: the PersistentVolume of PVC {name}
+  field: '{field} of {subject}'
+  ownFile: '{name}'
+  file: '{name} on {host}'
+  unit: '{name} on {host}'
+  package: '{name} on {host}'
+  kernel: '{name} in the kernel of {host}'
+  requirement: the requirement "{title}"
+next: The next requirement is "{title}".
+missing: '{subject} does not exist.'
+extra: '{subject} exists, but must not.'
+remains: '{subject} still exists.'
+deleted: '{subject} was deleted, but the task needs it.'
+unset: '{subject} is not set.'
+field:
+  changed: In {subject}, {field} was changed from {old} to {value}, but it must stay as it was.
+  removed: In {subject}, {field} was removed, but it must stay as it was.
+  missing: '{subject} has no {field}.'
+  lacksEntry: In {subject}, {field} lacks an entry.
+  lacksStated: In {subject}, {field} lacks an entry for {value}.
+  incomplete: In {subject}, {field} is {value}, which lacks an entry.
+  wrong: In {subject}, {field} is {value}, but the task needs another value.
+  unchanged: In {subject}, {field} is still {value}.
+  extra: In {subject}, {field} is {value}, which does not belong there.
+  remains: '{subject} still has {field}, which is {value}.'
+  wrongEntry: In {subject}, {field} has {value}, but the task needs another entry.
+  extraEntry: In {subject}, {field} has {value}, which does not belong there.
+  command: In {subject}, container {name} runs {value}, which does not do what the task needs.
+  split: In {subject}, the entries [{first}] and [{second}] of {field} are separate, but belong in one entry. Each dash starts a new one.
+  ineffective: In {subject}, {field} is {value}, which does not meet the requirement.
+lines:
+  removed: The line {line} was removed from {place}, but it must stay.
+  missing:
+    one: '{place} lacks a line.'
+    other: '{place} lacks some lines.'
+  missingKey: '{place} lacks a line with {key}.'
+  wrong: In {place}, the line {line} is not what the task needs.
+  extra: In {place}, the line {line} does not belong where it is.
+  indentation: In {place}, the line {line} has the wrong indentation.
+  unchanged: '{place} still has the line {line}.'
+answer:
+  empty: '{subject} is empty.'
+  wrong: '{subject} contains {line}, which is not what the task asks for.'
+  allWrong: The lines of {subject}, such as {line}, are not what the task asks for.
+  extra:
+    one: '{subject} has a line that does not belong: {line}.'
+    other: '{subject} has {count} lines that do not belong, such as {line}.'
+  missing:
+    one: '{subject} lacks one line.'
+    other: '{subject} lacks {count} lines.'
+  repeated: '{subject} has some lines more than once.'
+  order: The lines of {subject} are in the wrong order.
+  spacing: '{subject} has the right text, but with other spaces or line breaks.'
+file:
+  content: '{subject} does not have the content that the task needs.'
+  unchanged: '{subject} still has its old content.'
+  permissions: '{subject} has the mode {mode} and the owner {owner}, which is not what the task needs.'
+package:
+  missing: The package {subject} is not installed.
+  version: The package {subject} has version {version}, but the task needs another one.
+  held: The package {subject} is on hold.
+  notHeld: The package {subject} is not on hold.
+restart:
+  unit: '{subject} has not been restarted, so it still uses its old configuration.'
+  pods: '{subject} has not been restarted, so its containers still use the old configuration.'
+  oldPods: The Pods of {subject} have not been recreated.
+stopped: '{subject} is not running.'
+running: '{subject} is still running.'
+setting: '{subject} is {value}, which is not what the task needs.'
+revision: '{subject} is at revision {revision}, and its history is not what the task needs.'
+toolFile: A {tool} command updates {subject}, but that has not happened.
+missingTool: A {tool} command is still needed.
+missingStep: A step is still needed.
+lastFailed: Your last change, {command}, failed.
+failedStep: The task needs the effect of {command}, which failed.
+irreversible: The check "{title}" has failed since {command}. This cannot be undone.
+command:
+  typed: command {number}, {line}
+  save: your edit of {file}
+  earlier: an earlier command
+origin:
+  wrote: Caused by {command}.
+  refused: The change was not made, because of an error in {command}.
+  dryRun: The change was not made, because of `--dry-run` in {command}.
+  createdElsewhere: You created {actual} instead, with {command}.
+  misplaced: You put it in {actual} instead, with {command}.
+  onlyInFile: The change is only in the file {file}, which has not been applied.
+  notRestarted: The configuration was changed by {command}.
+repair:
+  solution: 'The solution does this with:'
+  immutable: The field cannot be changed, so recreate the object.
+  deletePods: Delete the Pods of {subject}, so that they are recreated.
+  move: It belongs in {place}.
+  wait: Wait about {seconds} seconds.
+  retry: Continue from the state before that command.
+hint:
+  where: where to look
+  what: what differs
+  repair: the repair
+  look: Look at {place}.
+  find: Find what is wrong there, with a command of your own.
+  failing: Something still fails.
+  findCause: Find out why, with a command of your own.
+  found: 'You found it:'
+  compare: Compare this line with the task.
+  noRepair: No small repair was found. Run `cka-lab reset` to start again, or compare your work with the solution.

@@ -1,0 +1,87 @@
+# The Live pictures of a connection and of a tutorial step, and predictions. The keys extend those of en.yaml.
+actions:
+  parts:
+    connection:
+      label: Connection
+  live:
+    choose:
+      label: Predict
+      help: At an empty prompt, press the number of the result that you expect. Answering is optional
+home:
+  causes:
+    lookup-drill: In the exam, you copy examples from kubernetes.io. If you are offline, skip it at no cost.
+  reasons:
+    lookup-drill: On kubernetes.io
+live:
+  chosen: You chose "{choice}".
+  noRequest: >-
+    No request yet. Send one from a Pod or a host, for example with "kubectl exec POD -- wget -qO- SERVICE", to see each hop
+    on its way.
+  hidden: >-
+    This picture would show where the fault is, so it counts as help. In a lab, it appears after your first hint.
+  several: '{count} {kind}s'
+  # What a component has done. A box fits about 22 characters.
+  verbs:
+    create: create {what}
+    delete: delete {what}
+    update: update {what}
+    evict: evict {what}
+    start: start {what}
+    stop: stop {what}
+    scale: scale {what} to {count}
+    bind: '{what} → {node}'
+    unschedulable: no suitable node
+    failing: '{reason}'
+    ended: 'Pod status: {phase}'
+    endpoints: 'endpoints: {count}'
+    volume: bind {what}
+  hops:
+    pod: Pod {name}
+    host: Host {name}
+    address: Server {name}
+    dns: DNS
+    service: Service {name}
+    policy: NetworkPolicy
+    firewall: Firewall
+    kernel: Kernel
+    bridge: Bridge
+    route: Route
+    tunnel: Tunnel
+    ingress: Ingress
+    gateway: Gateway
+    reply: Reply
+  # What happened at a hop.
+  events:
+    sent: '{ip}'
+    resolved: '{name} is {address}'
+    noName: no address for {name}
+    dnsError: '{status} for {name}'
+    rewritten: port {port} goes to {to}
+    noEndpoints: 'no ready endpoints: refused'
+    noLocalEndpoint: 'no endpoint on this node (policy Local): dropped'
+    noPort: 'no rule for port {port}/{protocol}: no response'
+    staleRules: 'kube-proxy has written no rule here: no response'
+    noPing: 'no rule matches a ping: no response'
+    allowedEgress: egress allowed
+    allowedIngress: ingress allowed
+    deniedEgress: 'egress to {to} not allowed by {policies}: dropped'
+    deniedIngress: 'ingress not allowed by {policies}: dropped'
+    firewallDrop: dropped by iptables on {host}
+    kernelDrop: lost because of a kernel setting on {host}
+    rejected: rejected by iptables on {host}
+    bridged: '{link}, same node'
+    routed: '{range} via {link}'
+    tunneled: VXLAN to {to}
+    unroutable: no route to {ip} from outside the cluster
+    accepted: port {port} is open
+    echoed: replies to the ping
+    refused: 'nothing listens on port {port}: refused'
+    timeout: no response
+    unreachable: no Pod or host has this address
+    responded: returns {status}
+    noResponse: no valid HTTP response
+    proxied: forwards {url}
+    noRule: 'no rule matches {url}: {status}'
+    noBackend: 'no endpoints for {url}: {status}'
+    badBackend: 'invalid backend for {url}: {status}'
+    unreached: not reached

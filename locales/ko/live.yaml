@@ -1,0 +1,83 @@
+actions:
+  parts:
+    connection:
+      label: 연결
+  live:
+    choose:
+      label: 예상하기
+      help: 빈 프롬프트에서 예상하는 결과의 번호를 누릅니다. 답하지 않아도 됩니다
+home:
+  causes:
+    lookup-drill: 시험에서는 kubernetes.io의 예제를 복사합니다. 오프라인이면 불이익 없이 건너뛸 수 있습니다.
+  reasons:
+    lookup-drill: kubernetes.io 검색
+live:
+  chosen: '선택: "{choice}".'
+  noRequest: >-
+    아직 요청이 없습니다. "kubectl exec POD -- wget -qO- SERVICE"처럼 파드나 호스트에서 요청을 보내면 거쳐 간 구간이
+    표시됩니다.
+  hidden: 이 그림은 장애 위치를 알려 주므로 도움에 해당합니다. 랩에서는 첫 힌트를 본 뒤에 표시됩니다.
+  several: '{kind} {count}개'
+  verbs:
+    create: '{what} 생성'
+    delete: '{what} 삭제'
+    update: '{what} 변경'
+    evict: '{what} 축출'
+    start: '{what} 시작'
+    stop: '{what} 중지'
+    scale: '{what} → {count}개'
+    bind: '{what} → {node}'
+    unschedulable: 적합한 노드 없음
+    failing: '{reason}'
+    ended: '파드 상태: {phase}'
+    endpoints: 엔드포인트 {count}개
+    volume: '{what} 바인딩'
+  hops:
+    pod: 파드 {name}
+    host: 호스트 {name}
+    address: 서버 {name}
+    dns: DNS
+    service: 서비스 {name}
+    policy: 네트워크폴리시
+    firewall: 방화벽
+    kernel: 커널
+    bridge: 브리지
+    route: 라우트
+    tunnel: 터널
+    ingress: 인그레스
+    gateway: 게이트웨이
+    reply: 응답
+  events:
+    sent: '{ip}'
+    resolved: '{name} = {address}'
+    noName: '{name}의 주소 없음'
+    dnsError: '{name} 조회 결과 {status}'
+    rewritten: 포트 {port} → {to}
+    noEndpoints: '준비된 엔드포인트 없음: 거부됨'
+    noLocalEndpoint: '이 노드에 엔드포인트 없음(Local 정책): 폐기됨'
+    noPort: '{port}/{protocol} 포트의 규칙 없음: 응답 없음'
+    staleRules: 'kube-proxy가 규칙을 쓰지 않음: 응답 없음'
+    noPing: 'ping에 맞는 규칙 없음: 응답 없음'
+    allowedEgress: 이그레스 허용
+    allowedIngress: 인그레스 허용
+    deniedEgress: '{policies}에서 {to} 이그레스를 허용하지 않음: 폐기됨'
+    deniedIngress: '{policies}에서 인그레스를 허용하지 않음: 폐기됨'
+    firewallDrop: '{host}의 iptables가 폐기함'
+    kernelDrop: '{host}의 커널 설정 때문에 유실됨'
+    rejected: '{host}의 iptables가 거부함'
+    bridged: '{link}, 같은 노드'
+    routed: '{range} → {link}'
+    tunneled: VXLAN → {to}
+    unroutable: 클러스터 밖에서는 {ip} 경로 없음
+    accepted: 포트 {port} 열림
+    echoed: ping에 응답
+    refused: '포트 {port}에서 수신하는 프로세스 없음: 거부됨'
+    timeout: 응답 없음
+    unreachable: 이 주소의 파드나 호스트 없음
+    responded: '{status} 반환'
+    noResponse: 올바른 HTTP 응답 없음
+    proxied: '{url} 전달'
+    noRule: '{url}에 맞는 규칙 없음: {status}'
+    noBackend: '{url}의 엔드포인트 없음: {status}'
+    badBackend: '{url}의 백엔드가 잘못됨: {status}'
+    unreached: 도달하지 못함

@@ -1,0 +1,90 @@
+// The result of the open lab, or of the test that has become it.
+import { listDiagnosisHints } from '#practice/session/diagnosis/hints.ts';
+import type { Diagnosis, LabScore, OpenLab } from '#practice/session/index.ts';
+import type { StagedResult } from '#practice/session/review/index.ts';
+import type { ProgressChanges } from '#practice/study/index.ts';
+import type { App } from '../../context.ts';
+import { closeAction, homeAction } from '../../frame/actions.ts';
+import { formatClockDuration } from '../../text/duration.ts';
+import { markOfPoints } from '../../text/glyphs.ts';
+import { completeInBackground } from '../results/background.ts';
+import { hintAt } from '../results/hints.tsx';
+import { type NextRow, nextPlanRow } from '../results/next.tsx';
+import { describeEstimateChange, describeSkillChanges, describeTime } from '../results/summary.tsx';
+import { taskResultScreen } from '../results/task.tsx';
+import { disputeAction } from './dispute.ts';
+
+export interface LabOutcome {
+  score: LabScore;
+  /** The lab as it was right after grading. */
+  open: OpenLab;
+  isTest: boolean;
+  diagnosis: StagedResult<Diagnosis | undefined>;
+  /** Set if the attempt has ended, and counts toward the progress. */
+  changes: ProgressChanges | undefined;
+}
+
+function describeOutcome(app: App, { score, open, changes, isTest }: LabOutcome): { verdict: string; lines: string[] } {
+  const { timeUsed: time, lab, helped, retry } = open;
+  const best = score.passed && !helped ? changes?.best : undefined;
+  const verdict = app.translate(
+    `result.verdicts.${best !== undefined && time < best ? 'best' : markOfPoints(score.points)}`,
+    {
+      time: formatClockDuration(time),
+    },
+  );
+  const isEvidence = isTest && app.session.progress.describeTest(lab.id).isEvidence;
+  const caveat = isTest ? !isEvidence && 'seen' : retry ? 'retry' : helped && 'solution';
+  const pace = describeTime(app, { time, best, target: lab.minutes * 60_000, isUnsolved: !score.passed });
+  const note = caveat ? app.translate(`result.notes.${caveat}`) : describeEstimateChange(app, changes);
+  return {
+    verdict,
+    lines: [pace || app.translate('check.total', { points: Math.floor(score.points) }), note],
+  };
+}
+
+/** `resume` returns to the terminal. */
+export function showLabResult(app: App, outcome: LabOutcome, resume: (withSolution: boolean) => void): void {
+  const { score, open, changes, isTest, diagnosis } = outcome;
+  const { session, deps } = app;
+  const { lab } = open;
+  const attempt = session.reviews.findCurrent();
+  const finish: NextRow = {
+    kind: 'lab',
+    title: app.translate('result.finish'),
+    action: 'result.finish',
+    run: () => resume(false),
+  };
+  const kind = isTest || open.isAfterTest ? 'test' : lab.incident ? 'incident' : 'lab';
+  const readFirst = () => {
+    const found = diagnosis.read();
+    return found && hintAt(listDiagnosisHints(found, true, deps.translations), 2);
+  };
+  app.show(
+    taskResultScreen(app, {
+      label: app.translate(isTest ? 'work.labels.test' : 'work.labels.lab'),
+      isGraded: isTest,
+      title: lab.title,
+      summary: {
+        ...describeOutcome(app, outcome),
+        value: isTest ? score.points : undefined,
+        mark: markOfPoints(score.points),
+        side: changes ? describeSkillChanges(app, changes, lab.skills?.[0]) : [],
+      },
+      results: score.results,
+      hasPoints: isTest,
+      hints: score.passed
+        ? undefined
+        : { readFirst, reveal: (atLeast) => session.hint(deps.translations, { atLeast }) },
+      attempt,
+      next: [...(score.passed ? [] : [finish]), nextPlanRow(app, { kind, id: lab.id })],
+      actions: [
+        { name: 'lab.solution', key: 'solution', priority: 7, run: () => resume(true) },
+        disputeAction(app, lab.id, () => attempt),
+        { ...closeAction(() => resume(false), 'result.terminal'), priority: undefined },
+        { ...homeAction(app), keys: ['ctrl-c'] },
+      ],
+      onShown: () => completeInBackground(app, diagnosis),
+    }),
+  );
+}

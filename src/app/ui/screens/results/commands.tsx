@@ -1,0 +1,136 @@
+// The user's commands in a result, with their points and their time, and the advice on them.
+import { type AttemptReview, isFailureStatus, type ReviewedCommand } from '#practice/session/review/index.ts';
+import type { App } from '../../context.ts';
+import type { Action } from '../../frame/actions.ts';
+import { useApp } from '../../frame/hooks.ts';
+import { List } from '../../frame/list.tsx';
+import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
+import { Lines } from '../../frame/text.tsx';
+import { formatClockDuration } from '../../text/duration.ts';
+import { renderMark } from '../../text/glyphs.ts';
+import { renderListRows } from '../../text/listRows.ts';
+import { formatCommandLine, renderAdvice, renderCommandDetails, renderCommandNotes } from '../../text/review.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
+import { alignLeftRight, alignRight, fitToWidth } from '../../text/width.ts';
+import { startLab } from '../lab/start.ts';
+
+/** Without a command, the lab continues after the last one. */
+export function retryAttempt(app: App, { id, lab, title }: AttemptReview, command?: number): void {
+  startLab(app, { id: lab, title }, () =>
+    app.session.reviews.retry(id, command, app.translate('review.earlierCommands')),
+  );
+}
+
+export function listCommandActions(app: App, review: AttemptReview, command: ReviewedCommand): Action[] {
+  const { number } = command;
+  const retry: Action = {
+    name: 'review.retry',
+    key: 'restart',
+    priority: 9,
+    run: () => retryAttempt(app, review, number),
+  };
+  const read = (): void =>
+    app.read({
+      title: app.translate('review.command', { number }),
+      lines: (width) => ['', ...renderCommandDetails(review, command, app.textStyle(width))],
+      actions: () => [retry],
+    });
+  return [{ name: 'review.details', keys: ['enter'], isMain: true, run: read }, ...(review.canRetry ? [retry] : [])];
+}
+
+/** The points that a command has gained or lost, or a mark if it failed. */
+function formatEffect({ commands, slips }: AttemptReview, command: ReviewedCommand, { theme }: TextStyle): string {
+  const { number, points, status, changed } = command;
+  const before = commands.slice(0, number - 1).findLast((one) => one.points !== null)?.points ?? 0;
+  const gain = changed && points !== null ? Math.floor(points) - Math.floor(before) : 0;
+  if (gain !== 0) return gain > 0 ? theme.success(`+${gain}`) : theme.failure(String(gain));
+  if (command.broke.length > 0) return renderMark('failed', theme);
+  return isFailureStatus(status) || slips.some((slip) => slip.command === number) ? theme.warning('!') : '';
+}
+
+/** From 120 columns, a bar spans the time from each command to the next, and a line marks the target. */
+function listRows(app: App, review: AttemptReview, style: TextStyle) {
+  const { theme, translations } = style;
+  const { commands, time } = review;
+  const width = isWide(app.size) ? Math.floor(style.width * 0.36) : 0;
+  const columnOf = (at: number): number => Math.round((at / Math.max(1, time.total, time.target)) * (width - 1));
+  const renderBar = ({ at, number }: ReviewedCommand): string => {
+    const [from, to] = [columnOf(at), columnOf(commands[number]?.at ?? time.total)];
+    const cells = Array.from({ length: width }, (_, x) =>
+      x === from || (x > from && x < to) ? theme.accent('━') : x === columnOf(time.target) ? theme.quiet('│') : ' ',
+    );
+    return cells.join('');
+  };
+  const rows = commands.map((command) => ({
+    item: command.number,
+    cells: [
+      formatClockDuration(command.at),
+      formatCommandLine(command, translations),
+      alignRight(formatEffect(review, command, style), 4),
+      renderBar(command),
+    ],
+  }));
+  const target = translations.format('result.target', { time: formatClockDuration(time.target) });
+  const end = Math.max(columnOf(time.target) + 1, 18);
+  const axis =
+    width > 0 ? [alignRight(theme.quiet(fitToWidth(alignLeftRight('0:00', target, end), width)), style.width)] : [];
+  return { rows, axis };
+}
+
+const columns = ['right', 'fill', 'right', 'left'] as const;
+
+/** Without a selection, the advice on all commands follows the list. */
+const renderNotes = (review: AttemptReview, selected: ReviewedCommand | undefined, style: TextStyle): string[] =>
+  selected ? renderCommandNotes(review, selected, style) : renderAdvice(review, style);
+
+export const measureCommands = (app: App, review: AttemptReview): number =>
+  review.commands.length === 0
+    ? 0
+    : panelRows +
+      review.commands.length +
+      Number(isWide(app.size)) +
+      renderAdvice(review, app.textStyle(app.size.columns - 4)).length;
+
+interface CommandsPanelProps {
+  review: AttemptReview;
+  /** Undefined while the panel does not have the focus. It then shows the last commands. */
+  selected: ReviewedCommand | undefined;
+  onSelect(number: number): void;
+  height: number;
+}
+
+export function CommandsPanel({ review, selected, onSelect, height }: CommandsPanelProps) {
+  const app = useApp();
+  if (height <= panelRows) return null;
+  const style = app.textStyle(app.size.columns - 2);
+  const { rows, axis } = listRows(app, review, style);
+  const room = height - panelRows;
+  const notes = renderNotes(review, selected, { ...style, width: style.width - 2 }).slice(0, Math.floor(room / 2));
+  // With a selection, rows are kept free for its notes, so that the list does not move.
+  const spare = room - (selected ? Math.min(4, Math.floor(room / 2)) : notes.length);
+  const hasAxis = spare > Math.min(3, rows.length);
+  const count = Math.min(rows.length, spare - (hasAxis ? axis.length : 0));
+  const { editor } = review.time;
+  const facts = [
+    review.grading && app.translate('lab.checking'),
+    count < rows.length && app.translate('review.headline.commands', { count: rows.length }),
+    editor >= 1000 && app.translate('result.inEditor', { time: formatClockDuration(editor) }),
+    !selected && `Tab ${app.translate('actions.select.label')}`,
+  ];
+  return (
+    <Panel
+      title={app.translate('review.commands')}
+      note={facts.filter(Boolean).join(' · ')}
+      isFocused={selected !== undefined}
+      height={height}
+    >
+      {selected ? (
+        <List {...{ rows, columns, onSelect }} selected={selected.number} height={count} />
+      ) : (
+        <Lines lines={renderListRows({ rows, columns }, style.width, style.theme).slice(-count)} />
+      )}
+      {hasAxis && <Lines lines={axis} />}
+      <Lines lines={notes} marginLeft={2} />
+    </Panel>
+  );
+}

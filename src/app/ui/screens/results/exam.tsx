@@ -1,0 +1,249 @@
+// The exam report: the score, the tasks with the most lost points first, and the hint for the selected one.
+import { useState } from 'react';
+import { addDiagnoses, type ExamReport, type TaskReport } from '#practice/session/index.ts';
+import type { SavedDiagnosis } from '#practice/session/review/record.ts';
+import { placementTest, type ProgressChanges } from '#practice/study/index.ts';
+import { formatLocalDate } from '../../../system/localTime.ts';
+import type { App, AppScreen } from '../../context.ts';
+import { type Action, backAction, docsAction, enterAction, homeAction } from '../../frame/actions.ts';
+import { useApp } from '../../frame/hooks.ts';
+import { List, type ListRow, selectAction } from '../../frame/list.tsx';
+import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
+import { bodyHeight, Screen } from '../../frame/screen.tsx';
+import { Lines } from '../../frame/text.tsx';
+import { renderCodeLines } from '../../text/code.ts';
+import { formatMonthDay } from '../../text/dates.ts';
+import { formatClockDuration } from '../../text/duration.ts';
+import { markOfPoints, renderMark } from '../../text/glyphs.ts';
+import { formatReportTitle, renderAnalysis, renderDomainPoints } from '../../text/report.ts';
+import { renderScoreScale, renderTargetBar, targetColumnOf } from '../../text/scales.ts';
+import { alignRight } from '../../text/width.ts';
+import { disputeAction } from '../lab/dispute.ts';
+import { renderChecks } from '../lab/help.ts';
+import { joinParts, optionalRank } from '../work/fit.ts';
+import { useSession } from '../work/useSession.ts';
+import { completeInBackground } from './background.ts';
+import {
+  examSolutionAction,
+  findAttempt,
+  finishAsLab,
+  formatTitle,
+  listTaskHints,
+  type ReportedTask,
+  showTaskResult,
+} from './examTask.ts';
+import { allChecksAction, PartsPanel, useResultHint } from './hints.tsx';
+import { nextPlanRow } from './next.tsx';
+import { describeExamChanges, renderSummary, type Summary } from './summary.tsx';
+
+/** The first exam only shows where to start, so it has no verdict. */
+function summarize(
+  app: App,
+  { exam, score, pass, passed, tasks, time }: ExamReport,
+  changes: ProgressChanges,
+): Summary {
+  const { theme } = app;
+  const name = exam === placementTest.id ? 'none' : passed ? 'passed' : 'failed';
+  const solved = { count: tasks.filter(({ points }) => points === 100).length, total: tasks.length };
+  return {
+    value: score,
+    mark: name,
+    verdict: app.translate(`result.exam.verdicts.${name}`, { count: Math.abs(Math.floor(score) - pass) }),
+    lines: [
+      app.translate('result.exam.solved', { ...solved, minutes: Math.ceil(time / 60_000) }),
+      describeExamChanges(app, changes),
+    ],
+    renderSide: (width) => [
+      '',
+      ...renderScoreScale(score, passed ? theme.success : theme.accent, app.textStyle(width)),
+    ],
+  };
+}
+
+const barWidth = 34;
+
+const sortByLoss = (tasks: readonly TaskReport[]): TaskReport[] =>
+  tasks.toSorted((a, b) => b.weight - b.earned - (a.weight - a.earned));
+
+function toRow(app: App, task: TaskReport): ListRow<number> {
+  const { theme } = app;
+  const { n, opened, points, earned, weight, time, minutes, withdrawn, seen } = task;
+  const note = withdrawn || seen ? ` ${app.translate(`report.marks.${withdrawn ? 'withdrawn' : 'seen'}`)}` : '';
+  const cells = [
+    String(n),
+    opened ? renderMark(markOfPoints(points), theme) : '-',
+    formatTitle(app, task) + note,
+    `${Math.floor(earned)}/${weight}`,
+    opened ? formatClockDuration(time) : app.translate('result.columns.skipped'),
+    isWide(app.size) ? renderTargetBar(time / 60_000 / minutes, barWidth, theme, theme.accent) : '',
+  ];
+  return { item: n, cells, isFinished: points === 100 };
+}
+
+function TaskList({
+  tasks,
+  height,
+  ...list
+}: {
+  tasks: readonly TaskReport[];
+  selected: number;
+  onSelect(n: number): void;
+  height: number;
+}) {
+  const app = useApp();
+  const label = (name: string): string => app.translate(`result.columns.${name}`);
+  const target = isWide(app.size) ? alignRight(label('target'), targetColumnOf(barWidth) + 3) : '';
+  const hidden =
+    tasks.length + 1 + panelRows > height ? app.translate('result.exam.taskCount', { count: tasks.length }) : '';
+  return (
+    <Panel title={app.translate('report.tasks')} note={hidden} isFocused>
+      <List
+        {...list}
+        rows={tasks.map((task) => toRow(app, task))}
+        columns={['right', 'left', 'fill', 'right', 'right', 'left']}
+        header={['', '', '', label('points'), label('time'), target]}
+        height={height - panelRows}
+      />
+    </Panel>
+  );
+}
+
+function listReportActions(app: App, report: ExamReport): Action[] {
+  const { notepad } = report;
+  const save = (): void =>
+    void app.deps.saveReport(report).then(
+      (path) => app.showMessage(app.translate('exam.reportSaved', { path })),
+      (error: Error) => app.showMessage(app.translate('exam.reportNotSaved', { reason: error.message })),
+    );
+  const read = (key: string, render: (width: number) => string[]) => (): void =>
+    app.read({ title: app.translate(key), lines: (width) => ['', ...render(width)] });
+  const readNotes = read('report.notes', (width) =>
+    renderCodeLines((notepad ?? '').trimEnd().split('\n'), width, app.theme, 'text'),
+  );
+  const readAnalysis = read('report.analysis', (width) =>
+    [renderDomainPoints, renderAnalysis].flatMap((render) => render(report, app.textStyle(width))),
+  );
+  const goOn = (): void => app.busy('', () => nextPlanRow(app, { kind: 'exam', id: report.exam }).run());
+  const notes: Action = { name: 'exam.notes', key: 'notes', run: readNotes };
+  return [
+    { name: 'result.analysis', keys: ['tab'], priority: 1, run: readAnalysis },
+    { name: 'lab.next', key: 'next', run: goOn },
+    { name: 'results.save', key: 'save', run: save },
+    ...(notepad ? [notes] : []),
+  ];
+}
+
+/** The report and its changes. They are read again once the user has started a dispute, which can withdraw a task. */
+function useReport(initial: ExamReport) {
+  const { session } = useApp();
+  const [isDisputed, setDisputed] = useState(false);
+  const readChanges = (): ProgressChanges => session.progress.changesOf({ kind: 'exam', at: initial.at });
+  const [first] = useState(() => ({ report: initial, changes: readChanges() }));
+  const [current] = useSession(first, () =>
+    isDisputed ? { report: session.exam.report(initial.number), changes: readChanges() } : undefined,
+  );
+  return { ...current, onDispute: () => setDisputed(true) };
+}
+
+function listTaskActions(subject: ReportedTask, onDispute: () => void, onShown: () => void): Action[] {
+  const { app, readTask } = subject;
+  const { lab, results } = readTask();
+  const { run, ...rest } = disputeAction(app, lab, () => findAttempt(subject));
+  const dispute: Action = {
+    ...rest,
+    run() {
+      onDispute();
+      run?.();
+    },
+  };
+  const finish = finishAsLab(subject);
+  const openDocs = (): void => {
+    const found = app.session.labs().find((one) => one.lab.id === lab)?.lab;
+    app.docs.open(undefined, found && app.session.pages.for(found)[0]);
+  };
+  return [
+    enterAction(finish.run, finish.action),
+    { ...selectAction, priority: 4 },
+    {
+      name: 'result.task',
+      keys: ['right'],
+      priority: 7,
+      run: () => app.busy('', () => showTaskResult(subject, dispute, onShown)),
+    },
+    allChecksAction(app, results),
+    dispute,
+    { ...docsAction(openDocs), priority: undefined },
+  ];
+}
+
+interface ExamResultProps {
+  initial: ExamReport;
+  /** Returns more each time a task has been diagnosed. */
+  readMistakes(): ReadonlyMap<number, SavedDiagnosis>;
+  onShown(): void;
+  back: Action;
+}
+
+function ExamResult({ initial, readMistakes, onShown, back }: ExamResultProps) {
+  const app = useApp();
+  const { report, changes, onDispute } = useReport(initial);
+  const tasks = sortByLoss(report.tasks);
+  const [n, setSelected] = useState(tasks[0]?.n ?? 1);
+  const readTask = (): TaskReport =>
+    addDiagnoses(report, readMistakes()).tasks.find((one) => one.n === n) as TaskReport;
+  const [subject, task] = [{ app, report, readTask }, readTask()];
+  const { help, actions: hintActions } = useResultHint(listTaskHints(subject), n);
+  const style = app.textStyle(app.size.columns - 2);
+  const checks = task.opened
+    ? renderChecks(task.results, { isDiagnosed: help !== undefined }, style)
+    : [{ lines: [app.translate('result.exam.skipped')] }];
+  const parts = help
+    ? [...help.render(style), ...[{ lines: [''] }, ...checks].map(({ lines }) => ({ lines, rank: optionalRank }))]
+    : checks;
+  const summary = renderSummary(app, summarize(app, report, changes));
+  const room = bodyHeight(app.size) - summary.length;
+  // The list keeps its height while the selection moves, and gives way only to a repair.
+  const detailRows = help && !help.series?.action ? panelRows + joinParts(help.render(style)).length : 0;
+  const listHeight = Math.max(
+    panelRows + 3,
+    Math.min(panelRows + 1 + tasks.length, room - Math.max(detailRows, panelRows + 5)),
+  );
+  const actions = [
+    ...listTaskActions(subject, onDispute, onShown),
+    ...hintActions,
+    examSolutionAction(subject),
+    ...listReportActions(app, report),
+    back,
+  ];
+  const { translations } = app.deps;
+  return (
+    <Screen
+      label={app.translate('work.labels.exam')}
+      isGraded
+      title={formatReportTitle(report, translations)}
+      note={formatMonthDay(formatLocalDate(report.at), translations)}
+      actions={actions}
+    >
+      <Lines lines={summary} marginLeft={2} />
+      <TaskList tasks={tasks} selected={n} onSelect={setSelected} height={listHeight} />
+      <PartsPanel
+        title={app.translate('result.exam.about', { n, title: help?.title ?? app.translate('check.heading') })}
+        note={help?.note}
+        parts={parts}
+        height={room - listHeight}
+        moreKey="→"
+      />
+    </Screen>
+  );
+}
+
+export function resultsScreen(app: App, report: ExamReport, isFromList = false): AppScreen {
+  const mistakes = app.session.reviews.openExamDiagnoses(report);
+  const shown = (): void => completeInBackground(app, mistakes);
+  const back = isFromList ? backAction(() => app.navigate('exams')) : homeAction(app);
+  return {
+    isOrigin: true,
+    shown,
+    view: () => <ExamResult initial={report} readMistakes={mistakes.read} onShown={shown} back={back} />,
+  };
+}

@@ -1,0 +1,100 @@
+// What the exam report offers for one task: its hints, its solution, its result, and finishing it as a lab.
+import { listChainHints, listDiagnosisHints } from '#practice/session/diagnosis/hints.ts';
+import type { ExamReport, RevealedHint, TaskReport } from '#practice/session/index.ts';
+import type { App } from '../../context.ts';
+import { type Action, backAction } from '../../frame/actions.ts';
+import { formatClockDuration } from '../../text/duration.ts';
+import { markOfPoints } from '../../text/glyphs.ts';
+import { formatTaskTitle } from '../../text/titles.ts';
+import { readSolution } from '../lab/solution.ts';
+import { startLab } from '../lab/start.ts';
+import { retryAttempt } from './commands.tsx';
+import { type HintSource, hintAt } from './hints.tsx';
+import type { NextRow } from './next.tsx';
+import { describeTime } from './summary.tsx';
+import { openReview, taskResultScreen } from './task.tsx';
+
+export interface ReportedTask {
+  app: App;
+  report: ExamReport;
+  /** Returns more once the task has been diagnosed. */
+  readTask(): TaskReport;
+}
+
+export const findAttempt = ({ app, report, readTask }: ReportedTask): number | undefined =>
+  app.session.reviews.findExamTask(report.startedAt, readTask().n);
+
+export const formatTitle = (app: App, { lab, title }: TaskReport): string =>
+  formatTaskTitle(app.deps.translations, { id: lab, title });
+
+export function listTaskHints({ app, readTask }: ReportedTask): HintSource | undefined {
+  const { translations } = app.deps;
+  const reveal = (number: number): RevealedHint | undefined => {
+    const { diagnosis, chain, hosts: [host = 'base'] = [] } = readTask();
+    if (diagnosis) return hintAt(listDiagnosisHints(diagnosis, true, translations), number);
+    return chain && hintAt(listChainHints(chain, host, translations), number);
+  };
+  return readTask().opened && readTask().points < 100 ? { readFirst: () => reveal(2), reveal } : undefined;
+}
+
+/** Work that was begun continues where the exam ended. Otherwise, the lab starts anew. */
+export function finishAsLab(subject: ReportedTask): NextRow {
+  const { app, readTask } = subject;
+  const task = readTask();
+  const isUnfinished = task.opened && task.points < 100;
+  const run = (): void => {
+    const review = isUnfinished ? openReview(app, findAttempt(subject))?.read() : undefined;
+    if (review?.canRetry) retryAttempt(app, review);
+    else startLab(app, { id: task.lab, title: task.title });
+  };
+  const name = isUnfinished ? 'result.finish' : 'result.startLab';
+  return { kind: 'lab', title: app.translate(name), action: name, run: () => app.busy('', run) };
+}
+
+export function examSolutionAction(subject: ReportedTask): Action {
+  const { app, readTask } = subject;
+  const task = readTask();
+  const title = app.translate('report.task.title', { n: task.n, title: formatTitle(app, task) });
+  const run = (): void => readSolution(app, title, () => app.session.solutions.ofExamTask(task, findAttempt(subject)));
+  return { name: 'lab.solution', key: 'solution', priority: 6, run };
+}
+
+/** `onShown` continues the search for the mistakes. */
+export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: () => void): void {
+  const { app } = subject;
+  const task = subject.readTask();
+  const { screen } = app;
+  const { time, minutes, points, earned, weight, opened, withdrawn, seen } = task;
+  const verdict = app.translate(opened ? `result.verdicts.${markOfPoints(points)}` : 'result.verdicts.skipped', {
+    time: formatClockDuration(time),
+  });
+  const note = withdrawn ? 'report.task.withdrawn' : seen ? 'result.notes.seen' : undefined;
+  const score = [
+    app.translate('report.task.points', { earned: Math.floor(earned), weight }),
+    note && app.translate(note),
+  ];
+  app.show(
+    taskResultScreen(app, {
+      label: app.translate('work.labels.exam'),
+      isGraded: true,
+      title: app.translate('report.task.title', { n: task.n, title: formatTitle(app, task) }),
+      summary: {
+        value: earned,
+        mark: markOfPoints(points),
+        verdict,
+        lines: [
+          score.filter(Boolean).join(' · '),
+          describeTime(app, { time, target: minutes * 60_000, isUnsolved: points < 100 }),
+        ],
+      },
+      // The checks of a skipped task were not graded.
+      results: opened ? task.results : [],
+      hasPoints: false,
+      hints: listTaskHints(subject),
+      attempt: findAttempt(subject),
+      next: [finishAsLab(subject)],
+      actions: [examSolutionAction(subject), dispute, backAction(() => app.show(screen), 'back', ['left'])],
+      onShown,
+    }),
+  );
+}

@@ -1,0 +1,80 @@
+// The hint and the checks of a result. The hint opens at what differs, and F3 shows the repair.
+import { useState } from 'react';
+import type { HintSeries } from '#practice/session/diagnosis/hints.ts';
+import type { CheckResult, RevealedHint } from '#practice/session/index.ts';
+import type { App } from '../../context.ts';
+import type { Action } from '../../frame/actions.ts';
+import { useApp } from '../../frame/hooks.ts';
+import { Panel, panelRows } from '../../frame/panel.tsx';
+import { Lines } from '../../frame/text.tsx';
+import { hintHelp } from '../lab/help.ts';
+import { renderCheckResult } from '../pager/checks.ts';
+import { fitParts, type HelpPart, joinParts } from '../work/fit.ts';
+
+export interface HintSource {
+  /** Undefined until the mistake is found, or if only a hint may reveal it. */
+  readFirst(): RevealedHint | undefined;
+  reveal(atLeast: number): RevealedHint | undefined;
+}
+
+export function hintAt({ hints }: HintSeries, number: number): RevealedHint | undefined {
+  const hint = hints[number - 1];
+  return hint && { ...hint, number, of: hints.length };
+}
+
+/** Starts again when `subject` changes. After the last hint, F3 opens it as a page. */
+export function useResultHint(source: HintSource | undefined, subject = 0) {
+  const app = useApp();
+  const [revealed, setRevealed] = useState<{ subject: number; hint: RevealedHint }>();
+  const hint = revealed?.subject === subject ? revealed.hint : source?.readFirst();
+  const help = hint && hintHelp(app, hint);
+  const reveal = (): void =>
+    app.busy('', () => {
+      const next = source?.reveal((hint?.number ?? 1) + 1);
+      if (next) setRevealed({ subject, hint: next });
+      else app.showMessage(app.translate('result.noHint'));
+    });
+  const read = (): void =>
+    help && app.read({ title: help.title, lines: (width) => ['', ...joinParts(help.render(app.textStyle(width)))] });
+  const name = help ? help.series?.action : 'lab.hint';
+  const action: Action = name
+    ? { name, key: 'hint', priority: 8, run: reveal }
+    : { name: 'hints.whole', key: 'hint', run: read };
+  return { help, actions: source ? [action] : [] };
+}
+
+/** Opens a page with the points and all findings of each check. */
+export const allChecksAction = (app: App, results: readonly CheckResult[]): Action => ({
+  name: 'result.checks',
+  key: 'result',
+  run: () =>
+    app.read({
+      title: app.translate('check.heading'),
+      lines: (width) => ['', ...results.flatMap((result) => renderCheckResult(result, app.textStyle(width)))],
+    }),
+});
+
+interface PartsPanelProps {
+  title: string;
+  note?: string | undefined;
+  parts: readonly HelpPart[];
+  height: number;
+  /** The key that shows what does not fit. */
+  moreKey: string;
+}
+
+/** Renders nothing without a row for the content. */
+export function PartsPanel({ title, note = '', parts, height, moreKey }: PartsPanelProps) {
+  const app = useApp();
+  if (height <= panelRows) return null;
+  const lines = fitParts(parts, height - panelRows);
+  const more =
+    lines.length < joinParts(parts).length
+      ? app.theme.quiet(`${app.translate('result.showAll', { key: moreKey })}  `)
+      : '';
+  return (
+    <Panel title={title} note={more + note}>
+      <Lines lines={lines} />
+    </Panel>
+  );
+}

@@ -1,0 +1,137 @@
+// The result of a lab, a test or an exam task: the verdict, the hint, the checks, the commands, and what comes next.
+import { useState } from 'react';
+import { type CheckResult, SessionError } from '#practice/session/index.ts';
+import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
+import type { App, AppScreen } from '../../context.ts';
+import { type Action, closeAction } from '../../frame/actions.ts';
+import { useApp } from '../../frame/hooks.ts';
+import { selectAction } from '../../frame/list.tsx';
+import { panelRows } from '../../frame/panel.tsx';
+import { bodyHeight, Screen } from '../../frame/screen.tsx';
+import { Lines } from '../../frame/text.tsx';
+import { formatCheckCount, renderChecks } from '../lab/help.ts';
+import { type HelpPart, joinParts } from '../work/fit.ts';
+import { completeInBackground } from './background.ts';
+import { CommandsPanel, listCommandActions, measureCommands } from './commands.tsx';
+import { allChecksAction, type HintSource, PartsPanel, useResultHint } from './hints.tsx';
+import { type NextRow, useNextPanel } from './next.tsx';
+import { renderSummary, type Summary } from './summary.tsx';
+
+interface TaskResultContent {
+  label: string;
+  isGraded: boolean;
+  title: string;
+  summary: Summary;
+  results: readonly CheckResult[];
+  hasPoints: boolean;
+  /** Undefined if the task is solved. */
+  hints: HintSource | undefined;
+  /** Undefined if there is no record of the commands. */
+  attempt: number | undefined;
+  next: readonly NextRow[];
+  /** They end with the way back. */
+  actions: readonly Action[];
+  onShown(): void;
+}
+
+/** Gives each panel the rows that it needs. If they do not all fit, the longest ones share what the others leave. */
+function shareRows(needs: readonly number[], height: number): number[] {
+  const rows = [...needs];
+  for (let excess = rows.reduce((sum, one) => sum + one, 0) - Math.max(0, height); excess > 0; excess--) {
+    const longest = rows.lastIndexOf(Math.max(...rows));
+    rows[longest] = (rows[longest] ?? 0) - 1;
+  }
+  const hidden = rows.findLastIndex((count) => count > 0 && count <= panelRows);
+  return hidden < 0 ? rows : shareRows(needs.with(hidden, 0), height);
+}
+
+const measureParts = (parts: readonly HelpPart[]): number =>
+  parts.length > 0 ? panelRows + joinParts(parts).length : 0;
+
+/** The command that broke a check or caused the mistake, or else the last one. */
+const findNotable = ({ commands, checks, slips, diagnosis }: AttemptReview): number =>
+  diagnosis?.command ??
+  checks.find(({ outcome }) => outcome === 'broken')?.command ??
+  slips[0]?.command ??
+  commands.length;
+
+function TaskResult({ content, review }: { content: TaskResultContent; review: AttemptReview | undefined }) {
+  const app = useApp();
+  const { label, isGraded, title, results, hasPoints } = content;
+  const [number, setNumber] = useState<number>();
+  const selected = number === undefined ? undefined : review?.commands[number - 1];
+  const next = useNextPanel(content.next, !selected);
+  const { help, actions: hintActions } = useResultHint(content.hints);
+  const style = app.textStyle(app.size.columns - 2);
+  const summary = renderSummary(app, content.summary);
+  const [hint, checks] = [
+    help?.render(style) ?? [],
+    renderChecks(results, { isDiagnosed: help !== undefined, hasPoints }, style),
+  ];
+  // The focused commands replace the checks and Next.
+  const room = bodyHeight(app.size) - summary.length - (selected ? 0 : next.height);
+  const hintRows = Math.min(measureParts(hint), selected ? Math.floor(room / 3) : room);
+  const [checkRows = 0, commandRows = 0] = selected
+    ? [0, room - hintRows]
+    : shareRows([measureParts(checks), review ? measureCommands(app, review) : 0], room - hintRows);
+  const unfocus = (): void => setNumber(undefined);
+  const focus: Action = {
+    name: 'result.commands',
+    keys: ['tab'],
+    priority: 6,
+    run: () => setNumber(review && findNotable(review)),
+  };
+  const actions =
+    review && selected
+      ? [
+          ...listCommandActions(app, review, selected),
+          selectAction,
+          { ...closeAction(unfocus, 'back'), keys: ['escape', 'tab'] },
+        ]
+      : [
+          next.action,
+          ...hintActions,
+          ...content.actions.slice(0, 1),
+          ...(review?.commands.length ? [focus] : []),
+          allChecksAction(app, results),
+          ...content.actions.slice(1),
+        ];
+  return (
+    <Screen {...{ label, isGraded, title, actions }} about={['help.review']}>
+      <Lines lines={summary} marginLeft={2} />
+      {help && <PartsPanel title={help.title} note={help.note} parts={hint} height={hintRows} moreKey="F3" />}
+      <PartsPanel
+        title={app.translate('check.heading')}
+        note={formatCheckCount(app, results)}
+        parts={checks}
+        height={checkRows}
+        moreKey="d"
+      />
+      {review && <CommandsPanel {...{ review, selected }} onSelect={setNumber} height={commandRows} />}
+      {!selected && next.panel}
+    </Screen>
+  );
+}
+
+/** Undefined if there is no record, or if it cannot be read. */
+export function openReview({ session }: App, attempt: number | undefined): StagedResult<AttemptReview> | undefined {
+  try {
+    return attempt === undefined ? undefined : session.reviews.open(attempt);
+  } catch (error) {
+    if (error instanceof SessionError) return undefined;
+    throw error;
+  }
+}
+
+/** Shows the commands at once. Their points follow as the states are graded. */
+export function taskResultScreen(app: App, content: TaskResultContent): AppScreen {
+  const review = openReview(app, content.attempt);
+  return {
+    parent: app.screen,
+    view: () => <TaskResult content={content} review={review?.read()} />,
+    shown() {
+      content.onShown();
+      if (review) completeInBackground(app, review);
+    },
+  };
+}

@@ -1,0 +1,103 @@
+// The Live picture of a tutorial step. It shows what has happened since the step opened, in the largest form that fits.
+import { useLayoutEffect, useRef, useState } from 'react';
+import { printable } from '#practice/session/index.ts';
+import { type ClusterActivity, type RequestTrace, summarizeActivity, TraceStepCache } from '#practice/trace/index.ts';
+import { useApp } from '../../frame/hooks.ts';
+import { bodyHeight } from '../../frame/screen.tsx';
+import { Lines } from '../../frame/text.tsx';
+import { renderMark } from '../../text/glyphs.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
+import { fitToWidth, widthOf } from '../../text/width.ts';
+import { renderConnection } from '../../text/connection.ts';
+import { ComponentBoxes } from '../components/drawing.tsx';
+import { joinTask, type TaskText } from '../work/fit.ts';
+import { stackRows } from '../work/layout.ts';
+import type { LivePicture } from '../work/measure.ts';
+import type { Panes } from '../work/panes.ts';
+import type { ShownStep } from './text.ts';
+
+interface Scene {
+  id: string;
+  activity?: ClusterActivity;
+  request?: RequestTrace | undefined;
+}
+
+const boxes = { rows: 8, minWidth: 100 };
+
+/** In a small window, the terminal gives up rows for the picture until it has this many. */
+const minTerminalRows = 5;
+
+function useScene({ id, live }: ShownStep['step']): Scene | undefined {
+  const { deps } = useApp();
+  const { translations } = deps;
+  const [scene, setScene] = useState<Scene>();
+  const opened = useRef<{ id: string; revision: number; serial: number | undefined }>(undefined);
+  useLayoutEffect(() => {
+    if (!live) return;
+    const [poller, cache] = [deps.observeCluster(), new TraceStepCache()];
+    const read = (): void => {
+      const { cluster } = poller;
+      const { lastRequest, etcd } = cluster.state;
+      const steps = live === 'components' ? cache.of(cluster) : [];
+      if (opened.current?.id !== id)
+        opened.current = {
+          id,
+          revision: Math.max(etcd.revision, steps.at(-1)?.revision ?? 0),
+          serial: lastRequest?.serial,
+        };
+      const { revision, serial } = opened.current;
+      const later = steps.filter((step) => step.revision > revision);
+      if (live === 'components') setScene({ id, activity: summarizeActivity(cluster, later, translations) });
+      else setScene({ id, request: lastRequest?.serial === serial ? undefined : lastRequest });
+    };
+    poller.watch(read);
+    read();
+    return () => poller.close();
+  }, [deps, translations, id, live]);
+  return scene?.id === id ? scene : undefined;
+}
+
+function renderRows({ rows }: ClusterActivity, { theme }: TextStyle): string[] {
+  const width = Math.max(0, ...rows.map(({ actor }) => widthOf(actor)));
+  return rows.map(({ mark, actor, text }) => {
+    const start = mark === '×' ? renderMark('failed', theme) : theme.selected(mark);
+    return `${start} ${theme.strong(fitToWidth(actor, width))}   ${printable(text)}`;
+  });
+}
+
+function choosePicture({ activity, request }: Scene, room: number, style: TextStyle): LivePicture | undefined {
+  const isWide = style.width >= boxes.minWidth;
+  if (activity && room >= boxes.rows && isWide)
+    return { rows: boxes.rows, isStacked: true, view: () => <ComponentBoxes diagram={activity.diagram} isShort /> };
+  const lines = activity
+    ? renderRows(activity, style)
+    : request
+      ? renderConnection(request, isWide ? room : 0, style)
+      : [];
+  if (lines.length === 0 || lines.length > room) return undefined;
+  return { rows: lines.length, isStacked: true, view: () => <Lines lines={lines} /> };
+}
+
+/** Returns the picture if it fits below the whole text, and the panes with the rows that both need. */
+export function useStepPicture(
+  step: ShownStep['step'],
+  task: TaskText,
+  panes: Panes,
+): { live?: LivePicture; panes: Panes } {
+  const app = useApp();
+  const scene = useScene(step);
+  if (!scene) return { panes };
+  const style = app.textStyle(Math.min(118, app.size.columns - 2));
+  const text = joinTask(task.render(style)).filter(Boolean).length;
+  const rows = bodyHeight(app.size);
+  const measureRoom = (share: number | undefined): number => {
+    const demands = { task: { all: text, essential: text }, panel: { all: rows, essential: 0 } };
+    return stackRows({ ...demands, rows, share, usedRows: 0, isTaskWhole: false }).panel;
+  };
+  const usual = measureRoom(panes.share);
+  const most = panes.share === undefined ? rows - 5 - minTerminalRows - text : usual;
+  const live = choosePicture(scene, usual, style) ?? choosePicture(scene, most, style);
+  if (!live) return { panes };
+  if (live.rows <= usual || panes.help || panes.page) return { live, panes };
+  return { live, panes: { ...panes, share: Math.ceil((100 * (text + live.rows + 2)) / (rows - 3)) } };
+}

@@ -1,0 +1,75 @@
+// Renders a diagnosis: what differs, for a check or `why`, and with its repair, for the last hint and for reports.
+import type { Translations } from '#practice/i18n/index.ts';
+import { formatPhrase, formatPhrases, phrase } from '#practice/session/diagnosis/phrases.ts';
+import type { Diagnosis, RepairStep } from '#practice/session/diagnosis/types.ts';
+import { printable } from '#practice/session/index.ts';
+import { renderCommand } from './commands.ts';
+import { renderEditDiff } from './editDiff.ts';
+import { splitInlineCode } from './inlineCode.ts';
+import type { TextStyle } from './textStyle.ts';
+import { wrapSpans } from './wrap.ts';
+
+/** What differs, and how many further mistakes there are. */
+export const describeDiagnosis = ({ what, others }: Diagnosis, translations: Translations): string =>
+  formatPhrases([...what, ...(others > 0 ? [phrase('others', { count: others })] : [])], translations);
+
+export const labelDiagnosis = ({ kind, isHidden }: Diagnosis, translations: Translations): string =>
+  translations.format(`diagnosis.label.${isHidden && kind === 'unfinished' ? 'hidden' : kind}`);
+
+const renderText = (text: string, { width, theme }: TextStyle, label = ''): string[] =>
+  wrapSpans([...(label ? [{ text: `${label} `, style: theme.strong }] : []), ...splitInlineCode(text, theme)], width);
+
+/** The author's sentence follows what differs. */
+export const renderDiagnosis = (diagnosis: Diagnosis | undefined, style: TextStyle): string[] =>
+  diagnosis
+    ? [
+        ...renderText(
+          describeDiagnosis(diagnosis, style.translations),
+          style,
+          labelDiagnosis(diagnosis, style.translations),
+        ),
+        ...(diagnosis.concept === undefined ? [] : renderText(diagnosis.concept, style)),
+      ]
+    : [];
+
+export const renderRepairStep = ({ text, command, edit = [] }: RepairStep, style: TextStyle): string[] => [
+  ...(text ? renderText(formatPhrase(text, style.translations), style) : []),
+  ...(command === undefined ? [] : renderCommand(printable(command), style)),
+  ...renderEditDiff(edit, style),
+];
+
+/** The repair of unfinished work is a part of the solution, which a report shows only on request. */
+export function renderRepair(diagnosis: Diagnosis | undefined, style: TextStyle): string[] {
+  if (diagnosis?.kind === 'unfinished') return [];
+  const lines = diagnosis?.repair.flatMap((step) => renderRepairStep(step, { ...style, width: style.width - 2 })) ?? [];
+  const label = style.theme.strong(style.translations.format('diagnosis.label.repair'));
+  return lines.length > 0 ? [label, ...lines.map((line) => `  ${line}`)] : [];
+}
+
+/** The fields `diagnosis` and `likelyMistake` of `--json` (docs/scripting.md). */
+export function diagnosisFields(
+  diagnosis: Diagnosis | undefined,
+  translations: Translations,
+): { diagnosis: object | null; likelyMistake?: string } {
+  if (!diagnosis) return { diagnosis: null };
+  const { kind, checks, where, what, command = null, others, concept = null, repair } = diagnosis;
+  const text = formatPhrases(what, translations);
+  const steps = repair.map((step) => ({
+    text: step.text ? formatPhrase(step.text, translations) : null,
+    command: step.command ?? null,
+    edit: step.edit ?? null,
+  }));
+  return {
+    ...(kind !== 'unfinished' && { likelyMistake: concept ?? text }),
+    diagnosis: {
+      kind,
+      checks,
+      where: formatPhrase(where, translations),
+      text,
+      command,
+      others,
+      concept,
+      ...(steps.length > 0 && { repair: steps }),
+    },
+  };
+}
