@@ -221,3 +221,43 @@ export function why(build) {
     ratioRow('check of the same lab, median of 5', checks, 8),
   ];
 }
+
+/** In each lab, the solution runs with one replacement. */
+const mistakes = {
+  'ca-rbac-sa-deployer': [/--serviceaccount[= ][\w-]+:/, '--serviceaccount=default:'],
+  'wl-dedicated-node': [/:NoExecute/, ':NoSchedule'],
+  'wl-hpa-behavior': [/(stabilizationWindowSeconds"?: ?)/, '$11'],
+  'sn-gateway-basic': [/port: 8080/, 'port: 80'],
+  'st-static-pv-pod': [/(mountPath"?: ?"?\/)/, '$1x'],
+  'ts-error-lines-to-file': [/ -c \S+/g, ''],
+  'ca-helm-upgrade-rollback': [/ --reuse-values/, ''],
+};
+
+/** The second check of a state reads the saved diagnosis, so the difference is the cost of the experiments. */
+export function diagnosis(build) {
+  const [added, passing] = [[], []];
+  for (const [id, [from, to]] of Object.entries(mistakes)) {
+    build.run(`cka-lab start ${id}`);
+    const script = build.run('cka-lab solution --script').stdout;
+    build.run('cka-lab ssh base bash -s', { input: `${script.replace(/^#.*\n/gm, '').replace(from, to)}\ntrue\n` });
+    const first = build.run('cka-lab check --json', { status: 1 });
+    if (!JSON.parse(first.stdout).diagnosis) throw new Error(`The mistake in ${id} has no diagnosis.`);
+    const second = build.run('cka-lab check --json', { status: 1 });
+    added.push({ value: first.wall - second.wall, cpu: first.cpu - second.cpu });
+    build.run('cka-lab reset');
+    build.run('cka-lab ssh base bash -s', { input: script });
+    passing.push(build.measure('cka-lab check'));
+  }
+  const row = (label, select, aim) => ({
+    label,
+    value: select(added.map(({ value }) => value)),
+    unit: 'ms',
+    cpu: select(added.map(({ cpu }) => cpu)),
+    aim,
+  });
+  return [
+    row(`a diagnosis adds, median of ${added.length}`, median, 300),
+    row('a diagnosis adds at most', (values) => Math.max(...values), 1000),
+    ratioRow(`a passing check, median of ${passing.length}`, passing),
+  ];
+}

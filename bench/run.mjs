@@ -7,6 +7,7 @@ import { app } from './app.mjs';
 import { Build } from './build.mjs';
 import {
   createDeployment,
+  diagnosis,
   exam,
   generatedTasks,
   getPods,
@@ -36,6 +37,7 @@ const scenarios = {
   growth,
   labs,
   why,
+  diagnosis,
   'generated-tasks': generatedTasks,
   incidents,
   exam,

@@ -102,8 +102,8 @@ export function nextExamTask(build) {
   skipFirstStart(build);
   return withApp(build, 'cka-lab', async (terminal) => {
     await terminal.waitFor('Sandbox');
-    await terminal.send('5', 'Full exam');
-    await terminal.send(keys.down.repeat(2), /▌ Full exam/);
+    await terminal.send('5', /Full exam|120-minute/);
+    await terminal.send(keys.down.repeat(2), /▌ (Full exam|120-minute)/);
     await pause(readingTime);
     await terminal.send('\r', 'Esc Cancel');
     const first = await terminal.send('\r', prompt);
@@ -123,19 +123,15 @@ export function nextExamTask(build) {
   });
 }
 
+/** The result lists the commands at once, and their points follow. */
 async function measureReview(terminal) {
   await terminal.waitFor(prompt);
-  await terminal.send(keys.f2, solved);
-  await pause(readingTime);
-  await terminal.send(keys.menu, 'Review');
   const start = performance.now();
-  terminal.child.write('u');
-  const open = await terminal.waitFor(/^ REVIEW/i, start);
-  const graded = await terminal.waitFor(
-    (screen) => screen.includes('100 of 100 points') && !screen.includes('Grading'),
-    start,
-  );
-  return [open, graded];
+  await terminal.send(keys.f2, solved);
+  // Release 1.0 lists the commands on a screen of their own.
+  if (!terminal.screen.includes('Your commands')) terminal.child.write(`${keys.menu}u`);
+  const open = await terminal.waitFor('Your commands', start);
+  return [open, await terminal.waitFor((screen) => !/Grading|Checking/.test(screen), start)];
 }
 
 export async function review(build) {

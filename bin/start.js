@@ -80,7 +80,10 @@ exports.start = function start(name, use = '') {
     const file = join(dist, path);
     // V8 validates a cache only by source length, so the name includes the mtime. Otherwise a program running during a
     // rebuild could save a stale cache.
-    const cache = join(dist, 'compiled', `${path}-${use}${process.version}-${process.arch}-${statSync(file).mtimeMs}`);
+    const modifiedAt = statSync(file, { throwIfNoEntry: false })?.mtimeMs;
+    // A script's name has a hash of its content, so another version does not have it.
+    if (modifiedAt === undefined) throw new Error('cka-lab was updated and must be restarted. Your work is saved.');
+    const cache = join(dist, 'compiled', `${path}-${use}${process.version}-${process.arch}-${modifiedAt}`);
     const kept = existsSync(cache) ? readFileSync(cache) : undefined;
     const script = new Script(readSource(file), { filename: file, cachedData: kept?.subarray(0, -1) });
     const commands = kept && !script.cachedDataRejected ? kept.at(-1) : 0;
@@ -111,7 +114,13 @@ exports.start = function start(name, use = '') {
       },
     };
     loaded.set(path, module);
-    scripts.get(path)(module.require, module, module.exports);
+    try {
+      scripts.get(path)(module.require, module, module.exports);
+    } catch (error) {
+      // Otherwise, the next attempt would be reported as a circular import.
+      loaded.delete(path);
+      throw error;
+    }
     module.loaded = true;
     return module.exports;
   };

@@ -184,6 +184,15 @@ export const appChunks = {
     'src/practice/session/why/requirement.ts',
     'src/app/shell/whyCaller.ts',
   ],
+  /** The experiments of a diagnosis. */
+  diagnosis: [
+    'src/practice/session/diagnosis/index.ts',
+    'src/practice/session/diagnosis/scripts.ts',
+    'src/practice/session/diagnosis/trial.ts',
+    'src/practice/session/drills/solvable.ts',
+  ],
+  /** Runs a solution to show it as a user would type it. */
+  walkthrough: ['src/practice/session/walkthrough/derive.ts', 'src/practice/session/walkthrough/typing.ts'],
   /** The grader of incidents. */
   health: ['src/practice/labs/incidents/health/examination.ts'],
   /** `cka-lab lab test`. */

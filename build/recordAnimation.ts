@@ -33,11 +33,12 @@ const labSteps: readonly Step[] = [
   ['\r', /:~\$ *\n/, 4],
   [`${addPort}\r`, /hatter patched[^$]*:~\$ *\n/, 1.5],
   ...typeCommand('k -n arcade create svc nodeport hatter-svc --tcp=80:web --node-port=30180', 'created', 1),
-  ['\x1bOQ', /generated selector.*Menu *$/s, 4],
-  ['\x07y', / Why ─.*Cause.*Menu *$/s, 6],
+  ['\x1bOQ', /Check ─.*● .*Menu *$/s, 5],
+  ['\x1bOR', /Hint: what differs ─.*Menu *$/s, 3],
+  ['\x1bOR', /Hint: the repair ─.*Menu *$/s, 5],
   ...typeCommand('k -n arcade set selector svc hatter-svc shop=hatter', 'selector updated', 1),
-  ['\x1bOQ', /Solved.*Changed.*Menu *$/s, 4],
-  ['\x1b[17~', /2 of 60 started.*Menu *$/s, 5],
+  ['\x1bOQ', /Solved.*Your commands ─+ Tab Select *\n.*F6 Home.*Menu *$/s, 5],
+  ['\x1b[17~', /skills practiced of 60.*Menu *$/s, 5],
 ];
 
 interface Picture {

@@ -4,7 +4,7 @@
 export const longTag = 'long';
 
 /** The full tier is divided into this many shares, numbered from 1. CI runs one of them on each commit. */
-export const shareCount = 20;
+export const shareCount = 60;
 
 export const allShares = Array.from({ length: shareCount }, (_, i) => i + 1);
 

@@ -158,10 +158,31 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'practice/labs',
       'practice/study',
       'practice/why',
+      'practice/session/diagnosis',
       'practice/session/review',
+      'practice/session/walkthrough',
     ],
   },
-  'practice/session/review': { imports: [...api, 'cluster', 'practice/labs', 'practice/session', 'practice/why'] },
+  'practice/session/walkthrough': {
+    imports: ['linux', 'node/commands', 'cluster', 'practice/labs', 'practice/session', 'practice/session/review'],
+    packages: ['diff', 're2js', 'unbash'],
+  },
+  'practice/session/diagnosis': {
+    imports: [
+      ...api,
+      'clients/helm',
+      'linux',
+      'cluster',
+      'practice/i18n',
+      'practice/labs',
+      'practice/session',
+      'practice/why',
+    ],
+    packages: ['diff'],
+  },
+  'practice/session/review': {
+    imports: [...api, 'linux/shell', 'cluster', 'practice/labs', 'practice/session', 'practice/why'],
+  },
 
   'app/system': { imports: ['linux/shell'], packages: [...files, 'node:child_process', 'node:tty'] },
   'app/store': {
@@ -242,7 +263,16 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
     packages: [...files, 'cross-spawn', 'node:net', 'node:tls', 'node:worker_threads'],
   },
   'app/proofs': {
-    imports: [...below('app/run'), ...api, 'linux', 'cluster', 'practice/labs', 'practice/session'],
+    imports: [
+      ...below('app/run'),
+      ...api,
+      'linux',
+      'cluster',
+      'practice/i18n',
+      'practice/labs',
+      'practice/session',
+      'app/ui',
+    ],
     packages: [...files, 'node:util'],
   },
   'app/serve': {

@@ -283,6 +283,8 @@ it('components are configured only through the readers that check names against 
       'src/node/kubelet/settingNotices.ts',
       'src/node/kubelet/settings.ts',
       'src/node/runtime/settingNotices.ts',
+      // This one only rejects invalid values, including those of settings that are not simulated.
+      'src/node/kubelet/validation.ts',
     ].sort(),
   );
 });

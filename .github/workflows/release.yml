@@ -41,19 +41,15 @@ jobs:
       run:
         shell: bash
     steps:
+      - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
       - uses: actions/download-artifact@v4
         with:
           name: tarball
-      - run: npm install -g ./cka-lab-*.tgz
-      - name: Solve a task
-        run: |
-          cka-lab start gen-rbac-1-1
-          cka-lab solution --script >solution.sh
-          cka-lab ssh base bash -s <solution.sh
-          cka-lab check
+      # On Windows, the test runs every command through PowerShell.
+      - run: npm run smoke -- cka-lab-*.tgz
 
   attach:
     needs: install

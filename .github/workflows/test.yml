@@ -40,6 +40,7 @@ jobs:
         with:
           node-version: ${{ env.NEWEST_NODE }}
       - run: bash .ci/run test
+      - run: bash .ci/run smoke
 
   proofs:
     strategy:
@@ -68,3 +69,6 @@ jobs:
         with:
           node-version: 24
       - run: npm test
+      # On Windows, the test runs every command through PowerShell.
+      - run: npm run smoke
+        if: ${{ !cancelled() }}

@@ -26,7 +26,7 @@ describe('tiers', () => {
   );
 
   it('commits select every share', () => {
-    const hashes = Array.from({ length: 200 }, (_, i) => createHash('sha1').update(String(i)).digest('hex'));
+    const hashes = Array.from({ length: 1000 }, (_, i) => createHash('sha1').update(String(i)).digest('hex'));
     expect(new Set(hashes.map(shareOfCommit))).toEqual(new Set(allShares));
   });
 
@@ -37,7 +37,7 @@ describe('tiers', () => {
       { cwd: root, encoding: 'utf8' },
     );
     expect(stdout.split('\n').slice(-3)).toEqual([
-      'Ran share 3 of 20. To repeat it: npm run proofs -- --tiers full --share 3',
+      'Ran share 3 of 60. To repeat it: npm run proofs -- --tiers full --share 3',
       '3 passed, 0 failed',
       '',
     ]);
@@ -77,8 +77,8 @@ describe('files', () => {
 it.each([
   ['--tiers slow', 'Unknown tier "slow". The tiers are static, quick, ci, full.'],
   ['--share 1', '--share needs the full tier.'],
-  ['--proofs --share 0', '--share must be from 1 to 20, or "commit".'],
-  ['--proofs --share 21', '--share must be from 1 to 20, or "commit".'],
+  ['--proofs --share 0', '--share must be from 1 to 60, or "commit".'],
+  ['--proofs --share 61', '--share must be from 1 to 60, or "commit".'],
   ['--shard 3/2', '--shard must be I/N, with I from 1 to N.'],
   ['--shard 2', '--shard must be I/N, with I from 1 to N.'],
 ])('rejects %s', (line, message) => {

@@ -30,15 +30,10 @@ describe('the built programs', () => {
       3,
       listOfferedLabs(readLabs(), readExams(), { exams: [] }).filter((lab) => !usesHosts(lab)),
     ),
-  )('%s from start to score', (id, lab) => {
+  )('%s from start to score', (id) => {
     expect(user.type(`cka-lab start ${id}`)).toMatchObject({ stderr: '', status: 0 });
     expect(user.type('cka-lab check').stdout).toMatch(/\n0 of 100 points \(time /);
-    // The output starts with the solution, using this attempt's values, followed by the explanation.
-    const solution = user
-      .type('cka-lab solution')
-      .stdout.split('\n')
-      .slice(0, lab.solution.trimEnd().split('\n').length)
-      .join('\n');
+    const solution = user.type('cka-lab solution --script').stdout;
     expect(user.type(`cd ~/lab/work/${id}\n${solution}`)).toMatchObject({ stderr: '', status: 0 });
     expect(user.type('cka-lab check').stdout).toMatch(/\n100 of 100 points: solved \(time /);
   });

@@ -17,6 +17,7 @@ interface ObservedState {
   programs: string;
   /** The most recently captured network exchange. */
   lastFlow: unknown;
+  lastRequest: unknown;
 }
 
 export class ClusterPoller {
@@ -54,8 +55,8 @@ export class ClusterPoller {
     else catchUpIfDue(this.lease);
     if (this.listens && this.pollCount++ % pollsPerSecond === 0) this.listen();
     const { cluster, seen } = this;
-    const { etcd, programs, overheard } = cluster.state;
-    const now = { cluster, revision: etcd.revision, programs, lastFlow: overheard?.talks.at(-1) };
+    const { etcd, programs, overheard, lastRequest } = cluster.state;
+    const now = { cluster, revision: etcd.revision, programs, lastFlow: overheard?.talks.at(-1), lastRequest };
     const isNew = !seen || Object.entries(now).some(([name, value]) => seen[name as keyof ObservedState] !== value);
     if (isNew) this.seen = now;
     return isNew;

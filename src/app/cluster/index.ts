@@ -58,6 +58,10 @@ export function openLab(
     unpack: unpackCluster,
     adopt: upgradeCluster,
     isGuest: () => hasSandboxBackup(home),
+    markSandbox: (state, isSandbox) => {
+      if (isSandbox) state.isSandbox = true;
+      else delete state.isSandbox;
+    },
     findRepair: () =>
       existsSync(switchMarkerPath(home)) ? () => repairInterruptedSwitch(lease, createSandboxLike) : undefined,
   });

@@ -45,6 +45,8 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   private readonly checkpoints = new CheckpointSchedule();
   /** Receives progress updates during a long clock advance. */
   passing: OnAdvanceProgress | undefined;
+  /** Set while this process shows a tutorial, which may share its cluster with the sandbox. */
+  isInTutorial = false;
 
   constructor(
     readonly directory: string,
@@ -193,6 +195,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
 
   /** Simulates the time since the last access. After the idle timeout, the hosts sleep for the rest of it. */
   private pass(): void {
+    this.life.markSandbox?.(this.cluster.state, !this.isGuest && !this.isInTutorial);
     this.saveDeadlineState();
     const interval = { due: this.due(), sleepsAt: this.clock.sleepsAt };
     passInterval(this.cluster, interval, (until) => this.advance(until));

@@ -33,6 +33,8 @@ export interface ClusterLifecycle<State, Instance extends LeasedCluster<State>> 
   findRepair?(): (() => void) | undefined;
   /** Whether the cluster belongs to a lab or exam task. Used for older save files, which did not record this. */
   isGuest?(): boolean;
+  /** Called before time passes. `isSandbox` is false during a lab, an exam task or a tutorial. */
+  markSandbox?(state: State, isSandbox: boolean): void;
 }
 
 /** Options for replacing the cluster. */
@@ -49,7 +51,7 @@ export class ClusterReplacedError extends Error {
   override name = 'ClusterReplacedError';
 
   constructor(advice = '') {
-    super(`The connection was closed because the cluster was replaced in another window.${advice && ` ${advice}`}`);
+    super(`The connection was closed because another command replaced the cluster.${advice && ` ${advice}`}`);
   }
 }
 

@@ -19,6 +19,7 @@ export class TutorialWatcher {
     private readonly session: Pick<Session, 'tutorial'>,
     private readonly onChange: () => void,
   ) {
+    lease.isInTutorial = true;
     this.poller = new ClusterPoller(lease);
     this.poller.watch(() => this.recheck());
     this.timer = setInterval(() => {
@@ -45,6 +46,7 @@ export class TutorialWatcher {
 
   close(): void {
     this.isOpen = false;
+    this.lease.isInTutorial = false;
     clearInterval(this.timer);
     this.poller.close();
   }

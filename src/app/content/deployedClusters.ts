@@ -9,7 +9,7 @@ import {
 } from '#practice/session/index.ts';
 import { loadPrebuiltCluster, writePrebuiltCluster } from './prebuiltClusters.ts';
 
-const hour = 3_600_000;
+const minute = 60_000;
 
 export function writeDeployedClusters(catalog: IncidentCatalog, createCluster: SessionStore['createCluster']): void {
   for (const deployment of listApplicationDeployments(catalog)) {
@@ -19,15 +19,12 @@ export function writeDeployedClusters(catalog: IncidentCatalog, createCluster: S
 }
 
 /**
- * The time to which a cluster from `builtAt` is shifted if it is loaded now. The incident then ages by up to 75 minutes.
- * A shift by whole hours keeps hourly CronJobs on their schedule.
+ * The time to which a cluster from `builtAt` is shifted if it is loaded now. The setup of an incident takes 50 simulated
+ * minutes, so it ends ahead of the computer's clock, and the faults do not age before the user arrives. A shift by
+ * whole minutes keeps the time from the faults to the next Job the same.
  */
 export const chooseDeployedTime = (builtAt: number): number =>
-  builtAt + (Math.floor((Date.now() - builtAt) / hour) - 1) * hour;
-
-/** The milliseconds for which a new incident would still start from the cluster that was shifted to this time. */
-export const deployedTimeLeft = (at: number): number =>
-  chooseDeployedTime(at) === at ? at + 2 * hour - Date.now() : 0;
+  builtAt + (Math.floor((Date.now() - builtAt) / minute) - 40) * minute;
 
 /**
  * Returns undefined when running from source, for a release that the application does not declare, or if the

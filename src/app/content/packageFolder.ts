@@ -1,6 +1,6 @@
 // Locates the package directory and reads its prebuilt content. Parsing the content sources would take longer than
 // drawing a screen.
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, watchFile } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isStrayPath } from '#practice/scenarios/sourceFiles.ts';
@@ -19,6 +19,12 @@ export function packageDirectory(): string {
 export function readBuiltCommit(): string | null {
   const file = new URL('./commit', import.meta.url);
   return existsSync(file) ? readFileSync(file, 'utf8') : null;
+}
+
+/** Calls `onUpdate` when an installation replaces the running program. It does not keep the process alive. */
+export function watchForUpdate(onUpdate: () => void): void {
+  const program = fileURLToPath(new URL('./cka-lab.cjs', import.meta.url));
+  if (existsSync(program)) watchFile(program, { persistent: false, interval: 2000 }, onUpdate);
 }
 
 /** Whether a file or directory is missing, or it or anything in it was modified after `instant`. */

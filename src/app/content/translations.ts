@@ -14,17 +14,18 @@ import { readSources } from './scenarioDirectory.ts';
 const translationsDirectory = (): string => join(packageDirectory(), 'locales');
 
 /**
- * Loads the messages of every language from `LANGUAGE.yaml`, its text for skills, exams and advice from
- * `LANGUAGE/content.yaml`, its tutorials from `LANGUAGE/tutorials/ID.yaml`, and the sentences of `why` from
- * `LANGUAGE/why/TOPIC.yaml`.
+ * Loads the messages of every language from `LANGUAGE.yaml` and `LANGUAGE/live.yaml`, its text for skills, exams and advice from
+ * `LANGUAGE/content.yaml`, its tutorials from `LANGUAGE/tutorials/ID.yaml`, and the sentences of a diagnosis and of `why`
+ * from `LANGUAGE/diagnosis.yaml` and `LANGUAGE/why/TOPIC.yaml`.
  */
 export function loadLanguages(): readonly (readonly [name: string, sentences: MessageCatalog])[] {
   const languages = new Map<string, MessageCatalog>();
   for (const [path, text] of readSources(translationsDirectory(), '.yaml')) {
     const [, name, section, tutorial] =
-      /^([^/]+?)(?:\/(content|why\/[^/]+)|\/tutorials\/([^/]+))?\.yaml$/.exec(path) ?? [];
+      /^([^/]+?)(?:\/(content|diagnosis|live|why\/[^/]+)|\/tutorials\/([^/]+))?\.yaml$/.exec(path) ?? [];
     if (name === undefined) throw new Error(`locales/${path}: expected LANGUAGE.yaml or LANGUAGE/tutorials/ID.yaml`);
-    const messages = parseMessageCatalog(text, tutorial ? `tutorialText.${tutorial}` : section?.replace('/', '.'));
+    const prefix = section === 'live' ? '' : section?.replace('/', '.');
+    const messages = parseMessageCatalog(text, tutorial ? `tutorialText.${tutorial}` : prefix);
     languages.set(name, { ...languages.get(name), ...messages });
   }
   return [...languages];

@@ -38,6 +38,7 @@ function saveFile(
 /** Opens the files one at a time. The caller holds the lease. */
 export async function editInApp(
   wait: ShellEditorWait,
+  requested: string,
   names: readonly string[],
   lease: SharedLease,
   window: TerminalWindow,
@@ -57,7 +58,7 @@ export async function editInApp(
       continue;
     }
     lease.suspend();
-    const text = await window.edit(posix.basename(path), before);
+    const text = await window.edit(posix.basename(path), before, requested);
     if (text !== undefined) messages.push(...saveFile(wait, lease, clusterId, path, text));
     try {
       lease.resume();

@@ -1,9 +1,8 @@
 // Builds the command line and environment with which a real editor runs on a mirror.
 import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, sep } from 'node:path';
-import spawn from 'cross-spawn';
+import { dirname, join, relative, sep } from 'node:path';
 import { type ShellEditorWait, resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
-import { type ProcessEnvironment, findOnPath, splitCommand } from './userEditor.ts';
+import { type ProcessEnvironment, findOnPath, programName, readVersion, splitCommand } from './userEditor.ts';
 import { writeShellScript, buildWrapperLines } from '../run/wrappers.ts';
 import { type EditorArguments, type EditorFamily, editorFamily } from './arguments.ts';
 import type { FileMirror } from './mirror.ts';
@@ -20,13 +19,6 @@ export interface EditorRequest extends EditorArguments {
 
 /** Options that make vim behave like the command that was typed. */
 const impliedOptions: Readonly<Record<string, readonly string[]>> = { view: ['-R'], vimdiff: ['-d'] };
-
-/** `vi` may be a small build of vim without scripting, and `nano` is Pico on macOS. */
-const readVersion = (program: string, env: ProcessEnvironment): string =>
-  String(spawn.sync(program, ['--version'], { env }).stdout);
-
-export const programName = (command: string): string =>
-  basename(splitCommand(command)[0] ?? 'vi').replace(/\.(?:exe|bat|cmd)$/i, '');
 
 /**
  * Points the editor at a filtered copy of the host's settings, and away from every other configuration file in the

@@ -1,10 +1,12 @@
 // Chooses the real editor to run for an editor requested on a simulated host.
 import { existsSync, unlinkSync } from 'node:fs';
-import { delimiter, isAbsolute, join } from 'node:path';
+import { basename, delimiter, isAbsolute, join } from 'node:path';
+import spawn from 'cross-spawn';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import { editorFamily, findUnsafeArgument, isKnownEditor } from './arguments.ts';
 import { editInRealEditor } from '../run/editor.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
+import { withEditorDirectories } from './windowsEditors.ts';
 
 export type ProcessEnvironment = Readonly<Record<string, string | undefined>>;
 
@@ -16,7 +18,9 @@ const substitutes: Readonly<Record<string, readonly string[]>> = {
   nano: ['pico'],
 };
 
-const executableExtensions = process.platform === 'win32' ? ['.exe', '.cmd', '.bat', ''] : [''];
+/** On Windows, a file without an extension is a shell script, such as the `vi` of Git for Windows. */
+const listExtensions = (name: string): string[] =>
+  process.platform === 'win32' && !/\.(?:exe|cmd|bat|com)$/i.test(name) ? ['.exe', '.cmd', '.bat'] : [''];
 
 export const splitCommand = (command: string): string[] => command.split(/\s+/).filter((word) => word !== '');
 
@@ -27,9 +31,16 @@ export function findOnPath(name: string, { PATH = '' }: ProcessEnvironment): str
   if (/[/\\]/.test(name)) return existsSync(name) ? name : undefined;
   const directories = PATH.split(delimiter).filter((directory) => isAbsolute(directory));
   return directories
-    .flatMap((directory) => executableExtensions.map((ending) => join(directory, name + ending)))
+    .flatMap((directory) => listExtensions(name).map((ending) => join(directory, name + ending)))
     .find((path) => existsSync(path));
 }
+
+/** `vi` may be a small build of vim without scripting, and `nano` is Pico on macOS. */
+export const readVersion = (program: string, env: ProcessEnvironment): string =>
+  String(spawn.sync(program, ['--version'], { env }).stdout);
+
+export const programName = (command: string): string =>
+  basename(splitCommand(command)[0] ?? 'vi').replace(/\.(?:exe|bat|cmd)$/i, '');
 
 const isInstalled = (command: string, env: ProcessEnvironment): boolean =>
   findOnPath(splitCommand(command)[0] ?? '', env) !== undefined;
@@ -61,9 +72,10 @@ export function chooseEditor(command: string, env: ProcessEnvironment): EditorCh
 export async function editInUserEditor(
   wait: EditorWait,
   window: TerminalWindow,
-  env: ProcessEnvironment,
+  userEnv: ProcessEnvironment,
   isInteractive: boolean,
 ): Promise<EditorResult> {
+  const env = withEditorDirectories(userEnv);
   const path = `/tmp/${wait.prefix}${process.pid}${wait.extension}`;
   const choice = isInteractive ? chooseEditor(wait.command, env) : undefined;
   // Only plain options are passed on, because a command line that contains quotes would be handed to the real shell.
@@ -72,11 +84,10 @@ export async function editInUserEditor(
     findUnsafeArgument(editorFamily(choice.requested), choice.args) === undefined;
   if (!choice || !isSafe)
     return { text: wait.text, path, error: `unable to launch the editor ${JSON.stringify(wait.command)}` };
-  if (choice.command === undefined)
-    return {
-      text: (await window.edit(`${wait.prefix.replace(/-$/, '')}${wait.extension}`, wait.text)) ?? wait.text,
-      path,
-    };
+  if (choice.command === undefined) {
+    const name = `${wait.prefix.replace(/-$/, '')}${wait.extension}`;
+    return { text: (await window.edit(name, wait.text, choice.requested)) ?? wait.text, path };
+  }
   const command = [choice.command, ...choice.args].join(' ');
   const edited = await window.handOver(() => editInRealEditor({ ...wait, command }, { env, cwd: process.cwd() }));
   unlinkSync(edited.path);

@@ -16,6 +16,7 @@ import { connectThroughLease, type LabLease, openLab, type LabProfile } from '..
 import { BufferedOutput } from './output.ts';
 import { createAdvanceReporter, reportInternalErrors } from '../system/report.ts';
 import { isStderrTerminal, isStdoutTerminal, brokenPipeExitStatus } from '../system/stdio.ts';
+import { explainPowerShellChanges, restoreGitBashPaths } from '../system/windowsShells.ts';
 import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
 import { type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
@@ -69,6 +70,8 @@ function* recordFailure(
     }
     const command = { argv, cwd: process.cwd(), kubeconfig: process.env.KUBECONFIG, input };
     recordOutcome(lease, argv.join(' '), step.value, () => ({ command, output }));
+    const note = step.value === 0 ? '' : explainPowerShellChanges(argv, output);
+    if (note) stderr(note);
     return step.value;
   } finally {
     program.return(0);
@@ -160,7 +163,7 @@ export function runUserCommand(
 }
 
 export const kubectl = (argv: readonly string[]): number | Promise<number> =>
-  runUserCommand('kubectl', runKubectl, argv);
+  runUserCommand('kubectl', runKubectl, restoreGitBashPaths(argv, argv.indexOf('--')));
 
 async function listen(program: Program<number>, wait: Wait, lease: LabLease): Promise<number> {
   const { driveListening } = await import('./listen.ts');

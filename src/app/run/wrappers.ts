@@ -32,17 +32,43 @@ const programs: Readonly<Record<string, readonly string[]>> = {
 };
 export const wrapperNames = Object.keys(programs);
 
+/**
+ * The variables that the .cmd files need. cmd.exe reads a file in the console's code page, so it cannot contain a path,
+ * which may have the user's name.
+ */
+export const buildWrapperVariables = (): Record<string, string> =>
+  process.platform === 'win32' ? { CKA_LAB_NODE: process.execPath, CKA_LAB_BIN: join(packageDirectory(), 'bin') } : {};
+
+/**
+ * Git Bash converts every argument that looks like a POSIX path, including those on a host or in a container. These lines
+ * turn that off, and convert only the paths on the user's computer.
+ */
+const gitBashLines = [
+  "export MSYS_NO_PATHCONV=1 MSYS2_ARG_CONV_EXCL='*'",
+  'case ${0##*/}:$1 in ssh:* | cka-lab:ssh) remote=1 ;; *) remote= ;; esac',
+  'for word do',
+  '  shift',
+  '  case $remote:$word in',
+  '    :--) remote=1 ;;',
+  '    :/*) [ -d "${word%/*}" ] && word=$(cygpath -m "$word") ;;',
+  '    :--*file*=/* | :--cert=/* | :--key=/* | :--kubeconfig=/* | :--values=/*)',
+  '      word=${word%%=/*}=$(cygpath -m "/${word#*=/}") ;;',
+  '  esac',
+  '  set -- "$@" "$word"',
+  'done',
+];
+
 /** Writes a wrapper script for each command. */
-export function writeWrapperScripts(directory: string): void {
+export function writeWrapperScripts(directory: string, platform = process.platform): void {
   mkdirSync(directory, { recursive: true });
   for (const [name, program] of Object.entries(programs)) {
-    writeShellScript(directory, name, ...buildWrapperLines(program));
+    writeShellScript(directory, name, ...(platform === 'win32' ? gitBashLines : []), ...buildWrapperLines(program));
     // cmd and PowerShell look for a .cmd file; POSIX shells on Windows use the sh script.
     const [script, ...args] = program as [string, ...string[]];
-    if (process.platform === 'win32')
+    if (platform === 'win32')
       overwriteFile(
         join(directory, `${name}.cmd`),
-        `@"${process.execPath}" "${join(packageDirectory(), 'bin', script)}" ${[...args, '%*'].join(' ')}\r\n`,
+        `@"%CKA_LAB_NODE%" "%CKA_LAB_BIN%\\${script}" ${[...args, '%*'].join(' ')}\r\n`,
       );
   }
 }

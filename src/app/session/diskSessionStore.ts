@@ -9,6 +9,7 @@ import { hasSandboxBackup } from '../store/sandboxBackup.ts';
 import { DiskAttemptStore } from '../store/attempts/store.ts';
 import { forgetLastFailure } from '../store/lastFailure.ts';
 import { ensureDirectory } from '../system/disk.ts';
+import { createMissingVimFinder } from '../editor/missingVim.ts';
 import { syncEditors } from '../editor/recovery.ts';
 import { findSessions } from '../editor/session.ts';
 import { labHome } from '../system/home.ts';
@@ -128,6 +129,7 @@ export function createDiskSessionStore(
     drills: () => readDrills(),
     incidents: () => readIncidentCatalog(),
     chosenRelease: getChosenRelease,
+    findMissingVim: createMissingVimFinder(),
     tutorials: () => readTutorials(),
     pages: () => readPages(),
     skills: () => readSkills(),

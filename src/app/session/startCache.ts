@@ -3,7 +3,6 @@ import { createHash } from 'node:crypto';
 import { shiftTimestamps, timeShiftSavedCluster } from '#cluster/timeShift.ts';
 import { canShiftExactly } from '#cluster/timeTraces.ts';
 import type { PreparedStart, StartCache, StartInput } from '#practice/session/starts/cache.ts';
-import { deployedTimeLeft } from '../content/deployedClusters.ts';
 import { CacheDirectory } from '../store/cacheDirectory.ts';
 import { startCacheDirectory } from '../store/freeSpace.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
@@ -26,8 +25,7 @@ function canShift(lines: readonly string[], { state, origin, aging }: PreparedSt
 }
 
 /** The milliseconds for which a state can still be used without shifting it. Undefined if it is from the future. */
-function timeLeft({ origin, aging, state }: PreparedStart): number | undefined {
-  if (aging === 'sleep') return deployedTimeLeft(origin.at);
+function timeLeft({ origin, state }: PreparedStart): number | undefined {
   // A setup leaves the cluster's clock ahead of the computer's. The state is current until that has caught up.
   return Date.now() < origin.at ? undefined : Math.max(0, state.sim.now - Date.now());
 }

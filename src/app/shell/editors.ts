@@ -1,13 +1,14 @@
 // The editors of one terminal: decides whether a request from a simulated host may open one, and tracks those that are
 // suspended.
 import type { ShellEditorResult, ShellEditorWait } from '#linux/shell/index.ts';
-import { chooseEditor, type ProcessEnvironment } from '../editor/userEditor.ts';
+import { chooseEditor, type ProcessEnvironment, programName } from '../editor/userEditor.ts';
 import type { SharedLease } from '../cluster/sharedLease.ts';
 import type { CommandLineContext } from './waits.ts';
 import { editorFamily, parseEditorArguments } from '../editor/arguments.ts';
 import { editInApp } from '../editor/builtIn.ts';
 import { RunningEditor } from '../editor/index.ts';
-import { type EditorRequest, programName } from '../editor/launch.ts';
+import type { EditorRequest } from '../editor/launch.ts';
+import { withEditorDirectories } from '../editor/windowsEditors.ts';
 
 const refuse = (message: string, status = 1): ShellEditorResult => ({ status, complaints: [message] });
 
@@ -24,7 +25,8 @@ export class EditorManager {
     if (!line.isInteractive) return refuse('an editor can be opened only from an interactive terminal');
     const suspended = this.open.get(wait);
     if (suspended) return this.run(wait, suspended, line, showOutput);
-    const choice = chooseEditor(wait.command, this.env);
+    const env = withEditorDirectories(this.env);
+    const choice = chooseEditor(wait.command, env);
     if (!choice) return refuse(`${wait.command}: command not found`, 127);
     const { command, requested } = choice;
     const family = editorFamily(requested);
@@ -33,7 +35,7 @@ export class EditorManager {
       return refuse(
         `cka-lab does not support the option "${parsed.unsafe}", because the editor runs on your own computer`,
       );
-    if (command === undefined) return editInApp(wait, parsed.files, this.lease, line.window);
+    if (command === undefined) return editInApp(wait, requested, parsed.files, this.lease, line.window);
     // The same option can mean something else in a substitute of another family. Only a line number means the same
     // everywhere.
     const options =
@@ -41,7 +43,7 @@ export class EditorManager {
         ? parsed.options
         : parsed.options.filter((option) => /^\+\d+$/.test(option));
     const request: EditorRequest = { command, requested, options, files: parsed.files };
-    return this.run(wait, new RunningEditor(request, wait, this.lease, this.env), line, showOutput);
+    return this.run(wait, new RunningEditor(request, wait, this.lease, env), line, showOutput);
   }
 
   private async run(

@@ -11,3 +11,18 @@ export class PipedInput extends TextSource {
 
 /** Reads on demand, so that unread input remains available to the next process. */
 export const stdinChunks = { next: async (): Promise<string | undefined> => readStdinChunk() };
+
+/** Reads a script without the CRLF line endings and the byte order mark that Windows PowerShell adds to a pipe. */
+export function createScriptReader(read: () => string | undefined = readStdinChunk): typeof stdinChunks {
+  return {
+    async next() {
+      let text = read();
+      while (text?.endsWith('\r')) {
+        const more = read();
+        if (more === undefined) break;
+        text += more;
+      }
+      return text?.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
+    },
+  };
+}

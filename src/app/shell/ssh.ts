@@ -1,7 +1,7 @@
 // ssh and scp from the user's computer to the lab's hosts.
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
-import { newTerminal } from '#practice/session/index.ts';
+import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 import { parseSshArguments } from '#node/commands/index.ts';
 import type { ShellFileSystem } from '#linux/shell/index.ts';
 import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';
@@ -10,7 +10,10 @@ import { openSession } from '../session/diskSessionStore.ts';
 import { openUserLab } from '../run/kubectl.ts';
 import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal, writeError, writeOut } from '../system/stdio.ts';
 import { stdioWindow, type TerminalWindow } from '../system/terminalWindow.ts';
+import { explainPowerShellChanges, restoreGitBashPaths } from '../system/windowsShells.ts';
+import type { LabCommandHandler } from './labCommand.ts';
 import { localFiles } from './localFiles.ts';
+import { createScriptReader, stdinChunks } from './pipedInput.ts';
 import { InteractiveShell } from './terminal.ts';
 
 /**
@@ -20,15 +23,20 @@ import { InteractiveShell } from './terminal.ts';
 const buildSshCommand = (args: readonly string[], { login }: InteractiveShell): string =>
   ['ssh', '-l', login?.user ?? 'candidate', ...(args.length > 0 ? args : ['base'])].map(singleQuoted).join(' ');
 
-function openBaseShell(user = 'root', cwd = '/root', files?: ShellFileSystem): InteractiveShell {
-  return new InteractiveShell(openUserLab(), { shells: [{ host: 'base', user, cwd }] }, () => {}, process.env, files);
-}
+const openShell = (state: TerminalState, files?: ShellFileSystem, labCommand?: LabCommandHandler): InteractiveShell =>
+  new InteractiveShell(openUserLab(), state, () => {}, process.env, files, { labCommand });
+
+const createBaseState = (user = 'root', cwd = '/root'): TerminalState => ({ shells: [{ host: 'base', user, cwd }] });
 
 /**
  * In a lab that has the user start on one of its hosts, returns that terminal if it is the destination. Unlike a new
  * login, it has the directory and the variables that the lab's foreground scripts set.
  */
-function openLabTerminal(args: readonly string[], { login }: InteractiveShell): InteractiveShell | undefined {
+function openLabTerminal(
+  args: readonly string[],
+  { login }: InteractiveShell,
+  labCommand?: LabCommandHandler,
+): InteractiveShell | undefined {
   const {
     name = args.length === 0 ? login?.host : undefined,
     user = login?.user,
@@ -36,7 +44,7 @@ function openLabTerminal(args: readonly string[], { login }: InteractiveShell): 
     fault,
   } = parseSshArguments(args);
   if (!login || name !== login.host || user !== login.user || (port ?? fault) !== undefined) return undefined;
-  return new InteractiveShell(openUserLab(), newTerminal(), () => {});
+  return openShell(newTerminal(), undefined, labCommand);
 }
 
 /** Whether the arguments request an interactive shell rather than a remote command. */
@@ -59,21 +67,39 @@ const describeSsh = (args: readonly string[]): RecordedLine => ({
   isLocal: true,
 });
 
-async function run(shell: InteractiveShell, line: string, recorded: RecordedLine): Promise<number> {
+/** Matches a remote command that runs its standard input as a script. Other commands get their input unchanged. */
+const scriptCommand =
+  /^(?:sudo(?: -\w+)*(?: |$))?(?:(?:\S*\/)?(?:ba)?sh(?:(?: -[abd-z]*)* -[abd-z]*s[abd-z]* .*|(?: -[abd-z]*)*))?$/;
+
+async function run(
+  shell: InteractiveShell,
+  line: string,
+  recorded: RecordedLine,
+  command?: readonly string[],
+): Promise<number> {
   const restrict = (write: (text: string) => void, isTerminal: () => boolean) =>
     shell.isUntrusted && isTerminal() ? (text: string) => write(restrictEscapes(text)) : write;
-  const streams = { out: restrict(writeOut, isStdoutTerminal), err: restrict(writeError, isStderrTerminal) };
-  const status = await shell.script(line, streams, stdioWindow, recorded);
+  let errors = '';
+  const collectError = (text: string): void => {
+    errors = (errors + text).slice(-4096);
+    writeError(text);
+  };
+  const streams = { out: restrict(writeOut, isStdoutTerminal), err: restrict(collectError, isStderrTerminal) };
+  const input = command && scriptCommand.test(command.join(' ')) ? createScriptReader() : stdinChunks;
+  const status = await shell.script(line, streams, stdioWindow, recorded, input);
+  if (command && status !== 0) writeError(explainPowerShellChanges(command, errors));
   return brokenPipeExitStatus() ?? status;
 }
 
 /** Runs a remote command, or the script on standard input. */
-export function ssh(args: readonly string[]): Promise<number> {
-  openExamTaskOf(parseSshArguments(args).name);
-  const base = openBaseShell();
+export function ssh(received: readonly string[]): Promise<number> {
+  const args = restoreGitBashPaths(received, 0);
+  const { name, command } = parseSshArguments(args);
+  openExamTaskOf(name);
+  const base = openShell(createBaseState());
   const terminal = openLabTerminal(args, base);
-  const line = terminal ? parseSshArguments(args).command.join(' ') || 'bash' : buildSshCommand(args, base);
-  return run(terminal ?? base, line, { ...describeSsh(args), simulatedLine: line });
+  const line = terminal ? command.join(' ') || 'bash' : buildSshCommand(args, base);
+  return run(terminal ?? base, line, { ...describeSsh(args), simulatedLine: line }, command);
 }
 
 /** Copies files between the user's computer and the lab's hosts. */
@@ -92,17 +118,22 @@ export function scp(args: readonly string[]): Promise<number> {
     recordFile?.(path, text);
     return text;
   };
-  const open = (user: string): InteractiveShell => openBaseShell(user, process.cwd(), { ...localFiles, read });
+  const open = (user: string): InteractiveShell =>
+    openShell(createBaseState(user, process.cwd()), { ...localFiles, read });
   const usual = open('candidate');
   const shell = usual.login ? open(usual.login.user) : usual;
   return run(shell, ['scp', ...args].map(singleQuoted).join(' '), recorded);
 }
 
 /** Opens an interactive remote shell. Resolves to ssh's exit status if the login fails. */
-export async function sshLogin(args: readonly string[], window: TerminalWindow): Promise<InteractiveShell | number> {
+export async function sshLogin(
+  args: readonly string[],
+  window: TerminalWindow,
+  labCommand?: LabCommandHandler,
+): Promise<InteractiveShell | number> {
   openExamTaskOf(parseSshArguments(args).name);
-  const shell = openBaseShell();
-  const terminal = openLabTerminal(args, shell);
+  const shell = openShell(createBaseState(), undefined, labCommand);
+  const terminal = openLabTerminal(args, shell, labCommand);
   if (terminal) return terminal.attach();
   shell.attach();
   shell.outermost = 1;

@@ -313,10 +313,11 @@ export class InteractiveShell {
     write: { out(text: string): void; err(text: string): void },
     window: TerminalWindow,
     recorded: RecordedLine = { line: text },
+    input = stdinChunks,
   ): Promise<number> {
     const line: CommandLineContext = {
       window,
-      input: stdinChunks,
+      input,
       control: new AbortController(),
       isSuspended: false,
       isBackground: false,

@@ -13,7 +13,7 @@ import {
   type LabShellConfig,
   zshLines,
 } from './userShellRc.ts';
-import { writeWrapperScripts, wrapperNames } from '../run/wrappers.ts';
+import { buildWrapperVariables, writeWrapperScripts, wrapperNames } from '../run/wrappers.ts';
 import { overwriteFile } from '../store/atomicWrite.ts';
 
 interface LabLocation {
@@ -83,6 +83,7 @@ export async function runUserShell(
     env: {
       ...outer,
       ...env,
+      ...buildWrapperVariables(),
       PATH: `${programs}${delimiter}${process.env.PATH ?? ''}`,
       KUBECONFIG: kubeconfig,
       CKA_LAB_HOME: resolve(home),

@@ -94,25 +94,48 @@ function tryUpdate(path: string, isOptional: boolean, update: () => void): void 
   }
 }
 
-/** An existing directory stays in place, because the user's shell may be in it. */
+/** An existing directory stays in place, at every level, because the user's shell may be in it. */
 function replaceContents(staged: string, target: string, isOptional: boolean): void {
   // The new name records that the old contents are gone, so that a second pass does not delete the new ones.
   const remaining = `${staged}.remaining`;
-  const forEachEntry = (directory: string, update: (name: string) => void): void => {
-    for (const name of readdirSync(directory)) tryUpdate(join(target, name), isOptional, () => update(name));
-  };
   tryUpdate(target, isOptional, () => {
-    if (existsSync(staged) && lstatSync(target, { throwIfNoEntry: false })?.isDirectory()) {
-      forEachEntry(target, (name) => removeTree(join(target, name)));
+    if (existsSync(staged) && isDirectory(target)) {
+      removeOldEntries(staged, target, isOptional);
       replaceFile(staged, remaining);
     } else if (existsSync(staged)) {
       removeFile(target);
       move(staged, target, isOptional);
     }
     if (!existsSync(remaining)) return;
-    forEachEntry(remaining, (name) => move(join(remaining, name), join(target, name), isOptional));
+    moveNewEntries(remaining, target, isOptional);
     removeTree(remaining);
   });
+}
+
+function isDirectory(path: string): boolean {
+  return existsSync(path) && lstatSync(path).isDirectory();
+}
+
+/** Keeps only the directories that `staged` also has. The others are emptied first, since one may be in use. */
+function removeOldEntries(staged: string, target: string, isOptional: boolean): void {
+  for (const name of readdirSync(target)) {
+    const [replacement, path] = [join(staged, name), join(target, name)];
+    tryUpdate(path, isOptional, () => {
+      if (isDirectory(path)) removeOldEntries(replacement, path, isOptional);
+      if (!isDirectory(path) || !isDirectory(replacement)) removeTree(path);
+    });
+  }
+}
+
+function moveNewEntries(staged: string, target: string, isOptional: boolean): void {
+  for (const name of readdirSync(staged)) {
+    const [from, to] = [join(staged, name), join(target, name)];
+    tryUpdate(to, isOptional, () => {
+      if (!isDirectory(from) || !isDirectory(to)) return move(from, to, isOptional);
+      moveNewEntries(from, to, isOptional);
+      fsyncDirectory(to);
+    });
+  }
 }
 
 function move(from: string, to: string, isOptional: boolean): void {

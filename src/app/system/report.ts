@@ -17,8 +17,14 @@ export type OnAdvanceProgress = (reached?: AdvanceProgress) => void;
 /** Warnings that are deferred while the app occupies the screen. */
 let deferredWarnings: string[] | undefined;
 
+let warningCount = 0;
+
+/** The number of warnings in this process so far. */
+export const countWarnings = (): number => warningCount;
+
 /** Prints a nonfatal warning. */
 export function warn(text: string): void {
+  warningCount += 1;
   if (deferredWarnings) deferredWarnings.push(text);
   else writeError(`warning: ${text}\n`);
 }

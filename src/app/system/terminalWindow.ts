@@ -26,9 +26,9 @@ export interface TerminalWindow extends ShellWindowSize {
   handOver<Result>(action: () => Result | Promise<Result>): Promise<Result>;
   /**
    * Opens the built-in editor, for computers with no editor installed. Resolves to undefined if the user exits without
-   * saving.
+   * saving. `requested` is the editor that it stands in for.
    */
-  edit(name: string, text: string): Promise<string | undefined>;
+  edit(name: string, text: string, requested?: string): Promise<string | undefined>;
   reference?(): EditorReference | undefined;
 }
 

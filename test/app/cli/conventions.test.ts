@@ -37,15 +37,17 @@ describe('help', () => {
     expect(overview.split('\n\n').at(-2)).toBe(`Manual:\n  ${guide}`);
   });
 
-  it('describes at most 20 commands, and ends with a paragraph that names the others', () => {
+  const aliases = 'readiness next report open drills incident components parts dashboard'.split(' ');
+
+  it('describes 17 commands, and names the aliases only in the last line of the full help', () => {
     const brief = run('--help');
-    const others = /^The other commands are (.*?)\. /.exec(
-      brief.split('\n\n').at(-1)?.replaceAll('\n', ' ') ?? '',
-    )?.[1];
     expect(run('help')).toBe(brief);
-    expect(listDescribed(brief).length).toBeLessThanOrEqual(20);
-    expect([...listDescribed(brief), ...(others?.split(/,? and |, /) ?? [])].sort()).toEqual(names.toSorted());
+    expect(listDescribed(brief).join(' ')).toBe(
+      'labs start check why hint solution reset test submit drill exam progress plan docs sandbox tutorial shell',
+    );
     expect(listLongLines(brief)).toEqual([]);
+    expect(overview.trimEnd().split('\n').at(-1)).toBe(`Aliases: ${aliases.join(' ')}`);
+    expect(names.filter((name) => aliases.includes(name))).toEqual([]);
   });
 
   it('lists the commands in sections, followed by examples', () => {
@@ -65,7 +67,7 @@ describe('help', () => {
 
   // kubectl and helm print their own help for --help.
   const ownCommands = names.filter((name) => !['kubectl', 'helm'].includes(name));
-  it.each([...new Set([...ownCommands, 'ssh', 'scp', 'exam start'])])('help %s', (name) => {
+  it.each([...new Set([...ownCommands, ...aliases, 'ssh', 'scp', 'exam start'])])('help %s', (name) => {
     const text = run(`help ${name}`);
     expect(text).toMatch(new RegExp(`^Usage: cka-lab ${name}\\b`));
     expect(run(`${name} --help`)).toBe(text);
@@ -79,8 +81,8 @@ describe('help', () => {
     expect(run('help exam strt')).toBe("2> error: unknown command 'strt'\n2> (Did you mean start?)\n=> 1\n");
   });
 
-  it('completes exactly the listed commands', () => {
-    expect(complete('')).toBe(`${names.join(' ')} :4`);
+  it('completes the listed commands and the aliases', () => {
+    expect(complete('').split(' ').sort()).toEqual([...names, ...aliases, ':4'].sort());
   });
 });
 
@@ -206,7 +208,7 @@ Run \`cka-lab task\` to show the task, or \`cka-lab check\` to check your work.
     });
     expect(run('status')).toMatch(/^Exam: {3}mock-a \(.*\)\nTime: {3}[\d:]+ left\nTasks: {2}0 of \d+ answered\n\n/);
     expect(run('sandbox')).toBe(
-      '2> cka-lab: The sandbox is not available during an exam. Run `cka-lab open` to continue the exam, or `cka-lab exam finish` to finish it.\n=> 1\n',
+      '2> cka-lab: The sandbox is not available during an exam. Run `cka-lab` to continue the exam, or `cka-lab exam finish` to finish it.\n=> 1\n',
     );
   });
 });

@@ -103,9 +103,12 @@ describe('an exam', () => {
     expect(screen).toMatch(
       /^Mock exam A: migration, packaging, networking\n\d+(\.\d)? of 100 points: not passed \(66 to pass\), time \d:\d\d of 2:00:00\n\nTroubleshooting/,
     );
-    expect(screen).toMatch(/\nTask 17: [^\n]* never opened\n.*\n {4}Solution\n/s);
-    const pointer = '\nRun `cka-lab report` to also compare your unsolved tasks with common mistakes.\n';
-    expect(type('cka-lab exam report') + pointer).toBe(screen);
+    expect(screen).toMatch(/\nTask 17: [^\n]* never opened\n.*--solutions/s);
+    expect(screen).toContain('Run `cka-lab exam report` to also find the mistakes in your unsolved tasks.');
+    const report = type('cka-lab exam report');
+    expect(report.split('\nTask 1:')[0]).toBe(screen.split('\nTask 1:')[0]);
+    expect(report).toContain('Not done yet: The next requirement is');
+    expect(report).not.toContain('The solution does this');
     expect(type('kubectl get namespace mine -o name')).toBe('namespace/mine\n');
     expect(JSON.parse(type('cka-lab report --json'))).toMatchObject({
       number: 1,

@@ -53,7 +53,7 @@ describe('a lab from start to finish', () => {
       '2> cka-lab: Unknown lab "nothing-like-it". Run `cka-lab labs` to list the labs.\n=> 1\n',
     );
     expect(type('cka-lab drill uncordn')).toBe(
-      '2> cka-lab: Unknown drill or group "uncordn". Did you mean uncordon? Run `cka-lab drills` to list the drills.\n=> 1\n',
+      '2> cka-lab: Unknown drill or group "uncordn". Did you mean uncordon? Run `cka-lab drill --list` to list the drills.\n=> 1\n',
     );
     expect(type('kubectl create namespace mine')).toBe('namespace/mine created\n');
     expect(type('kubectl config set-context --current --namespace=mine')).toBe(
@@ -85,17 +85,17 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
       'Cause: ClusterRole workload-creator would allow the request, but no binding grants it to ServiceAccount shipyard/crane-bot. Where: a new RoleBinding';
     expect(collapseWhitespace(type('cka-lab check'))).toBe(
       collapseWhitespace(`${lab.title}
+      Not done yet: The next requirement is "${permissions?.title}". RoleBinding crane-bot in namespace shipyard does not exist.
       10/10 ✓ passed ${account?.title}
       0/40 × failed ${permissions?.title}
         ${forbidden('deployments')}; ${unbound}
-        ${['statefulsets', 'daemonsets'].map(forbidden).join(' ')}
+        ${forbidden('statefulsets').replace(' Found', '; ServiceAccount crane-bot can create daemonsets.apps in namespace shipyard Found')}
         ${noBinding}
       0/15 × failed ${binding?.title}
         Expected: RoleBinding crane-bot in namespace shipyard Found: it does not exist
         Why it matters: ${binding?.why}
       0/35 × failed ${nothingElse?.title}
-        ${forbidden('deployments')}; ${unbound}
-        ${noBinding}
+        It fails for the same reason as a check above.
       10 of 100 points (time 0:00, target 4:00)
       Related documentation:
         cka-lab docs rbac ${pageTitle('rbac')}
@@ -104,21 +104,25 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
 
     // Shows a hint and awards full points for the complete solution.
     expect(collapseWhitespace(type('cka-lab hint'))).toBe(
-      collapseWhitespace(`Hint 1 of ${lab.hints.length}
-      ServiceAccount shipyard/crane-bot is not allowed to create deployments in namespace shipyard. See for yourself:
-      kubectl auth can-i create deployments.apps -n shipyard --as=system:serviceaccount:shipyard:crane-bot`),
+      collapseWhitespace(`Hint 1 of 3: where to look
+      The next requirement is "${permissions?.title}". Look at RoleBinding crane-bot in namespace shipyard.`),
     );
     type(
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
     );
     expect(type('cka-lab check')).toBe(solvedScreen(lab));
 
-    // The solution is followed by the explanation, the common mistakes and the other solutions.
-    const [solution, mistakes, others, related] = type('cka-lab solution').split(
-      /\n\n(?:Common mistakes|Other solutions|Related documentation:)\n/,
+    // The solution is followed by the explanation and the common mistakes.
+    const [solution, mistakes, related] = type('cka-lab solution').split(
+      /\n\n(?:Common mistakes|Related documentation:)\n/,
     );
     const asItems = (scripts: string[]): string => collapseWhitespace(scripts.join(' ').replace(/(^| )# /g, ' • '));
-    expect(solution).toBe(`${lab.solution.trimEnd()}\n\n${renderPlainMarkdown(lab.explanation)}`);
+    expect(solution?.match(/^\d\/3 .*/gm)).toEqual([
+      '1/3  Create the ServiceAccount and the ClusterRole',
+      '2/3  Bind the ClusterRole with a RoleBinding',
+      '3/3  Verify that the permissions apply in shipyard, and not elsewhere',
+    ]);
+    expect(collapseWhitespace(solution ?? '')).toContain(collapseWhitespace(lab.explanation));
     expect(collapseWhitespace(mistakes ?? '')).toBe(
       asItems(
         Object.values(lab.wrong)
@@ -126,7 +130,6 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
           .map((text) => text.split('\n')[0] ?? ''),
       ),
     );
-    expect(others?.match(/^• /gm)).toHaveLength(Object.keys(lab.also).length);
     expect(related).toBe(`  cka-lab docs rbac  ${pageTitle('rbac')}\n`);
 
     // Reset restarts the lab, and stop restores the sandbox cluster.
@@ -201,28 +204,28 @@ describe('solution --script', () => {
     run('start ca-rbac-sa-deployer');
     const commands = lab.solution.replace(/^(#!|set -e).*\n/gm, '').trim();
     expect(run('solution --script')).toBe(`{\n${commands}\n} < /dev/null\n`);
-    expect(runSolution()).toBe(`serviceaccount/crane-bot created
+    expect(runSolution()).toContain(`serviceaccount/crane-bot created
 clusterrole.rbac.authorization.k8s.io/workload-creator created
 rolebinding.rbac.authorization.k8s.io/crane-bot created
 `);
     expect(score()).toBe('100 of 100 points');
   });
 
-  it.each(['start ts-kubelet-stopped', 'incident --layer services --seed 1', 'start gen-network-policy --seed 4'])(
-    'solves `cka-lab %s`',
-    { tags: 'long' },
-    (command) => {
-      run(command);
-      expect(score()).toBe('0 of 100 points');
-      runSolution();
-      expect(score()).toBe('100 of 100 points');
-    },
-  );
+  it.each([
+    'start ts-kubelet-stopped',
+    'start incident --layer services --seed 1',
+    'start gen-network-policy --seed 4',
+  ])('solves `cka-lab %s`', { tags: 'long' }, (command) => {
+    run(command);
+    expect(score()).toBe('0 of 100 points');
+    runSolution();
+    expect(score()).toBe('100 of 100 points');
+  });
 });
 
 it('refuses the options of generated tasks where they do not apply', { tags: 'long' }, () => {
   expect(type('cka-lab start ts-kubelet-stopped --level 3')).toBe(
-    '2> cka-lab: --level and --seed require a family of generated tasks. Run `cka-lab labs --generated` to list the families.\n=> 1\n',
+    '2> cka-lab: --level and --seed require `incident` or a family of generated tasks. Run `cka-lab labs --generated` to list the families.\n=> 1\n',
   );
   expect(type('cka-lab labs --generated rbac')).toBe(
     '2> cka-lab: --generated lists all families, and takes no search words.\n=> 1\n',
@@ -240,10 +243,10 @@ it('a drill counts as missed if abandoned midway, but not if only viewed', { tag
     'cronjob: 0 of 1 done, 0 within target\nMissed: dr-cronjob\nThese come first in the next round. To retry now, run `cka-lab drill missed`.\n=> 1\n',
   );
   expect(type('cka-lab drills')).toMatch(/dr-cronjob .* missed\n/);
+  expect(type('cka-lab drill --list cron')).toBe(type('cka-lab drills cron'));
 });
 
-it.each(['components', 'parts'])('%s is listed in the help and requires a terminal', (name) => {
-  expect(type('cka-lab help --all')).toMatch(new RegExp(`^ {2}${name} {2,}\\S`, 'm'));
+it.each(['live', 'components', 'parts'])('%s requires a terminal', (name) => {
   expect(type(`cka-lab ${name} --lang ko`)).toBe(`2> cka-lab ${name} requires an interactive terminal\n=> 1\n`);
 });
 
@@ -272,8 +275,10 @@ it("the demo runs without a terminal or delays, and leaves the user's state unto
   const screen = type('cka-lab demo', {
     env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(noWaits)}` },
   });
-  expect(screen.split('\n').slice(0, 2)).toEqual(['$ cka-lab start ca-rbac-sa-deployer', lab.title]);
-  expect(screen).toMatch(/\n100 of 100 points: solved \(time 0:00, target 4:00\)\n$/);
+  expect(screen).toMatch(/^\$ cka-lab start sn-netpol-single-port\n/);
+  // The picture of the dropped request, the diagnosis, and the picture after the repair.
+  expect(screen).toMatch(/NetworkPolicy.*×.*dropped.*\$ cka-lab check\n.*5978.*\$ sed .*ingress.*returns/s);
+  expect(screen).toMatch(/\n100 of 100 points: solved \(time \d:\d\d, target 4:00\)\n$/);
   expect(type('cka-lab task')).toBe(before);
 });
 
@@ -348,7 +353,7 @@ it('a test is graded once, by whatever ends it, and its result can be disputed',
   ]);
   expect(JSON.parse(run('status --json'))).toMatchObject({ mode: 'lab', lab: { id, mode: 'test' } });
   expect(run('check')).toBe(
-    '2> cka-lab: A test is in progress, so `cka-lab check` is not available. Run `cka-lab submit` to have the test graded. The task then continues as practice.\n=> 1\n',
+    '2> cka-lab: A test is in progress, so `cka-lab check` is not available. Run `cka-lab submit` to have the test graded. The task then continues as a lab.\n=> 1\n',
   );
   expect(run('stop')).toBe(
     `The test ${id} ended and was graded as it was: 0 of 100 points.\nStopped ${id}. Switched to the sandbox cluster.\n`,
@@ -363,7 +368,7 @@ Read the file before you attach it to a bug report.
   expect(countEvidence()).toBe(0);
   expect(run('dispute --undo')).toBe(`Restored the result of the test ${id} (0 of 100 points).\n`);
   expect(run('test gen-rbac --seed 1').split('\n').at(-2)).toBe(
-    'You have recently seen this task or one like it, so it opened as practice and not as a test.',
+    'You have recently seen this task or one like it, so it opened as a lab and not as a test.',
   );
   expect([JSON.parse(run('status --json')).lab.mode, countEvidence()]).toEqual(['practice', 1]);
 });

@@ -1,6 +1,7 @@
 // Tests `cka-lab review` with the built programs, as separate processes in the user's own shell.
 // @module-tag long
 import { expect, it, onTestFinished } from 'vitest';
+import { isInspection } from '#practice/session/walkthrough/inspection.ts';
 import { getLab } from '../../practice/labs/labText.ts';
 import { ShippedUser } from '../../shipped/user.ts';
 
@@ -11,7 +12,11 @@ it('reviews, retries, lists and deletes an attempt', () => {
     const { stdout, stderr } = user.type(line);
     return (stdout + stderr).replace(/`[^`]*cka-lab\S* /g, '`cka-lab ');
   };
-  const { id, namespace, solution } = getLab('ts-service-selector');
+  const lab = getLab('ts-service-selector');
+  const { id, namespace } = lab;
+  const lines = lab.solution.split('\n').filter((line) => /^kubectl (?!exec)/.test(line));
+  // The commands up to the repair.
+  const solution = lines.slice(0, lines.findIndex((line) => !isInspection(line)) + 1).join('\n');
   expect(run('cka-lab review')).toBe(
     'cka-lab: No attempts have been recorded yet. Run `cka-lab start` to start a lab.\n',
   );
@@ -28,9 +33,9 @@ it('reviews, retries, lists and deletes an attempt', () => {
   ]);
 
   // The shell stays in the working directory, which the retry rewrites.
-  const retry = `cd "$CKA_LAB_HOME/work/${id}"; cka-lab review ${id} --retry 5 | tail -1; cka-lab check --json | grep -m1 points`;
+  const retry = `cd "$CKA_LAB_HOME/work/${id}"; cka-lab review ${id} --retry 4 | tail -1; cka-lab check --json | grep -m1 points`;
   expect(run(retry)).toBe(
-    'Restored attempt 1 to the state before command 5. This practice does not count toward your progress.\n  "points": 0,\n',
+    'Restored attempt 1 to the state before command 4. This practice does not count toward your progress.\n  "points": 0,\n',
   );
   expect(run('cka-lab review list').replace(/\d{4}-\d\d-\d\d \d\d:\d\d/g, 'YYYY-MM-DD hh:mm')).toBe(
     `ATTEMPT STARTED          LAB                 NOTE

@@ -167,7 +167,8 @@ describe.runIf(pty)('opening the app', () => {
     const home = createHome();
     spawnSync(node, [programs['cka-lab'], 'start', 'ca-rbac-sa-deployer'], home);
     await expect.poll(openApp(home, 'open').text, waitOptions).toMatch(/crane-bot[\s\S]*candidate@base:~\$/);
-    await expect.poll(openApp(home, 'sandbox').text, waitOptions).toMatch(/Stop ".*" and discard your work\?/);
+    spawnSync(node, [programs['cka-lab'], 'kubectl', 'create', 'namespace', 'mine'], home);
+    await expect.poll(openApp(home, 'sandbox').text, waitOptions).toMatch(/End ".*" and discard your work\?/);
   });
 
   it('open continues the current exam task', { tags: 'long' }, async () => {

@@ -85,10 +85,10 @@ it('gives the cause in a failed check, and hints for the mistake that was made',
   expect(cause.where).toMatch(/^rolebinding\/\S+ -n \S+, subjects\[0\]\.namespace$/);
   expect(why).toEqual(expect.any(String));
   expect(type('cka-lab check')).toMatch(/^ +Cause: +The subject of RoleBinding/m);
-  expect(type('cka-lab hint')).toMatch(/^Hint 2 of 3\nServiceAccount \S+ is not allowed to /);
-  expect(type('cka-lab hint')).toMatch(/^Hint 3 of 3\nRoleBinding \S+ grants its role only to /);
+  expect(type('cka-lab hint')).toMatch(/^Hint 1 of 3: where to look\nLook at `?subjects`? of RoleBinding /);
+  expect(type('cka-lab hint')).toMatch(/^Hint 2 of 3: what differs\nIn RoleBinding .*`?default`?,/s);
   const last = type('cka-lab hint');
-  expect(last).toMatch(/^Hint 4 of 4\nThe subject of RoleBinding /);
+  expect(last).toMatch(/^Hint 3 of 3: the repair\n.*kubectl edit rolebinding .*- +namespace: default\n/s);
   expect(type('cka-lab hint')).toBe(last);
   expect(JSON.parse(type('cka-lab status --json')).lab.hintsShown).toBe(4);
 });

@@ -13,6 +13,14 @@ import { waitUntil } from '../../until.ts';
 const home = mkdtempSync(join(tmpdir(), 'onlooker-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
+it('marks the cluster as the sandbox, except while a tutorial is open', () => {
+  const lease = openLab(join(home, 'marked'), 'plain');
+  const isSandbox = (): boolean => withLease(lease, () => lease.cluster.state.isSandbox === true);
+  expect(isSandbox()).toBe(true);
+  lease.isInTutorial = true;
+  expect(isSandbox()).toBe(false);
+});
+
 const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 it("sees other processes' writes and their later effects without blocking them", {

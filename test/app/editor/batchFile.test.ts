@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { FullScreenProgram } from '#app/editor/fullScreenProgram.ts';
-import { programName } from '#app/editor/launch.ts';
+import { programName } from '#app/editor/userEditor.ts';
 
 function createEditor(word: string): { cwd: string; editor: FullScreenProgram } {
   const cwd = mkdtempSync(join(tmpdir(), 'cka-lab-batch-'));

@@ -45,7 +45,7 @@ afterEach(() => {
 });
 
 const patiently = { timeout: 30_000 };
-const replacedMessage = 'The connection was closed because the cluster was replaced in another window.';
+const replacedMessage = 'The connection was closed because another command replaced the cluster.';
 const baseFiles = ({ cluster }: LabLease): HostFiles =>
   new HostFiles(
     cluster.state.base,

@@ -147,7 +147,7 @@ export function createAppEnvironment(language?: string): AppDeps {
  * running.
  */
 export async function openCompanionScreen(
-  screen: 'dashboard' | 'components',
+  screen: 'dashboard' | 'live',
   command: Command,
   examError: string,
 ): Promise<void> {

@@ -25,18 +25,19 @@ interface CheckOptions extends ClusterSelection {
 /** `describe` returns the note below the score, which may be empty. */
 export function printScore(
   session: Session,
-  score: LabScore,
+  verdict: LabScore,
   { json }: CheckOptions,
+  open = session.opened(),
   describe = describeCheckResult,
 ): void {
   const style = detectOutputStyle();
-  const open = session.opened();
+  const score = session.reviews.addDiagnosis(verdict);
   process.exitCode = score.passed ? 0 : 1;
   if (json) {
     writeOut(scoreJson(score, open));
     return;
   }
-  const note = describe(session, score.passed);
+  const note = describe(session, open, score.passed);
   writeOut(formatLabScore(score, open, style) + (note && `${formatUserMessage(note, style.width)}\n`));
   if (!score.passed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
 }

@@ -1,22 +1,30 @@
-// cka-lab demo: shows one lab being solved, from task to score, with animated typing. It does not touch the user's
-// data.
+// cka-lab demo: shows one lab with a mistake, its Live picture, its diagnosis and its repair, with animated typing. It
+// does not touch the user's data.
+import { parseYamlStrictly } from '#lib/yaml/yaml.ts';
+import { diagnose } from '#practice/session/diagnosis/index.ts';
+import { recordScript } from '#practice/session/diagnosis/scripts.ts';
+import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
+import { copyClusterState } from '#practice/session/world.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { createLabWorld } from '#practice/session/world.ts';
-import { Session, splitCommandLine } from '#practice/session/index.ts';
+import { runScript } from '#practice/session/scripts/userScript.ts';
+import { Session } from '#practice/session/index.ts';
 import { createClusterState } from '../../cluster/index.ts';
 import { readLabs } from '../../content/labs.ts';
 import { sleep } from '../../system/sleep.ts';
 import { brokenPipeExitStatus, writeOut } from '../../system/stdio.ts';
-import { type OutputStyle, detectOutputStyle } from '../text/outputStyle.ts';
+import { renderConnection } from '../../ui/text/connection.ts';
+import { renderDiagnosis } from '../../ui/text/diagnosis.ts';
+import { type OutputStyle, detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
 import { formatLabScore } from '../text/scoreText.ts';
 import { formatLabTask } from '../text/taskText.ts';
 import type { AddCommand } from './types.ts';
 
-/** A lab whose solution consists only of plain kubectl commands. */
-const lab = 'ca-rbac-sa-deployer';
+const lab = 'sn-netpol-single-port';
 
-/** An extra command that the demo runs between the solution and grading. */
-const verifyCommand = 'kubectl auth can-i delete deployments -n shipyard --as=system:serviceaccount:shipyard:crane-bot';
+/** The mistake: the user has kept a port of the example on kubernetes.io. */
+const wrongPort = 5978;
+
+const apply = 'kubectl apply -f policy.yaml';
 
 const pace = { read: 1900, key: 11, answer: 300 };
 
@@ -35,27 +43,60 @@ function typeLine(line: string, { theme }: OutputStyle): void {
   pause(pace.answer);
 }
 
+/** Returns the policy that solves the lab, and the values that the lab has drawn for it. */
+function readPolicy(solution: string) {
+  const manifest = /^apiVersion:.*?\n(?=EOF$)/ms.exec(solution)?.[0] ?? '';
+  const { metadata, spec } = parseYamlStrictly(manifest);
+  const [{ from, ports }] = spec.ingress;
+  return { manifest, namespace: metadata.namespace, client: from[0].podSelector.matchLabels.job, port: ports[0].port };
+}
+
 function runDemo(): void {
-  const style = detectOutputStyle();
+  const style = inEnglish(detectOutputStyle());
   const store = createMemorySessionStore(
     readLabs(),
     (profile, release) => createClusterState(profile, Date.now(), release),
     Date.now,
   );
   const session = new Session(store);
+  const run = (script: string): string => {
+    const { stdout, stderr } = store.withCluster((cluster) => runScript(cluster, script));
+    return stdout + stderr;
+  };
+  const type = (line: string): void => {
+    typeLine(line, style);
+    writeOut(run(line));
+  };
   typeLine(`cka-lab start ${lab}`, style);
   const open = session.start(lab);
   writeOut(`${formatLabTask(open, style)}\n`);
   session.taskShown();
   pause(pace.read);
-  for (const line of [...open.lab.solution.split('\n').filter((text) => text.startsWith('kubectl ')), verifyCommand]) {
-    typeLine(line, style);
-    const { stdout, stderr } = store.withCluster((cluster) =>
-      createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), store.files),
-    );
-    writeOut(stdout + stderr);
-  }
-  pause(pace.answer);
+  const start = store.withCluster(({ state }) => copyClusterState(state));
+  const { manifest, namespace, client, port } = readPolicy(open.lab.solution);
+  const address = run(`kubectl get pod shelf -n ${namespace} -o jsonpath={.status.podIP}`);
+  const request = (): void => {
+    const pod = `test -n ${namespace} -l job=${client} --image=busybox --rm -iq --restart=Never`;
+    type(`kubectl run ${pod} -- wget -qO- -T 2 ${address}:${port}`);
+    const trace = store.withCluster(({ state }) => state.lastRequest);
+    if (trace) writeOut(`\n${renderConnection(trace, 8, style).join('\n')}\n\n`);
+    pause(pace.read);
+  };
+  const write = `cat > policy.yaml <<'EOF'\n${manifest.replace(`port: ${port}`, `port: ${wrongPort}`)}EOF`;
+  run(write);
+  type(apply);
+  request();
+  typeLine('cka-lab check', style);
+  // The demo records no attempt, so the diagnosis gets the mistake as a script.
+  const task = { lab: open.lab, start, before: store.readProgress().opened?.before ?? { objects: {}, files: {} } };
+  const [work, { results, points }] = [recordScript(task, `${write}\n${apply}`), session.check()];
+  const { diagnosis } = diagnose(task, work, results, { maxWork: maxDiagnosisWork.patient });
+  writeOut(
+    `${[style.translations.format('check.total', { points }), ...renderDiagnosis(diagnosis, style)].join('\n')}\n\n`,
+  );
+  pause(pace.read);
+  type(`sed -i s/${wrongPort}/${port}/ policy.yaml && ${apply}`);
+  request();
   typeLine('cka-lab check', style);
   const score = session.check();
   writeOut(formatLabScore(score, session.opened(), style));
@@ -63,5 +104,5 @@ function runDemo(): void {
 }
 
 export const demo: AddCommand = (program) => {
-  program.command('demo').description('watch a 10-second demo of a lab being solved').action(runDemo);
+  program.command('demo').description('watch a short demo of a mistake being found and fixed').action(runDemo);
 };

@@ -27,12 +27,15 @@ function disputeAttempt(name: string | undefined, { undo = false }: { undo?: boo
     return;
   }
   const path = saveDisputeReport(disputes.buildReport(attempt));
-  const { lab, record = lab, kind, points } = attempt;
-  if (points !== undefined) disputes.setWithdrawn(attempt, true);
+  const { lab, record = lab, kind, points, isWithdrawn } = attempt;
+  if (points !== undefined && !isWithdrawn) disputes.setWithdrawn(attempt, true);
+  const outcome = isWithdrawn
+    ? `You have already withdrawn ${nameResult(attempt)}.`
+    : `Withdrew ${nameResult(attempt)}. ${effects[kind]}`;
   const summary =
     points === undefined
       ? printable(`This attempt at ${lab} has no result to withdraw.`)
-      : `Withdrew ${nameResult(attempt)}. ${effects[kind]} To restore it, run \`cka-lab dispute ${printable(String(record))} --undo\`.`;
+      : `${outcome} To restore it, run \`cka-lab dispute ${printable(String(record))} --undo\`.`;
   writeOut(
     `${formatUserMessage(summary)}\nWrote ${printable(path)}\nRead the file before you attach it to a bug report.\n`,
   );

@@ -144,8 +144,7 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
   const first = drills.start(name, seed);
   const shell = new DrillShell(drills, createDrillShellOpener(openLease));
   const isInteractive = isStdoutTerminal() && process.stdin.isTTY;
-  // A user who names a single drill has already chosen the goal, so only a round of several waits.
-  const isWaiting = isInteractive && drills.hasNext() && shell.pauseForStart();
+  const isWaiting = isInteractive && shell.pauseForStart();
   writeOut(
     `${help}${isWaiting ? 'Press Enter to show the first goal and start the timer.' : formatDrillGoal(first, detectOutputStyle())}\n`,
   );
@@ -153,6 +152,13 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
   const round = drills.stop();
   writeOut(formatDrillRound(round, detectDrillStyle()));
   return round.results.length > 0 && round.results.every(({ done }) => done) ? 0 : 1;
+}
+
+function listDrills(words: readonly string[]): void {
+  const query = words.join(' ');
+  const found = searchDrills(openSession().drills.offers(), query);
+  if (found.length === 0) throw new Error(`No drill matches ${JSON.stringify(query)}.`);
+  writeOut(formatDrillList(found, detectOutputStyle()));
 }
 
 export const drill: AddCommand = (program) => {
@@ -164,9 +170,11 @@ export const drill: AddCommand = (program) => {
       'a drill ID, a group, "missed", or "mixed" for a 5-minute round of missed, due, and new drills',
       'mixed',
     )
+    .option('--list [words...]', 'list the drills and your best times, or only those that match all of these words')
     .option('--seed <number>', 'random seed for the order of a mixed round', parseNumber)
-    .action(async (name: string, { seed }: { seed?: number }) => {
-      process.exitCode = await runRound(name, seed);
+    .action(async (name: string, { seed, list }: { seed?: number; list?: true | string[] }, { args }) => {
+      if (list) listDrills([...args, ...(list === true ? [] : list)]);
+      else process.exitCode = await runRound(name, seed);
     });
 };
 
@@ -175,10 +183,5 @@ export const drills: AddCommand = (program) => {
     .command('drills')
     .description('list the drills and your best times')
     .argument('[words...]', 'list only the drills that match all of these words')
-    .action((words: string[]) => {
-      const query = words.join(' ');
-      const found = searchDrills(openSession().drills.offers(), query);
-      if (found.length === 0) throw new Error(`No drill matches ${JSON.stringify(query)}.`);
-      writeOut(formatDrillList(found, detectOutputStyle()));
-    });
+    .action(listDrills);
 };

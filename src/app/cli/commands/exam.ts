@@ -1,6 +1,12 @@
 // cka-lab exam: takes a mock exam from the command line, with one subcommand per step.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { addLikelyMistakes, type ExamOptions, type ExamReport, type Session } from '#practice/session/index.ts';
+import {
+  addDiagnoses,
+  type ExamOptions,
+  type WorkedSolution,
+  type ExamReport,
+  type Session,
+} from '#practice/session/index.ts';
 import { completeStagedResult } from '#practice/session/review/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
@@ -8,7 +14,8 @@ import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatExamClock, formatExamStatus, formatExamTask, formatExamList } from '../text/examText.ts';
 import { detectOutputStyle, detectTextStyle } from '../text/outputStyle.ts';
-import { formatExamReport } from '../text/reportText.ts';
+import { formatExamReport, reportMarkdown, type TaskSolutions } from '../text/reportText.ts';
+import { reportJson } from '../text/reviewText.ts';
 import { describeReplacedLab } from '../text/resultText.ts';
 import type { AddCommand } from './types.ts';
 
@@ -17,25 +24,38 @@ export function parseNumber(text: string): number {
   return Number(text);
 }
 
-/** Also finds the likely mistakes, which takes some seconds the first time. */
-export function readReport(n: number | undefined): ExamReport {
+/** Also diagnoses the tasks, which takes some seconds the first time. */
+function readReport(n: number | undefined): ExamReport {
   const { exam, reviews } = openSession();
   const report = exam.report(n);
   const showStatus = (text: string): void => void (isStderrTerminal() && writeError(`\r\x1b[K${text}`));
-  showStatus('Looking for likely mistakes...');
+  showStatus('Looking for your mistakes...');
   try {
-    return addLikelyMistakes(report, completeStagedResult(reviews.openLikelyMistakes(report)));
+    return addDiagnoses(report, completeStagedResult(reviews.openExamDiagnoses(report)));
   } finally {
     showStatus('');
   }
 }
 
-/** Does not wait for the likely mistakes. */
+/** Returns the solutions of the unsolved tasks, and records them as seen. */
+function revealSolutions({ tasks, startedAt }: ExamReport): TaskSolutions {
+  const { solutions, reviews } = openSession();
+  const revealed = new Map<number, WorkedSolution>();
+  for (const task of tasks.filter(({ points }) => points < 100)) {
+    const solution = solutions.ofExamTask(task, reviews.findExamTask(startedAt, task.n));
+    if (!solution) continue;
+    solutions.recordSeen(solution);
+    revealed.set(task.n, solution);
+  }
+  return revealed;
+}
+
+/** Does not wait for the diagnoses. */
 function finishExam(style: TextStyle): void {
   const { exam, reviews } = openSession();
   const report = exam.finish();
   writeOut(formatExamReport(report, style));
-  if (reviews.openLikelyMistakes(report).nextJob())
+  if (reviews.openExamDiagnoses(report).nextJob())
     writeOut(formatUserMessage(`\n${style.translations.format('report.findMistakes')}\n`));
 }
 
@@ -115,6 +135,27 @@ function addMark(command: Command, name: 'flag' | 'answer', description: string,
     });
 }
 
+/** Also added to the program, as an alias. */
+export const report: AddCommand = (parent) => {
+  parent
+    .command('report')
+    .description('show the report for a finished exam')
+    .argument('[n]', 'exam attempt number, starting at 1 (default: the most recent)', parseNumber)
+    .option('--json', 'print as JSON')
+    .option('--markdown', 'print as Markdown')
+    .option('--solutions', 'also show the solutions of the unsolved tasks')
+    .action((n: number | undefined, options: { json?: boolean; markdown?: boolean; solutions?: boolean }) => {
+      const found = readReport(n);
+      if (options.json) return writeOut(reportJson(found));
+      const style = detectTextStyle((parent.parent ?? parent).opts().lang);
+      const solutions = options.solutions ? revealSolutions(found) : undefined;
+      const { translations } = style;
+      writeOut(
+        options.markdown ? reportMarkdown(found, translations, solutions) : formatExamReport(found, style, solutions),
+      );
+    });
+};
+
 export const exam: AddCommand = (program) => {
   const command = program.command('exam').description('take a timed mock exam');
   command
@@ -159,9 +200,5 @@ export const exam: AddCommand = (program) => {
     .command('finish')
     .description('finish the exam and show the report')
     .action(() => finishExam(detectTextStyle(program.opts().lang)));
-  command
-    .command('report')
-    .description('show the report for a finished exam')
-    .argument('[n]', 'exam attempt number, starting at 1 (default: the most recent)', parseNumber)
-    .action((n: number | undefined) => writeOut(formatExamReport(readReport(n), detectTextStyle(program.opts().lang))));
+  report(command);
 };

@@ -2,6 +2,7 @@
 import { withLocalPaths } from '#practice/session/index.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
+import { renderRepairStep } from '../../ui/text/diagnosis.ts';
 import { formatHintTitle } from '../../ui/text/task.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
@@ -14,10 +15,14 @@ export const hint: AddCommand = (program) => {
     .action(() => {
       const session = openActiveSession();
       session.leaveIntro();
-      const { text, number, of } = session.hint();
-      const { theme, width, translations } = inEnglish(detectOutputStyle());
-      writeOut(
-        `${theme.title(formatHintTitle(number, of, translations))}\n${renderMarkdown(withLocalPaths(text, session.opened().lab), width, theme).join('\n')}\n`,
-      );
+      const { text, number, of, topic, repair = [] } = session.hint();
+      const style = inEnglish(detectOutputStyle());
+      const { theme, width, translations } = style;
+      const lines = [
+        theme.title(formatHintTitle(number, of, translations, topic)),
+        ...(text ? renderMarkdown(withLocalPaths(text, session.opened().lab), width, theme) : []),
+        ...repair.flatMap((step) => renderRepairStep(step, style)),
+      ];
+      writeOut(`${lines.join('\n')}\n`);
     });
 };

@@ -1,27 +1,12 @@
 // cka-lab incident: starts a generated troubleshooting lab. cka-lab incident list: lists the faults that it can have.
 import { Option } from 'commander';
-import { faultLayerNames, formatIncidentId, type IncidentOptions } from '#practice/session/index.ts';
-import { formatUserMessage } from '../../system/invocation.ts';
+import { faultLayerNames } from '#practice/session/index.ts';
 import { readIncidentCatalog } from '../../content/labs.ts';
-import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { faultsJson, formatFaultList } from '../text/faultList.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
-import { parseSeed, startOnSimulatedCluster } from './start.ts';
+import { parseSeed, startIncident } from './start.ts';
 import type { AddCommand } from './types.ts';
-
-interface IncidentFlags extends Partial<Omit<IncidentOptions, 'level'>> {
-  level: `${IncidentOptions['level']}`;
-}
-
-function startIncident({ level, layer, seed: given }: IncidentFlags): void {
-  const options = { level: Number(level) as IncidentOptions['level'], layer };
-  const seed = given ?? openSession().progress.freshIncidentSeed({ ...options, seed: Date.now() % 1_000_000 });
-  const id = formatIncidentId({ ...options, seed });
-  if (!startOnSimulatedCluster(id)) return;
-  const flags = `--level ${level}${layer ? ` --layer ${layer}` : ''} --seed ${seed}`;
-  writeOut(formatUserMessage(`To repeat this incident, run \`cka-lab incident ${flags}\`.\n`));
-}
 
 export const incident: AddCommand = (program) => {
   const command = program

@@ -5,12 +5,11 @@ import { check } from './check.ts';
 import { clock } from './clock.ts';
 import { cluster } from './cluster.ts';
 import { completion } from './completion.ts';
-import { dashboard } from './dashboard.ts';
 import { demo } from './demo.ts';
 import { dispute } from './dispute.ts';
 import { docs } from './docs.ts';
 import { drill, drills } from './drill.ts';
-import { exam } from './exam.ts';
+import { exam, report } from './exam.ts';
 import { helm } from './helm.ts';
 import { help, helpSection, version } from './help.ts';
 import { hint } from './hint.ts';
@@ -20,13 +19,12 @@ import { kubectl } from './kubectl.ts';
 import { lab } from './lab.ts';
 import { labs } from './labs.ts';
 import { next } from './next.ts';
-import { components, parts } from './components.ts';
+import { components, dashboard, live, parts } from './live.ts';
 import { open, sandbox } from './open.ts';
 import { plan } from './plan.ts';
 import { play } from './play.ts';
 import { progress } from './progress.ts';
 import { readiness } from './readiness.ts';
-import { report } from './report.ts';
 import { reset } from './reset.ts';
 import { review } from './review.ts';
 import { scp } from './scp.ts';
@@ -79,6 +77,7 @@ export const commands: readonly AddCommand[] = [
   open,
   sandbox,
   tutorial,
+  live,
   dashboard,
   components,
   parts,

@@ -12,7 +12,7 @@ import type { AddCommand } from './types.ts';
 function rejectUnavailable(entry: EntryPoint): void {
   if (entry !== 'current' && openSession().exam.isRunning)
     throw new SessionError(
-      `The ${entry} is not available during an exam. Run \`cka-lab open\` to continue the exam, or \`cka-lab exam finish\` to finish it.`,
+      `The ${entry} is not available during an exam. Run \`cka-lab\` to continue the exam, or \`cka-lab exam finish\` to finish it.`,
     );
   if (entry === 'current' && isRealLabActive())
     throw new SessionError(

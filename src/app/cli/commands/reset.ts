@@ -1,5 +1,6 @@
 // cka-lab reset: restarts the current lab from its initial state.
 import { openSession } from '../../session/diskSessionStore.ts';
+import { countWarnings } from '../../system/report.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatSetupReport } from '../text/stepText.ts';
@@ -11,10 +12,15 @@ export const reset: AddCommand = (program) => {
     .description('restart the current lab, resetting its cluster, files, and timer')
     .action(() => {
       const session = openSession();
+      const earlierWarnings = countWarnings();
       const { lab } = session.reset();
       session.leaveIntro();
       session.taskShown();
       writeOut(formatSetupReport(session.opened().steps?.setup, detectOutputStyle()));
+      if (countWarnings() > earlierWarnings)
+        throw new Error(
+          `The reset of ${lab.id} is incomplete. If a program or a shell is using a path above, close it, and run \`cka-lab reset\` again.`,
+        );
       writeOut(`Restarted ${lab.id}. The cluster and files are back in their starting state.\n`);
     });
 };

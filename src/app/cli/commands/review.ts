@@ -4,9 +4,11 @@ import { type Session, SessionError } from '#practice/session/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
+import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
-import { detectOutputStyle } from '../text/outputStyle.ts';
+import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
 import { attemptListJson, formatAttemptList, formatReview, reviewJson } from '../text/reviewText.ts';
+import { renderWorkedSolution } from '../text/solutionText.ts';
 import { formatLabTask } from '../text/taskText.ts';
 import { confirmDiscard } from './start.ts';
 import type { AddCommand } from './types.ts';
@@ -43,6 +45,14 @@ function retry(session: Session, id: number, command: number): void {
   session.taskShown();
 }
 
+function printSolution({ solutions, reviews }: Session, id: number): void {
+  const solution = solutions.ofAttempt(id);
+  solutions.recordSeen(solution);
+  const style = inEnglish(detectOutputStyle());
+  const alternatives = renderAlternatives(reviews.listAlternatives(solution.lab), style);
+  writeOut(`${[...renderWorkedSolution(solution, style), ...alternatives].join('\n')}\n`);
+}
+
 function deleteAttempts(name: string | undefined, { all = false }: { all?: boolean }): void {
   if (all === (name !== undefined)) throw new SessionError('Specify either an attempt or --all.');
   const { reviews } = openSession();
@@ -57,15 +67,17 @@ export const review: AddCommand = (program) => {
     .description('review the commands of an attempt, or retry from one of them')
     .argument('[attempt]', 'a number from `cka-lab review list`, or a lab ID (default: the latest attempt)')
     .option('--json', 'print the review as JSON')
+    .addOption(new Option('--solution', 'show the solution of the attempt').conflicts(['json', 'retry']))
     .addOption(
-      new Option('--retry <command>', 'restore the state before this command, and continue as practice')
+      new Option('--retry <command>', 'restore the state before this command, and continue as a lab')
         .argParser(parseCommandNumber)
         .conflicts('json'),
     )
-    .action((name: string | undefined, options: { json?: boolean; retry?: number }) => {
+    .action((name: string | undefined, options: { json?: boolean; retry?: number; solution?: boolean }) => {
       const session = openSession();
       const id = session.reviews.resolve(name);
       if (options.retry !== undefined) return retry(session, id, options.retry);
+      if (options.solution) return printSolution(session, id);
       const result = gradeWithProgress(session, id);
       writeOut(options.json ? reviewJson(result) : formatReview(result, detectOutputStyle()));
     });

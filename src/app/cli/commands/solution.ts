@@ -1,14 +1,11 @@
-// cka-lab solution: prints the solution and explanation for the current lab.
-import { withLocalPaths } from '#practice/session/index.ts';
-import { defaultLanguage } from '#practice/i18n/index.ts';
-import { loadTranslations } from '../../content/translations.ts';
+// cka-lab solution: prints the worked solution of the current lab.
 import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { extractScriptCommands } from '../../ui/text/code.ts';
-import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
-import { detectOutputStyle } from '../text/outputStyle.ts';
+import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
+import { renderWorkedSolution } from '../text/solutionText.ts';
 import type { AddCommand } from './types.ts';
 
 /**
@@ -20,20 +17,18 @@ const toPipeableScript = (script: string): string => `{\n${extractScriptCommands
 export const solution: AddCommand = (program) => {
   program
     .command('solution')
-    .description('show the solution and explanation')
+    .description('show the solution, step by step')
     .option('--script', 'print only the commands, as a script for the base host')
     .action((options: { script?: boolean }) => {
       const session = openActiveSession();
-      const { script, explanation } = session.solution();
+      const { script } = session.solution();
       if (options.script) return writeOut(toPipeableScript(script));
-      const { lab } = session.opened();
-      const style = detectOutputStyle();
-      const { theme, width } = style;
-      const english = loadTranslations(defaultLanguage);
+      const worked = session.peekSolution();
+      const style = inEnglish(detectOutputStyle());
       const lines = [
-        ...renderMarkdown(withLocalPaths(explanation, lab), width, theme),
-        ...renderAlternatives(session.reviews.alternativesOfOpenLab(lab), { width, theme, translations: english }),
+        ...renderWorkedSolution(worked, style),
+        ...renderAlternatives(session.reviews.alternativesOfOpenLab(worked.lab), style),
       ];
-      writeOut(`${script.trimEnd()}\n\n${lines.join('\n')}\n${formatRelatedPages(session.pages.for(lab), style)}`);
+      writeOut(`${lines.join('\n')}\n${formatRelatedPages(session.pages.for(worked.lab), style)}`);
     });
 };

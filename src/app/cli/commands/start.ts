@@ -2,6 +2,9 @@
 // confirmation.
 import { InvalidArgumentError, Option } from 'commander';
 import {
+  faultLayerNames,
+  formatIncidentId,
+  type IncidentOptions,
   maxIncidentSeed,
   type OpenLab,
   type RealLabPlan,
@@ -37,9 +40,9 @@ const isLabId = (id: string | undefined): id is string => id !== undefined && id
 
 const readConfirmation = (): boolean => /^y/i.test(readStdinLine() ?? '');
 
-/** Prompts only in an interactive terminal. Scripts proceed without confirmation. */
+/** Prompts only in an interactive terminal, and only if work would be lost. Scripts proceed without confirmation. */
 export function confirmDiscard({ lab, mode }: OpenLab): boolean {
-  if (!isInteractive()) return true;
+  if (!isInteractive() || openSession().isUntouched()) return true;
   writeOut(
     mode === 'test'
       ? `The current test, "${lab.title}", will be graded as it is. Continue? [y/N] `
@@ -53,6 +56,7 @@ interface StartOptions {
   context?: string;
   yes?: boolean;
   level?: `${TaskLevel}`;
+  layer?: IncidentOptions['layer'];
   seed?: number;
 }
 
@@ -100,7 +104,7 @@ export function printStartedLab(session: Session, before: OpenLab | undefined): 
 }
 
 /** Returns false if the user chose to keep the current lab. */
-export function startOnSimulatedCluster(id: string | undefined): boolean {
+function startOnSimulatedCluster(id: string | undefined): boolean {
   const session = openSession();
   const before = session.current();
   if (before && !before.solved && id === undefined && !isInteractive())
@@ -128,17 +132,28 @@ function startGeneratedTask(family: string, { level = '2', seed }: StartOptions)
   if (startOnSimulatedCluster(id)) writeOut(formatUserMessage(`To repeat this task, run \`cka-lab start ${id}\`.\n`));
 }
 
+export function startIncident({ level = '1', layer, seed: given }: StartOptions): void {
+  const options = { level: Number(level) as IncidentOptions['level'], layer };
+  const seed = given ?? openSession().progress.freshIncidentSeed({ ...options, seed: Date.now() % 1_000_000 });
+  if (!startOnSimulatedCluster(formatIncidentId({ ...options, seed }))) return;
+  const flags = `--level ${level}${layer ? ` --layer ${layer}` : ''} --seed ${seed}`;
+  writeOut(formatUserMessage(`To repeat this incident, run \`cka-lab start incident ${flags}\`.\n`));
+}
+
 function startLab(id: string | undefined, options: StartOptions): void {
+  const isIncident = id === 'incident';
+  if (options.layer && !isIncident) throw new SessionError('--layer applies only to `cka-lab start incident`.');
   const family = id?.startsWith('gen-') ? listTaskFamilies().find((candidate) => candidate.id === id) : undefined;
-  if (!family && (options.level ?? options.seed) !== undefined)
+  if (!family && !isIncident && (options.level ?? options.seed) !== undefined)
     throw new SessionError(
-      '--level and --seed require a family of generated tasks. Run `cka-lab labs --generated` to list the families.',
+      '--level and --seed require `incident` or a family of generated tasks. Run `cka-lab labs --generated` to list the families.',
     );
   if (options.kubeconfig !== undefined) {
-    if (family) throw new SessionError('Generated tasks do not run on a real cluster.');
+    if (family || isIncident) throw new SessionError('Generated tasks do not run on a real cluster.');
     startOnRealCluster(id, options.kubeconfig, options);
   } else if (options.context !== undefined || options.yes)
     throw new SessionError('--context and --yes require --kubeconfig.');
+  else if (isIncident) startIncident(options);
   else if (family) startGeneratedTask(family.id, options);
   else startOnSimulatedCluster(id);
 }
@@ -149,16 +164,16 @@ export const start: AddCommand = (program) => {
     .description('start a lab, by default the recommended one')
     .argument(
       '[lab]',
-      'an ID from `cka-lab labs` or `cka-lab labs --generated`, or next for the recommended lab (default)',
+      'an ID from `cka-lab labs` or `cka-lab labs --generated`, incident for a cluster with random faults, or next for the recommended lab (default)',
     )
     .addOption(
-      new Option('--level <level>', 'generated task: warm-up, exam level (default), or harder').choices([
-        '1',
-        '2',
-        '3',
-      ]),
+      new Option(
+        '--level <level>',
+        'generated task: warm-up, exam level (default), or harder; incident: one fault (default), two, or more',
+      ).choices(['1', '2', '3']),
     )
-    .option('--seed <number>', 'generated task: random seed, to repeat a task', parseSeed)
+    .addOption(new Option('--layer <layer>', 'incident: include a fault in this layer').choices(faultLayerNames))
+    .option('--seed <number>', 'generated task or incident: random seed, to repeat a task', parseSeed)
     .option(
       '--kubeconfig <file>',
       'run the lab in new namespaces on the real cluster in this kubeconfig (requires confirmation)',

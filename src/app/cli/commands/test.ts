@@ -7,9 +7,9 @@ import { printScore } from './check.ts';
 import { confirmDiscard, parseSeed, printStartedLab } from './start.ts';
 import type { AddCommand } from './types.ts';
 
-const seenMessage = 'You have recently seen this task or one like it, so it opened as practice and not as a test.\n';
+const seenMessage = 'You have recently seen this task or one like it, so it opened as a lab and not as a test.\n';
 const repeatMessage =
-  'No new task is left, and you have recently seen one like this. It can prove the skill, but does not change your readiness.\n';
+  'No new task is left, and you have recently seen one like this. It can prove the skill, but does not change your estimate.\n';
 
 function startTest(subject: string | undefined, { seed }: { seed?: number }): void {
   const session = openSession();
@@ -46,6 +46,7 @@ export const submit: AddCommand = (program) => {
     .option('--json', 'print the result as JSON')
     .action((options: { json?: boolean }) => {
       const session = openSession();
-      printScore(session, session.submit(), options, describeTestResult);
+      const { open, ...score } = session.submit();
+      printScore(session, score, options, open, describeTestResult);
     });
 };

@@ -7,7 +7,7 @@ import { saveAsNewFile } from '../../system/newFile.ts';
 
 const introduction = `## What is wrong
 
-Describe why you think that the result is wrong. If you used an editor, add what you wrote: this report contains no files.
+Describe why you think that the result is wrong.
 `;
 
 /** Unlike a fenced block, an indented one cannot be ended by its text. */
@@ -17,7 +17,18 @@ const formatBlock = (lines: readonly string[]): string =>
     .map((line) => `    ${printable(line)}`.trimEnd())
     .join('\n');
 
-function formatDisputeReport({ lab, kind, points, exam, task, commands, checks }: DisputeReport): string {
+const maxLinesPerChange = 300;
+
+function formatChanges(changes: NonNullable<DisputeReport['changes']>['files'] | undefined): string[] {
+  if (changes?.length === 0) return ['None.'];
+  return (changes ?? []).flatMap(({ name, action, text }, i) => {
+    const lines = text?.trimEnd().split('\n') ?? (action === 'deleted' ? [] : ['(The content is left out.)']);
+    const more = lines.length > maxLinesPerChange ? [`(${lines.length - maxLinesPerChange} more lines)`] : [];
+    return [...(i > 0 ? [''] : []), `# ${name} (${action})`, ...lines.slice(0, maxLinesPerChange), ...more];
+  });
+}
+
+function formatDisputeReport({ lab, kind, points, exam, task, commands, checks, changes }: DisputeReport): string {
   const facts = {
     Task: task ? `${lab} (${task.title})` : lab,
     Seed: (parseGeneratedId(lab) ?? parseIncidentId(lab))?.seed,
@@ -39,6 +50,8 @@ function formatDisputeReport({ lab, kind, points, exam, task, commands, checks }
       `${earned}/${weight} ${title}`,
       ...findings.flatMap(({ expected, found }) => [`  Expected: ${expected}`, `  Found: ${found}`]),
     ]),
+    'Changed objects': formatChanges(changes?.objects),
+    'Changed files': formatChanges(changes?.files),
   };
   const parts = Object.entries(sections).map(([title, lines]) => `## ${title}\n\n${formatBlock(lines)}\n`);
   return [introduction, ...parts].join('\n');

@@ -1,4 +1,5 @@
 // Formats exams for the terminal: the available exams, the exam status and the current task.
+import { nameExam } from '#practice/study/index.ts';
 import Table from 'cli-table3';
 import { type ExamSummary, type ExamTask, type ExamView, withLocalPaths } from '#practice/session/index.ts';
 import { substituteInvocation, quoteShellArgument } from '../../system/invocation.ts';
@@ -18,16 +19,16 @@ export function formatExamList(offers: readonly ExamSummary[], { theme }: Output
       tasks === undefined ? 'varies' : there === tasks ? String(tasks) : `${tasks}, ${tasks - (there ?? 0)} replaced`;
     table.push([
       theme.strong(id),
-      title,
+      nameExam({ id, title, minutes }),
       String(minutes),
       parts,
-      unseen ? 'unseen' : attempts === 0 ? '' : String(attempts),
+      unseen ? 'reserved' : attempts === 0 ? '' : String(attempts),
       best === undefined ? '' : String(best),
     ]);
   }
   const notes = offers
     .filter(({ unseen }) => unseen)
-    .map(({ id }) => `\n${id} is unseen: its tasks become labs after you finish it. Take it last.\n`);
+    .map(({ id }) => `\n${id} is reserved: its tasks become labs after you finish it. Take it last.\n`);
   return `${trimLineEnds(table.toString())}\n${notes.join('')}`;
 }
 

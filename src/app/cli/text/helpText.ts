@@ -1,7 +1,6 @@
 // The layout of the command list in the help, and the examples below each command's help.
 import { join } from 'node:path';
 import { type AddHelpTextContext, type Command, Help, type HelpConfiguration } from 'commander';
-import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { getOwn } from '#lib/json.ts';
 import { packageDirectory } from '../../content/packageFolder.ts';
 import { detectInvocation, formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
@@ -27,6 +26,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab start': 'Start the recommended lab',
     'cka-lab start ca-rbac-sa-deployer': 'Start a lab by its ID',
     'cka-lab start gen-network-policy': 'Start a new generated task',
+    'cka-lab start incident --level 2': 'Repair a cluster with two faults',
   },
   test: {
     'cka-lab test': 'Take the test that your plan needs',
@@ -43,10 +43,14 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab play scenarios 3 --no-app': 'Play its third scenario in your own terminal',
   },
   status: { 'cka-lab status --json': 'Print the status for a script' },
-  check: { 'cka-lab check && cka-lab next': 'Get a recommendation if the lab is solved' },
+  check: { 'cka-lab check && cka-lab start': 'Start the recommended lab if this one is solved' },
   docs: { 'cka-lab docs rbac': 'Read a page', 'cka-lab docs node affinity': 'Search all pages' },
   tutorial: { 'cka-lab tutorial': 'Continue where you left off', 'cka-lab tutorial pods': 'Open one tutorial' },
-  drill: { 'cka-lab drill': 'Start a mixed round', 'cka-lab drill uncordon': 'Practice one drill' },
+  drill: {
+    'cka-lab drill': 'Start a mixed round',
+    'cka-lab drill uncordon': 'Practice one drill',
+    'cka-lab drill --list rbac': 'Find the drills about RBAC',
+  },
   exam: {
     'cka-lab exam start a': 'Start mock exam A',
     'cka-lab exam task 1': 'Open the first task',
@@ -62,7 +66,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab review': 'Review the latest attempt',
     'cka-lab review --retry 4': 'Practice from the state before its fourth command',
   },
-  report: { 'cka-lab report --markdown > report.md': 'Save the most recent report' },
+  'exam report': { 'cka-lab exam report --markdown > report.md': 'Save the most recent report' },
   progress: { 'cka-lab progress export progress.json': 'Save your progress to a file' },
   ssh: {
     'cka-lab ssh controlplane': 'Open a shell on a node',
@@ -98,39 +102,37 @@ const formatCommandTerm = (command: Command): string =>
     }),
   ].join(' ');
 
-/** The commands that `cka-lab --help` describes. It only names the others. */
+/** The commands that `cka-lab --help` describes. */
 const mainCommands = new Set([
-  ...['labs', 'start', 'incident', 'check', 'why', 'hint', 'solution', 'reset', 'stop'],
-  ...['test', 'submit', 'drill', 'exam', 'progress', 'plan', 'docs', 'sandbox', 'tutorial', 'shell', 'ssh'],
+  ...['labs', 'start', 'check', 'hint', 'solution', 'why', 'reset', 'test', 'submit', 'drill', 'exam'],
+  ...['tutorial', 'sandbox', 'plan', 'progress', 'docs', 'shell'],
 ]);
+
+/** Earlier names of commands. They keep their flags and output, and only a closing line of `help --all` names them. */
+const aliases = ['readiness', 'next', 'report', 'open', 'drills', 'incident', 'components', 'parts', 'dashboard'];
 
 const isMainCommand = (command: Command): boolean => mainCommands.has(command.name());
 
-/** Describes all commands. */
-export const fullHelp: HelpConfiguration = { subcommandTerm: formatCommandTerm };
-
 /** Filters the commands only while formatting, because completion and suggestions need all of them. */
-export const briefHelp: HelpConfiguration = {
-  ...fullHelp,
+const listOnly = (isListed: (command: Command) => boolean): HelpConfiguration => ({
+  subcommandTerm: formatCommandTerm,
   formatHelp(command, helper) {
-    const listed = helper.visibleCommands(command).filter((one) => command.parent || isMainCommand(one));
+    const listed = helper.visibleCommands(command).filter((one) => command.parent || isListed(one));
     return Help.prototype.formatHelp.call(helper, command, Object.assign(helper, { visibleCommands: () => listed }));
   },
-};
+});
 
-function formatClosingParagraph(program: Command): string {
-  if (program.configureHelp() === fullHelp)
-    return substituteInvocation('Run `cka-lab help COMMAND` for the options of a command.');
-  const others = program
-    .createHelp()
-    .visibleCommands(program)
-    .filter((command) => !isMainCommand(command));
-  const names = joinWithAnd(others.map((command) => command.name()));
-  return formatUserMessage(
-    `The other commands are ${names}. Run \`cka-lab help --all\` to describe all commands, and \`cka-lab help COMMAND\` for the options of one.`,
-    80,
-  );
-}
+export const fullHelp = listOnly((command) => !aliases.includes(command.name()));
+
+export const briefHelp = listOnly(isMainCommand);
+
+const formatClosingParagraph = (program: Command): string =>
+  program.configureHelp() === fullHelp
+    ? `${substituteInvocation('Run `cka-lab help COMMAND` for the options of a command.')}\nAliases: ${aliases.join(' ')}`
+    : formatUserMessage(
+        'Run `cka-lab help --all` for more commands, and `cka-lab help COMMAND` for the options of one.',
+        80,
+      );
 
 export function formatHelpFooter({ command }: AddHelpTextContext): string {
   const rows = Object.entries(getOwn(examples, commandPathOf(command)) ?? {}).map(

@@ -4,12 +4,14 @@ import {
   type LabSummary,
   maxPointsOf,
   type OpenLab,
-  type LabScore,
+  type DiagnosedScore,
   checkStatusOf,
   taskHosts,
   withLocalPaths,
 } from '#practice/session/index.ts';
 import { labPageAt } from '#practice/session/labs/steps.ts';
+import { loadTranslations } from '../../content/translations.ts';
+import { diagnosisFields } from '../../ui/text/diagnosis.ts';
 import { listLinkedPages } from '../../ui/text/task.ts';
 import { withLocalFindings } from './localPaths.ts';
 import { pageMarkdown } from './stepText.ts';
@@ -40,7 +42,7 @@ const setupFields = (steps: OpenLab['steps']) =>
   };
 
 /** In a lab with steps, `open` is at the step that was checked, and `after` is the lab afterward. */
-export function scoreJson(score: LabScore, open: OpenLab, after = open): string {
+export function scoreJson(score: DiagnosedScore, open: OpenLab, after = open): string {
   const { lab, timeUsed } = open;
   const checks = score.results.map((result) => {
     const { id, title, weight, points, passed, why, findings } = withLocalFindings(result, lab);
@@ -64,7 +66,7 @@ export function scoreJson(score: LabScore, open: OpenLab, after = open): string 
     passed: score.passed,
     time: timeUsed,
     checks,
-    likelyMistake: score.likelyMistake,
+    ...diagnosisFields(score.diagnosis, loadTranslations('en')),
     notGraded: score.left ?? [],
     ...stepFields(open),
     finished: after.steps?.isFinished,

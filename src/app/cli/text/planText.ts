@@ -1,6 +1,6 @@
 // Formats the study plan as text and as JSON. The JSON fields are a public interface (docs/scripting.md).
 import { dailyMinutesRange } from '#practice/labs/index.ts';
-import { isPending, type PlanItem, type StudyPlan } from '#practice/study/index.ts';
+import { isPending, nameExam, type PlanItem, type StudyPlan, targetOf } from '#practice/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { renderMark } from '../../ui/text/glyphs.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
@@ -13,11 +13,11 @@ import type { OutputStyle } from './outputStyle.ts';
 const kinds: Readonly<Record<PlanItem['kind'], { label: string; command: string }>> = {
   tutorial: { label: 'Tutorial', command: 'tutorial' },
   drill: { label: 'Drills', command: 'drill' },
-  lab: { label: 'Practice', command: 'start' },
-  incident: { label: 'Incident', command: 'start' },
+  lab: { label: 'Lab', command: 'start' },
+  incident: { label: 'Lab', command: 'start' },
   test: { label: 'Test', command: 'test' },
   exam: { label: 'Exam', command: 'exam start' },
-  page: { label: 'Page', command: 'docs' },
+  page: { label: 'Docs', command: 'docs' },
 };
 
 export const planItemCommand = ({ kind, id }: PlanItem): string => `cka-lab ${kinds[kind].command} ${id}`;
@@ -59,8 +59,8 @@ const itemIndent = ' '.repeat(14);
 
 function formatItem(item: PlanItem, number: number, { theme, width }: OutputStyle): string[] {
   const mark = isPending(item) ? `${number}.`.padStart(3) : `  ${renderMark(outcomeMarkOf(item) ?? 'none', theme)}`;
-  const name = `${mark} ${kinds[item.kind].label.padEnd(10)}${theme.strong(item.title)}`;
-  const heading = alignLeftRight(name, ` ${item.minutes} min`, Math.min(width, 80));
+  const name = `${mark} ${kinds[item.kind].label.padEnd(10)}${theme.strong(item.kind === 'exam' ? nameExam(item) : item.title)}`;
+  const heading = alignLeftRight(name, ` ${targetOf(item)} min`, Math.min(width, 80));
   const command = substituteInvocation(`\`${planItemCommand(item)}\``).slice(1, -1);
   const why = wrapSpans([{ text: item.why }], width - itemIndent.length).map(theme.quiet);
   const details = isPending(item) ? [...why, theme.code(command)] : item.why === '' ? [] : why;
@@ -72,7 +72,7 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
   const { items, time, mockExams } = plan;
   const wrap = (text: string): string => formatUserMessage(text, width);
   const pending = items.filter(isPending);
-  const minutes = pending.reduce((sum, item) => sum + item.minutes, 0);
+  const minutes = pending.reduce((sum, item) => sum + targetOf(item), 0);
   const isLonger = pending.some((item) => item.kind === 'exam' && item.minutes > plan.minutes);
   const lines = [
     wrap(describeGoal(plan)),
@@ -84,7 +84,7 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
     ...items.flatMap((item) => formatItem(item, pending.indexOf(item) + 1, style)),
     ...(isLonger ? [wrap('The exam is longer than your daily time, so set aside extra time for it.')] : []),
     ...(mockExams.length > 0
-      ? ['', theme.strong('Mock exams'), ...mockExams.map(({ date, title }) => `  ${date}  ${title}`)]
+      ? ['', theme.strong('Mock exams'), ...mockExams.map((exam) => `  ${exam.date}  ${nameExam(exam)}`)]
       : []),
   ];
   return `${lines.join('\n')}\n`;

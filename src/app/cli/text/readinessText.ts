@@ -1,8 +1,8 @@
 // Formats the readiness estimate for the terminal.
-import { type Readiness, skillStates } from '#practice/study/index.ts';
+import { levelOf, type Readiness, skillLevels } from '#practice/study/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import {
-  formatSkillState,
+  formatSkillLevel,
   renderAdvice,
   renderDomainScore,
   renderEstimate,
@@ -14,7 +14,12 @@ import { maxTextLength } from './labList.ts';
 
 function formatDomains({ domains }: Readiness, style: TextStyle): string[] {
   const titleWidth = maxTextLength(domains.map(({ title }) => title));
-  return domains.map((domain) => `  ${domain.title.padEnd(titleWidth)}  ${renderDomainScore(domain, style)}`.trimEnd());
+  return domains.map((domain) => {
+    const notes = (['skipped', 'withdrawn'] as const).flatMap((kind) =>
+      domain[kind] > 0 ? `${domain[kind]} ${kind}` : [],
+    );
+    return `  ${domain.title.padEnd(titleWidth)}  ${renderDomainScore(domain, style)}  ${notes.join(', ')}`.trimEnd();
+  });
 }
 
 function formatGains({ gains }: Readiness): string[] {
@@ -25,9 +30,9 @@ function formatGains({ gains }: Readiness): string[] {
 }
 
 function describeStates({ skills }: Readiness, style: TextStyle): string {
-  const counts = skillStates.flatMap((state) => {
-    const count = skills.filter((skill) => skill.state === state).length;
-    return count > 0 ? `${count} ${formatSkillState(style, state)}` : [];
+  const counts = skillLevels.flatMap((level) => {
+    const count = skills.filter((skill) => levelOf(skill.state) === level).length;
+    return count > 0 ? `${count} ${formatSkillLevel(style, level)}` : [];
   });
   return `Skills: ${counts.join(', ')}. Run \`cka-lab progress\` to list them.`;
 }
@@ -43,11 +48,12 @@ export const readinessFields = (readiness: Readiness) => ({
 export function formatReadiness(readiness: Readiness, style: TextStyle): string {
   const { theme, width } = style;
   const wrap = (text: string): string => formatUserMessage(text, width);
+  const evidence = renderEvidence(readiness, style);
   const lines = [
     ...renderEstimate(readiness, style).map(theme.strong),
     ...renderAdvice(readiness, style),
-    ...(readiness.unseen.tasks > 0 ? ['', ...formatDomains(readiness, style)] : []),
-    ...(readiness.verdict === 'unknown' ? [] : ['', ...renderEvidence(readiness, style)]),
+    ...(readiness.unseen.tasks + readiness.skipped > 0 ? ['', ...formatDomains(readiness, style)] : []),
+    ...(evidence.length > 0 ? ['', ...evidence] : []),
     ...renderGaps(readiness, style),
     ...(readiness.weakest
       ? ['', theme.strong('The skills to work on, the points to gain, and a lab for each:'), ...formatGains(readiness)]

@@ -1,6 +1,13 @@
 // Formats an exam report for the terminal or as Markdown, from the same parts as the app's results screen.
 import type { Translations } from '#practice/i18n/index.ts';
-import { checkStatusOf, type ExamReport, type PracticeSuggestion, type TaskReport } from '#practice/session/index.ts';
+import {
+  checkStatusOf,
+  type ExamReport,
+  type PracticeSuggestion,
+  type TaskReport,
+  type WorkedSolution,
+} from '#practice/session/index.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { plainText } from '../../ui/text/inlineText.ts';
@@ -16,18 +23,25 @@ import {
   listFindings,
   renderAnalysis,
   renderDomainPoints,
+  renderTaskCause,
   renderTaskChecks,
-  renderTaskSolution,
   renderVerdict,
 } from '../../ui/text/report.ts';
+import { formatRepairMarkdown } from '#practice/session/diagnosis/hints.ts';
+import { describeDiagnosis, labelDiagnosis } from '../../ui/text/diagnosis.ts';
 import { renderSection, type TextStyle } from '../../ui/text/textStyle.ts';
+import { createTheme } from '../../ui/text/theme.ts';
 import { formatDomainTitle } from '../../ui/text/titles.ts';
-import { truncateToWidth, widthOf } from '../../ui/text/width.ts';
+import { renderWalkthrough } from '../../ui/text/walkthrough.ts';
+import { stripStyles, truncateToWidth, widthOf } from '../../ui/text/width.ts';
 import { escapeMarkdown, escapeTags } from './escapeMarkdown.ts';
 import { maxTextLength } from './labList.ts';
+import { renderWorkedSolution } from './solutionText.ts';
 
-/** Omits the explanation and the solution for a fully solved task. */
-function renderTask(task: TaskReport, style: TextStyle): string[] {
+/** The solutions that the user has asked for, by task number. */
+export type TaskSolutions = ReadonlyMap<number, WorkedSolution>;
+
+function renderTask(task: TaskReport, solution: WorkedSolution | undefined, style: TextStyle): string[] {
   const { theme, translations, width } = style;
   const title = translations.format('report.task.title', { n: task.n, title: task.title });
   const inner = { ...style, width: width - 4 };
@@ -36,7 +50,14 @@ function renderTask(task: TaskReport, style: TextStyle): string[] {
     '',
     `${theme.strong(title)}  ${describeTaskResult(task, translations)}`,
     ...indent(renderTaskChecks(task, inner)),
-    ...indent(task.points < 100 ? renderTaskSolution(task, inner) : []),
+    ...indent(renderTaskCause(task, inner)),
+    ...indent(
+      renderSection(
+        translations.format('report.solution'),
+        solution ? renderWorkedSolution(solution, inner) : [],
+        inner,
+      ),
+    ),
   ];
 }
 
@@ -55,17 +76,20 @@ function renderSuggestions({ next }: ExamReport, { translations, width }: TextSt
   });
 }
 
-export function formatExamReport(report: ExamReport, style: TextStyle): string {
+export function formatExamReport(report: ExamReport, style: TextStyle, solutions?: TaskSolutions): string {
   const { theme, translations } = style;
   const lines = [
     theme.title(formatReportTitle(report, translations)),
     ...renderVerdict(report, style),
     '',
     ...renderDomainPoints(report, style),
-    ...report.tasks.flatMap((task) => renderTask(task, style)),
+    ...report.tasks.flatMap((task) => renderTask(task, solutions?.get(task.n), style)),
     ...renderSection(translations.format('report.notes'), report.notepad ? [report.notepad.trimEnd()] : [], style),
     ...renderAnalysis(report, style),
     ...renderSection(translations.format('report.next'), renderSuggestions(report, style), style),
+    ...(solutions || report.tasks.every(({ points }) => points === 100)
+      ? []
+      : ['', formatUserMessage(translations.format('report.showSolutions', { number: report.number }))]),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -84,7 +108,23 @@ function formatTable(
   );
 }
 
-function formatTaskMarkdown(task: TaskReport, translations: Translations): string[] {
+function formatDiagnosisMarkdown({ diagnosis }: TaskReport, translations: Translations): string[] {
+  if (!diagnosis) return [];
+  const text = [describeDiagnosis(diagnosis, translations), diagnosis.concept].filter(Boolean).join(' ');
+  const repair = formatRepairMarkdown(diagnosis.repair, translations);
+  return [`**${labelDiagnosis(diagnosis, translations)}** ${escapeTags(text)}`, '', ...(repair ? [repair, ''] : [])];
+}
+
+function formatSolutionMarkdown({ steps, explanation }: WorkedSolution, translations: Translations): string[] {
+  const lines = renderWalkthrough(steps, { width: 100, theme: createTheme(0), translations }).map(stripStyles);
+  return ['', '````text', ...lines, '````', '', explanation.trim()];
+}
+
+function formatTaskMarkdown(
+  task: TaskReport,
+  solution: WorkedSolution | undefined,
+  translations: Translations,
+): string[] {
   const checks = task.results.map((result) => {
     const { title, findings, why = '' } = result;
     const status = checkStatusOf(result);
@@ -102,23 +142,21 @@ function formatTaskMarkdown(task: TaskReport, translations: Translations): strin
     '',
     `${formatDomainTitle(translations, task.domain)}. ${describeTaskResult(task, translations)}.`,
     '',
-    ...(task.likelyMistake
-      ? [`**${translations.format('check.likelyMistake')}** ${escapeTags(task.likelyMistake)}`, '']
-      : []),
+    ...(task.text && task.points < 100 ? [task.text.trim(), ''] : []),
+    ...formatDiagnosisMarkdown(task, translations),
     ...formatTable(['check', 'result', 'expected', 'found', 'why'], checks, translations),
-    ...(task.points < 100 && task.explanation ? ['', task.explanation.trim()] : []),
-    ...(task.points < 100 && task.solution ? ['', '```bash', task.solution.trimEnd(), '```'] : []),
+    ...(solution ? formatSolutionMarkdown(solution, translations) : []),
   ];
 }
 
-export function reportMarkdown(report: ExamReport, translations: Translations): string {
+export function reportMarkdown(report: ExamReport, translations: Translations, solutions?: TaskSolutions): string {
   const { startedAt, seed, next, notepad } = report;
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : ['', `## ${title}`, '', ...lines];
   const started = translations.format('report.started', { at: new Date(startedAt).toISOString(), seed });
   const domains = report.domains.map(({ domain, earned, weight, percent }) => [
     formatDomainTitle(translations, domain),
-    translations.format('report.pointsOf', { earned, weight }),
+    translations.format('report.pointsOf', { earned: Math.floor(earned), weight }),
     `${percent}%`,
   ]);
   const earlier = report.earlier.map(({ at, exam, practice, score, passed, time }) => [
@@ -140,7 +178,7 @@ export function reportMarkdown(report: ExamReport, translations: Translations): 
     ...formatTable(['domain', 'points', 'share'], domains, translations),
     ...section(
       translations.format('report.tasks'),
-      report.tasks.flatMap((task) => formatTaskMarkdown(task, translations)).slice(1),
+      report.tasks.flatMap((task) => formatTaskMarkdown(task, solutions?.get(task.n), translations)).slice(1),
     ),
     ...section(
       translations.format('report.previous'),

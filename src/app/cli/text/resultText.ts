@@ -3,23 +3,22 @@ import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { OpenLab, Session } from '#practice/session/index.ts';
 
 /** Empty unless the lab was solved with the solution. */
-export function describeCheckResult(session: Session, passed: boolean): string {
-  const { lab, helped } = session.opened();
+export function describeCheckResult(session: Session, { lab, helped }: OpenLab, passed: boolean): string {
   if (!passed || !helped) return '';
   return `Solved with the solution.${session.progress.returnsTomorrow(lab.id) ? ' It returns tomorrow.' : ''}`;
 }
 
-export function describeTestResult(session: Session, passed: boolean): string {
-  const { isEvidence, proven } = session.progress.describeTest(session.opened().lab.id);
+export function describeTestResult(session: Session, { lab }: OpenLab, passed: boolean): string {
+  const { isEvidence, proven } = session.progress.describeTest(lab.id);
   return [
     isEvidence
-      ? 'This test counts toward your readiness.'
-      : 'You had recently seen a task like this one, so this test does not change your readiness.',
+      ? 'This test counts toward your estimate.'
+      : 'You had recently seen a task like this one, so this test does not change your estimate.',
     ...(proven.length > 0 ? [`It proves ${joinWithAnd(proven.map(({ title }) => `"${title}"`))}.`] : []),
     ...(passed
       ? []
       : [
-          'The task continues as practice, so you can now run `cka-lab check`, `cka-lab hint`, and `cka-lab solution`.',
+          'The task continues as a lab, so you can now run `cka-lab check`, `cka-lab hint`, and `cka-lab solution`.',
           'If you think that the grading is wrong, run `cka-lab dispute`.',
         ]),
   ].join(' ');

@@ -1,18 +1,12 @@
-// The output of `cka-lab review`. The JSON fields are a public interface (docs/scripting.md).
+// The output of `cka-lab review`, and the JSON of an exam report. The JSON fields are a public interface (docs/scripting.md).
 import Table from 'cli-table3';
-import { printable } from '#practice/session/index.ts';
+import { type ExamReport, printable } from '#practice/session/index.ts';
 import type { AttemptListing, AttemptReview } from '#practice/session/review/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
 import { loadTranslations } from '../../content/translations.ts';
-import { renderAlternatives } from '../../ui/text/alternatives.ts';
+import { diagnosisFields } from '../../ui/text/diagnosis.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
-import {
-  formatReviewTitle,
-  renderCommandRows,
-  renderHeadline,
-  renderSolution,
-  renderSummary,
-} from '../../ui/screens/review/text.ts';
+import { formatReviewTitle, renderCommandRows, renderHeadline, renderSummary } from '../../ui/text/review.ts';
 import { toJson } from './json.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';
@@ -28,13 +22,13 @@ export function formatReview(review: AttemptReview, output: OutputStyle): string
     '',
     ...(commands.length > 0 ? renderCommandRows(review, style) : ['No commands were recorded.']),
     ...renderSummary(review, style),
-    '',
-    theme.strong('Reference solution'),
-    ...renderSolution(review, style),
-    ...renderAlternatives(review, style),
   ];
-  const retry = `\nRun \`cka-lab review ${id} --retry N\` to practice from the state before command N.\n`;
-  return `${lines.map((line) => line.trimEnd()).join('\n')}\n${review.canRetry ? formatUserMessage(retry) : ''}`;
+  const notes = [
+    ...(review.solution === null ? [] : [`Run \`cka-lab review ${id} --solution\` to see the solution.`]),
+    ...(review.canRetry ? [`Run \`cka-lab review ${id} --retry N\` to practice from the state before command N.`] : []),
+  ];
+  const ending = notes.length > 0 ? formatUserMessage(`\n${notes.join('\n')}\n`) : '';
+  return `${lines.map((line) => line.trimEnd()).join('\n')}\n${ending}`;
 }
 
 /** JSON leaves some characters unescaped that a terminal acts on. */
@@ -44,21 +38,28 @@ const toPrintableJson = (value: unknown): string =>
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 
-function faultJson({ chain, ...timing }: AttemptReview['faults'][number]): object {
-  if (!chain) return { ...timing, chain: null };
+function chainJson(chain: AttemptReview['faults'][number]['chain']): object | null {
+  if (!chain) return null;
   const english = loadTranslations('en');
   const { symptom, steps, cause } = chain;
   return {
-    ...timing,
-    chain: {
-      symptom,
-      steps: steps.map((step) => ({ ...step, text: formatSentence(step.text, english) })),
-      cause: cause && { text: formatSentence(cause.text, english), where: formatWhere(cause.where, english) },
-    },
+    symptom,
+    steps: steps.map((step) => ({ ...step, text: formatSentence(step.text, english) })),
+    cause: cause && { text: formatSentence(cause.text, english), where: formatWhere(cause.where, english) },
   };
 }
 
-export const reviewJson = ({ id, lab, title, startedAt, exam, retryOf, ...rest }: AttemptReview): string =>
+export const reportJson = (report: ExamReport): string =>
+  toPrintableJson({
+    ...report,
+    tasks: report.tasks.map(({ text: _, ...task }) => ({
+      ...task,
+      ...diagnosisFields(task.diagnosis, loadTranslations('en')),
+      chain: chainJson(task.chain),
+    })),
+  });
+
+export const reviewJson = ({ id, lab, title, startedAt, exam, retryOf, diagnosis, ...rest }: AttemptReview): string =>
   toPrintableJson({
     id,
     lab,
@@ -67,7 +68,9 @@ export const reviewJson = ({ id, lab, title, startedAt, exam, retryOf, ...rest }
     exam: exam ?? null,
     retryOf: retryOf ?? null,
     ...rest,
-    faults: rest.faults.map(faultJson),
+    chain: chainJson(rest.chain),
+    faults: rest.faults.map((fault) => ({ ...fault, chain: chainJson(fault.chain) })),
+    diagnosis: diagnosisFields(diagnosis, loadTranslations('en')).diagnosis,
   });
 
 export const attemptListJson = (attempts: readonly AttemptListing[]): string =>

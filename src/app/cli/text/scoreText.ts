@@ -1,6 +1,8 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
-import { maxPointsOf, type OpenLab, type LabScore } from '#practice/session/index.ts';
-import { renderCheckResult, renderLikelyMistake } from '../../ui/screens/pager/checks.ts';
+import { type DiagnosedScore, maxPointsOf, type OpenLab, type LabScore } from '#practice/session/index.ts';
+import { mergeRepeatedFindings, renderCheckResult } from '../../ui/screens/pager/checks.ts';
+import { renderDiagnosis } from '../../ui/text/diagnosis.ts';
+import { wrapText } from '../../ui/text/textStyle.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { withLocalFindings } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
@@ -11,17 +13,24 @@ function ungradedText({ left = [] }: LabScore): string {
   return lines.length > 0 ? `Not graded, because these checks need the simulated cluster:\n${lines.join('')}` : '';
 }
 
-export function formatLabScore(score: LabScore, { lab, timeUsed }: OpenLab, { theme, width }: OutputStyle): string {
-  const checks = score.results
-    .flatMap((result) => renderCheckResult(withLocalFindings(result, lab), inEnglish({ theme, width })))
+export function formatLabScore(
+  score: DiagnosedScore,
+  { lab, timeUsed }: OpenLab,
+  { theme, width }: OutputStyle,
+): string {
+  const style = inEnglish({ theme, width });
+  const diagnosis = renderDiagnosis(score.diagnosis, style);
+  const checks = mergeRepeatedFindings(score.results)
+    .flatMap((result) => renderCheckResult(withLocalFindings(result, lab), style))
     .filter((line) => line !== '');
   const total = `${score.points} of ${maxPointsOf(score)} points`;
   const verdict = score.passed ? theme.success(`${total}: solved`) : theme.warning(total);
   return [
     theme.title(lab.title),
+    ...(diagnosis.length > 0 ? [...diagnosis, ''] : []),
     ...checks,
     '',
-    ...renderLikelyMistake(score, inEnglish({ theme, width })),
+    ...(score.suggestsWhy ? wrapText(style.translations.format('why.output.suggestion'), width) : []),
     `${theme.strong(verdict)} (time ${formatClockDuration(timeUsed)}, target ${lab.minutes}:00)`,
     ungradedText(score),
   ].join('\n');

@@ -38,7 +38,7 @@ function formatLabStatus(open: OpenLab, isReal: boolean, { theme }: OutputStyle)
       Lab: `${theme.strong(lab.id)} (${lab.title})`,
       State: `${solved ? theme.success('solved') : 'in progress'}${isReal ? ', on a real cluster' : ''}`,
       Time: `${formatClockDuration(open.timeUsed)} (target ${formatClockDuration(lab.minutes * 60_000)})`,
-      Hints: `${open.hintsShown.length} of ${Math.max(lab.hints.length, open.hintsShown.length)} shown`,
+      Hints: `${open.hintsShown.length} of ${open.hintsShown.length + open.hintsLeft} shown`,
       Directory: quoteShellArgument(open.directory),
     },
     solved
@@ -68,7 +68,7 @@ function formatExamSummary(exam: ExamView, style: OutputStyle): string {
       Time: formatExamClock(exam, style),
       Tasks: `${countAnsweredTasks(exam)} of ${exam.tasks.length} answered${open}`,
     },
-    'Run `cka-lab exam status` to list the tasks, or `cka-lab open` to continue in the app.',
+    'Run `cka-lab exam status` to list the tasks, or `cka-lab` to continue in the app.',
   );
 }
 
@@ -86,12 +86,12 @@ export function formatStatus(status: PracticeStatus, style: OutputStyle): string
   );
 }
 
-const labStatusFields = ({ lab, mode, solved, timeUsed, hintsShown, directory }: OpenLab, realCluster: boolean) => ({
+const labStatusFields = ({ lab, mode, solved, timeUsed, hintsUsed, directory }: OpenLab, realCluster: boolean) => ({
   ...labFields(lab),
   mode,
   solved,
   time: timeUsed,
-  hintsShown: hintsShown.length,
+  hintsShown: hintsUsed,
   directory,
   realCluster,
 });

@@ -12,6 +12,7 @@ import type {
   AttemptSetup,
   AttemptStore,
   FileVersion,
+  SavedDiagnosis,
   StateGrade,
   StateKey,
 } from '#practice/session/review/record.ts';
@@ -250,6 +251,16 @@ export class DiskAttemptStore implements AttemptStore {
     ignoreErrors(() =>
       writeFileAtomically(this.pathOf(id, 'grades'), encodeValue(Object.fromEntries(saved)), unflushed),
     );
+  }
+
+  readDiagnosis(id: number): SavedDiagnosis | undefined {
+    const saved = this.readValue<SavedDiagnosis & { build: string }>(this.pathOf(id, 'diagnosis'));
+    return saved?.build === currentOrigin.build ? saved : undefined;
+  }
+
+  saveDiagnosis(id: number, diagnosis: SavedDiagnosis): void {
+    const saved = { ...diagnosis, build: currentOrigin.build };
+    ignoreErrors(() => writeFileAtomically(this.pathOf(id, 'diagnosis'), encodeValue(saved), unflushed));
   }
 
   remove(id: number): void {

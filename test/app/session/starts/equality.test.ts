@@ -84,7 +84,7 @@ it('an incident is prepared again once its clock would be behind', ciTier, () =>
   expect(expectEqualAfter(days, inputOf(incident))).toBe(false);
 });
 
-it('an incident on a prebuilt application is used until a new one would start an hour later', ciTier, () => {
+it('an incident on a prebuilt application has the same age whenever it is opened', ciTier, () => {
   const lab = requireLab(generateIncident(readIncidentCatalog(), { level: 1, seed: 3 }));
   const home = new CachingHome();
   const { store } = home;
@@ -98,14 +98,17 @@ it('an incident on a prebuilt application is used until a new one would start an
   };
   home.setups = 0;
   passTime(built.sim.now - Date.now() + 5 * hour);
-  loadOrPrepareStart(store, inputOf(lab));
-  passTime(59 * minute);
-  const later = describeStart(loadOrPrepareStart(store, inputOf(lab)));
-  expect(home.setups).toBe(1);
-  expect(later).toEqual(describeStart(loadOrPrepareStart({ ...store, starts: undefined }, inputOf(lab))));
-  passTime(minute);
-  loadOrPrepareStart(store, inputOf(lab));
-  expect(home.setups).toBe(3);
+  const open = (): { minutes: number; isAhead: boolean } => {
+    const { state } = loadOrPrepareStart(store, inputOf(lab));
+    const faultsAt = state.sim.sleeps?.find(([from, until]) => until - from > 30 * minute)?.[1] ?? 0;
+    return { minutes: Math.round((state.sim.now - faultsAt) / minute), isAhead: state.sim.now >= Date.now() };
+  };
+  const setups = [0, 8, 4, 23, 17].map((minutes) => {
+    passTime(minutes * minute);
+    expect(open()).toEqual({ minutes: 11, isAhead: true });
+    return home.setups;
+  });
+  expect(setups).toEqual([1, 1, 2, 3, 4]);
 });
 
 it.each([

@@ -1,9 +1,10 @@
 // Tests the common mistakes and other solutions that follow a lab's solution.
 import { expect, it } from 'vitest';
-import { plainTheme } from '#app/cli/text/outputStyle.ts';
-import { formatReview } from '#app/cli/text/reviewText.ts';
-import { formatLabScore } from '#app/cli/text/scoreText.ts';
+import { inEnglish, plainTheme } from '#app/cli/text/outputStyle.ts';
+import { reviewJson } from '#app/cli/text/reviewText.ts';
+import { renderAlternatives } from '#app/ui/text/alternatives.ts';
 import type { Lab } from '#practice/labs/index.ts';
+import type { LabAlternatives } from '#practice/session/review/index.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
 
@@ -20,7 +21,7 @@ const lab: Lab = {
     'd.sh': '# Waits for a file that never appears.\nuntil test -e /tmp/never; do sleep 100000; done\n',
   },
   also: {
-    'a.sh': `# Uses the short name.\nkubectl create cm offers -n shop\n${answer}\n`,
+    'a.sh': `# Alternative: Uses the short name.\nkubectl create cm offers -n shop\n${answer}\n`,
     'b.sh': `# Proof only: waits.\n${create}\n${answer}\nsleep 7200\n`,
   },
 };
@@ -31,25 +32,26 @@ function startLab(fields?: Partial<Lab>): AttemptFixture {
   return fixture;
 }
 
+const formatAlternatives = (alternatives: LabAlternatives): string =>
+  renderAlternatives(alternatives, inEnglish({ theme: plainTheme, width: 100 }))
+    .join('\n')
+    .trim();
+
 const listMarks = ({ session }: AttemptFixture): boolean[] =>
   session.reviews.alternativesOfOpenLab(lab).commonMistakes.map(({ failsSameChecks }) => failsSameChecks);
 
-it('lists first the mistakes that have the same findings as the attempt', async () => {
+it('lists first the mistakes that fail the same checks as the attempt', async () => {
   const fixture = startLab();
   await fixture.type('kubectl create cm offers -n default', answer);
   expect(listMarks(fixture)).toEqual([true, false, false]);
   fixture.session.solution();
-  const text = formatReview(fixture.review(), { theme: plainTheme, width: 100 });
-  expect(text.slice(text.indexOf('Common mistakes'), text.indexOf('\nRun `'))).toBe(`Common mistakes
-• Creates the ConfigMap in the default namespace. (This matches your attempt.)
+  expect(formatAlternatives(fixture.review())).toBe(`Common mistakes
+• Creates the ConfigMap in the default namespace.
 • Deletes the prices.
 • Waits for a file that never appears.
 
 Other solutions
-• Uses the short name.
-    kubectl create cm offers -n shop
-    echo done > answer.txt
-`);
+• Uses the short name.`);
 });
 
 it('marks no mistake if the user has changed nothing, or has solved the lab', async () => {
@@ -62,43 +64,22 @@ it('marks no mistake if the user has changed nothing, or has solved the lab', as
 
 const misplace = ['kubectl create cm offers -n default', answer];
 
-it('names in a check the one mistake that has the same findings', async () => {
-  const fixture = startLab({ domain: 'storage' });
-  await fixture.type('kubectl create configmap offer -n shop', answer);
-  expect(fixture.session.check().likelyMistake).toBeUndefined();
-  await fixture.type('kubectl delete configmap offer -n shop', ...misplace);
-  const score = fixture.session.check();
-  expect(formatLabScore(score, fixture.session.opened(), { theme: plainTheme, width: 100 })).toContain(
-    '\n\nLikely mistake: Creates the ConfigMap in the default namespace.\n',
-  );
-  await fixture.type(create);
-  expect(fixture.session.check().likelyMistake).toBeUndefined();
-});
-
-it.each<[string, Partial<Lab>, string[]]>([
-  ['in troubleshooting', { domain: 'troubleshooting' }, misplace],
-  ['if two match', { wrong: { ...lab.wrong, 'e.sh': `# Again.\n${misplace.join('\n')}\n` } }, misplace],
-  [
-    'that looks like an untouched lab',
-    { wrong: { 'a.sh': '# Lists.\nkubectl get cm\n' } },
-    ['kubectl create ns other'],
-  ],
-])('names no mistake %s', async (_, fields, lines) => {
-  const fixture = startLab({ domain: 'storage', ...fields });
-  await fixture.type(...lines);
-  expect(fixture.session.check()).not.toHaveProperty('likelyMistake');
-});
-
-it('lists at most three mistakes besides the one that matches', async () => {
-  const more = { 'e.sh': '# E.\ntrue e\n', 'f.sh': '# F.\ntrue f\n' };
+it('prints three mistakes, and keeps all of them for --json', async () => {
+  const more = { 'e.sh': '# E.\ntrue e\n', 'f.sh': '# F.\nkubectl create cm offer -n shop\necho done > answer.txt\n' };
   const fixture = startLab({ wrong: { ...lab.wrong, ...more } });
-  const listMarksOfAll = (): boolean[] =>
-    fixture.session.reviews
-      .alternativesOfOpenLab(fixture.session.opened().lab)
-      .commonMistakes.map((each) => each.failsSameChecks);
-  expect(listMarksOfAll()).toEqual([false, false, false]);
   await fixture.type(...misplace);
-  expect(listMarksOfAll()).toEqual([true, false, false, false]);
+  fixture.session.solution();
+  const review = fixture.review();
+  expect(JSON.parse(reviewJson(review)).commonMistakes).toEqual([
+    { description: 'Creates the ConfigMap in the default namespace.', failsSameChecks: true },
+    { description: 'F.', failsSameChecks: true },
+    { description: 'Deletes the prices.', failsSameChecks: false },
+    { description: 'Waits for a file that never appears.', failsSameChecks: false },
+    { description: 'E.', failsSameChecks: false },
+  ]);
+  expect(formatAlternatives(review)).toContain(
+    'Common mistakes\n• Creates the ConfigMap in the default namespace.\n• F.\n• Deletes the prices.\n\n',
+  );
 });
 
 it('hides both lists while the solution is hidden', async () => {

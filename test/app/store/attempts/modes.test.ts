@@ -38,6 +38,16 @@ const fastestOf = ({ session }: AttemptFixture): number | undefined => session.p
 const toMinutes = (time = Number.NaN): number => Math.round(time / 60_000);
 
 describe('practice', ciTier, () => {
+  it('saves the help before the first check', () => {
+    const fixture = startLab();
+    const { session } = fixture;
+    session.hint();
+    session.check();
+    session.solution();
+    session.check();
+    expect(attemptsOf(fixture)).toMatchObject([{ helped: true, helpAtSubmission: { hints: 1, solution: false } }]);
+  });
+
   it('shows the findings of every check, and saves what the task was', async () => {
     const fixture = startLab();
     expect(fixture.session.check().results[0]?.findings).toHaveLength(1);
@@ -61,7 +71,7 @@ describe('practice', ciTier, () => {
     expect([attemptsOf(fixture).at(-1)?.helped, fastestOf(fixture) === undefined]).toEqual([helped, helped === true]);
   });
 
-  it('remembers the solution of a review, but not the result of a retry', async () => {
+  it('counts neither a review as seeing the solution, nor the result of a retry', async () => {
     const fixture = startLab();
     const { session } = fixture;
     await fixture.type('ls');
@@ -72,7 +82,7 @@ describe('practice', ciTier, () => {
     expect([attemptsOf(fixture), session.opened().solved]).toEqual([[], true]);
     session.start(lab);
     await solve(fixture);
-    expect(attemptsOf(fixture)).toMatchObject([{ points: 100, helped: true }]);
+    expect(attemptsOf(fixture).map(({ points, helped }) => [points, helped])).toEqual([[100, undefined]]);
   });
 
   it('counts only active time, also in the review', async () => {
@@ -186,6 +196,52 @@ describe('a dispute', ciTier, () => {
     const other = new AttemptFixture();
     for (const file of [withdrawn, restored]) other.session.progress.imported(file, 'p.json');
     expect([fixture, other].map((one) => attemptsOf(one)[0]?.withdrawn)).toEqual([undefined, undefined]);
+  });
+
+  it('reports the changed objects and files, without the values of Secrets', async () => {
+    const fixture = startLab();
+    await fixture.type(
+      'kubectl create secret generic db --from-literal=pin=Z --from-literal=token=hunter2hunter2 -n shop',
+      `kubectl create secret generic db "--from-literal=pin=never stored" -n shop`,
+      'kubectl create configmap copy --from-literal=url=db://app:Z@host -n shop',
+      `printf 'stringData:\\n  key: |\\n    %s\\nkind: Secret\\n' "$(uname)" > secret.yaml`,
+      'kubectl get secret db -n shop -o jsonpath={.data.token} > token.txt',
+    );
+    const { disputes } = fixture.session.reviews;
+    const text = readFileSync(saveDisputeReport(disputes.buildReport(disputes.find()), fixture.home), 'utf8');
+    expect(text).not.toMatch(/\bZ\b|hunter2|never|stored/);
+    expect(text.slice(text.indexOf('## Changed objects')).replace(/^ {4}/gm, '')).toBe(`## Changed objects
+
+# ConfigMap shop/copy (created)
+apiVersion: v1
+data:
+  url: db://app:<omitted>@host
+kind: ConfigMap
+metadata:
+  name: copy
+  namespace: shop
+
+# Secret shop/db (created)
+apiVersion: v1
+data:
+  pin: <omitted>
+  token: <omitted>
+kind: Secret
+metadata:
+  name: db
+  namespace: shop
+type: Opaque
+
+## Changed files
+
+# base:/home/candidate/secret.yaml (written)
+stringData:
+  key: <omitted>
+kind: Secret
+
+# base:/home/candidate/token.txt (written)
+<omitted>
+`);
   });
 
   it('finds the attempt with the given number, and a result whose record was deleted', () => {

@@ -5,7 +5,7 @@ import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview } from '#app/cli/text/reviewText.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { addLikelyMistakes } from '#practice/session/index.ts';
+import { addDiagnoses } from '#practice/session/index.ts';
 import { type ReviewJob, runReviewJob, type StagedResult } from '#practice/session/review/index.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
@@ -46,16 +46,16 @@ function runJobs({ home, terminal }: AttemptFixture, staged: StagedResult<unknow
   return names;
 }
 
-it('names the likely mistake of each exam task that the user changed and did not solve', async () => {
+it('diagnoses each exam task that the user changed and did not solve', async () => {
   const fixture = new AttemptFixture(reviewLabs.map((one) => ({ ...one, domain: 'storage', wrong: lab.wrong })));
   const { exam, reviews } = fixture.session;
   exam.start('mock-x');
   await fixture.type(`ssh ${exam.open(1).hosts[0]}`, 'kubectl get pods');
   await fixture.type(`ssh ${exam.open(2).hosts[0]}`, 'kubectl create cm offers -n default', answer);
   const report = exam.finish();
-  const staged = reviews.openLikelyMistakes(report);
-  expect([staged.read().size, runJobs(fixture, staged)]).toEqual([0, ['mistake']]);
-  expect(addLikelyMistakes(report, staged.read()).tasks.map(({ likelyMistake }) => likelyMistake)).toEqual([
+  const staged = reviews.openExamDiagnoses(report);
+  expect([staged.read().size, runJobs(fixture, staged)]).toEqual([0, ['diagnosis']]);
+  expect(addDiagnoses(report, staged.read()).tasks.map(({ diagnosis }) => diagnosis?.concept)).toEqual([
     undefined,
     'Uses the default namespace.',
   ]);
@@ -76,7 +76,7 @@ it('shows the commands at once, then the score, and in the end what `cka-lab rev
   runJobs(fixture, staged, 1);
   expect(format()).toMatch(/^50 of 100 points · .* · Grading state 2 of 3\.\.\.$/m);
 
-  expect(runJobs(fixture, staged)).toEqual(['state', 'state', 'shorter', 'mistake', 'mistake']);
+  expect(runJobs(fixture, staged)).toEqual(['state', 'state', 'diagnosis', 'shorter', 'mistake', 'mistake']);
   const cached = fixture.session.reviews.open(1);
   expect(runJobs(fixture, cached)).toEqual(['shorter']);
   expect(cached.read()).toEqual(staged.read());

@@ -91,6 +91,20 @@ it('a file that cannot be deleted causes a warning, and does not block later com
   expect(other.session.stop()).toEqual({ id: 'wl-first' });
 });
 
+it('a reset empties a directory that cannot be deleted', () => {
+  one.session.start('wl-first');
+  const busy = join(one.store.directoryOf('wl-first'), 'mine');
+  fs.mkdirSync(busy);
+  fs.writeFileSync(join(busy, 'note.txt'), '');
+  const remove = fs.rmSync;
+  vi.spyOn(fs, 'rmSync').mockImplementation((path, options) => {
+    if (path === busy) throw Object.assign(new Error('EIO'), { code: 'EIO' });
+    remove(path, options);
+  });
+  expect(interceptFileOperations(() => one.session.reset())).toBe(`warning: could not update ${busy} (EIO)\n`);
+  expect(readdirSync(busy)).toEqual([]);
+});
+
 it('works if parts of the lab home are on another file system', () => {
   const rename = fs.renameSync;
   vi.spyOn(fs, 'renameSync').mockImplementation((from, to) => {

@@ -1,0 +1,208 @@
+// Tests the diagnosis of a recorded attempt, as a check, the hints and the review show it.
+import { expect, it } from 'vitest';
+import { plainTheme } from '#app/cli/text/outputStyle.ts';
+import { scoreJson } from '#app/cli/text/json.ts';
+import { formatReview } from '#app/cli/text/reviewText.ts';
+import { formatLabScore } from '#app/cli/text/scoreText.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
+import { describeDiagnosis } from '#app/ui/text/diagnosis.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { formatHint } from '#practice/session/diagnosis/hints.ts';
+import type { Diagnosis } from '#practice/session/diagnosis/types.ts';
+import { explainForUser } from '#practice/session/why/index.ts';
+import { commandOnHost } from '#practice/session/why/context.ts';
+import { AttemptFixture } from './fixture.ts';
+import { reviewLabs } from './reviewLab.ts';
+
+const [create, answer] = ['kubectl create configmap offers -n shop', 'echo done > answer.txt'];
+const misplace = ['kubectl create cm offers -n default', answer];
+const style = { theme: plainTheme, width: 100 };
+
+const lab: Lab = {
+  ...(reviewLabs[0] as Lab),
+  wrong: {
+    'a.sh': `# Deletes the prices.\n${create}\n${answer}\nkubectl delete configmap prices -n shop\n`,
+    'b.sh': `# You used the default namespace.\nkubectl create configmap offers\n${answer}\n`,
+  },
+};
+
+async function attempt(lines: readonly string[], fields?: Partial<Lab>): Promise<AttemptFixture> {
+  const fixture = new AttemptFixture([{ ...lab, ...fields }]);
+  fixture.session.start(lab.id);
+  await fixture.type(...lines);
+  return fixture;
+}
+
+const check = ({ session }: AttemptFixture): string =>
+  formatLabScore(session.reviews.addDiagnosis(session.check()), session.opened(), style);
+
+/** The lines between the title and the first check. */
+const readDiagnosis = (fixture: AttemptFixture): string => /\n(.*?)\n*^ +\S+\/\d+ /ms.exec(check(fixture))?.[1] ?? '';
+
+it("leads a check with what differs, and adds the author's sentence for the same mistake", async () => {
+  expect(check(await attempt(misplace))).toMatchInlineSnapshot(`
+    "Publish the offers
+    Mistake: ConfigMap offers in namespace shop does not exist. You created ConfigMap offers in
+    namespace default instead, with command 1, \`kubectl create cm offers -n default\`.
+    You used the default namespace.
+
+       0/50 × failed     The ConfigMap exists
+              Expected: ConfigMap offers in namespace shop
+              Found:    ConfigMap offers is in namespace default
+      30/30 ✓ passed     The answer is written
+      20/20 ✓ passed     The prices are unchanged
+
+    50 of 100 points (time 0:00, target 3:00)
+    "
+  `);
+});
+
+it("leaves out the author's sentence for another mistake with the same findings", async () => {
+  const fixture = await attempt(['kubectl create configmap offer -n shop', answer]);
+  expect(readDiagnosis(fixture)).toMatchInlineSnapshot(`
+    "Mistake: ConfigMap offers in namespace shop does not exist. You created ConfigMap offer in namespace
+    shop instead, with command 1, \`kubectl create configmap offer -n shop\`."
+  `);
+  await fixture.type(create);
+  expect(readDiagnosis(fixture)).toBe('');
+});
+
+it('has no diagnosis before the first change, and no accusation for unfinished work', async () => {
+  const fixture = await attempt(['kubectl get cm -A']);
+  expect(readDiagnosis(fixture)).toBe('');
+  await fixture.type(create);
+  expect(readDiagnosis(fixture)).toMatchInlineSnapshot(
+    `"Not done yet: The next requirement is "The answer is written". \`answer.txt\` does not exist."`,
+  );
+});
+
+it('does not show the fault that a task hides', async () => {
+  expect(readDiagnosis(await attempt([answer], { task: `Fix the shop. ${lab.task}` }))).toBe('');
+});
+
+const readHint = (fixture: AttemptFixture): string => {
+  fixture.wait(1);
+  const hint = fixture.session.hint();
+  fixture.wait(1);
+  return `${hint.number} of ${hint.of}: ${formatHint(hint, loadTranslations('en'))}`;
+};
+
+it('has three hints for each mistake, and lists them and `why` in the review', async () => {
+  const fixture = await attempt([]);
+  const hints = [readHint(fixture)];
+  await fixture.type(...misplace);
+  hints.push(...[1, 2, 3, 4].map(() => readHint(fixture)));
+  await fixture.type(create, 'echo undone > answer.txt');
+  hints.push(readHint(fixture));
+  expect(hints.join('\n')).toMatchInlineSnapshot(`
+    "1 of 1: Use kubectl create.
+    1 of 3: Look at ConfigMap offers in namespace shop. Find what is wrong there, with a command of your own.
+    2 of 3: ConfigMap offers in namespace shop does not exist. You created ConfigMap offers in namespace default instead, with command 1, \`kubectl create cm offers -n default\`.
+
+    You used the default namespace.
+    3 of 3: The solution does this with:
+
+    \`\`\`
+    kubectl create configmap offers -n shop
+    \`\`\`
+    3 of 3: The solution does this with:
+
+    \`\`\`
+    kubectl create configmap offers -n shop
+    \`\`\`
+    1 of 3: Look at \`answer.txt\`. Find what is wrong there, with a command of your own."
+  `);
+
+  const store = { ...createDiskSessionStore(fixture.home, fixture.terminal.openLease()), labInUse: () => lab };
+  const caller = { command: () => commandOnHost('base', 'true'), readFailure: () => undefined };
+  explainForUser(store, undefined, caller, false);
+  const text = formatReview(fixture.review(), style).replace(/\d:\d\d/g, '0:00');
+  expect(text.slice(text.indexOf('Checks and help'), text.indexOf('\nSlips'))).toMatchInlineSnapshot(`
+    "Checks and help that you requested
+    • 0:00: a hint, before any command.
+      Use kubectl create.
+    • 0:00: a hint, after command 2.
+      Look at ConfigMap offers in namespace shop. Find what is wrong there, with a command of your own.
+    • 0:00: a hint, after command 2.
+      ConfigMap offers in namespace shop does not exist. You created ConfigMap offers in namespace
+      default instead, with command 1, \`kubectl create cm offers -n default\`.
+
+      You used the default namespace.
+    • 0:00: a hint, after command 2.
+      The solution does this with:
+
+        kubectl create configmap offers -n shop
+    • 0:00: a hint, after command 4.
+      Look at \`answer.txt\`. Find what is wrong there, with a command of your own.
+    • 0:00: why, after command 4.
+      \`answer.txt\` contains \`undone\`, which is not what the task asks for. Caused by command 4, \`echo
+      undone > answer.txt\`.
+    "
+  `);
+  expect(fixture.session.opened().helped).toBe(false);
+});
+
+it('has the diagnosis in --json and in Korean', async () => {
+  const { session } = await attempt([create, 'echo undone > answer.txt']);
+  const score = session.reviews.addDiagnosis(session.check());
+  const { diagnosis, likelyMistake } = JSON.parse(scoreJson(score, session.opened()));
+  expect({ diagnosis, likelyMistake }).toMatchInlineSnapshot(`
+    {
+      "diagnosis": {
+        "checks": [
+          "answer",
+        ],
+        "command": 2,
+        "concept": null,
+        "kind": "mistake",
+        "others": 0,
+        "text": "\`answer.txt\` contains \`undone\`, which is not what the task asks for. Caused by command 2, \`echo undone > answer.txt\`.",
+        "where": "\`answer.txt\`",
+      },
+      "likelyMistake": "\`answer.txt\` contains \`undone\`, which is not what the task asks for. Caused by command 2, \`echo undone > answer.txt\`.",
+    }
+  `);
+  expect(describeDiagnosis(score.diagnosis as Diagnosis, loadTranslations('ko'))).toMatchInlineSnapshot(
+    `"\`answer.txt\` 파일의 내용은 \`undone\`이며, 과제가 요구하는 답이 아닙니다. 원인은 2번 명령(\`echo undone > answer.txt\`)입니다."`,
+  );
+});
+
+it('saves the chain of `why` when an exam task is diagnosed', async () => {
+  const ready = { that: 'object.status.phase == "Running"', expect: 'a running Pod' };
+  const target = { resource: 'pods', namespace: 'shop', name: 'web' };
+  const checks = [{ id: 'runs', kind: 'converge', title: 'It runs', weight: 100, ...target, conditions: [ready] }];
+  const solution = 'kubectl run web -n shop --image=nginx:1.29\n';
+  const fixture = new AttemptFixture(reviewLabs.map((each) => ({ ...each, solution, checks }) as object as Lab));
+  const { exam } = fixture.session;
+  exam.start('mock-x');
+  await fixture.type(
+    `ssh ${exam.open(1).hosts[0]}`,
+    `${solution.trim()} --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'`,
+  );
+  fixture.wait(30);
+  await fixture.type('kubectl get pods -n shop');
+  exam.finish();
+  const text = formatReview(fixture.review('1'), style).replace(/cka\d+/g, 'HOST');
+  expect(text.slice(text.indexOf('Mistake:'), text.indexOf('\nChecks'))).toMatchInlineSnapshot(`
+    "Mistake: In Pod web in namespace shop, \`spec.nodeSelector\` is \`{a: b}\`, which does not belong there.
+    Caused by command 2, \`kubectl run web -n shop --image=nginx:1.29
+    --overrides='{"spec":{"nodeSelector":{"a":"b...\`.
+    The shortest way to find it:
+    1. Pod web is Pending because the scheduler rejects every node.
+        HOST$ kubectl describe pod web -n shop
+    2. No node has labels that match a=b.
+        HOST$ kubectl get nodes --show-labels
+    Cause: The Pod's nodeSelector requires a=b, which matches no node.
+    Repair:
+      The field cannot be changed, so recreate the object.
+      $ kubectl get pod web -n shop -o yaml > fixed.yaml
+      $ vim fixed.yaml
+      │    enableServiceLinks: true
+      │ -  nodeSelector:
+      │ -    a: b
+      │    restartPolicy: Always
+      $ kubectl replace --force -f fixed.yaml
+    "
+  `);
+});

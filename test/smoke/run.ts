@@ -1,0 +1,115 @@
+// The smoke test of the installed package. Usage: npm run smoke -- [TARBALL] [--wine NODE_DIRECTORY]
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { errorMessage } from '#lib/errors.ts';
+import { type Installation, installOnPosix, installOnWindows, installOnWine, runNpm } from './installation.ts';
+import { runInTerminal } from './terminal.ts';
+
+const lab = 'ca-kustomize-component-swap';
+const keys = { f2: '\x1bOQ', f10: '\x1b[21~', ctrlS: '\x13', ctrlX: '\x18' };
+
+/** Returns the output of a command that must succeed. */
+function run(user: Installation, line: string, input = ''): string {
+  const { status, output } = user.run(line.split(' '), input);
+  assert.equal(status, 0, `cka-lab ${line} failed: ${output}`);
+  return output.replaceAll('\r\n', '\n');
+}
+
+async function editAndCheckInApp(user: Installation): Promise<void> {
+  run(user, `start ${lab}`);
+  const status = await runInTerminal(user, ['open'], async ({ see, type }) => {
+    await see(/Add an autoscaler to a Kustomize base[\s\S]*candidate@base:~\$/);
+    type('vim note.txt\r');
+    await see(/vim is not installed/);
+    type('written in the app');
+    await see(/note\.txt \(modified\)[\s\S]*written in the app/);
+    type(keys.ctrlS + keys.ctrlX);
+    await see(/\$ vim note\.txt[\s\S]*candidate@base:~\$/);
+    type(keys.f2);
+    await see(/Expected +HorizontalPodAutoscaler/);
+    type(keys.f10);
+  });
+  assert.equal(status, 0);
+  assert.equal(run(user, 'ssh base cat note.txt'), 'written in the app\n');
+}
+
+function solveWithPipedScript(user: Installation): void {
+  run(user, 'ssh base bash -s', run(user, 'solution --script').replaceAll('\n', '\r\n'));
+  assert.equal(JSON.parse(run(user, 'check --json')).points, 100);
+}
+
+async function resetFromSubdirectory(user: Installation): Promise<void> {
+  const { directory } = JSON.parse(run(user, 'status --json')).lab;
+  const path = join(user.toLocalPath(directory), 'overlays', 'prod', 'kustomization.yaml');
+  const original = readFileSync(path, 'utf8');
+  appendFileSync(path, '# changed\n');
+  const status = await runInTerminal(user, ['shell', '--native'], async ({ see, type }) => {
+    await see(new RegExp(lab));
+    type('cd overlays && cd prod && cka-lab reset && kubectl get nodes\r');
+    await see(/node01 +Ready[\s\S]*ca-kustomize/);
+    type('exit\r');
+  });
+  assert.equal(status, 0);
+  assert.equal(readFileSync(path, 'utf8'), original);
+}
+
+/** On Windows, this is the simulated bash. */
+async function runKubectlInShell(user: Installation): Promise<void> {
+  const status = await runInTerminal(user, ['shell'], async ({ see, type }) => {
+    await see(user.isWindows ? /candidate@base:~\$/ : new RegExp(`\\(${lab}\\)`));
+    type(`kubectl get nodes -o jsonpath='{range .items[*]}<{.metadata.name}>{end}'; echo\r`);
+    await see(/<node01>.*\n.*\$$/m);
+    type('cka-lab reset\r');
+    await see(/back in their starting state\.\n[\s\S]*\$$/m);
+    type('exit\r');
+  });
+  assert.equal(status, 0);
+}
+
+async function explainMissingVim(user: Installation): Promise<void> {
+  run(user, 'stop');
+  await runInTerminal(user, ['tutorial', 'editor'], async ({ see, type }) => {
+    await see(/This lesson needs vim\. To install it, run: \w+/);
+    type(keys.f10);
+  });
+}
+
+function pack(root: string): string {
+  execFileSync(process.execPath, ['build/ensure.mjs'], { stdio: 'inherit' });
+  runNpm(['pack', '--ignore-scripts', '--offline', '--loglevel=error', '--pack-destination', root]);
+  return join(root, ...readdirSync(root));
+}
+
+function install(root: string): Installation {
+  const { values, positionals } = parseArgs({ options: { wine: { type: 'string' } }, allowPositionals: true });
+  const tarball = positionals[0] ? resolve(positionals[0]) : pack(root);
+  if (values.wine) return installOnWine(root, tarball, resolve(values.wine));
+  return (process.platform === 'win32' ? installOnWindows : installOnPosix)(root, tarball);
+}
+
+const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'cka-lab-smoke-')));
+let failed = 0;
+try {
+  const user = install(root);
+  for (const step of [
+    editAndCheckInApp,
+    solveWithPipedScript,
+    resetFromSubdirectory,
+    runKubectlInShell,
+    explainMissingVim,
+  ]) {
+    console.log(step.name);
+    await step(user);
+  }
+} catch (error) {
+  console.log(`${errorMessage(error)}\nfailed: the smoke test`);
+  failed = 1;
+}
+rmSync(root, { recursive: true, force: true, maxRetries: 10 });
+console.log(`${1 - failed} passed, ${failed} failed`);
+// On Windows, node-pty keeps the process alive.
+process.exit(failed);
