@@ -28,12 +28,13 @@ export class TerminalDisplay {
       'alt-pagedown': -page,
     }[name];
     if (step === undefined) return false;
-    this.scrolled = Math.min(this.maxScroll, Math.max(0, this.scrolled + step));
+    this.scrolled = Math.min(this.countOverflow(this.size.width, this.size.height), Math.max(0, this.scrolled + step));
     return true;
   }
 
-  get maxScroll(): number {
-    return Math.max(0, this.printed.height(this.size.width) + 1 - this.size.height);
+  /** The rows that do not fit in a pane of this size. The last printed row is the one of the prompt. */
+  countOverflow(width: number, height: number): number {
+    return Math.max(0, this.printed.height(width) - height);
   }
 
   toNewest(): void {

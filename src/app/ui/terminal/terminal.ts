@@ -1,5 +1,6 @@
 // The terminal: prompt, input, running command and output. It does not depend on React; `draw` returns the rows to
 // display.
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { RunnableBlock } from '#practice/session/labs/steps.ts';
 import type { LineCompletions, TerminalWindow, AppShell } from '../appDeps.ts';
 import type { KeyPress } from '../tty/keyboard.ts';
@@ -202,7 +203,7 @@ export class Terminal {
     const file = '/tmp/bash-fc.edit';
     // The leading space keeps this command out of the history.
     void this.execute(
-      ` printf '%s\\n' '${text.replaceAll("'", "'\\''")}' > ${file}; \${VISUAL:-\${EDITOR:-vi}} ${file}; cat ${file}; . ${file}; rm -f ${file}`,
+      ` printf '%s\\n' ${singleQuoted(text)} > ${file}; \${VISUAL:-\${EDITOR:-vi}} ${file}; cat ${file}; . ${file}; rm -f ${file}`,
     );
     return true;
   }
@@ -370,8 +371,8 @@ export class Terminal {
     this.display.toNewest();
   }
 
-  get rowsAbove(): number {
-    return this.display.maxScroll - this.display.scrolled;
+  countRowsAbove(width: number, height: number): number {
+    return this.display.countOverflow(width, height) - this.display.scrolled;
   }
 
   get width(): number {

@@ -51,8 +51,9 @@ function TerminalPanel({ tabs, layout, panes, isPaused }: WorkBodyProps) {
   const app = useApp();
   const terminal = tabs.current;
   const below = useTerminalValue(terminal, () => terminal.rowsBelow);
-  const above = terminal.rowsAbove;
   const gap = layout.hasBoxes ? 0 : 1;
+  const height = Math.max(1, layout.lowerHeight - 1 - gap);
+  const above = terminal.countRowsAbove(app.size.columns, height);
   const isFocused = !isPaused && (panes.focus ?? 'terminal') === 'terminal';
   const count = (key: string, rows: number): string => app.theme.quiet(app.translate(key, { count: rows }));
   const note =
@@ -71,7 +72,7 @@ function TerminalPanel({ tabs, layout, panes, isPaused }: WorkBodyProps) {
       <TerminalPane
         terminal={terminal}
         width={app.size.columns}
-        height={Math.max(1, layout.lowerHeight - 1 - gap)}
+        height={height}
         hasCursor={!isPaused && !panes.focus}
         hasPrompt={!isPaused}
       />
