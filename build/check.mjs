@@ -9,6 +9,7 @@ import { setFlagsFromString } from 'node:v8';
 import { createVitest } from 'vitest/node';
 import { parseCheckOptions, usage } from './checkOptions.mjs';
 import { formatError, formatSlowestFiles, summarize } from './outcome.mjs';
+import { ProgressReporter } from './reporter.mjs';
 import { selectTests } from './selectTests.mjs';
 import { formatTagsFilter, includesTags, shareCount } from './tiers.mjs';
 import { Watchdog } from './watchdog.mjs';
@@ -25,6 +26,7 @@ if (process.version.startsWith('v20.')) setFlagsFromString('--interrupt-budget=1
 
 /** Runs a package's binary directly with Node, without a shell, so that it works the same on every platform. */
 function runStaticCheck(name, bin, ...args) {
+  console.log(`Running ${bin}`);
   const manifest = join(root, 'node_modules', name, 'package.json');
   const program = join(dirname(manifest), JSON.parse(readFileSync(manifest, 'utf8')).bin[bin]);
   const hasPassed = spawnSync(process.execPath, [program, ...args], { cwd: root, stdio: 'inherit' }).status === 0;
@@ -34,7 +36,7 @@ function runStaticCheck(name, bin, ...args) {
 /** The name that Vitest matches a name pattern against. */
 const spacedName = ({ parent, name }) => (parent.type === 'module' ? name : `${spacedName(parent)} ${name}`);
 
-/** Returns the files to run, and a predicate for the tests in them that the options select. */
+/** Returns the files to run, and predicates for the named tests that are in the selected tiers, or are not. */
 async function planRun(vitest, options) {
   const projects = new Map(
     (await vitest.globTestSpecifications()).map(({ moduleId, project }) => [
@@ -43,13 +45,13 @@ async function planRun(vitest, options) {
     ]),
   );
   const patterns = selectTests([...projects.keys()], options);
+  const isNamed = (test) => patterns.get(test.module.relativeModuleId)?.test(spacedName(test)) ?? true;
   return {
     specifications: [...patterns].map(([file, pattern]) =>
       projects.get(file).createSpecification(join(root, file), { testNamePattern: pattern }),
     ),
-    isSelected: (test) =>
-      includesTags(options.selection, test.tags) &&
-      (patterns.get(test.module.relativeModuleId)?.test(spacedName(test)) ?? true),
+    isSelected: (test) => isNamed(test) && includesTags(options.selection, test.tags),
+    isLeftOut: (test) => isNamed(test) && !includesTags(options.selection, test.tags),
   };
 }
 
@@ -62,7 +64,7 @@ async function listTests(vitest, { specifications, isSelected }) {
 }
 
 /** Errors outside a test also count as failures. A hang ends the run. */
-async function runTests(vitest, { specifications, isSelected }, watchdog) {
+async function runTests(vitest, { specifications, isSelected, isLeftOut }, watchdog) {
   await vitest.standalone();
   const run = vitest.runTestSpecifications(specifications);
   const hung = await Promise.race([run.then(() => undefined), watchdog.hung]);
@@ -75,7 +77,8 @@ async function runTests(vitest, { specifications, isSelected }, watchdog) {
   const { testModules, unhandledErrors } = await run;
   if (testModules.length > 1) console.log(formatSlowestFiles(testModules));
   const outcome = summarize(testModules, isSelected);
-  return { ...outcome, failed: [...outcome.failed, ...unhandledErrors.map(formatError)] };
+  const leftOut = testModules.flatMap(({ children }) => [...children.allTests()]).filter(isLeftOut).length;
+  return { ...outcome, leftOut, failed: [...outcome.failed, ...unhandledErrors.map(formatError)] };
 }
 
 async function startVitest(options) {
@@ -85,7 +88,7 @@ async function startVitest(options) {
   const vitest = await createVitest('test', {
     root,
     watch: false,
-    reporters: options.isListing ? [watchdog] : ['default', watchdog],
+    reporters: options.isListing ? [watchdog] : [new ProgressReporter(), watchdog],
     tagsFilter: [filter],
     // In CI, Vitest fails on unused snapshots, which would include those of the tests in other tiers.
     update: 'new',
@@ -130,8 +133,13 @@ const outcomes = [...staticOutcomes, outcome];
 
 const passed = outcomes.reduce((sum, one) => sum + one.passed, 0);
 const failed = outcomes.flatMap((one) => one.failed);
+const proofsCommand = `npm run proofs -- ${options.words.map((word) => (word.includes(' ') ? `"${word}"` : word)).join(' ')}`;
 if (options.words.length > 0 && !options.isListing && passed + failed.length + (outcome.skipped ?? 0) === 0)
-  failed.push(`No matching test is in the selected tiers. Try: npm run proofs -- ${options.words.join(' ')}`);
+  failed.push(`No matching test is in the selected tiers. Try: ${proofsCommand}`);
+if (options.reportsLeftOut && outcome.leftOut > 0)
+  console.log(
+    `${outcome.leftOut} more ${outcome.leftOut === 1 ? 'test is' : 'tests are'} in the full tier: ${proofsCommand}`,
+  );
 if (shares.length === 1 && !options.isListing)
   console.log(
     `Ran share ${shares[0]} of ${shareCount}. To repeat it: npm run proofs -- --tiers full --share ${shares[0]}`,

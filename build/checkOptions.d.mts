@@ -5,6 +5,7 @@ export interface CheckOptions {
   shard: { index: number; count: number };
   hasStaticChecks: boolean;
   selection: TierSelection;
+  reportsLeftOut: boolean;
   isListing: boolean;
   isHelp: boolean;
 }

@@ -18,9 +18,9 @@ const tierNames = ['static', 'quick', 'ci', 'full'];
 
 function parseShare(text) {
   if (text === 'commit') {
-    const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD'], { encoding: 'utf8' });
+    const { status, stdout } = spawnSync('git', ['rev-list', '--count', 'HEAD'], { encoding: 'utf8' });
     if (status !== 0) throw new Error('--share commit needs a Git clone. Pass the number of a share instead.');
-    return shareOfCommit(stdout);
+    return shareOfCommit(Number(stdout));
   }
   if (!allShares.includes(Number(text))) throw new Error(`--share must be from 1 to ${shareCount}, or "commit".`);
   return Number(text);
@@ -64,6 +64,7 @@ export function parseCheckOptions(args) {
       ci: tiers.includes('ci'),
       shares: tiers.includes('full') ? shares : [],
     },
+    reportsLeftOut: words.length > 0 && values.tiers === undefined,
     isListing: values.list === true,
     isHelp: values.help === true,
   };

@@ -24,13 +24,13 @@ export function summarize(modules, isSelected) {
   };
 }
 
-/** Lists the ten slowest files. Loading is left out, because the first file in a thread loads the shared modules. */
+/** Lists the five slowest files. Loading is left out, because the first file in a thread loads the shared modules. */
 export function formatSlowestFiles(modules) {
   const times = modules.map((module) => ({
     file: module.relativeModuleId,
     seconds: module.diagnostic().duration / 1000,
   }));
-  const slowest = times.sort((a, b) => b.seconds - a.seconds).slice(0, 10);
+  const slowest = times.sort((a, b) => b.seconds - a.seconds).slice(0, 5);
   return ['Slowest files:', ...slowest.map(({ file, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${file}`)].join(
     '\n',
   );

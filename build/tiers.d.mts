@@ -9,6 +9,6 @@ export const longTag: string;
 export const shareCount: number;
 export const allShares: number[];
 export function shareTag(share: number): string;
-export function shareOfCommit(hash: string): number;
+export function shareOfCommit(count: number): number;
 export function includesTags(selection: TierSelection, tags: readonly string[]): boolean;
 export function formatTagsFilter(selection: TierSelection): string;

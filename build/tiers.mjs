@@ -10,7 +10,8 @@ export const allShares = Array.from({ length: shareCount }, (_, i) => i + 1);
 
 export const shareTag = (share) => `share-${share}`;
 
-export const shareOfCommit = (hash) => (Number.parseInt(hash.slice(0, 8), 16) % shareCount) + 1;
+/** Takes the number of commits in the history, so that consecutive commits cover every share. */
+export const shareOfCommit = (count) => (count % shareCount) + 1;
 
 /** Whether a selection includes a test with these tags. */
 export function includesTags({ quick, ci, shares }, tags) {

@@ -1,6 +1,5 @@
 // Tests which tests a run selects: the steps of CI must repeat no test, and must cover every test over the rotation.
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -25,9 +24,21 @@ describe('tiers', () => {
     },
   );
 
-  it('commits select every share', () => {
-    const hashes = Array.from({ length: 1000 }, (_, i) => createHash('sha1').update(String(i)).digest('hex'));
-    expect(new Set(hashes.map(shareOfCommit))).toEqual(new Set(allShares));
+  it('consecutive commits select every share', () => {
+    expect(new Set(allShares.map((i) => shareOfCommit(1234 + i)))).toEqual(new Set(allShares));
+  });
+
+  it('a run by name shows its progress, and counts the tests that it leaves out', ciTier, () => {
+    const { stdout } = spawnSync(process.execPath, ['build/check.mjs', 'test/build/tierExamples'], {
+      cwd: root,
+      encoding: 'utf8',
+    });
+    expect(stdout.replace(/\d+ s\./, 'N s.').split('\n')).toEqual([
+      'Files: 1 of 1. Passed: 2. Time: N s.',
+      '3 more tests are in the full tier: npm run proofs -- test/build/tierExamples',
+      '2 passed, 0 failed',
+      '',
+    ]);
   });
 
   it('Vitest runs the tests of the selected tiers only', ciTier, () => {
