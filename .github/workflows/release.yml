@@ -10,8 +10,12 @@ permissions:
   contents: read
 
 jobs:
-  pack:
+  all-proofs:
     if: github.event_name == 'push'
+    uses: ./.github/workflows/proofs.yml
+
+  pack:
+    needs: all-proofs
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:

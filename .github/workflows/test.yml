@@ -5,12 +5,12 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    - cron: '0 5 * * 1'
+    - cron: '0 5 * * *'
 
 permissions:
   contents: read
 
-# A new Node.js release must not fail the build of a commit, so only the weekly run uses the latest.
+# A new Node.js release must not fail the build of a commit, so only the nightly run uses the latest.
 env:
   NEWEST_NODE: ${{ github.event_name == 'schedule' && 'latest' || '26' }}
 
@@ -50,11 +50,19 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
+      # The number of commits selects the share.
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+          filter: tree:0
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ env.NEWEST_NODE }}
       - run: bash .ci/run proofs --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+
+  all-proofs:
+    if: github.event_name == 'schedule'
+    uses: ./.github/workflows/proofs.yml
 
   platforms:
     strategy:
