@@ -147,9 +147,13 @@ function pack(folder, env) {
 function tryReadme(base) {
   const folder = clone('readme');
   const commit = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: folder, encoding: 'utf8' }).stdout.trim();
+  const tested = new Set();
   for (const spec of npmSpecs) {
     const env = withPackageManager(spec, base);
-    console.log(` the README with npm ${type('npm --version', { cwd: work, env, shows: /^\d/ }).trim()}`);
+    const [version] = type('npm --version', { cwd: work, env, shows: /^\d/ }).split('\n');
+    console.log(` the README with npm ${version}${tested.has(version) ? ' was already tested' : ''}`);
+    if (tested.has(version)) continue;
+    tested.add(version);
     const tarball = pack(folder, env);
     if (spec === 'npm')
       solveTask(`pnpm dlx ./${basename(tarball)}`, createUser(tarball, withPackageManager('pnpm@latest', env)));
