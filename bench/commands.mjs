@@ -4,13 +4,14 @@ import { median } from './build.mjs';
 const repeat = (count, work) => Array.from({ length: count }, (_, index) => work(index));
 const sum = (results, field) => results.reduce((total, result) => total + result[field], 0);
 const combine = (...results) =>
-  Object.fromEntries(['ratio', 'cpu', 'otherCpu'].map((field) => [field, sum(results, field)]));
+  Object.fromEntries(['ratio', 'wall', 'cpu', 'otherCpu'].map((field) => [field, sum(results, field)]));
 
 /** A report row with the medians of several measurements. */
 export const ratioRow = (label, results, aim) => ({
   label,
   value: median(results.map(({ ratio }) => ratio)),
   unit: 'x node',
+  wall: median(results.map(({ wall }) => wall)),
   cpu: median(results.map(({ cpu }) => cpu)),
   otherCpu: median(results.map(({ otherCpu }) => otherCpu)),
   aim,

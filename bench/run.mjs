@@ -29,7 +29,7 @@ const inProcess = (name) => (build) => {
   return JSON.parse(build.spawn(process.execPath, args).stdout);
 };
 
-/** Each scenario gets a build with an empty lab home, and returns rows: `{ label, value, unit, cpu, otherCpu, aim }`. */
+/** Each scenario gets a build with an empty lab home, and returns rows: `{ label, value, unit, wall, cpu, otherCpu, aim }`. */
 const scenarios = {
   'get-pods': getPods,
   'create-deployment': createDeployment,
@@ -72,11 +72,12 @@ async function runScenario(name, otherCheckout) {
   }
 }
 
-function formatRow({ label, value, unit, cpu, otherCpu, otherValue, aim }) {
+function formatRow({ label, value, unit, wall, cpu, otherCpu, otherValue, aim }) {
   if (value === undefined) return `  ${label}`;
   const cells = [
     label.padEnd(44),
     `${value.toFixed(unit === '%' ? 2 : 1).padStart(8)} ${unit.padEnd(6)}`,
+    (wall ? `${wall.toFixed(0)} ms` : '').padStart(8),
     (cpu === undefined ? '' : `${cpu.toFixed(cpu < 100 ? 1 : 0)} ms CPU`).padStart(13),
     (aim === undefined ? '' : `aim ${aim}${value > aim ? ' (missed)' : ''}`).padEnd(16),
     otherCpu ? `${(cpu / otherCpu).toFixed(2)} x the other build's CPU time` : '',
