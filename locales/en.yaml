@@ -1380,9 +1380,6 @@ drill:
   previous: 'Previous round: {totals}'
   trend: 'Within target, by round: {bars} (best: {best})'
   slowest: 'Slowest: {title}, {factor} times the target'
-  missedFirst:
-    one: '{count} missed drill will come first in the next round.'
-    other: '{count} missed drills will come first in the next round.'
   columns:
     time: time
     target: target

@@ -1312,7 +1312,6 @@ drill:
   previous: '이전 라운드: {totals}'
   trend: '라운드별 목표 시간 내 완료: {bars} (최고: {best})'
   slowest: '가장 느린 드릴: {title}, 목표 시간의 {factor}배'
-  missedFirst: 놓친 드릴 {count}개가 다음 라운드에서 먼저 나옵니다.
   columns:
     time: 시간
     target: 목표
