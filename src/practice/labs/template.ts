@@ -43,9 +43,8 @@ checks:
     name: press
     within: 60
     conditions:
-      - that: object.spec.replicas == __COUNT__ && object.status.?availableReplicas.orValue(0) == __COUNT__
+      - that: rolloutComplete(object, __COUNT__)
         expect: __COUNT__ available replicas
-        found: object.status.?availableReplicas.orValue(0)
   - id: image
     kind: unchanged
     title: The Deployment is otherwise unchanged

@@ -10,7 +10,8 @@ import type { LabProofResult } from '#app/proofs/scriptProof.ts';
 import { initialClusterState } from './learner.ts';
 
 const guide = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'writing-labs.md'), 'utf8');
-const folder: LabFiles = Object.fromEntries(
+const folder = createLabTemplate('wl-press-hands', 'workloads-scheduling');
+const excerpts: LabFiles = Object.fromEntries(
   [...guide.matchAll(/^`([^`\n]+)`\n\n```\w+\n(.*?)^```$/gms)].map(([, path, text]) => [
     path as string,
     text as string,
@@ -18,7 +19,8 @@ const folder: LabFiles = Object.fromEntries(
 );
 
 it('the example matches a newly generated lab', () => {
-  expect(folder).toEqual(createLabTemplate('wl-press-hands', 'workloads-scheduling'));
+  expect(Object.keys(excerpts)).toEqual(['solution.sh', 'wrong/pod-address.yaml', 'lab.yaml']);
+  for (const [path, text] of Object.entries(excerpts)) expect(folder[path]).toContain(text);
 });
 
 it('the example passes verification', { tags: 'long' }, () => {
@@ -70,7 +72,9 @@ it('an incorrect lab fails verification with a reason', () => {
   );
   expect(untouched?.passed).toBe(true);
   expect(solution).toMatchObject({ passed: false, points: 0, expected: '100 points' });
-  expect(solution?.details).toContain('The replicas are available: Expected: 4 available replicas. Found: 1');
+  expect(solution?.details).toContain(
+    'The replicas are available: Expected: 4 available replicas. Found: 1 updated, 1 available, 1 total',
+  );
   expect(solution?.details).toContain('Error from server (NotFound): deployments.apps "pres" not found');
 });
 

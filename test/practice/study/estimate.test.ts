@@ -43,6 +43,16 @@ describe('the first estimate', () => {
   });
 });
 
+it('has the figures of the example in docs/readiness.md', () => {
+  const afterTests = (pace: number): Student =>
+    testEachDomain(testEachDomain(new Student({ pace }), { points: 80 }), { points: 80 });
+  const student = afterTests(1);
+  expect(scoreOf(student)).toMatchObject({ expected: 68, low: 50, high: 87 });
+  expect(scoreOf(afterTests(1.5)).expected).toBe(48);
+  student.takeExam('generated', 90);
+  expect(student.progress.readiness()).toMatchObject({ expected: 81, low: 69, high: 94, verdict: 'ready' });
+});
+
 it('practice neither gives an estimate nor moves one', () => {
   expect(scoreOf(attemptAll(new Student()))).toEqual(scoreOf(new Student()));
   const student = testEachDomain(new Student(), { points: 70 });
