@@ -5,17 +5,11 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs, promisify } from 'node:util';
+import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
 import { errorMessage } from '#lib/errors.ts';
-import {
-  drawValues,
-  type GeneratedOptions,
-  generateTask,
-  type Lab,
-  splitCommandLine,
-  withValues,
-} from '#practice/labs/index.ts';
+import { drawValues, type GeneratedOptions, generateTask, type Lab, withValues } from '#practice/labs/index.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
 import { copyClusterState, createLabWorld } from '#practice/session/world.ts';
 import { settledClusterState } from '../initialClusters.ts';

@@ -1,6 +1,7 @@
 // Startup code that runs after the user's shell configuration. It selects the lab's kubectl and ssh, and keeps other
 // programs from reaching the user's real clusters.
 import { completionScriptFor } from '#clients/kubectl/verbs/completion/scripts.ts';
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
 
 export interface LabShellConfig {
   /** The directory that contains the lab's programs. */
@@ -12,8 +13,6 @@ export interface LabShellConfig {
   /** The label shown in the prompt. */
   label: string;
 }
-
-const quotePosix = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /**
  * Matches the variables that point kubectl, helm, k9s and similar tools to a cluster. Display and editor settings are
@@ -32,9 +31,9 @@ export const isClusterVariable = (name: string): boolean =>
 const posixLines = ({ programs, names, kubeconfig }: LabShellConfig): string[] => [
   `unalias ${names.join(' ')} 2>/dev/null`,
   `unset -f ${names.join(' ')} 2>/dev/null`,
-  `[ "\${KUBECONFIG-}" = ${quotePosix(kubeconfig)} ] || export CKA_LAB_NOT="\${KUBECONFIG-}"`,
-  `unset $(env | cut -d= -f1 | grep -E ${quotePosix(clusterVariablePattern)} | grep -vE ${quotePosix(exemptVariablePattern)}) CKA_LAB_NOTHING`,
-  `export PATH=${quotePosix(programs)}:"$PATH" KUBECONFIG=${quotePosix(kubeconfig)}`,
+  `[ "\${KUBECONFIG-}" = ${singleQuoted(kubeconfig)} ] || export CKA_LAB_NOT="\${KUBECONFIG-}"`,
+  `unset $(env | cut -d= -f1 | grep -E ${singleQuoted(clusterVariablePattern)} | grep -vE ${singleQuoted(exemptVariablePattern)}) CKA_LAB_NOTHING`,
+  `export PATH=${singleQuoted(programs)}:"$PATH" KUBECONFIG=${singleQuoted(kubeconfig)}`,
 ];
 
 /**
@@ -44,8 +43,8 @@ const posixLines = ({ programs, names, kubeconfig }: LabShellConfig): string[] =
 const guardLines = ({ programs, kubeconfig }: LabShellConfig): string[] => [
   '_cka_lab_guard() {',
   '  local code=$?',
-  `  case "\${KUBECONFIG-}" in ''|"$HOME/.kube/config"|"\${CKA_LAB_NOT-}") export KUBECONFIG=${quotePosix(kubeconfig)};; esac`,
-  `  case "$PATH" in ${quotePosix(programs)}:*) ;; *) PATH=${quotePosix(programs)}:"$PATH";; esac`,
+  `  case "\${KUBECONFIG-}" in ''|"$HOME/.kube/config"|"\${CKA_LAB_NOT-}") export KUBECONFIG=${singleQuoted(kubeconfig)};; esac`,
+  `  case "$PATH" in ${singleQuoted(programs)}:*) ;; *) PATH=${singleQuoted(programs)}:"$PATH";; esac`,
   '  unalias ssh scp 2>/dev/null; unset -f ssh scp 2>/dev/null',
   '  return $code',
   '}',
@@ -62,7 +61,7 @@ export const bashLines = (config: LabShellConfig): string[] => [
   // Export the guard so that a nested bash runs it too.
   'export -f _cka_lab_guard',
   'export PROMPT_COMMAND="_cka_lab_guard${PROMPT_COMMAND:+;$PROMPT_COMMAND}"',
-  `PS1=${quotePosix(`(${config.label}) `)}"$PS1"`,
+  `PS1=${singleQuoted(`(${config.label}) `)}"$PS1"`,
   ...completionScriptsFor('bash'),
   'complete -o default -F __start_kubectl k',
 ];
@@ -74,7 +73,7 @@ export const zshLines = (config: LabShellConfig): string[] => [
   ...posixLines(config),
   ...guardLines(config),
   'precmd_functions+=(_cka_lab_guard)',
-  `PROMPT=${quotePosix(`(${config.label}) `)}"$PROMPT"`,
+  `PROMPT=${singleQuoted(`(${config.label}) `)}"$PROMPT"`,
   // zsh has no completion system unless the user's configuration loads it.
   '(( $+functions[compdef] )) || { autoload -Uz compinit && compinit -i -d "$_cka_lab_folder/.zcompdump"; }',
   ...completionScriptsFor('zsh'),
@@ -87,7 +86,7 @@ export const zshLines = (config: LabShellConfig): string[] => [
 export const shLines = (config: LabShellConfig): string[] => [
   '[ -f "${CKA_LAB_ENV:-}" ] && . "$CKA_LAB_ENV"',
   ...posixLines(config),
-  `PS1=${quotePosix(`(${config.label}) \\$ `)}`,
+  `PS1=${singleQuoted(`(${config.label}) \\$ `)}`,
 ];
 
 const quoteFish = (text: string): string => `'${text.replace(/[\\']/g, '\\$&')}'`;

@@ -4,9 +4,10 @@ import { dirname, resolve } from 'node:path';
 import { run as runHelm } from '#clients/helm/index.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/environment.ts';
 import { run as runKubectl } from '#clients/kubectl/index.ts';
-import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { SavedShell } from '#practice/session/terminal/index.ts';
-import { commandInShell, commandOnHost, splitShellWords, type UserCommand } from '#practice/session/why/context.ts';
+import { commandInShell, commandOnHost, type UserCommand } from '#practice/session/why/context.ts';
 import type { RecordedFailure, WhyCaller } from '#practice/session/why/index.ts';
 import { connectToCopy, type LabLease } from '../cluster/index.ts';
 import { createRealFileSystem, createLabPathRedirect } from '../run/files.ts';
@@ -17,12 +18,7 @@ import { userHomeDirectory } from '../system/home.ts';
 
 /** A single argument is a whole command line, as for `sh -c`. */
 const toCommandLine = (argv: readonly string[]): string =>
-  argv.length === 1
-    ? argv.join()
-    : argv.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : singleQuoted(word))).join(' ');
-
-/** Reverses the quoting of `toCommandLine`. */
-const unquote = (word: string): string => word.replace(/'([^']*)'|\\(')/g, '$1$2');
+  argv.length === 1 ? argv.join() : argv.map(quoteWord).join(' ');
 
 /** Keeps all changes in memory. */
 function withoutWrites(real: KubectlFileSystem, cwd: string): KubectlFileSystem {
@@ -72,9 +68,9 @@ function localCommand(
   const readOnly = withoutWrites(files, cwd);
   return {
     line: toCommandLine(argv),
-    withLine: (line) => localCommand(lease, splitShellWords(line).map(unquote), cwd, kubeconfig),
+    withLine: (line) => localCommand(lease, splitShellWords(line).map(unquoteWord), cwd, kubeconfig),
     files: {
-      readFile: (word) => ignoreErrors(() => readOnly.readFile(unquote(word))),
+      readFile: (word) => ignoreErrors(() => readOnly.readFile(unquoteWord(word))),
       listFiles: (directory) =>
         ignoreErrors(() => files.readDir(directory).map((file) => `${directory}/${file}`)) ?? [],
     },

@@ -23,3 +23,13 @@ export function parseImageReference(text: string): ImageReference | undefined {
   const name = groups.digest ? `${repository}@${groups.digest}` : `${repository}:${tag}`;
   return { repository, tag, name, ...(groups.digest ? { digest: groups.digest } : {}) };
 }
+
+/** Shortens a fully qualified name to the one that users write, without `docker.io/` and `library/`. */
+export const toFamiliarName = (name: string): string => name.replace(/^docker\.io\/(library\/)?/, '');
+
+/** Returns the familiar name without its tag and digest. An invalid reference is returned as it is. */
+export const shortRepositoryOf = (image: string): string =>
+  toFamiliarName(parseImageReference(image)?.repository ?? image);
+
+/** Returns an empty string if the reference has only a digest, or is invalid. */
+export const imageTagOf = (image: string): string => parseImageReference(image)?.tag ?? '';

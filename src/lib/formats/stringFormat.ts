@@ -3,9 +3,11 @@
 /** Single-quotes any string for the shell. */
 export const singleQuoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
 
+export const needsQuotes = (word: string): boolean => !/^[\w@%+=:,./-]+$/.test(word);
+
 /** Quotes a word for the shell only if it needs that. The name of a flag stays outside the quotes. */
 export function quoteWord(word: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
+  if (!needsQuotes(word)) return word;
   const flag = /^--[\w-]+=/.exec(word)?.[0] ?? '';
   return flag + singleQuoted(word.slice(flag.length));
 }

@@ -1,6 +1,7 @@
 // The notice that follows a real tool's error when the cause is a limit of the lab. Each `explain` function takes a name
 // that was not found, and returns undefined if a real system would not find it either. cluster/coverage.ts combines
 // these with what is simulated.
+import { shortRepositoryOf } from '../formats/imageReference.ts';
 import { basePrograms, charts, hostPrograms, images, kubectlPlugins, packages, sites } from './names.ts';
 import { formatLimitNotice } from './notice.ts';
 
@@ -27,10 +28,6 @@ export const explainMissingChart = (name: string): string | undefined =>
   charts.includes(name)
     ? formatLimitNotice(`the chart ${name}`, 'Run "helm search hub" to list the simulated charts.')
     : undefined;
-
-/** Returns the repository of an image as users write it, without `docker.io/` and `library/`. */
-export const shortRepositoryOf = (reference: string): string =>
-  reference.replace(/(:[^/@]*)?(@.*)?$/, '').replace(/^(docker\.io\/)?(library\/)?/, '');
 
 export const formatImageNotice = (reference: string): string =>
   formatLimitNotice(

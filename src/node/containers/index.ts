@@ -9,6 +9,7 @@ import { getPathKind } from './shell/directories.ts';
 export { attachToMain, execInContainer, execWithTimeout, type ContainerShellSession } from './containerExec.ts';
 export { runcFailurePrefix } from './start.ts';
 export { createKubectlEnvironment } from './images/kubectl/environment.ts';
+export { listNginxStatements } from './images/nginx/syntax.ts';
 export { mongosh } from './mongosh.ts';
 export { startProgram } from './prediction.ts';
 export { advancePrograms, type ProgramAdvanceRequest, type ProgramAdvanceResult } from './advance.ts';

@@ -1,12 +1,12 @@
 // The simulated image registries that the nodes can pull from: their repositories, tags and sizes.
 import { textBefore } from '#lib/strings.ts';
 import { editDistance } from '#lib/formats/editDistance.ts';
-import { explainMissingImage, formatImageNotice, shortRepositoryOf } from '#lib/unsimulated/index.ts';
+import { explainMissingImage, formatImageNotice } from '#lib/unsimulated/index.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { seededBytes as chance } from '#lib/sim/index.ts';
 import { type Image, type ImageRepository, unknownImage } from './images/image.ts';
 import * as images from './images/index.ts';
-import { parseImageReference } from '#lib/formats/imageReference.ts';
+import { parseImageReference, shortRepositoryOf } from '#lib/formats/imageReference.ts';
 
 /** Registry prefixes that mirror another registry. */
 const mirrors: readonly (readonly [mirror: RegExp, of: string])[] = [

@@ -142,7 +142,6 @@ export {
 export { taskHosts, withLocalPaths } from './task.ts';
 export { declaredReleaseOf, pinRelease } from './release.ts';
 export { drawValues, allLabVariants, fillPlaceholders, hasValues, withReleaseValues, withValues } from './values.ts';
-export { splitCommandLine } from './splitCommandLine.ts';
 export type { LabCommandResult, LabCluster, LabScript } from './labCluster.ts';
 export { explainLab } from './explanation.ts';
 export { translateKoreanTerms } from './koreanTerms.ts';

@@ -1,4 +1,5 @@
 // Loads a lab from the files of its directory. Every error is reported with its file, line and column.
+import { QuoteError } from '#lib/formats/shellWords.ts';
 import type { Json } from '#lib/json.ts';
 import { maxPageBytes } from '#lib/limits.ts';
 import { checkCelType } from './cel.ts';
@@ -22,7 +23,6 @@ import {
 import { type SchemaViolation, validateAgainstSchema, type SchemaValuePath } from './validate.ts';
 import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';
-import { QuoteError } from './splitCommandLine.ts';
 import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf, releaseValuesOf } from './release.ts';
 
 /** The contents of a lab's files, by path relative to its directory. */

@@ -1,8 +1,8 @@
 // Runs a lab's setup steps (kubectl commands, commands on hosts, and waits) on a new cluster, then lets the cluster
 // settle.
 import { printable } from '#lib/formats/printable.ts';
+import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { Lab } from './lab.ts';
-import { splitCommandLine } from './splitCommandLine.ts';
 import { type LabCluster, resolveLabHostname } from './labCluster.ts';
 
 /** The maximum time for a cluster to settle, in milliseconds. */

@@ -60,7 +60,6 @@ export {
   checkStatusOf,
   taskHosts,
   withLocalPaths,
-  splitCommandLine,
 } from '../labs/index.ts';
 export { type SessionStore, SessionError } from './sessionStore.ts';
 export { isGeneratedLabId } from './generatedLabs.ts';

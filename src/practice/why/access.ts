@@ -5,8 +5,9 @@ import { describeMatchingSubject, type RbacRule, ruleAllows } from '#kubernetes/
 import type { AuthorizationAttributes } from '#kubernetes/apiserver/authorization/types.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
 import { editDistance } from '#lib/formats/editDistance.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { describeStep, explainMissingObject, joinSentences, locatePodField, nameOf, withSteps } from './objects.ts';
-import { kubectlCommand, locate, namespaceFlag, quoteArgument, sentence, step } from './steps.ts';
+import { kubectlCommand, locate, namespaceFlag, sentence, step } from './steps.ts';
 import type { Answer, Explainer, Location, Question, Sentence, Step, WhyContext } from './types.ts';
 
 const rbac = 'rbac.authorization.k8s.io';
@@ -264,7 +265,7 @@ function describeDenial(attributes: AuthorizationAttributes): Step {
     ...(subresource ? [`--subresource=${subresource}`] : []),
   ];
   const scope = namespaceFlag(namespace) || (isResource ? ' -A' : '');
-  const command = `kubectl auth can-i ${verb} ${quoteArgument(target)}${scope} ${flags.map(quoteArgument).join(' ')}`;
+  const command = `kubectl auth can-i ${verb} ${quoteWord(target)}${scope} ${flags.map(quoteWord).join(' ')}`;
   return step(sentence(namespace ? 'access.deniedIn' : 'access.denied', params), command, /^no\b/m);
 }
 

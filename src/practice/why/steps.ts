@@ -1,5 +1,6 @@
 // Builds the sentences, steps and locations of a chain.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { Demonstration, Location, Sentence, Step } from './types.ts';
 
 export const sentence = (key: string, params: Sentence['params'] = {}): Sentence => ({ key, params });
@@ -20,10 +21,6 @@ export const step = (text: Sentence, command: string, evidence: RegExp | string,
 export const stepWithAlternatives = (text: Sentence, [first, ...alternatives]: readonly Demonstration[]): Step[] =>
   first ? [{ text, ...first, alternatives }] : [];
 
-/** Quotes an argument of a printed command if the shell would interpret it. */
-export const quoteArgument = (text: string): string =>
-  /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-
 const shortNames: Readonly<Record<string, string>> = {
   PersistentVolumeClaim: 'pvc',
   PersistentVolume: 'pv',
@@ -38,7 +35,7 @@ export const namespaceFlag = (namespace: string | undefined): string => (namespa
 
 /** Returns a command such as `kubectl describe pod web -n shop`. */
 export const kubectlCommand = (verb: string, { kind, metadata }: KubeObject, flags = ''): string =>
-  `kubectl ${verb} ${resourceArgument(kind)} ${quoteArgument(metadata.name)}${namespaceFlag(metadata.namespace)}${flags && ` ${flags}`}`;
+  `kubectl ${verb} ${resourceArgument(kind)} ${quoteWord(metadata.name)}${namespaceFlag(metadata.namespace)}${flags && ` ${flags}`}`;
 
 export const locate = ({ kind, metadata: { name, namespace } }: KubeObject, field?: string): Location => ({
   kind,

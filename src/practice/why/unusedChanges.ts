@@ -2,6 +2,7 @@
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import { isActive } from '#kubernetes/controllers/shared/pods.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { getOwn } from '#lib/json.ts';
 import { buildContainerEnv } from '#node/kubelet/environment.ts';
 import { isRunning, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
@@ -9,7 +10,7 @@ import { explainDuplicateManifest } from './hosts/duplicateManifests.ts';
 import { findTopOwner, nameOf, yamlStep } from './objects.ts';
 import { findSyncContext } from './pods/index.ts';
 import { hasEnvironmentError } from './pods/start.ts';
-import { demonstrate, execCommand, locate, quoteArgument, sentence, stepWithAlternatives } from './steps.ts';
+import { demonstrate, execCommand, locate, sentence, stepWithAlternatives } from './steps.ts';
 import type { Answer, WhyContext } from './types.ts';
 
 /** Returns the ConfigMap or Secret that sets a variable, and the key. Later entries take precedence. */
@@ -49,7 +50,7 @@ function explainOldVariable(sync: PodSyncContext, container: Container, context:
       steps: [
         yamlStep(sentence('pods.variableSource', params), source.object, source.key),
         ...stepWithAlternatives(sentence('pods.oldVariable', params), [
-          ...(old ? [demonstrate(run(`printenv ${quoteArgument(variable)}`), old)] : []),
+          ...(old ? [demonstrate(run(`printenv ${quoteWord(variable)}`), old)] : []),
           demonstrate(run('env'), ''),
         ]),
       ],

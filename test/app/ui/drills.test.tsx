@@ -1,8 +1,9 @@
 // Tests the drill screens as whole frames, with real drills and a shell that runs only kubectl.
 import { expect, it } from 'vitest';
+import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { DrillRunner, drillGroups, splitCommandLine } from '#practice/session/index.ts';
+import { DrillRunner, drillGroups } from '#practice/session/index.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppShell } from '#app/ui/appDeps.ts';

@@ -312,6 +312,10 @@ const cases: [expression: string, result: string][] = [
   ['containerPolicy({"spec": {}}, "app").controlledResources', 'cpu, memory'],
   ['driverNodes(csiNodes, "a.example")', 'node01'],
   ['classes.map(c, isDefaultClass(c))', 'true, false, false'],
+  [
+    `nginxDirectives('set $a \${host}x; return 200 "a # b"; listen 80')`,
+    `set $a \${host}x, return 200 a # b, listen 80`,
+  ],
   ['nginxDirectives(nginx.text)', 'server, listen 80, location /a#b, return 200 x; #y'],
 ];
 

@@ -1,5 +1,5 @@
 // Mistakes of a learner with Services, DNS, NetworkPolicies, nodes and the control plane, in the sandbox.
-import { quoteArgument } from '#practice/why/steps.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 
 export const apply = (manifest: string): string => `kubectl apply -f - <<'EOF'\n${manifest}\nEOF`;
 export const policy = (spec: string): string =>
@@ -7,7 +7,7 @@ export const policy = (spec: string): string =>
 export const toWeb = (rule: string): string => policy(`podSelector: {matchLabels: {app: web}}, ingress: [${rule}]`);
 export const patchService = (spec: string): string => `kubectl patch service web --type=merge -p '{"spec": {${spec}}}'`;
 export const onHost = (host: string, script: string): string =>
-  `ssh ${host} ${quoteArgument(`sudo bash -c ${quoteArgument(script)}`)}\nsleep 70`;
+  `ssh ${host} ${quoteWord(`sudo bash -c ${quoteWord(script)}`)}\nsleep 70`;
 export const editManifest = (name: string, edit: string): string =>
   onHost('controlplane', `sed -i '${edit}' /etc/kubernetes/manifests/${name}.yaml`);
 export const editKubelet = (edit: string, path = '/var/lib/kubelet/config.yaml'): string =>

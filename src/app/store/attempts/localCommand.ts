@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { basename, isAbsolute, parse, relative, resolve, sep } from 'node:path';
 import type { KubectlEnvironment } from '#clients/kubectl/index.ts';
-import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { needsQuotes, singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { Program, WaitResult } from '#lib/sim/index.ts';
 import { userHomeDirectory } from '../../system/home.ts';
 import { ignoreErrors } from './journal.ts';
@@ -23,14 +23,15 @@ function hideLocalPath(text: string): string {
   return `…/${basename(path)}`;
 }
 
-const quoteWord = (word: string): string => (/^[\w@%+=:,./~\u2026-]+$/.test(word) ? word : singleQuoted(word));
+/** The marks of `hideLocalPath` need no quotes. */
+const formatArgument = (word: string): string => (needsQuotes(word.replace(/[~…]/g, '.')) ? singleQuoted(word) : word);
 
 /** The arguments from `remoteFrom` on are a command for a host or a container, so their paths are not local. */
 export function formatLocalCommand(program: string, args: readonly string[], remoteFrom = args.indexOf('--')): string {
   const hide = (arg: string): string =>
     arg.replace(/^-[a-z](?=\/)|[^=,]+/g, (part) => hideLocalPath(part.replace(/^file:\/\//, '')));
   const isLocal = (arg: string, i: number): boolean => (remoteFrom < 0 || i < remoteFrom) && !/^\s*[[{]/.test(arg);
-  return [program, ...args.map((arg, i) => quoteWord(isLocal(arg, i) ? hide(arg) : arg))].join(' ');
+  return [program, ...args.map((arg, i) => formatArgument(isLocal(arg, i) ? hide(arg) : arg))].join(' ');
 }
 
 /** Credentials and binary data are not recorded. */

@@ -1,10 +1,8 @@
 // Renders commands for the user to type. A long one breaks at a space with a backslash, or in JSON after a comma.
 import { printable } from '#lib/formats/printable.ts';
+import { splitShellWords } from '#lib/formats/shellWords.ts';
 import type { TextStyle } from './textStyle.ts';
 import { widthOf } from './width.ts';
-
-/** A word of the shell, which may contain quoted spaces. */
-const shellWord = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\S)+/g;
 
 /** From the best place to break a word that is longer than a row to the worst. */
 const breakPatterns = [/(?<=,)(?=\s*["{[])/, /(?<= )/, /(?<=[,:}\]])/, /(?<=[/=.])/, /(?<=-)/, /(?:)/u];
@@ -34,7 +32,7 @@ function breakCommand(line: string, width: number, continuation: string): string
   const indent = /^ */.exec(line)?.[0] ?? '';
   const hanging = `${indent}  `.slice(0, Math.floor(width / 2));
   const room = Math.max(1, width - hanging.length - continuation.length);
-  const words = groupWords(line.replace(/ \\$/, '').match(shellWord) ?? [], room);
+  const words = groupWords(splitShellWords(line.replace(/ \\$/, '')), room);
   const rows: string[] = [];
   let row = indent;
   const append = (text: string, separator: string, end: string): void => {
@@ -56,7 +54,7 @@ function breakCommand(line: string, width: number, continuation: string): string
 /** Breaks a line only between words, so a row can be too long. The first row has its own width. */
 export function breakAtWords(line: string, firstWidth: number, width: number): string[] {
   const continuation = ' \\';
-  const words = groupWords(line.match(shellWord) ?? [], width - continuation.length);
+  const words = groupWords(splitShellWords(line), width - continuation.length);
   const rows: string[] = [];
   for (const [i, word] of words.entries()) {
     const joined = `${rows.at(-1)} ${word}`;

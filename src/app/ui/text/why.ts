@@ -3,7 +3,7 @@ import { printable } from '#lib/formats/printable.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import type { WhyReport, WhyTarget } from '#practice/session/why/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
-import { splitShellWords } from '#practice/why/slips/words.ts';
+import { splitShellWords } from '#lib/formats/shellWords.ts';
 import type { Sentence, Step } from '#practice/why/types.ts';
 import { formatPhrase } from '#practice/session/diagnosis/phrases.ts';
 import { describeDiagnosis, diagnosisFields, renderDiagnosis } from './diagnosis.ts';

@@ -2,6 +2,7 @@
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import type { ParsedFlags } from '#clients/cobra/index.ts';
+import { imageTagOf } from '#lib/formats/imageReference.ts';
 import { groupPairs } from '#lib/groupBy.ts';
 import type { InitConfiguration } from './phases/configuration.ts';
 import { compareVersions, offsetMinorVersion, type KubeadmVersion, parseKubeadmVersion } from './phases/versions.ts';
@@ -25,14 +26,13 @@ function groupByVersion(pairs: readonly (readonly [version: string, node: string
 }
 
 /** Returns an image's tag. */
-export const tagOf = (image: string): string => image.replace(/^.*:/, '');
 
 export const listComponentPods = (client: Client, component: string): KubeObject[] =>
   client.list('pods', { namespace: 'kube-system', labelSelector: `component=${component}` });
 
 export const getComponentVersions = (client: Client, component: string): NodesByVersion =>
   groupByVersion(
-    listComponentPods(client, component).map((pod) => [tagOf(pod.spec.containers[0].image), pod.spec.nodeName]),
+    listComponentPods(client, component).map((pod) => [imageTagOf(pod.spec.containers[0].image), pod.spec.nodeName]),
   );
 
 export const getKubeletVersions = (client: Client): NodesByVersion =>

@@ -1,5 +1,6 @@
 // kubeadm upgrade plan and diff: preview the changes of an upgrade.
 import { createTwoFilesPatch } from 'diff';
+import { imageTagOf } from '#lib/formats/imageReference.ts';
 import type { Json } from '#lib/json.ts';
 import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
@@ -20,13 +21,7 @@ import { resolveKubernetesVersion } from './release.ts';
 import { validateMixedArguments, getStringFlag } from './loadConfig.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { applyUpgradeConfiguration } from './upgradeConfiguration.ts';
-import {
-  getClusterVersion,
-  getKubeletVersions,
-  tagOf,
-  type NodesByVersion,
-  getComponentVersions,
-} from './upgradeData.ts';
+import { getClusterVersion, getKubeletVersions, type NodesByVersion, getComponentVersions } from './upgradeData.ts';
 import { checkClusterHealth } from './upgradeHealth.ts';
 
 interface Component {
@@ -142,7 +137,7 @@ const plan: CobraAction = function* (context) {
   printProgress('');
   if (targets.length === 0) return;
   const kubelets = getKubeletVersions(client);
-  const dns = tagOf(
+  const dns = imageTagOf(
     client.find('deployments.apps', 'coredns', 'kube-system')?.spec.template.spec.containers[0]?.image ?? '',
   );
   const availableUpgrades = targets.map(({ description, version }) => {
@@ -158,10 +153,10 @@ const plan: CobraAction = function* (context) {
           rowsOf(program, getComponentVersions(client, program), version),
         ),
         { name: 'kube-proxy', currentVersion: formatKubeadmVersion(current), newVersion: version },
-        { name: 'CoreDNS', currentVersion: dns, newVersion: tagOf(dnsImage({ ...cluster, dns: {} }, own)) },
+        { name: 'CoreDNS', currentVersion: dns, newVersion: imageTagOf(dnsImage({ ...cluster, dns: {} }, own)) },
         { name: 'kubeadm', currentVersion: own, newVersion: kubeadm },
         ...(flags.bool('etcd-upgrade')
-          ? rowsOf('etcd', getComponentVersions(client, 'etcd'), tagOf(etcdImage(cluster, own)))
+          ? rowsOf('etcd', getComponentVersions(client, 'etcd'), imageTagOf(etcdImage(cluster, own)))
           : []),
       ],
     };

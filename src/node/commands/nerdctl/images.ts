@@ -1,4 +1,5 @@
 // nerdctl images, pull, rmi and tag. Short names are expanded as in Docker.
+import { toFamiliarName } from '#lib/formats/imageReference.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import { findImage, normalizeImageReference, imageId, imagesIn, removeImageName } from '../../runtime/index.ts';
 import type { HostImage } from '#linux/host/index.ts';
@@ -9,9 +10,6 @@ import type { NerdctlContext, NerdctlSubcommand } from './context.ts';
 
 const listNamespaceImages = ({ call, namespace }: NerdctlContext): HostImage[] =>
   imagesIn(machineOf(call).host, namespace);
-
-/** Strips the default Docker Hub registry from a name. */
-const toFamiliarName = (name: string): string => name.replace(/^docker\.io\/(library\/)?/, '');
 
 /** Returns the image's digest without its `sha256:` prefix. */
 const digestOf = ({ names }: HostImage): string =>

@@ -1,4 +1,5 @@
 // Images of databases, caches and queues for which only the open ports and HTTP responses are simulated.
+import { imageTagOf } from '#lib/formats/imageReference.ts';
 import { missingFromDebianSlim } from './image.ts';
 import { type ServerImageSpec, defineServerImage } from './server.ts';
 import { formatDateTimeSeconds } from './timestamps.ts';
@@ -45,7 +46,7 @@ export const elasticsearch = defineServerImage({
   answer: ({ start, path }) =>
     path.startsWith('/_cluster/health')
       ? '{"cluster_name":"docker-cluster","status":"green","timed_out":false,"number_of_nodes":1,"number_of_data_nodes":1}'
-      : `{\n  "name" : "${start.hostname}",\n  "cluster_name" : "docker-cluster",\n  "version" : {\n    "number" : "${start.image.split(':').pop()}"\n  },\n  "tagline" : "You Know, for Search"\n}\n`,
+      : `{\n  "name" : "${start.hostname}",\n  "cluster_name" : "docker-cluster",\n  "version" : {\n    "number" : "${imageTagOf(start.image)}"\n  },\n  "tagline" : "You Know, for Search"\n}\n`,
 });
 
 export const hazelcast = defineServerImage({

@@ -1,4 +1,5 @@
 // Sample applications of the KodeKloud course: an event simulator, a shop and a page backed by a database.
+import { imageTagOf } from '#lib/formats/imageReference.ts';
 import type { ProgramLogLine } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import type { Image, ProgramFactory } from './image.ts';
@@ -50,7 +51,7 @@ export const ecommerce = defineServerImage({
   ports: [8080],
   idle: [0.3, 20],
   answer: ({ start }) =>
-    `<!doctype html>\n<title>Hello from Flask</title>\n<body>\n  <h1>${start.image.split(':').pop()}</h1>\n</body>\n`,
+    `<!doctype html>\n<title>Hello from Flask</title>\n<body>\n  <h1>${imageTagOf(start.image)}</h1>\n</body>\n`,
 });
 
 export const webappMysql = defineServerImage({

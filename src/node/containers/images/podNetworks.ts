@@ -1,6 +1,7 @@
 // Images of the Pod network add-ons other than flannel: Calico and Weave Net.
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Client } from '#kubernetes/client/index.ts';
+import { imageTagOf } from '#lib/formats/imageReference.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { type ShellCommand, syncCommand } from '#linux/shell/index.ts';
@@ -236,7 +237,7 @@ export const tigeraOperator = defineServerImage({
   idle: [5, 60],
   log: ({ at, image }) => [
     {
-      text: `${new Date(at + 60).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/')} [INFO] Version: ${image.replace(/.*:/, '')}`,
+      text: `${new Date(at + 60).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/')} [INFO] Version: ${imageTagOf(image)}`,
       stream: 'stderr',
     },
     {

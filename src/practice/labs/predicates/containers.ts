@@ -2,6 +2,7 @@
 import { parseQuantity, Quantity } from '#kubernetes/apimachinery/quantity.ts';
 import type { Container, EnvVar, PodSpec } from '#kubernetes/apis/types.ts';
 import { requestsOf } from '#kubernetes/scheduler/amounts.ts';
+import { shortRepositoryOf } from '#lib/formats/imageReference.ts';
 import { getOwn } from '#lib/json.ts';
 
 /** A Pod spec, or anything that leads to one: a Pod, a template, a workload or a CronJob. */
@@ -43,7 +44,7 @@ export function getMainContainer(source: PodSource, nameOrImage: string): Contai
   const { containers } = findPodSpec(source);
   return (
     containers.find(({ name }) => name === nameOrImage) ??
-    containers.find(({ image = '' }) => image.split('/').at(-1)?.split(/[:@]/)[0] === nameOrImage) ??
+    containers.find(({ image = '' }) => shortRepositoryOf(image).split('/').at(-1) === nameOrImage) ??
     containers[0]
   );
 }

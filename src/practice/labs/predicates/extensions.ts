@@ -1,6 +1,7 @@
 // Predicates on the objects and files of add-ons: VerticalPodAutoscalers, CSI drivers and NGINX.
 import type { ObjectMeta } from '#kubernetes/apimachinery/object.ts';
 import type { CSINode } from '#kubernetes/apis/types.ts';
+import { listNginxStatements } from '#node/containers/index.ts';
 
 type ResourceAmounts = Record<string, string | number>;
 
@@ -41,10 +42,5 @@ export const isDefaultClass = ({ metadata: { annotations } }: { metadata: Object
   ['', 'beta.'].some((stage) => annotations?.[`storageclass.${stage}kubernetes.io/is-default-class`] === 'true');
 
 /** Removes comments, quotes and redundant spaces. The directives of a block follow the one that opens it. */
-export function listNginxDirectives(text: string): string[] {
-  const directives: string[][] = [[]];
-  for (const [token] of text.matchAll(/#.*|"[^"]*"|'[^']*'|[;{}]|[^\s;{}]+/g))
-    if (/^[;{}]$/.test(token)) directives.push([]);
-    else if (!token.startsWith('#')) directives.at(-1)?.push(token.replace(/^(["'])(.*)\1$/s, '$2'));
-  return directives.filter((words) => words.length > 0).map((words) => words.join(' '));
-}
+export const listNginxDirectives = (text: string): string[] =>
+  listNginxStatements(text).map(({ words }) => words.join(' '));

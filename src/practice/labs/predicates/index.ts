@@ -4,7 +4,7 @@ import { toCel } from '#kubernetes/apimachinery/cel/cel.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import type { Container, LabelSelector, Node, Pod } from '#kubernetes/apis/types.ts';
 import { matchesLabelSelector } from '#kubernetes/scheduler/selectors.ts';
-import { parseImageReference } from '#lib/formats/imageReference.ts';
+import { parseImageReference, toFamiliarName } from '#lib/formats/imageReference.ts';
 import { inNetwork } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
 import * as autoscaling from './autoscaling.ts';
@@ -18,9 +18,7 @@ import * as workloads from './workloads.ts';
 
 /** The shortest spelling of an image reference: `docker.io/library/nginx:latest` is `nginx`. */
 const shortenImage = (image: string): string =>
-  parseImageReference(image)
-    ?.name.replace(/^docker\.io\/(library\/)?/, '')
-    .replace(/:latest$/, '') ?? image;
+  toFamiliarName(parseImageReference(image)?.name ?? image).replace(/:latest$/, '');
 
 /** The predicates by CEL signature. They take and return plain JSON, and quantities. */
 export const predicates: Readonly<Record<string, (...args: never[]) => unknown>> = {

@@ -1,4 +1,5 @@
 // Parses the command being typed for completion: its words up to the cursor and the quoting of the last one.
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
 
 export interface PartialCommandLine {
   /** The words with quotes removed. The last one is still being typed. */
@@ -102,7 +103,7 @@ export const parsePartialCommandLine = (line: string): PartialCommandLine => new
  * escaped.
  */
 export function quoteCompletion(word: string, quote: PartialCommandLine['quote']): string {
-  if (quote === "'") return `'${word.replaceAll("'", "'\\''")}`;
+  if (quote === "'") return singleQuoted(word).slice(0, -1);
   if (quote === '"') return `"${word.replace(/["\\$`]/g, '\\$&')}`;
   return word.replace(/[\s'"\\|&;()<>$`*?[\]{}!#]/g, '\\$&');
 }

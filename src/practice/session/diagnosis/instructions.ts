@@ -1,11 +1,12 @@
 // Turns a repair into what the user would do: commands, and the changes to make in an editor.
 import type { ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { fileAt } from '#linux/host/index.ts';
-import { namespaceFlag, quoteArgument, resourceArgument } from '../../why/steps.ts';
+import { namespaceFlag, resourceArgument } from '../../why/steps.ts';
 import { diffEdit } from '../walkthrough/editDiff.ts';
 import { findHost, isRestart, objectsOf, readObject, signatureOf } from './differences.ts';
 import { parseObjectId, toManifest } from './objects.ts';
@@ -21,7 +22,7 @@ import { applyLines, applyValues } from './values.ts';
 
 function formatTarget(state: ClusterState, id: string): string {
   const { kind, name, namespace } = parseObjectId(id);
-  return `${resourceArgument(kind)} ${quoteArgument(objectsOf(state).get(id)?.metadata.name ?? name)}${namespaceFlag(namespace)}`;
+  return `${resourceArgument(kind)} ${quoteWord(objectsOf(state).get(id)?.metadata.name ?? name)}${namespaceFlag(namespace)}`;
 }
 
 const onHost = (state: ClusterState, host: string | undefined, command: string, ssh = 'ssh'): string =>
@@ -66,7 +67,7 @@ function instruct(
   const [first] = group;
   if (!first) return [];
   const { type, host, subject, reference } = first;
-  const path = quoteArgument(shortenPath(state, first));
+  const path = quoteWord(shortenPath(state, first));
   const sudo = subject.startsWith('/home/') ? '' : 'sudo ';
   if (type === 'field' && host === undefined) return editObject(state, group, first, recreated.includes(subject));
   if (type === 'field' || type === 'lines') {

@@ -1,13 +1,14 @@
 // Applies differences to a copy of the user's cluster as a user would, through the API and with restarts, and grades it.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { fileAt, removeFile } from '#linux/host/index.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import { type CheckResult, givenFilesOf, isQuickCheck, type LabCluster } from '../../labs/index.ts';
-import { namespaceFlag, quoteArgument } from '../../why/steps.ts';
+import { namespaceFlag } from '../../why/steps.ts';
 import { scoreLab } from '../labs/score.ts';
 import { createLabWorld } from '../world.ts';
 import { findHost, objectsOf } from './differences.ts';
@@ -137,7 +138,7 @@ function renewPods(cluster: Cluster, stored: KubeObject): void {
 
 export function formatUninstall(release: string): string {
   const { name, namespace } = parseObjectId(release);
-  return `helm uninstall ${quoteArgument(name)}${namespaceFlag(namespace)}`;
+  return `helm uninstall ${quoteWord(name)}${namespaceFlag(namespace)}`;
 }
 
 /** What an object refers to is created before it. */

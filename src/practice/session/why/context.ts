@@ -4,10 +4,10 @@ import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { observeTraffic } from '#cluster/trafficLog.ts';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { maxScriptWork } from '#lib/limits.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import { CallbackSink, type DriverProgram, type ShellIo, TextSource } from '#linux/shell/index.ts';
-import { quoteArgument } from '../../why/steps.ts';
 import type { CommandTrace, UserShell, WhyContext } from '../../why/types.ts';
 import { EndlessWait, runToCompletion } from '../scripts/driver.ts';
 import { openScriptShell } from '../scripts/run.ts';
@@ -16,8 +16,6 @@ import { runWithFileWatch } from '../terminal/hostFileWatcher.ts';
 import { type SavedShell, UserTerminal } from '../terminal/index.ts';
 import { loginOf } from '../terminal/login.ts';
 import { copyClusterState, createLabWorld } from '../world.ts';
-
-export { splitShellWords } from '../../why/slips/words.ts';
 
 /** A command that can be run on any copy of the cluster. */
 export interface UserCommand {
@@ -153,7 +151,7 @@ export function openUserShell(state: ClusterState, { withLine, files, input }: U
     run,
     readFile: (path) => read(`cat ${path}`),
     listFiles: (path) =>
-      read(`find ${quoteArgument(path)} -maxdepth 2 -type f`)
+      read(`find ${quoteWord(path)} -maxdepth 2 -type f`)
         ?.split('\n')
         .filter(Boolean) ?? [],
     ...files,

@@ -2,6 +2,7 @@
 // or that is in backoff after a repair, has no cause. The links are not verified yet: see evidence.ts.
 import type { ClusterState } from '#cluster/index.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
 import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
@@ -9,7 +10,7 @@ import { followChain } from '../../why/index.ts';
 import { explainObjectLimit, findCommandLimit, isLimitCause } from '../../why/limits.ts';
 import { findSimilarName, subjectOf } from '../../why/objects.ts';
 import { inCommand } from '../../why/slips/command.ts';
-import { namespaceFlag, quoteArgument, sentence, step } from '../../why/steps.ts';
+import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import { askAbout } from '../../why/subjects.ts';
 import { explainUnusedChange } from '../../why/unusedChanges.ts';
 import type { Chain, Sentence, WhyContext } from '../../why/types.ts';
@@ -155,12 +156,12 @@ function askAboutCommand(state: ClusterState, command: UserCommand): Explanation
 function explainRejectedEdit(state: ClusterState, command: UserCommand): Explanation | undefined {
   const { recordedOutput: output = '', line: subject, host } = command;
   const file = /(?:changes has been stored to "|You can run `kubectl replace -f )([^"`]+)/.exec(output)?.[1];
-  const replace = file && command.withLine?.(`kubectl replace -f ${quoteArgument(file)}`);
+  const replace = file && command.withLine?.(`kubectl replace -f ${quoteWord(file)}`);
   if (!replace) return undefined;
   if (output.includes('kind and name was changed'))
     return { steps: [], cause: { text: sentence('slips.renamed'), where: [inCommand] }, state: 'failing', subject };
   const { steps, cause } = askAboutCommand(state, replace);
-  const word = quoteArgument(file);
+  const word = quoteWord(file);
   const first = { ...step(sentence('slips.edit', { file }), `head -20 ${word}`, '', host), file: word };
   return { steps: [first, ...steps], cause, state: 'failing', subject };
 }

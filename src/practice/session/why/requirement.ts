@@ -1,5 +1,6 @@
 // Explains the first failing check of the open lab or tutorial step.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { conditionNotMet } from '../../labs/checks/condition.ts';
 import type { ConvergeSpec } from '../../labs/checks/converge.ts';
 import type { FileSpec } from '../../labs/checks/file.ts';
@@ -19,14 +20,7 @@ import {
 } from '../../labs/index.ts';
 import { explainMissingObject, joinSentences } from '../../why/objects.ts';
 import { findFileSlip } from '../../why/slips/manifest.ts';
-import {
-  demonstrate,
-  namespaceFlag,
-  quoteArgument,
-  resourceArgument,
-  sentence,
-  stepWithAlternatives,
-} from '../../why/steps.ts';
+import { demonstrate, namespaceFlag, resourceArgument, sentence, stepWithAlternatives } from '../../why/steps.ts';
 import type { Demonstration, Location, Sentence, Step, WhyContext } from '../../why/types.ts';
 import { scoreLab } from '../labs/score.ts';
 import { fillOpenedLab } from '../labs/selection.ts';
@@ -76,7 +70,7 @@ const conclude = (state: Explanation['state'], verdict: Sentence, steps: readonl
 
 /** A file may need root, and a relative path may be in the home directory of the task's host. */
 function listFileCommands(path: string, host: string | undefined, taskHost: string | undefined): Demonstration[] {
-  const file = quoteArgument(path);
+  const file = quoteWord(path);
   const cat = demonstrate(`cat ${file}`, '', host);
   return [
     host ? cat : { ...cat, file: path },
@@ -99,7 +93,7 @@ function findEvidence(
     return { commands: [] };
   const kind = kindOfResource(resource);
   if (name === undefined || context.client.find(resource, name, namespace)) {
-    const objects = name ?? (selector && `-l ${quoteArgument(selector)}`);
+    const objects = name ?? (selector && `-l ${quoteWord(selector)}`);
     const flags = `${namespaceFlag(namespace)}${objects ? ' -o yaml' : ''}`;
     const command = `kubectl get ${resourceArgument(kind)}${objects ? ` ${objects}` : ''}${flags}`;
     return { commands: [demonstrate(command, '', host)] };

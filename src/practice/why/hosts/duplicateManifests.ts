@@ -1,10 +1,11 @@
 // Explains a static Pod that several files define. The kubelet runs only one of them, which may be a backup.
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual } from '#lib/json.ts';
 import { type HostState, listDirectory } from '#linux/host/index.ts';
 import { loadManifest } from '#node/kubelet/manifest.ts';
 import { manifestDirectory, staticPodsOf } from '#node/kubelet/staticPods.ts';
 import { joinSentences } from '../objects.ts';
-import { quoteArgument, sentence, step } from '../steps.ts';
+import { sentence, step } from '../steps.ts';
 import type { Answer, Chain, WhyContext } from '../types.ts';
 
 /** Returns undefined unless the kubelet runs `path` instead of a file that defines the same Pod differently. */
@@ -21,12 +22,7 @@ export function explainDuplicateManifest(host: HostState, path: string): Answer 
   const params = { name, directory, ignored, used: path.replace(/.*\//, '') };
   return {
     steps: [
-      step(
-        sentence('controlPlane.duplicate', params),
-        `sudo ls -l ${quoteArgument(directory)}`,
-        params.used,
-        host.name,
-      ),
+      step(sentence('controlPlane.duplicate', params), `sudo ls -l ${quoteWord(directory)}`, params.used, host.name),
     ],
     cause: { text: sentence('controlPlane.overridden', params), where: [{ host: host.name, path }] },
   };

@@ -1,9 +1,10 @@
 // Explains a missing Pod whose name ends in a node's name, as that of a static Pod does.
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { type HostState, nodeNameOf, readFile } from '#linux/host/index.ts';
 import { loadManifest } from '#node/kubelet/manifest.ts';
 import { manifestDirectory, staticPodsOf } from '#node/kubelet/staticPods.ts';
 import { type MissingObject, withSteps } from '../objects.ts';
-import { namespaceFlag, quoteArgument, sentence, step } from '../steps.ts';
+import { namespaceFlag, sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
 import { standardManifestDirectory } from './apiClient.ts';
 import { locateKubeletSetting } from './locations.ts';
@@ -28,14 +29,14 @@ function explainManifests(host: HostState, name: string): Answer {
   const showSetting = `sudo grep -e ${setting.field} ${setting.path}`;
   const steps = [step(sentence('controlPlane.watches', params), showSetting, directory ?? /^/, host.name)];
   if (directory) {
-    const list = `sudo ls -l ${quoteArgument(directory)}`;
+    const list = `sudo ls -l ${quoteWord(directory)}`;
     steps.push(step(sentence('controlPlane.noManifest', params), list, /total|No such file/, host.name));
   }
   const [path] = paths;
   if (path === undefined) return { steps };
   const found = sentence('controlPlane.manifestAt', { name, path });
   return {
-    steps: [...steps, step(found, `sudo cat ${quoteArgument(path)}`, name, host.name)],
+    steps: [...steps, step(found, `sudo cat ${quoteWord(path)}`, name, host.name)],
     cause: {
       text: sentence('controlPlane.wrongDirectory', { ...params, path }),
       where: [{ host: host.name, path }, setting],

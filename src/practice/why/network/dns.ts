@@ -1,21 +1,13 @@
 // Explains a name that does not resolve: the client's DNS server, the way to it, CoreDNS, and the name itself.
 import type { Pod, Service } from '#kubernetes/apis/types.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { findHostOfNode, type HostState } from '#linux/host/index.ts';
 import { listSearchNames, parseResolvConf } from '#linux/shell/resolver.ts';
 import { getKubeletSetting } from '#node/kubelet/settings.ts';
 import { locateInPod, locateKubeletSetting } from '../hosts/locations.ts';
 import { findProgramQuestion } from '../hosts/program.ts';
-import {
-  demonstrate,
-  execCommand,
-  kubectlCommand,
-  locate,
-  quoteArgument,
-  sentence,
-  step,
-  stepWithAlternatives,
-} from '../steps.ts';
+import { demonstrate, execCommand, kubectlCommand, locate, sentence, step, stepWithAlternatives } from '../steps.ts';
 import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
 import { isDnsFlow, listDnsQueries } from './flows.ts';
 import { findHostAt, findOnly, findPodAt, formatList, isSimilar, locateInClient, podExists } from './peers.ts';
@@ -220,7 +212,7 @@ function explainHostLookup(name: string, host: HostState, { client }: WhyContext
   const steps = [
     step(
       sentence('dns.hostLookup', params),
-      `nslookup ${quoteArgument(name)}`,
+      `nslookup ${quoteWord(name)}`,
       /NXDOMAIN|SERVFAIL|no servers|timed out/,
       host.name,
     ),
@@ -248,7 +240,7 @@ function explainHostLookup(name: string, host: HostState, { client }: WhyContext
 
 /** Few images have nslookup, and a Pod that crashes can run nothing, so a new Pod is the last resort. */
 function showUnansweredLookup({ name: given, pod, flow }: PodLookup): Step[] {
-  const name = quoteArgument(given || 'kubernetes.default');
+  const name = quoteWord(given || 'kubernetes.default');
   const noAnswer = /timed out|no servers could be reached|connection refused/i;
   const run = `kubectl run dns-test -n ${pod.metadata.namespace} --rm -i --restart=Never --image=busybox:1.37`;
   return stepWithAlternatives(sentence('dns.noResponse', { pod: pod.metadata.name, server: flow.asked.ip }), [

@@ -1,9 +1,10 @@
 // Shows the HTTP status of a server by repeating the request. A log has it only after someone has sent one.
 import type { Pod } from '#kubernetes/apis/types.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
 import { findHostOfNode } from '#linux/host/index.ts';
 import { getRequestHost } from '#node/containers/images/proxy/routeMatching.ts';
-import { demonstrate, execCommand, logsCommand, quoteArgument, stepWithAlternatives } from '../steps.ts';
+import { demonstrate, execCommand, logsCommand, stepWithAlternatives } from '../steps.ts';
 import type { Sentence, Step, WhyContext } from '../types.ts';
 import { findHostAt, findPodAt } from './peers.ts';
 
@@ -28,7 +29,7 @@ export function showResponse(
       ? ['-k', '--resolve', `${name}:${port}:${ip}`, `https://${name}:${port}${request.path}`]
       : [...(name === ip ? [] : ['-H', `Host:${name}`]), `${ip}:${port}${request.path}`];
     const method = request.method === 'GET' ? [] : ['-X', request.method];
-    return ['curl', '-si', ...method, ...headers, ...words].map(quoteArgument).join(' ');
+    return ['curl', '-si', ...method, ...headers, ...words].map(quoteWord).join(' ');
   };
   const status = new RegExp(`^HTTP/\\S+ ${answer?.status}`, 'm');
   const source = findHostAt(flow.client, context);

@@ -2,6 +2,7 @@
 import { observeTraffic } from '#cluster/trafficLog.ts';
 import { shouldRestartContainer } from '#kubernetes/apis/core/pod/restartPolicy.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { getOwn } from '#lib/json.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { type ContainerRun, nodeNameOf } from '#linux/host/index.ts';
@@ -13,7 +14,7 @@ import { syncVolumes } from '#node/kubelet/volumeSync.ts';
 import { findDeniedRequest } from '../access.ts';
 import { findLimitCause } from '../limits.ts';
 import { containerField, describeStep, locatePodField, quoteMessage, withSteps } from '../objects.ts';
-import { namespaceFlag, quoteArgument, sentence, step } from '../steps.ts';
+import { namespaceFlag, sentence, step } from '../steps.ts';
 import type { Answer, Question, Sentence, Step, WhyContext } from '../types.ts';
 import { findCauseInLog } from './logs.ts';
 import { hasEnvironmentError } from './start.ts';
@@ -111,7 +112,7 @@ export function explainExit(sync: PodSyncContext, container: Container, context:
   }
   const observed = observeNewRun(sync, container, context);
   if (observed?.exitCode !== code) return { steps: [first] };
-  const command = run.argv.map(quoteArgument).join(' ');
+  const command = run.argv.map(quoteWord).join(' ');
   const next = followRequests(sync, observed);
   if (code === 0 && !next) return blame('completes', 'command', { command: quoteMessage(command) });
   const isLatest = run === getOwn(sync.record.containers, container.name)?.run;

@@ -1,5 +1,6 @@
 // Why a container fails a probe. It runs the kubelet's probe again, and compares it with what the program serves.
 import type { Container, Probe } from '#kubernetes/apis/types.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { getOwn } from '#lib/json.ts';
 import type { ContainerRun } from '#linux/host/index.ts';
 import type { ContainerProgram } from '#node/containers/index.ts';
@@ -9,7 +10,7 @@ import { runProbe } from '#node/kubelet/probes.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { findDeniedRequest } from '../access.ts';
 import { containerField, describeStep, locatePodField, quoteMessage, withSteps } from '../objects.ts';
-import { quoteArgument, sentence } from '../steps.ts';
+import { sentence } from '../steps.ts';
 import type { Answer, Sentence, WhyContext } from '../types.ts';
 import { explainWaitingProgram, stableRunTime } from './exits.ts';
 
@@ -85,7 +86,7 @@ function explainProbe(
   const denied = findDeniedRequest(Object.values(run.api?.error?.requests ?? {}).join('\n'), sync.pod);
   if (run.api?.error) return { steps: [], next: denied };
   if (probe.exec) {
-    const command = (probe.exec.command ?? []).map(quoteArgument).join(' ');
+    const command = (probe.exec.command ?? []).map(quoteWord).join(' ');
     return problem === undefined ? undefined : blame('command', 'exec.command', { command });
   }
   const action = probe.httpGet ? 'httpGet' : probe.tcpSocket ? 'tcpSocket' : 'grpc';
@@ -113,7 +114,7 @@ function explainProbe(
   if (!status && problem.includes('dial tcp')) return { steps: [] };
   if (!status) return blame('protocol', action, { port, message: quoteMessage(problem) });
   // The server reports an error, which may come from a connection of its own.
-  const request = `curl -fsS -m 70 ${quoteArgument(`http://${sync.record.sandbox?.ip}:${port}${path}`)}`;
+  const request = `curl -fsS -m 70 ${quoteWord(`http://${sync.record.sandbox?.ip}:${port}${path}`)}`;
   const trace = context.run(sync.host.name, request);
   return { steps: [], next: trace.flows.length > 1 ? { about: 'command', trace } : undefined };
 }

@@ -4,9 +4,11 @@ import { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
 import { findCommand } from '#clients/kubectl/grammar/find.ts';
 import { firstPositionalIndex } from '#clients/kubectl/grammar/positionals.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
-import { quoteArgument, sentence } from '../steps.ts';
+import { splitShellWords } from '#lib/formats/shellWords.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { sentence } from '../steps.ts';
 import type { Answer, CommandTrace, Sentence, UserShell, WhyContext } from '../types.ts';
-import { findTypo, splitShellWords } from './words.ts';
+import { findTypo } from './words.ts';
 
 interface TypedCommand {
   /** The words after `kubectl`. */
@@ -139,7 +141,7 @@ function proposeFile(command: TypedCommand): Proposal[] {
   const names = paths.map(nameOf);
   const name = names.find((each) => [each, each.replace(/\.\w+$/, '')].includes(nameOf(word)));
   const meant = paths.find((path) => nameOf(path) === (name ?? findTypo(nameOf(word), names)));
-  return respell(command, 'file', meant && quoteArgument(meant.replace(/^\.\//, '')));
+  return respell(command, 'file', meant && quoteWord(meant.replace(/^\.\//, '')));
 }
 
 const commonResources = ['pods', 'deployments.apps', 'services', 'configmaps', 'secrets', 'namespaces'];

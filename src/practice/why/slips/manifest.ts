@@ -1,6 +1,7 @@
 // Finds the line of a manifest that kubectl or the API server has rejected, and its repair.
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { specialTypeNames } from '#kubernetes/apis/schema.ts';
+import { splitShellWords } from '#lib/formats/shellWords.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn } from '#lib/json.ts';
 import { joinSentences, quoteMessage } from '../objects.ts';
@@ -8,7 +9,7 @@ import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Location, Sentence, WhyContext } from '../types.ts';
 import { type CheckedDocument, checkDocument, findFieldLine, joinField, listLinePaths, listNodes } from './document.ts';
 import { chooseEdit, type LineEdit, listEditsNear } from './edits.ts';
-import { findTypo, splitShellWords } from './words.ts';
+import { findTypo } from './words.ts';
 
 interface ManifestDocument extends CheckedDocument {
   file: string;

@@ -1,8 +1,5 @@
-// The words of a command line, and typos in them.
+// Finds typos in the words of a command line.
 import { findSimilarName } from '../objects.ts';
-
-/** A word keeps its quotes. */
-export const splitShellWords = (line: string): string[] => line.match(/(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\S)+/g) ?? [];
 
 /** Stricter than for object names, because `podmonitors` is not a typo of `pod`, nor `vpa` of `hpa`. */
 export const findTypo = (word: string, names: readonly string[]): string | undefined =>

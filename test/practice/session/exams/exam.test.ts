@@ -1,10 +1,11 @@
 // Tests an exam from start to report, with a test-controlled clock.
 import { beforeEach, describe, expect, it } from 'vitest';
+import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { ExamPlan, Lab } from '#practice/labs/index.ts';
 import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { Session, splitCommandLine } from '#practice/session/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const minute = 60_000;

@@ -1,9 +1,10 @@
 // Tests a user's lab session: findings, hints, timing and saved scores.
 import { beforeEach, describe, expect, it } from 'vitest';
+import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { Session, SessionError, splitCommandLine } from '#practice/session/index.ts';
+import { Session, SessionError } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const lab: Lab = {

@@ -3,17 +3,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
+import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import {
-  createRealClusterStore,
-  RealLabs,
-  type RealServer,
-  type LabScore,
-  Session,
-  splitCommandLine,
-} from '#practice/session/index.ts';
+import { createRealClusterStore, RealLabs, type RealServer, type LabScore, Session } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const manifest = `apiVersion: v1

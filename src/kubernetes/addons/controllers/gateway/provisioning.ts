@@ -1,4 +1,5 @@
 // Provisions the nginx data plane of a Gateway: a Deployment and a Service in the Gateway's namespace.
+import { imageTagOf, shortRepositoryOf } from '#lib/formats/imageReference.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { controllerReference, type KubeObject, type ObjectMeta } from '../../../apimachinery/object.ts';
 import type {
@@ -89,8 +90,8 @@ const buildInitContainer = (image: string, pullPolicy: Container['imagePullPolic
 function podSpec(name: string, ports: readonly number[], { image, server, proxy }: NginxProvisionerConfig): PodSpec {
   const container = proxy.kubernetes?.deployment?.container ?? {};
   const {
-    repository = `${image.replace(/:[^:/]*$/, '')}/nginx`,
-    tag = image.split(':').at(-1),
+    repository = `${shortRepositoryOf(image)}/nginx`,
+    tag = imageTagOf(image),
     pullPolicy = 'IfNotPresent',
   } = container.image ?? {};
   return {

@@ -1,5 +1,6 @@
 // Shared behavior of control plane programs: they start if their flags and files are valid, and otherwise exit with an
 // error.
+import { imageTagOf } from '#lib/formats/imageReference.ts';
 import { formatKlogHeader, type KlogSeverity } from '#lib/go/klog.ts';
 import { ConfigFileError, type FileReader, tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
@@ -113,7 +114,7 @@ function refuseLikeKubernetes(program: string, start: ContainerStartContext, err
   );
 }
 
-export const imageReleaseOf = ({ image }: ContainerStartContext): Release => releaseOf(image.replace(/^.*:/, ''));
+export const imageReleaseOf = ({ image }: ContainerStartContext): Release => releaseOf(imageTagOf(image));
 
 /** Returns the first word that is neither a flag nor the value of one. */
 function findStrayArgument(program: ConfigurableProgram, argv: readonly string[]): string | undefined {

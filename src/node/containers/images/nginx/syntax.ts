@@ -140,3 +140,29 @@ export function parseNginxConfig(
   }
   return block(within, true);
 }
+
+interface NginxStatement {
+  words: readonly string[];
+  /** The words that open each enclosing block, joined with spaces. */
+  blocks: readonly string[];
+  ending: Exclude<Token['sort'], 'word'>;
+}
+
+/** Lists the directives as the server reads them, but also of an invalid file, which a grader must still compare. */
+export function listNginxStatements(text: string): NginxStatement[] {
+  const statements: NginxStatement[] = [];
+  let blocks: string[] = [];
+  let words: string[] = [];
+  for (const token of readTokens(text, '')) {
+    if (token instanceof NginxConfigurationError) break;
+    if (token.sort === 'word') {
+      words.push(token.text);
+      continue;
+    }
+    if (words.length > 0) statements.push({ words, blocks, ending: token.sort });
+    if (token.sort === '{') blocks = [...blocks, words.join(' ')];
+    if (token.sort === '}') blocks = blocks.slice(0, -1);
+    words = [];
+  }
+  return statements;
+}

@@ -1,6 +1,8 @@
 // Reduces a workload to named fields, so that equivalent manifests, such as a recreated one, have equal fields.
 import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
+import { shortRepositoryOf } from '#lib/formats/imageReference.ts';
 import { isObject, type Json, toSortedJson } from '#lib/json.ts';
+import { listNginxStatements } from '#node/containers/index.ts';
 import type { ApplicationObject } from './objects.ts';
 
 /** Values by names such as `dnsPolicy` or `command of container web`. */
@@ -14,25 +16,17 @@ function flatten(value: Json, path = ''): FieldEntry[] {
   return [[path, typeof value === 'string' ? value : toSortedJson(value)]];
 }
 
-/** A word of an nginx configuration, which can contain quoted text and variables, or a delimiter. */
-const nginxToken = /(?:"(?:\\.|[^"\\])*"|'[^']*'|\$\{\w+\}|[^\s;{}])+|[;{}]/g;
+const formatArgument = (word: string): string => (/^$|[\s;]/.test(word) ? JSON.stringify(word) : word);
 
 /** Names each directive with its blocks, so that neither layout nor comments matter. */
-function listDirectives(text: string): FieldEntry[] {
-  const entries: FieldEntry[] = [];
-  const blocks: string[] = [];
-  let words: string[] = [];
-  for (const token of text.replace(/(^|\s)#.*/g, '').match(nginxToken) ?? []) {
-    if (token === '{') blocks.push(words.join(' '));
-    else if (token === '}') blocks.pop();
-    else if (token === ';') {
-      const directive = words.splice(0, /^set$|_header$/.test(words[0] ?? '') ? 2 : 1).join(' ');
-      entries.push([`directive ${directive} in "${blocks.join(' > ')}"`, words.join(' ')]);
-    }
-    words = ';{}'.includes(token) ? [] : [...words, token];
-  }
-  return entries;
-}
+const listDirectives = (text: string): FieldEntry[] =>
+  listNginxStatements(text)
+    .filter(({ ending }) => ending === ';')
+    .map(({ words, blocks }) => {
+      const nameLength = /^set$|_header$/.test(words[0] ?? '') ? 2 : 1;
+      const name = words.slice(0, nameLength).join(' ');
+      return [`directive ${name} in "${blocks.join(' > ')}"`, words.slice(nameLength).map(formatArgument).join(' ')];
+    });
 
 /** A Service can be addressed by its short or its full name, with or without a port. */
 const shortenHost = (name: string, value: string): string =>
@@ -40,7 +34,7 @@ const shortenHost = (name: string, value: string): string =>
 
 function listContainerFields(container: Container, pod: PodSpec): FieldEntry[] {
   const { name, image = '', command = [], args = [], env = [], volumeMounts = [], ports = [], ...rest } = container;
-  const repository = image.replace(/^docker\.io\/(library\/)?|(:[^/@]*)?(@.*)?$/g, '');
+  const repository = shortRepositoryOf(image);
   const argv = [...command, ...args];
   // The entrypoint of an image may be repeated in the command.
   if (argv[0] === repository.split('/').at(-1)) argv.shift();
