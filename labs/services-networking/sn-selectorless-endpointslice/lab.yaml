@@ -99,8 +99,6 @@ checks:
         to: {host: __NAME__, port: __PORT__}
       - from: {namespace: default}
         to: {host: __NAME__.__NS__, port: __PORT__}
-exemptions:
-  - {proof: findings, scripts: [one-endpoint.sh], reason: The addresses are the same and only their grouping differs.}
 explanation: |
   kube-proxy uses only the first address of an endpoint, so each host needs its own entry. It silently ignores a port
   whose name differs from the Service's. An ExternalName Service is only a DNS alias: it requires a hostname and

@@ -65,8 +65,6 @@ checks:
     weight: 30
     lookups:
       - {from: {namespace: default, labels: {role: client}}, name: __HOST__, addresses: '["172.30.8.20"]'}
-exemptions:
-  - {proof: findings, scripts: [no-fallthrough.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   CoreDNS exits at startup if its Corefile is invalid. A running Pod keeps its previous configuration when a reload
   fails, so such an error can go unnoticed until the Pods are recreated. Read the log after every change to the

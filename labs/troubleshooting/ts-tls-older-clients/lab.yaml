@@ -76,8 +76,6 @@ checks:
     name: tollgate
     allowRecreate: true
     fields: [spec.template.spec.containers, spec.template.spec.volumes]
-exemptions:
-  - {proof: findings, scripts: [override-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   Changing a ConfigMap does not restart the Pods that use it. The kubelet updates the files of a ConfigMap volume
   after a delay, and never those that are mounted with `subPath`. Even then, the application must read them again.

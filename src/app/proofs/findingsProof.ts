@@ -2,6 +2,8 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { isObject, type Json, mapValues } from '#lib/json.ts';
 import { type FieldDifference, listDifferences } from '#practice/labs/checks/differences.ts';
+import type { ProofExemption } from '#practice/labs/exemptions.ts';
+import { parseGeneratedId } from '#practice/labs/generated/id.ts';
 import type { Finding } from '#practice/labs/index.ts';
 import type { ProofRun, ProofRuns } from './runs.ts';
 import {
@@ -138,21 +140,39 @@ function findVagueFindings({ lab, start }: ProofRuns, solved: ProofRun, run: Pro
   return namesDifference(run.listFindings(), differences) ? [] : run.listFindings();
 }
 
-export function proveFindings(runs: ProofRuns, options: ProofOptions): LabProofResult[] {
+const covers = ({ scripts }: ProofExemption, name: string): boolean =>
+  scripts?.includes(name.replace('wrong/', '')) ?? true;
+
+/** Each script that an exemption lists must need it. `vague` has the scripts whose findings name no difference. */
+function describeUnneeded({ scripts, reason }: ProofExemption, vague: readonly string[]): string[] {
+  if (!scripts) return vague.length > 0 ? [] : [`no wrong script needs the exemption "${reason}"`];
+  return scripts
+    .filter((name) => !vague.includes(`wrong/${name}`))
+    .map((name) => `wrong/${name} does not need the exemption "${reason}"`);
+}
+
+export function* proveFindings(runs: ProofRuns, options: ProofOptions): Generator<LabProofResult> {
   const { lab } = runs;
-  const isExempt = (name: string): boolean =>
-    (lab.exemptions ?? []).some(
-      ({ proof, scripts }) => proof === 'findings' && (scripts?.includes(name.replace('wrong/', '')) ?? true),
-    );
-  const scripts = scriptsOf(lab).filter(({ kind, name }) => kind === 'wrong' && !isExempt(name));
-  if (scripts.length === 0) return [];
+  const scripts = scriptsOf(lab).filter(({ kind }) => kind === 'wrong');
+  if (scripts.length === 0) return;
   const solved = ensureScriptRun(runs, solutionOf(lab), options);
-  const details = scripts.flatMap((script) => {
+  const vague = scripts.flatMap((script) => {
     const [finding] = findVagueFindings(runs, solved, ensureScriptRun(runs, script, options));
-    return finding
-      ? `no finding of ${script.name} names a key or a value that differs from the solution: Expected: ${finding.expected}. Found: ${finding.found}`
-      : [];
+    return finding ? { name: script.name, finding } : [];
   });
+  const exemptions = (lab.exemptions ?? []).filter(({ proof }) => proof === 'findings');
+  const details = vague
+    .filter(({ name }) => !exemptions.some((exemption) => covers(exemption, name)))
+    .map(
+      ({ name, finding }) =>
+        `no finding of ${name} names a key or a value that differs from the solution: Expected: ${finding.expected}. Found: ${finding.found}`,
+    );
   const expected = 'the findings name what differs';
-  return [{ name: 'findings', isAdvisory: true, passed: details.length === 0, note: expected, expected, details }];
+  yield { name: 'findings', isAdvisory: true, passed: details.length === 0, note: expected, expected, details };
+  // An exemption may belong to another step, or to another seed of a generated task.
+  if (lab.steps || parseGeneratedId(lab.id)) return;
+  const names = vague.map(({ name }) => name);
+  const unneeded = exemptions.flatMap((exemption) => describeUnneeded(exemption, names));
+  if (unneeded.length > 0)
+    yield { name: 'exemptions', isAdvisory: true, passed: false, expected: 'no unused exemption', details: unneeded };
 }

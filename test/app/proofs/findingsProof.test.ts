@@ -25,8 +25,16 @@ describe('findings', () => {
     const exempt = (script: string): object[] => [{ proof: 'findings', scripts: [script], reason: 'R' }];
     expect(prove('findings', labWith('"it differs"', exempt('first.sh')))).toEqual([
       'WARN findings: no finding of wrong/second.sh names a key or a value that differs from the solution: Expected: the right content. Found: it differs',
+      'WARN exemptions: wrong/first.sh does not need the exemption "R"',
     ]);
     expect(prove('findings', labWith('"it differs"', exempt('second.sh')))).toEqual(passes);
+  });
+
+  it('reports an exemption that no script needs', () => {
+    expect(prove('findings', labWith('object.data.grain', [{ proof: 'findings', reason: 'R' }]))).toEqual([
+      ...passes,
+      'WARN exemptions: no wrong script needs the exemption "R"',
+    ]);
   });
 });
 
