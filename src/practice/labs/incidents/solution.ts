@@ -67,6 +67,7 @@ const logs: ObservationSteps = {
   verify: lines(`until ${proxyLogs} > /dev/null 2>&1; do sleep 5; done`, `${proxyLogs} --prefix`, '#> ^(\\[pod/\\S+)'),
 };
 
+const rolloutStatus = 'kubectl rollout status deployment __SUBJECT__ -n __NS__';
 const pressure = 'kubectl describe node __SUBJECT__';
 const trialDrain = 'kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --dry-run=server --timeout=5s';
 
@@ -105,8 +106,9 @@ const stepsByObservation: Readonly<Record<ObservationName, ObservationSteps>> = 
   'services-unreachable': connection,
   'services-unreachable-from-node': connection,
   'rollout-stuck': {
-    confirm: 'kubectl rollout status deployment __SUBJECT__ -n __NS__ --timeout=5s 2>&1 || true',
-    verify: lines('kubectl rollout status deployment __SUBJECT__ -n __NS__ --timeout=2m', '#> successfully'),
+    confirm: `${rolloutStatus} --timeout=5s 2>&1 || true`,
+    // The command itself does not wait while the Deployment still has the condition of its exceeded deadline.
+    verify: lines(waitUntil(`${rolloutStatus} --watch=false`, 'successfully'), rolloutStatus, '#> successfully'),
   },
   'job-incomplete': {
     confirm: lines(
