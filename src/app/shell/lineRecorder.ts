@@ -1,4 +1,5 @@
 // Records the command lines of a terminal on the simulated hosts, if its cluster belongs to an attempt.
+import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
 import { isReadOnlyLine } from '#practice/session/review/commandText.ts';
@@ -18,6 +19,9 @@ export interface RecordedLine {
   /** Called if the line is recorded, before it runs. */
   onRecord?(recorder: StepRecorder): void;
 }
+
+/** Longer standard input is not saved for `why`. */
+const maxInputLength = 256 * 1024;
 
 function originOf({ state, machine, hasBackground }: UserTerminal, { line, isLocal }: RecordedLine): StepOrigin {
   const current = state.shells.at(-1);
@@ -84,25 +88,37 @@ export function* recordLine(
   const background = terminal.hasBackground && !mayChange ? recordBackgroundStep(lease, terminal) : undefined;
   const [shell] = terminal.state.shells.slice(-1);
   let output = '';
+  let input = '';
   const program = begin((text) => {
     output = (output + text).slice(-maxFailureOutput);
     recorder?.addOutput(text);
   });
   const status = yield* trackProgram(program, mayChange ? recorder : background, (wait) => {
-    if (!recorder) return () => {};
-    if (lease.cluster.state.attempt?.evidence) recorder.addOutput(textShownBy(wait));
-    recorder.outputShown();
+    if (recorder && lease.cluster.state.attempt?.evidence) recorder.addOutput(textShownBy(wait));
+    recorder?.outputShown();
     const from = Date.now();
     return (result) => {
-      if (wait.for === 'editing' || wait.for === 'editor') recorder.recordEditor(from);
-      else if (recorded.isLocal && typeof result === 'string') recordLocalInput(recorder, '-', result);
+      if (wait.for === 'editing' || wait.for === 'editor') recorder?.recordEditor(from);
+      else if (recorded.isLocal && typeof result === 'string') {
+        if (input.length <= maxInputLength) input += result;
+        if (recorder) recordLocalInput(recorder, '-', result);
+      }
     };
   });
   recorder?.end(status);
   const line = recorded.isLocal ? recorded.simulatedLine : recorded.line;
-  if (shell && line && usesCluster(line))
-    recordOutcome(lease, line, status, () => ({
-      command: { shell: { ...shell, history: [] }, line, shown: recorded.line },
+  // A pipeline or a script can succeed although one of its commands is not simulated. In a task, that is rarely what
+  // the user wants explained.
+  const hasLimit =
+    isWork && output.split('\n').some(parseLimitNotice) && (status !== 0 || lease.cluster.state.isSandbox);
+  if (shell && line && (hasLimit || usesCluster(line)))
+    recordOutcome(lease, `${line}\n${input}`, hasLimit ? 1 : status, () => ({
+      command: {
+        shell: { ...shell, history: [] },
+        line,
+        shown: recorded.line,
+        input: input.length > maxInputLength ? '' : input,
+      },
       output,
     }));
   return status;

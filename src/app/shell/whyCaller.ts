@@ -96,7 +96,7 @@ function readFailure(lease: LabLease): RecordedFailure | undefined {
   const { command: saved, output, isLatest } = failure;
   const command =
     'shell' in saved
-      ? { ...commandInShell(saved.shell, saved.line), line: saved.shown }
+      ? { ...commandInShell(saved.shell, saved.line, saved.input), line: saved.shown }
       : { ...localCommand(lease, saved.argv, saved.cwd, saved.kubeconfig), input: saved.input };
   return { command: { ...command, recordedOutput: output }, isLatest };
 }

@@ -7,8 +7,8 @@ import { ignoreErrors } from './attempts/journal.ts';
 type FailedCommand =
   /** kubectl or helm in the user's own shell. */
   | { argv: readonly string[]; cwd: string; kubeconfig: string | undefined; input: string | undefined }
-  /** A line on a simulated host. `shown` is what the user has typed, if that differs. */
-  | { shell: SavedShell; line: string; shown: string };
+  /** A line on a simulated host. `shown` is what the user has typed, if that differs, and `input` was piped to it. */
+  | { shell: SavedShell; line: string; shown: string; input?: string };
 
 interface SavedFailure {
   clusterId: string;

@@ -102,3 +102,15 @@ it('is not available in a test or an exam', () => {
   type('cka-lab exam start mock-a');
   expect(type('cka-lab why -- kubectl get pods')).toMatch(/^cka-lab: An exam is in progress/);
 });
+
+it('explains a notice in a script that was piped to ssh, although the script succeeds', () => {
+  const { type } = openHome();
+  type('cka-lab ssh node01', 'git status | cat\n');
+  expect(type('cka-lab why')).toMatchInlineSnapshot(`
+    "This command failed: ssh node01
+    Cause: This is a limit of the lab, which does not simulate git. Download files with curl, or pass a URL to
+           "kubectl apply -f" or "kubectl apply -k".
+    Where: the simulator
+    "
+  `);
+});

@@ -60,7 +60,7 @@ export const commandOnHost = (host: string, line: string): UserCommand => ({
 });
 
 /** A command line in a shell of the user, with its directory, variables and aliases. */
-export const commandInShell = (shell: SavedShell, line: string): UserCommand => ({
+export const commandInShell = (shell: SavedShell, line: string, input?: string): UserCommand => ({
   line,
   host: shell.host,
   withLine: (other) => commandInShell(shell, other),
@@ -68,7 +68,7 @@ export const commandInShell = (shell: SavedShell, line: string): UserCommand => 
     const connect = (server: string): ReturnType<typeof connectToApiServer> => connectToApiServer(cluster, server);
     const window = (): { columns: number; rows: number } => ({ columns: 80, rows: 24 });
     const terminal = new UserTerminal({ cluster: () => cluster, connect, window }, { shells: [shell] });
-    return terminal.script(line, { out: write, err: write });
+    return terminal.script(line, { out: write, err: write }, new TextSource(input));
   },
 });
 
