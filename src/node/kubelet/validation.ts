@@ -9,6 +9,8 @@ import { parseArgvFlags } from '#linux/host/index.ts';
 import { isFeatureGateOn } from '#releases/commandLine.ts';
 import type { Release } from '#releases/index.ts';
 import { flagOfField, type KubeletField, mergeKubeletSettings } from './effectiveSettings.ts';
+import { validateLogging, validateTracing } from './telemetryValidation.ts';
+import { findConstructionError } from './constructionErrors.ts';
 
 /** An error message, or false for a rule that is satisfied. */
 type Finding = string | false;
@@ -304,6 +306,15 @@ const validateLogs: Validator = (config) => [
   ),
 ];
 
+const validateUserNamespaces: Validator = ({ userNamespaces }) => {
+  const ids = userNamespaces?.idsPerPod ?? 65_536;
+  return [
+    check(ids < 65_536, 'userNamespaces.idsPerPod must not be less than 65536') ||
+      check(ids % 65_536, 'userNamespaces.idsPerPod must be a multiple of 65536') ||
+      check(ids >= 2 ** 32, 'userNamespaces.idsPerPod must not be more than 4294967295'),
+  ];
+};
+
 const validators: readonly Validator[] = [
   validateBasics,
   validateImageCollection,
@@ -315,20 +326,22 @@ const validators: readonly Validator[] = [
   validateEnforcement,
   validatePullVerification,
   validateReservations,
+  ({ tracing }) => validateTracing(tracing ?? {}),
   validateMemoryQos,
   validateLogs,
+  validateUserNamespaces,
 ];
 
 function findError(flags: ReadonlyMap<string, string>, file: Json, release: Release): string | undefined {
-  const format = flags.get('logging-format') ?? (file.logging?.format || 'text');
-  if (format !== 'text' && format !== 'json')
-    return `initialize logging: logging.format: Invalid value: ${goQuote(format)}: Unsupported log format`;
   const config = mergeKubeletSettings(flags, file);
   const isOn = (gate: string): boolean => isFeatureGateOn(release, gate, file.featureGates, flags.get('feature-gates'));
+  const format = flags.get('logging-format') ?? (file.logging?.format || 'text');
+  const loggingErrors = validateLogging({ ...file.logging, format }, isOn('LoggingAlphaOptions'));
+  if (loggingErrors.length > 0) return `initialize logging: ${aggregateText(loggingErrors)}`;
   const errors = validators.flatMap((validate) => validate(config, isOn)).filter((finding) => finding !== false);
   return errors.length > 0
     ? `failed to validate kubelet configuration, error: ${aggregateText(errors)}, path: &TypeMeta{Kind:,APIVersion:,}`
-    : undefined;
+    : findConstructionError(flags, file);
 }
 
 /** Returns the error with which the kubelet exits. `isInFile` is false if the file is valid without the flags. */

@@ -1,4 +1,5 @@
-// The kubelet and kubeadm reject what the real programs reject. The messages are those of v1.34.3.
+// The kubelet and kubeadm reject what the real programs reject. The messages are those of v1.34.3, except that the
+// rows from `vmodule` on were not compared with a running kubelet.
 import { beforeAll, expect, it } from 'vitest';
 import { baselineRelease } from '#releases/index.ts';
 import { rootShell } from '../commands/rootShell.ts';
@@ -44,6 +45,33 @@ it.each([
   ],
   ['containerLogMaxFiles: 1', 'invalid configuration: containerLogMaxFiles must be greater than 1'],
   ['logging: {format: xml}', 'initialize logging: logging.format: Invalid value: "xml": Unsupported log format'],
+  [
+    'logging: {format: json, vmodule: [{filePattern: a, verbosity: 1}]}',
+    'initialize logging: logging.vmodule: Forbidden: Only supported for text log format',
+  ],
+  [
+    'logging: {options: {text: {splitStream: true}}}',
+    'initialize logging: logging.options.text.splitStream: Forbidden: Feature LoggingAlphaOptions is disabled',
+  ],
+  [
+    'tracing: {samplingRatePerMillion: -1, endpoint: "localhost:4317"}',
+    'tracing.samplingRatePerMillion: Invalid value: -1: sampling rate must be positive',
+  ],
+  [
+    'tracing: {endpoint: "http://collector"}',
+    'tracing.endpoint: Invalid value: "http://collector": unsupported scheme: http.  Options are none, dns, unix, or unix-abstract.  See https://github.com/grpc/grpc/blob/master/doc/naming.md',
+  ],
+  ['userNamespaces: {idsPerPod: 70000}', 'invalid configuration: userNamespaces.idsPerPod must be a multiple of 65536'],
+  ['tlsMinVersion: TLS13', 'failed to construct kubelet dependencies: unknown tls version "TLS13"'],
+  ['cpuManagerPolicy: Static', 'failed to run Kubelet: unknown policy: "Static"'],
+  [
+    'evictionSoft: {memory.available: 1Gi}',
+    'failed to run Kubelet: failed to create kubelet: grace period must be specified for the soft eviction threshold memory.available',
+  ],
+  [
+    'containerLogMaxSize: 10mi',
+    'failed to run Kubelet: failed to create kubelet: failed to initialize container log manager: failed to parse container log max size "10mi": unable to parse quantity\'s suffix',
+  ],
 ])('the kubelet rejects %s', async (setting, error) => {
   expect(await startKubelet(setting)).toBe(error);
 });
