@@ -357,6 +357,8 @@ export interface HostState extends HostControlPlaneState, HostKubeletState {
   /** The drop-in directories that existed at the last reload. systemd ignores any others. */
   dropInFolders?: string[];
   kernel?: KernelState;
+  /** The IP address that the CNI plugin has assigned most recently. */
+  lastPodAddress?: string;
   /** The CNI configuration files that containerd has loaded, and when. */
   cni?: { at: Instant; files: string[] };
   packages?: Record<string, InstalledPackage>;

@@ -1,10 +1,12 @@
 // Simulates the CNI plugins that set up a Pod's network: each allocates an IP address from the node's range or reports
 // an error.
 import { blocksOf, claimBlock } from '#kubernetes/addons/calico/ipam.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { parseIpPrefix, formatIpAddress, networkOf } from '#lib/formats/ip.ts';
 import { decodeJwtClaims } from '#lib/pki/jwt.ts';
 import { getOwn, type Json } from '#lib/json.ts';
-import type { Credential } from '#kubernetes/client/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
+import type { Client, Credential } from '#kubernetes/client/index.ts';
 import { fileAt, type HostState, readFile, nodeNameOf } from '#linux/host/index.ts';
 import { getActiveCniConfigPath } from '../runtime/index.ts';
 import { ifReachable, type KubeletContext } from './podSyncContext.ts';
@@ -20,8 +22,8 @@ interface CniRequest {
 }
 
 /**
- * The lowest free address in a range. By default, the first two addresses and the last one are reserved, as on a bridge
- * network.
+ * The next free address in a range after the one that was last assigned, so that a recreated Pod gets a new address. By
+ * default, the first two addresses and the last one are reserved, as on a bridge network.
  */
 function findFreeAddress(
   host: HostState,
@@ -32,9 +34,12 @@ function findFreeAddress(
   if (!prefix) return undefined;
   const taken = new Set(Object.values(host.pods).map((pod) => pod.sandbox?.ip));
   const { bits } = networkOf(prefix);
-  const size = 2 ** (32 - prefix.length);
-  for (let i = reserved.first; i < size - reserved.last; i++) {
-    const address = formatIpAddress({ ...prefix, bits: bits + BigInt(i) });
+  const count = 2 ** (32 - prefix.length) - reserved.first - reserved.last;
+  const last = parseIpPrefix(`${host.lastPodAddress}/32`);
+  const next = last ? Number(last.bits - bits) + 1 - reserved.first : 0;
+  const start = next > 0 && next < count ? next : 0;
+  for (let i = 0; i < count; i++) {
+    const address = formatIpAddress({ ...prefix, bits: bits + BigInt(reserved.first + ((start + i) % count)) });
     if (!taken.has(address)) return address;
   }
   return undefined;
@@ -71,6 +76,15 @@ function accountIn(kubeconfig: string | undefined): Credential {
   };
 }
 
+function checkDatastoreAccess(client: Client): void {
+  try {
+    client.find('clusterinformations.crd.projectcalico.org', 'default');
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.code !== 403) throw error;
+    throw new PluginError(`error getting ClusterInformation: connection is unauthorized: ${error.message}`);
+  }
+}
+
 /** Calico reads the node's address blocks from the API, and claims another block when they are exhausted. */
 function calico({ host, context, config }: CniRequest): string {
   const nodename = '/var/lib/calico/nodename';
@@ -79,6 +93,7 @@ function calico({ host, context, config }: CniRequest): string {
       `stat ${nodename}: no such file or directory: check that the calico/node container is running and has mounted /var/lib/calico/`,
     );
   const client = context.as?.(accountIn(readFile(host, String(config.kubernetes?.kubeconfig ?? '')))) ?? context.client;
+  ifReachable(() => checkDatastoreAccess(client));
   const known = ifReachable(() => blocksOf(client, nodeNameOf(host)));
   if (!known) throw new PluginError('error getting ClusterInformation: connection is unauthorized: Unauthorized');
   const free = (block: string | undefined): string | undefined => findFreeAddress(host, block, { first: 1, last: 0 });
@@ -102,17 +117,13 @@ const plugins: Readonly<Record<string, (request: CniRequest) => string>> = {
   'weave-net': weave,
 };
 
-/** Plugins of the real kubernetes-cni package that the simulated one omits. They count as installed. */
-const omittedPlugins = ['bandwidth', 'dhcp', 'firewall', 'sbr', 'static', 'tuning', 'vrf'];
-
 const missingPluginError = (type: string, prefix = ''): PluginError =>
   new PluginError(`${prefix}failed to find plugin ${JSON.stringify(type)} in path [/opt/cni/bin]`);
 
 /** Throws unless the plugin is installed, along with the plugins that it runs. */
 function requireBinaries(host: HostState, { type, ipam, delegate }: Json): void {
   const requireBinary = (name: string | undefined, prefix?: string): void => {
-    if (name && !fileAt(host, `/opt/cni/bin/${name}`) && !omittedPlugins.includes(name))
-      throw missingPluginError(name, prefix);
+    if (name && !fileAt(host, `/opt/cni/bin/${name}`)) throw missingPluginError(name, prefix);
   };
   requireBinary(type);
   if (type !== 'flannel') requireBinary(ipam?.type);
@@ -123,7 +134,10 @@ function requireBinaries(host: HostState, { type, ipam, delegate }: Json): void 
 
 function allocateAddress(request: CniRequest): string {
   const plugin = getOwn(plugins, request.config.type);
-  if (!plugin) throw missingPluginError(request.config.type);
+  if (!plugin)
+    throw new PluginError(
+      formatLimitNotice(`a network of the type ${request.config.type}`, 'Use bridge, flannel or calico.').trimEnd(),
+    );
   return plugin(request);
 }
 

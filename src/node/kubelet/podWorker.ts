@@ -102,6 +102,7 @@ function ensureSandbox(sync: PodSyncContext): boolean {
       sync.requeueTimes.push(now + 12_000);
       return false;
     }
+    if (!spec.hostNetwork) host.lastPodAddress = network.ip;
     if (Object.keys(record.containers).length > 0) resetForNewSandbox(sync);
     recordMissingClusterDns(sync);
     sync.runtime.runPodSandbox(record, {

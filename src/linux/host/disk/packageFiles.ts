@@ -19,6 +19,7 @@ const containerd = {
   '/usr/bin/runc': 12_476_040,
 };
 const docker = { '/usr/bin/dockerd': 84_201_736 };
+const otherCniPlugins = 'bandwidth dhcp dummy firewall host-device ipvlan macvlan ptp sbr static tap tuning vlan vrf';
 
 /** The size of each program, by package and path. */
 export const programFilesByPackage: Readonly<Record<string, Readonly<Record<string, number>>>> = {
@@ -30,6 +31,7 @@ export const programFilesByPackage: Readonly<Record<string, Readonly<Record<stri
   haproxy: { '/usr/sbin/haproxy': 2_898_920 },
   kubelet: { '/usr/bin/kubelet': 60_338_472 },
   'kubernetes-cni': {
+    ...Object.fromEntries(otherCniPlugins.split(' ').map((name) => [`/opt/cni/bin/${name}`, 3_600_000])),
     '/opt/cni/bin/bridge': 3_989_666,
     '/opt/cni/bin/host-local': 3_002_530,
     '/opt/cni/bin/loopback': 2_957_474,

@@ -103,19 +103,29 @@ function findDenial(
   }
 }
 
-/** The installer requests a token for the plugin's own ServiceAccount. */
-function findTokenDenial({ start, clock }: ContainerWorld): string | undefined {
-  const metadata = { name: 'calico-cni-plugin', namespace: start.file(`${account}/namespace`) ?? '' };
-  const request = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', metadata, spec: {} };
-  return findDenial(start, clock, (client) => client.create<string>('serviceaccounts', request, 'token'));
+interface TokenResult {
+  /** Empty unless the request is forbidden. */
+  denial: string;
+  token?: string;
 }
 
-function recallTokenDenial(world: ContainerWorld): string | undefined {
-  const ask = (): { denial: string } => ({ denial: findTokenDenial(world) ?? '' });
-  const { denial }: { denial?: string } = (world.replayLog ? world.replayLog.recall(ask) : ask()) ?? {};
+/** The installer requests a token for the plugin's own ServiceAccount. */
+function requestPluginToken({ start, clock }: ContainerWorld): TokenResult {
+  const metadata = { name: 'calico-cni-plugin', namespace: start.file(`${account}/namespace`) ?? '' };
+  const request = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', metadata, spec: {} };
+  let token = '';
+  const denial = findDenial(start, clock, (client) => {
+    token = client.create<string>('serviceaccounts', request, 'token').status?.token ?? '';
+  });
+  return { denial: denial ?? '', token };
+}
+
+function recallPluginToken(world: ContainerWorld): Partial<TokenResult> {
+  const request = (): TokenResult => requestPluginToken(world);
+  const result: Partial<TokenResult> = (world.replayLog ? world.replayLog.recall(request) : request()) ?? {};
   // An earlier version recorded this run, without the request.
-  if (denial === undefined) world.replayLog?.discardRest();
-  return denial || undefined;
+  if (result.denial === undefined) world.replayLog?.discardRest();
+  return result;
 }
 
 /** Installs the CNI plugin binaries, their configuration and their kubeconfig on the node. */
@@ -131,9 +141,9 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
       `${formatDateTimeMs(world.clock)} [FATAL][1] cni-installer/ install.go 423: No CNI_NETWORK_CONFIG is set`,
     );
   for (const name of ['calico', 'calico-ipam', 'bandwidth', 'tuning']) files.write(`${binaries}/${name}`, 'ELF\n');
-  const token = world.textOf(`${account}/token`) ?? '';
+  const ownToken = world.textOf(`${account}/token`) ?? '';
   const authority = world.textOf(`${account}/ca.crt`) ?? '';
-  const denial = recallTokenDenial(world);
+  const { denial, token } = recallPluginToken(world);
   if (denial)
     return failWithMessage(
       call,
@@ -146,7 +156,12 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
   };
   files.write(
     `${directory}/calico-kubeconfig`,
-    kubeconfig({ host: env.KUBERNETES_SERVICE_HOST ?? '', port: env.KUBERNETES_SERVICE_PORT ?? '', token, authority }),
+    kubeconfig({
+      host: env.KUBERNETES_SERVICE_HOST ?? '',
+      port: env.KUBERNETES_SERVICE_PORT ?? '',
+      token: token || ownToken,
+      authority,
+    }),
   );
   const name = env.CNI_CONF_NAME || '10-calico.conflist';
   files.write(

@@ -16,6 +16,7 @@ import { createKubeletContext, showJournal } from './containers.ts';
 import { explainBlockedPort } from './firewall.ts';
 import { locateInUnit, locateKubeletSetting } from './locations.ts';
 import { containerdConfigPath, explainMissingFile, explainRestart } from './units.ts';
+import { findLimitCause } from '../limits.ts';
 
 /** The Calico operator creates no DaemonSet for an Installation that it rejects. */
 function explainMissingPlugin({ client }: WhyContext): Answer {
@@ -103,7 +104,8 @@ function explainNetworkSetup(host: HostState, context: WhyContext): [string, Ans
   const plugin = /failed to find plugin "([^"]+)"/.exec(result.error)?.[1];
   const config = { host: host.name, path: getActiveCniConfigPath(host, context.cluster.now) ?? cniConfigDirectory };
   if (plugin) return ['failed to find plugin', explainMissingFile(host, `/opt/cni/bin/${plugin}`, config)];
-  if (!result.error.includes('subnet.env')) return ['failed (add)', { steps: [] }];
+  const cause = findLimitCause(result.error.split('failed (add): '));
+  if (!result.error.includes('subnet.env')) return ['failed (add)', { steps: [], ...(cause && { cause }) }];
   return ['subnet.env', { steps: [], next: { about: 'agent', name: 'flannel', node: nodeNameOf(host) } }];
 }
 

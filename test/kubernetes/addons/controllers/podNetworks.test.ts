@@ -157,6 +157,11 @@ it('Calico fails without its permissions, and recovers with them', async () => {
   const listPods = "kubectl -n kube-system get pods --no-headers | awk '/^calico/ {print $2}'";
   const restart = "kubectl -n kube-system delete pods -l 'k8s-app in (calico-node,calico-kube-controllers)'; sleep 60";
   await type(`kubectl apply -f ${calico}/calico.yaml; sleep 60`);
+  await type('kubectl delete clusterrolebinding calico-cni-plugin; kubectl run web --image=nginx; sleep 5');
+  expect(await type('kubectl describe pod web | grep -om1 "plugin type.*"')).toBe(
+    'plugin type="calico" failed (add): error getting ClusterInformation: connection is unauthorized: clusterinformations.crd.projectcalico.org "default" is forbidden: User "system:serviceaccount:kube-system:calico-cni-plugin" cannot get resource "clusterinformations" in API group "crd.projectcalico.org" at the cluster scope\n',
+  );
+  await type(`kubectl apply -f ${calico}/calico.yaml`);
   await type('kubectl delete clusterrolebinding calico-kube-controllers', restart);
   expect(await type('kubectl -n kube-system logs deploy/calico-kube-controllers | grep -o "Failed.*"')).toBe(
     'Failed to initialize Calico datastore error=connection is unauthorized: clusterinformations.crd.projectcalico.org "default" is forbidden: User "system:serviceaccount:kube-system:calico-kube-controllers" cannot get resource "clusterinformations" in API group "crd.projectcalico.org" at the cluster scope\n',
