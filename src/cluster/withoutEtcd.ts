@@ -7,7 +7,13 @@ import { queryValue, parseRequestInfo } from '#kubernetes/apiserver/route.ts';
 import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
 import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
 import { resumeStaticPodProbes } from '#node/kubelet/index.ts';
-import { type ContainerRun, type HostPod, type HostState, listHostPrograms } from '#linux/host/index.ts';
+import {
+  type ContainerRun,
+  findRunOfProgram,
+  type HostPod,
+  type HostState,
+  listHostPrograms,
+} from '#linux/host/index.ts';
 import { type EtcdConnectionError, getEtcdConnectionError } from './profiles/etcdConnection.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type EnqueueReconcile, hostProcessName, etcdTimeoutKey } from './hostLifecycle.ts';
@@ -31,13 +37,15 @@ function serverOn(host: HostState): ApiServerContainer | undefined {
   return undefined;
 }
 
-function appendLog(run: ContainerRun, severity: 'W' | 'E', at: Instant, text: string): void {
+const logSources = { I: 'secure_serving.go:214', W: 'logging.go:55', E: 'run.go:72' };
+
+function appendLog(run: ContainerRun, severity: keyof typeof logSources, at: Instant, text: string): void {
   run.asked = [
     ...(run.asked ?? []),
     {
       at,
       stream: 'stderr',
-      text: `${formatKlogHeader(severity, at, 1, severity === 'W' ? 'logging.go:55' : 'run.go:72')} ${text}`,
+      text: `${formatKlogHeader(severity, at, 1, logSources[severity])} ${text}`,
     },
   ];
 }
@@ -45,10 +53,21 @@ function appendLog(run: ContainerRun, severity: 'W' | 'E', at: Instant, text: st
 const failedToConnect = ({ address, error }: EtcdConnectionError, channel: number): string =>
   `[core] [Channel #${channel} SubChannel #${channel + 1}] grpc: addrConn.createTransport failed to connect to {Addr: "${address}", ServerName: "${address}", }. Err: connection error: desc = "${error}"`;
 
+/** The API server logs its address once it has reached etcd, which its container cannot know. */
+function logServingAddress(host: HostState, now: Instant): void {
+  const run = findRunOfProgram(host, 'kube-apiserver');
+  if (!run || host.servingRun === run.id) return;
+  host.servingRun = run.id;
+  const flags = commandLineFor('kube-apiserver', [host]);
+  const address = (flags.text('bind-address') || '::').replace(/^(0\.0\.0\.0|::)$/, '[::]');
+  appendLog(run, 'I', now, `Serving securely on ${address}:${flags.number('secure-port', 6443)}`);
+}
+
 /** Updates each API server's etcd connection state since the last call. */
 export function checkEtcdConnections(hosts: readonly HostState[], now: Instant, enqueue: EnqueueReconcile): void {
   for (const host of hosts) {
     const error = getEtcdConnectionError(host, hosts);
+    if (!error) logServingAddress(host, now);
     const server = error && serverOn(host);
     if (!server) delete host.lostEtcd;
     else if (host.lostEtcd?.run !== server.run.id) handleEtcdLoss(host, server, error, now, enqueue);

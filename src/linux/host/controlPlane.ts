@@ -48,6 +48,8 @@ export interface HostControlPlaneState {
    * since startup.
    */
   lostEtcd?: { run: string; since: Instant; isNew?: true };
+  /** The container run of the API server that has logged its address. */
+  servingRun?: string;
   /** Set while the API server is serving: its container run and advertise address. */
   apiServer?: { run?: string; ip: string };
   /** The leader election candidates, keyed by component name. */

@@ -1,7 +1,7 @@
 // The errors that a kubelet logs again and again while their cause persists, so that they end its journal.
-import type { HostPod, HostState } from '#linux/host/index.ts';
+import { type HostPod, type HostState, isActive } from '#linux/host/index.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
-import { isCriAvailable } from '../runtime/index.ts';
+import { formatUnknownServiceError, isCriAvailable } from '../runtime/index.ts';
 import { faultCheckIntervalMs, logOngoingFault } from './journal.ts';
 import { networkNotReadyMessage } from './node.ts';
 import { logWaitingContainer } from './podSyncContext.ts';
@@ -9,10 +9,16 @@ import { logWaitingContainer } from './podSyncContext.ts';
 /** How often the kubelet checks the runtime and its network, in milliseconds. */
 const runtimeCheckIntervalMs = 5_000;
 
+const missingSocketError =
+  'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"';
+
 /** Logs that the runtime or its network is not ready. Returns when to check again if so. */
 export function logRuntimeFaults(host: HostState, now: Instant): RequeueAt {
   if (host.runtime === 'hollow') return undefined;
   if (!isCriAvailable(host)) {
+    logOngoingFault(host, now, runtimeCheckIntervalMs, 'E', 'log.go:32', 'Status from runtime service failed', {
+      err: isActive(host, 'containerd') ? formatUnknownServiceError() : missingSocketError,
+    });
     logOngoingFault(host, now, runtimeCheckIntervalMs, 'E', 'kubelet.go:2661', 'Skipping pod synchronization', {
       err: 'container runtime is down',
     });

@@ -78,7 +78,9 @@ it('a restarting unit does not push out the entries of the kubelet, which keeps 
   const { on } = await createSession();
   await on('echo "broken = True" >> /etc/containerd/config.toml; systemctl restart containerd; sleep 540');
   expect(await on('journalctl -u kubelet | grep -c "Started kubelet\\""')).toBe('1\n');
-  expect(await on(recentMessages)).toBe(' "Skipping pod synchronization" err="container runtime is down"\n');
+  expect(await on(recentMessages)).toBe(
+    ' "Skipping pod synchronization" err="container runtime is down"\n "Status from runtime service failed" err="rpc error: code = Unavailable desc = connection error: desc = \\"transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory\\""\n',
+  );
   expect(await on('timeout 30 journalctl -u kubelet -f -n 0 | grep -c "runtime is down"')).toMatch(/^[46]\n$/);
 });
 

@@ -85,7 +85,13 @@ export const kubeApiserver = controlPlaneImage('kube-apiserver', { megabytes: 27
   findWriteError: findAuditLogError,
   listeners: (flags) => listSecureAddresses(flags, 6443),
   // The "serving" line is not logged here: it depends on reaching etcd, which is determined outside the container.
-  log: (start) => `${klog(start, 'I', 'server.go:187', 900)} Version: v${resolveKubernetesVersion(start.image)}`,
+  log: (start) => () => [
+    {
+      at: start.at,
+      stream: 'stderr',
+      text: `${klog(start, 'I', 'server.go:187')} Version: v${resolveKubernetesVersion(start.image)}`,
+    },
+  ],
   startsIn: 2000,
   answersElsewhere: true,
 });
