@@ -8,10 +8,20 @@ import { unitFileState } from './unitFiles.ts';
 
 /** Kernel defaults for the parameters that matter to Kubernetes. */
 const defaultParameters: Readonly<Record<string, string>> = {
+  'fs.file-max': '9223372036854775807',
+  'fs.inotify.max_user_instances': '128',
+  'fs.inotify.max_user_watches': '29505',
+  'fs.nr_open': '1048576',
   'kernel.panic': '0',
   'kernel.panic_on_oops': '0',
+  'kernel.pid_max': '4194304',
+  'kernel.threads-max': '30376',
+  'net.core.somaxconn': '4096',
   'net.ipv4.conf.all.rp_filter': '2',
   'net.ipv4.ip_forward': '0',
+  'net.ipv4.ip_local_port_range': '32768\t60999',
+  'net.ipv4.tcp_keepalive_time': '7200',
+  'net.ipv4.tcp_syncookies': '1',
   'net.ipv6.conf.all.forwarding': '0',
   'net.netfilter.nf_conntrack_max': '131072',
   'vm.max_map_count': '65530',
@@ -88,8 +98,13 @@ export function setParameter(kernel: KernelState, name: string, value: string): 
   return true;
 }
 
-/** The values that would break a real node, by exhausting its memory or its connection table. */
+/** The values that would break a real node, by exhausting its memory, files, PIDs or connection table. */
 const harmfulValues = new Map<string, (value: number) => boolean>([
+  ['fs.file-max', (value) => value < 4096],
+  ['fs.inotify.max_user_instances', (value) => value < 16],
+  ['fs.inotify.max_user_watches', (value) => value < 1024],
+  ['kernel.pid_max', (value) => value < 1024],
+  ['kernel.threads-max', (value) => value < 1024],
   ['net.netfilter.nf_conntrack_max', (value) => value > 0 && value < 1024],
   ['vm.max_map_count', (value) => value < 1024],
   ['vm.min_free_kbytes', (value) => value > 1_000_000],

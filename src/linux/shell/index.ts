@@ -88,6 +88,5 @@ export {
   serializeHttpRequest,
 } from './tools/web/request.ts';
 export { encodeIPv6Address, formatIPv6Bytes } from './tools/tcpdump/bytes.ts';
-export { findBestRoute } from './tools/network/ip.ts';
 export { runChildProgram as runProgram } from './tools/runner.ts';
 export { checkStorageLimit } from './storageLimit.ts';

@@ -7,7 +7,7 @@ import { type HostMachine, machineOf } from './commandEnvironment.ts';
 const socket = 'unix:///var/run/docker.sock';
 
 /** `5:29.1.3-1~debian.12~bookworm` is version 29.1.3. */
-function versionOf({ host: { packages = {} } }: HostMachine): string {
+export function dockerVersionOf({ host: { packages = {} } }: HostMachine): string {
   return /(\d+\.\d+\.\d+)/.exec((packages['docker-ce-cli'] ?? packages['docker.io'])?.version ?? '')?.[1] ?? '';
 }
 
@@ -22,7 +22,7 @@ const imageColumns = 'REPOSITORY   TAG       IMAGE ID   CREATED   SIZE\n';
 
 /** What a command prints before and after it connects to the daemon. Undefined if the command is not simulated. */
 function outputOf({ args }: CommandCall, machine: HostMachine): { client: string; server: string } | undefined {
-  const version = versionOf(machine);
+  const version = dockerVersionOf(machine);
   const command = args.filter((arg) => !arg.startsWith('-')).join(' ');
   const table = (columns: string): string => (args.some((arg) => /^(-a?qa?|--quiet)$/.test(arg)) ? '' : columns);
   if (/^(ps|container (ls|ps|list))$/.test(command)) return { client: '', server: table(containerColumns) };
@@ -44,7 +44,7 @@ export const docker: ShellCommand = syncCommand((call) => {
   const { args, out, err, shell } = call;
   const machine = machineOf({ shell });
   if (args[0] === '--version' || args[0] === '-v') {
-    const version = versionOf(machine);
+    const version = dockerVersionOf(machine);
     out.push(`Docker version ${version}, build ${machine.host.packages?.['docker-ce-cli'] ? 'f52814d' : '297e128'}\n`);
     return 0;
   }

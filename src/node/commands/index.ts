@@ -34,7 +34,6 @@ import { sshKeygen } from './sshKeygen.ts';
 import { mkswap, swapoff, swapon } from './swap.ts';
 import { timedatectl } from './timedatectl.ts';
 import { tput } from './tput.ts';
-import { traceroute } from './traceroute.ts';
 import { updateCaCertificates } from './updateCaCertificates.ts';
 import { service, systemctl } from './systemctl/index.ts';
 
@@ -106,7 +105,6 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   systemctl,
   timedatectl,
   tput,
-  traceroute,
   'update-ca-certificates': updateCaCertificates,
   useradd,
   userdel,

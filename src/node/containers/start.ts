@@ -1,7 +1,7 @@
 // Combines a container's start parameters with the files and programs of its image, and resolves the command to run.
 import { textAfterLast } from '#lib/strings.ts';
 import { getOwn, withFields } from '#lib/json.ts';
-import { hasTool, type Image, type ProgramFactory } from './images/image.ts';
+import { hasRealProgram, hasTool, type Image, type ProgramFactory } from './images/image.ts';
 import { getImageFiles } from './images/rootfs.ts';
 import { type ShellCommand, resolveShellPath, runProgram } from '#linux/shell/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -75,7 +75,7 @@ function hasProgram(image: ImageContents, name: string, file: (path: string) => 
   if (isPath ? file(name) !== undefined : file(`/usr/bin/${base}`) !== undefined) return true;
   if (image.system === 'scratch' || (isPath && !/^\/(usr\/)?(local\/)?s?bin\//.test(name))) return false;
   if (isShell(base)) return !isBash(base) || image.bash === true;
-  return isTool(base) && hasTool(image, base);
+  return isTool(base) ? hasTool(image, base) : hasRealProgram(image, base);
 }
 
 /**
@@ -140,7 +140,9 @@ export function createContainerWorld(
     if (isEntrypointScript(image, name)) return entrypointCommand(image, world);
     const own = findImageProgram(image, name);
     if (own) return nativeCommand(own);
-    const exists = !name.includes('/') && isTool(name) && hasProgram(image, name, (path) => world.textOf(path));
+    const exists =
+      !name.includes('/') &&
+      (isTool(name) ? hasProgram(image, name, (path) => world.textOf(path)) : hasRealProgram(image, name));
     return findImageCommand(image, name) ?? (exists ? toolOf(name, family) : undefined);
   };
   const world = new SimulatedContainerWorld(

@@ -1,6 +1,6 @@
 // Route selection for `ip route get` and traceroute.
 import { expect, it } from 'vitest';
-import { findBestRoute } from '#linux/shell/index.ts';
+import { findBestRoute } from '#linux/shell/tools/network/ip.ts';
 
 const routes = ['default', '10.244.0.0/20', '10.244.1.0/24', '10.244.1.7'].map((to) => ({
   to,

@@ -29,7 +29,7 @@ const groups: readonly SpellingGroup[] = [
     `-tn ; -tn dst :2379 ; -tn dst 127.0.0.1:2379 ; -tn dst 127.0.0.0/8 ; -tn state established ; -4 -tln
     -tn state established '( dport = :2379 or sport = :2379 )'`,
   ],
-  ['netstat', /:6443 .*kube-apiserver/, '-tulpn ; -nplt ; -natp ; -plant ; -ltpe ; --listening --tcp --programs'],
+  ['netstat', /:6443 .*kube-apiserver/, '-tulpn ; -nplt ; -natp ; -plant ; -ltp ; --listening --tcp --programs'],
   ['netstat', /172\.30\.1\.1 .* eth0/, '-r ; -rn ; -nr'],
   [
     'ip',
@@ -112,4 +112,6 @@ export const spellings = groups.flatMap(([command, expected, argumentLists]) =>
 
 /** These have an answer on a real node that the lab cannot give in full. */
 export const reportedSpellings = `ps -eLf ; ps -eT ; ps axv ; ss -lx ; ss -lnp ; netstat -lx ; netstat -anp ; netstat -i
-  ip -6 a ; ip -s link ; ip neigh ; systemctl show kubelet -p MemoryCurrent ; df -BG ; free -wh`.split(/ ; |\n +/);
+  ip -6 a ; ip -s link ; ip neigh ; systemctl show kubelet -p MemoryCurrent ; df -BG ; free -wh ; netstat -ltpe`.split(
+  / ; |\n +/,
+);

@@ -94,9 +94,12 @@ function manifestFiles(objects: readonly KubeObject[]): Record<string, string> {
 /** Returns the files of a chart version, keyed by path in the chart. */
 export function buildChartFiles(source: ChartSource, version: string): Record<string, string> {
   const { name, parts = [], rules, definitions, manifest, templates = {}, notes } = source;
+  const note = source.isOriginal
+    ? ''
+    : `# cka-lab: this is a small stand-in for the ${name} chart. The real chart's values, images and objects differ.\n`;
   const files: Record<string, string> = {
     'Chart.yaml': toYaml(chartMetadataOf(source, version)),
-    'values.yaml': toYaml(valuesOf(source)),
+    'values.yaml': note + toYaml(valuesOf(source)),
     'README.md': `# ${name}\n\n${source.description}\n`,
     'templates/_helpers.tpl': helpers(name),
     ...(manifest

@@ -46,6 +46,7 @@ import { ifconfig } from './network/ifconfig.ts';
 import { ip } from './network/ip.ts';
 import { nc } from './network/nc.ts';
 import { ping } from './network/ping.ts';
+import { traceroute } from './network/traceroute.ts';
 import { arp, route } from './network/route.ts';
 import { telnet } from './network/telnet.ts';
 import { killall, pidof } from './processes/byName.ts';
@@ -210,6 +211,7 @@ const toolsByName = {
   top,
   touch,
   tr,
+  traceroute,
   tree,
   fallocate,
   truncate,

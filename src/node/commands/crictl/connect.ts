@@ -14,6 +14,8 @@ const defaultEndpoints = [
   'unix:///var/run/cri-dockerd.sock',
 ];
 
+type RuntimeConnection = HostContainerRuntime & { isDocker: boolean };
+
 /** Looks for the configuration file, as crictl does before every command. A file specified with --config must exist. */
 export function checkConfig({ call, global }: Pick<UrfaveContext, 'call' | 'global'>): void {
   const path = global.string('config');
@@ -46,11 +48,12 @@ export function connect(
   { call }: Pick<UrfaveContext, 'call'>,
   endpoint: string,
   api: 'runtime' | 'image',
-): HostContainerRuntime {
+): RuntimeConnection {
   if (/^tcp:/.test(endpoint)) throw new UrfaveCommandError('only support unix socket endpoint');
   const path = endpoint.replace(/^unix:\/\//, '');
   const found = dialRuntimeSocket(machineOf(call), path);
-  if ('runtime' in found && found.supportsCri) return found.runtime;
+  if ('runtime' in found && found.supportsCri)
+    return { ...found.runtime, isDocker: path.endsWith('/cri-dockerd.sock') };
   const error =
     'runtime' in found
       ? formatUnknownServiceError(api)
@@ -61,7 +64,7 @@ export function connect(
 }
 
 /** Tries the default endpoints when none is configured. */
-function tryDefaultEndpoints(context: UrfaveContext, api: 'runtime' | 'image'): HostContainerRuntime {
+function tryDefaultEndpoints(context: UrfaveContext, api: 'runtime' | 'image'): RuntimeConnection {
   const { call } = context;
   const settings = `${api === 'image' ? 'Image' : 'runtime'} connect using default endpoints: [${defaultEndpoints.join(' ')}].`;
   writeLogrusLine(
@@ -82,14 +85,14 @@ function tryDefaultEndpoints(context: UrfaveContext, api: 'runtime' | 'image'): 
   throw last;
 }
 
-function connectToService(context: UrfaveContext, api: 'runtime' | 'image'): HostContainerRuntime {
+function connectToService(context: UrfaveContext, api: 'runtime' | 'image'): RuntimeConnection {
   const own = api === 'image' ? endpointOf(context, 'image-endpoint') : undefined;
   const endpoint = own || endpointOf(context, 'runtime-endpoint');
   if (endpoint === '') throw new UrfaveCommandError(`--${api}-endpoint is not set`);
   return endpoint === undefined ? tryDefaultEndpoints(context, api) : connect(context, endpoint, api);
 }
 
-export const connectStreamingRuntime = (context: UrfaveContext): HostContainerRuntime =>
+export const connectStreamingRuntime = (context: UrfaveContext): RuntimeConnection =>
   connectToService(context, 'runtime');
 export const getRuntimeService = (context: UrfaveContext): RuntimeService =>
   connectToService(context, 'runtime').runtime;

@@ -1,16 +1,20 @@
 // crictl commands for the runtime and its settings: version, info, runtime-config, update and completion.
 import { getOwn } from '#lib/json.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { dockerVersionOf } from '../docker.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, UrfaveCommandError } from '../urfave/index.ts';
 import spec from './commands.json' with { type: 'json' };
-import { getRuntimeService } from './connect.ts';
+import { connectStreamingRuntime, getRuntimeService } from './connect.ts';
 import { requireId } from './containers.ts';
 import { printStatuses, formatCrictlTable } from './print.ts';
 import { callRuntime, withErrorContext } from './errors.ts';
 
 export const version: UrfaveAction = (context) => {
   if (context.args.length > 0) return context.showHelp();
-  const { version: own, runtimeName, runtimeVersion, runtimeApiVersion } = getRuntimeService(context).version();
+  const { runtime, isDocker } = connectStreamingRuntime(context);
+  const docker = isDocker && { runtimeName: 'docker', runtimeVersion: dockerVersionOf(machineOf(context.call)) };
+  const { version: own, runtimeName, runtimeVersion, runtimeApiVersion } = { ...runtime.version(), ...docker };
   context.call.out.push(
     `Version:  ${own}\nRuntimeName:  ${runtimeName}\nRuntimeVersion:  ${runtimeVersion}\nRuntimeApiVersion:  ${runtimeApiVersion}\n`,
   );

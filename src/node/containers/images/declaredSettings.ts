@@ -3,13 +3,15 @@
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { AddonProgram } from '#lib/settings/addons.ts';
 import { findFlagValueError } from '#lib/settings/flagValues.ts';
+import { isHelpRequest } from '#lib/settings/help.ts';
 import type { DeclaredFlags } from '#lib/settings/index.ts';
 import { listSettingNotices } from '#lib/settings/notices.ts';
 import type { Json } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
 import type { ContainerProgram, ContainerStartContext, ProgramLogLine } from '../program.ts';
-import { createFailingProgram } from '../serving.ts';
+import { createFailingProgram, createPrintingProgram } from '../serving.ts';
 import addonFlags from './addonFlags.json' with { type: 'json' };
 import type { ProgramFactory } from './image.ts';
 
@@ -62,6 +64,13 @@ function findUsageError(program: AddonProgram, flags: ReadonlyMap<string, string
   return undefined;
 }
 
+function formatAddonHelp(program: AddonProgram): string {
+  const dashes = usageStyles[program].parser === 'pflag' ? '--' : '-';
+  const lines = [...(knownFlags.get(program) ?? [])].map((name) => `  ${name.length > 1 ? dashes : '-'}${name}\n`);
+  const notice = formatLimitNotice(`the full help of ${program}`, 'Only the names of its flags are listed.');
+  return `Usage of ${program}:\n${lines.join('')}${notice.trimEnd()}`;
+}
+
 /** `readConfig` returns the decoded configuration file of a program that has started. */
 export const defineAddonProgram =
   <Program extends AddonProgram>(
@@ -70,6 +79,7 @@ export const defineAddonProgram =
     readConfig?: (start: ContainerStartContext, flags: DeclaredFlags<Program>) => Json,
   ): ProgramFactory =>
   (start) => {
+    if (isHelpRequest(start.argv)) return createPrintingProgram(start, formatAddonHelp(name));
     const flags = parseArgvFlags(start.argv.slice(1));
     const error = findUsageError(name, flags);
     const { code, format } = usageStyles[name];

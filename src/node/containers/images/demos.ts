@@ -1,10 +1,18 @@
 // Small demo applications for trying out a cluster. Their responses identify the instance that served the request.
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { httpReasonPhrase } from '#linux/shell/index.ts';
 import { anyVersionTags, resolveImageVersion } from './image.ts';
 import { type ServerImageRequest, defineServerImage } from './server.ts';
 import { formatIsoTime, formatGoLogTime } from './timestamps.ts';
 
 const notFound = { status: 404, body: '404 page not found\n' };
+
+/** `realPaths` matches the paths that the real application serves. */
+const answerOtherPath = (path: string, realPaths: RegExp): typeof notFound =>
+  realPaths.test(path)
+    ? { status: 501, body: formatLimitNotice(`the path ${path} of this image`, 'Use the path /.') }
+    : notFound;
+
 const lowerCased = (headers: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
 
@@ -63,7 +71,8 @@ export const kuard = defineServerImage({
     if (path === '/healthy' || path === '/ready') return { status: 200, body: 'ok', logs };
     if (path === '/env/api')
       return { status: 200, body: `${JSON.stringify({ commandLine: start.argv, env: start.env })}\n`, logs };
-    if (path !== '/') return { ...notFound, logs };
+    if (path !== '/')
+      return { ...answerOtherPath(path, /^\/(-|dns|fs|healthy|keygen|mem|memq|ready)\/|^\/metrics$/), logs };
     const title = `<title>KUAR Demo</title>`;
     return {
       status: 200,
@@ -74,6 +83,8 @@ export const kuard = defineServerImage({
 });
 
 const podinfoTags = { tags: /^(latest|v?[3-6]\.\d+\.\d+)$/, megabytes: 24 };
+const podinfoPaths =
+  /^\/(api\/echo|cache|chunked|configs|delay|echo|headers|metrics|panic|readyz|store|swagger|token|ws)\b/;
 const podinfoVersion = (image: string): string => resolveImageVersion(image, ['6.9.2']);
 export const podinfo = defineServerImage({
   repositories: { 'stefanprodan/podinfo': podinfoTags, 'ghcr.io/stefanprodan/podinfo': podinfoTags },
@@ -118,7 +129,9 @@ export const podinfo = defineServerImage({
       message: start.env.PODINFO_UI_MESSAGE ?? `greetings from podinfo v${version}`,
       ...{ goos: 'linux', goarch: 'amd64', runtime: 'go1.25.1', num_goroutine: '8', num_cpu: '2' },
     };
-    return path === '/' ? JSON.stringify(info, undefined, 2) : notFound;
+    return path === '/' || path === '/api/info'
+      ? JSON.stringify(info, undefined, 2)
+      : answerOtherPath(path, podinfoPaths);
   },
 });
 

@@ -37,7 +37,7 @@ export interface Image {
   bash?: true | undefined;
   /** Basic utilities that the image omits. */
   missingTools?: readonly string[] | undefined;
-  /** Additional tools that the image includes, such as curl or dig. */
+  /** Additional tools that the image includes, such as curl or dig. One that is not simulated prints a notice. */
   has?: readonly string[];
   files?: Readonly<Record<string, string>>;
   /** The default UID when the Pod specifies none. Defaults to root. */
@@ -89,7 +89,7 @@ const optionalTools: Readonly<Record<Exclude<ImageBaseSystem, 'scratch'>, readon
   return {
     busybox: [...alpine, 'apk'],
     alpine,
-    debian: [...nowhere, 'apk', 'arp', 'busybox', 'fuser', 'lsof', 'route'],
+    debian: [...nowhere, 'apk', 'arp', 'busybox', 'fuser', 'lsof', 'route', 'traceroute'],
   };
 })();
 
@@ -100,6 +100,21 @@ export const hasTool = (
 ): boolean =>
   system !== 'scratch' &&
   (has.includes(name) || !(optionalTools[system].includes(name) || missingTools.includes(name)));
+
+/** Programs of the real base systems that are not simulated in containers. */
+const commonPrograms =
+  'blkid chpasswd dmesg flock ionice logger losetup mkfifo mknod nsenter passwd renice setsid shred stty taskset unshare';
+const busyboxApplets = `${commonPrograms} addgroup adduser arping brctl bunzip2 bzip2 cal cpio crontab dos2unix fdisk iostat ipcalc lsmod modprobe mpstat ping6 pmap pstree sysctl traceroute6 unzip vi whois`;
+const realPrograms: Readonly<Record<ImageBaseSystem, readonly string[]>> = {
+  scratch: [],
+  busybox: busyboxApplets.split(' '),
+  alpine: busyboxApplets.split(' '),
+  debian: `${commonPrograms} groupadd useradd usermod`.split(' '),
+};
+
+/** Whether the real image has a program. Call it only for one that is not simulated. */
+export const hasRealProgram = ({ system, has = [] }: Pick<Image, 'system' | 'has'>, name: string): boolean =>
+  has.includes(name) || realPrograms[system].includes(name);
 
 /** The tools of the procps package. */
 export const procps = ['free', 'pgrep', 'ps', 'top', 'uptime'];

@@ -2,6 +2,9 @@
 import type { Image } from './image.ts';
 
 const tools = ['curl', 'dig', 'host', 'ss'];
+const unsimulatedTools = `ab bridge calicoctl conntrack drill ethtool fortio fping git grpcurl http iftop iperf iperf3 ipset
+  iptables iptables-save ipvsadm mtr nft ngrep nmap nping openssl python3 socat ssh strace tc tcptraceroute termshark
+  tracepath tshark vim`;
 
 export const netshoot: Image = {
   repositories: {
@@ -11,7 +14,7 @@ export const netshoot: Image = {
   system: 'alpine',
   command: ['bash'],
   bash: true,
-  has: [...tools, 'tcpdump'],
+  has: [...tools, 'tcpdump', 'jq', 'file', ...unsimulatedTools.split(/\s+/)],
 };
 
 export const dnsutils: Image = {

@@ -1,4 +1,5 @@
 // netstat: lists listening sockets, connections and routes.
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import type { CommandCall } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import { toKernelRoute } from '../network/route.ts';
@@ -93,6 +94,7 @@ const gnu = defineSyncTool(
         .map((entry) => `${formatSocketLine(entry, options.has('n'), options.has('p') ? program(entry) : undefined)}\n`)
         .join(''),
     );
+    if (options.has('e')) call.err.push(formatLimitNotice('"netstat -e"', 'The columns User and Inode are omitted.'));
     noteMissingUnixSockets(call, options);
     return 0;
   },

@@ -1,5 +1,6 @@
 // Registry of the utilities available in containers: those shared with hosts, plus container-only ones.
-import { deriveCall, type ShellCommand, tools } from '#linux/shell/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
+import { deriveCall, type ShellCommand, syncCommand, tools } from '#linux/shell/index.ts';
 import { chroot } from './chroot.ts';
 import { failWithMessage, blockForever, worldOf } from './common.ts';
 import { httpd } from './httpd.ts';
@@ -43,6 +44,8 @@ const containerTools: Readonly<Record<string, ShellCommand>> = {
 
 export const isTool = (name: string): boolean => Object.hasOwn(containerTools, name);
 
-/** Returns a tool with its error messages adapted to the image family. */
+/** Returns a tool with its error messages adapted to the image family, or a notice if it is not simulated. */
 export const toolOf = (name: string, family: 'busybox' | 'debian'): ShellCommand =>
-  withFamilyErrors(family, containerTools[name] as ShellCommand);
+  isTool(name)
+    ? withFamilyErrors(family, containerTools[name] as ShellCommand)
+    : syncCommand((call) => failWithMessage(call, formatLimitNotice(`${name} in this image`).trimEnd()));

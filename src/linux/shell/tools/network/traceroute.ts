@@ -1,7 +1,8 @@
 // traceroute: prints the hops on the route to an address.
 import { seededInt } from '#lib/sim/index.ts';
-import { findBestRoute, networkEnvironmentOf, defineTool } from '#linux/shell/index.ts';
-import { machineOf } from './commandEnvironment.ts';
+import { networkEnvironmentOf } from '../../networkEnvironment.ts';
+import { defineTool } from '../tool.ts';
+import { findBestRoute } from './ip.ts';
 
 /** The initial TTL of a packet. Each hop decrements it by one. */
 const ttl = 64;
@@ -22,7 +23,7 @@ export const traceroute = defineTool(
       );
       return 2;
     }
-    const machine = machineOf(call);
+    const { machine } = call.shell;
     const maxHops = Number(options.value('m') ?? 30);
     const queries = Number(options.value('q') ?? 3);
     const echo = network.ping(address);
@@ -34,9 +35,13 @@ export const traceroute = defineTool(
      */
     const last =
       echo.outcome === 'answer'
-        ? Math.max(gateway === undefined ? 1 : 2, ttl - echo.ttl + 1)
+        ? gateway === undefined
+          ? 1
+          : Math.max(2, ttl - echo.ttl + 1)
         : Number.POSITIVE_INFINITY;
-    call.out.push(`traceroute to ${name} (${address}), ${maxHops} hops max, 60 byte packets\n`);
+    call.out.push(
+      `traceroute to ${name} (${address}), ${maxHops} hops max, ${machine.tools === 'busybox' ? 46 : 60} byte packets\n`,
+    );
     for (let hop = 1; hop <= Math.min(maxHops, last); hop += 1) {
       const hopAddress = hop === last ? address : hop === 1 ? gateway : undefined;
       const times = Array.from(
