@@ -23,7 +23,10 @@ it('rejects CRI clients when the CRI plugin is disabled', async () => {
     // Running containers keep running and remain visible to ctr.
     ['ctr -n k8s.io containers ls -q | wc -l', '2\n'],
     [`sleep 5; ${ready}`, 'False container runtime is down\n'],
-    ['systemctl restart kubelet; sleep 1; journalctl -u kubelet -o cat | grep -o "rpc.*Service"', `${unknown}\n`],
+    [
+      'systemctl restart kubelet; sleep 1; journalctl -u kubelet -o cat | grep "command failed" | grep -o "rpc.*Service"',
+      `${unknown}\n`,
+    ],
     [
       `cp config.toml ${file}; systemctl restart containerd; sleep 15; ${ready}`,
       'True kubelet is posting ready status\n',

@@ -50,7 +50,7 @@ export const traceroute = defineTool(
           `  ${(hop * 0.2 + seededInt(300, 'traceroute', address, hop, i, machine.now()) / 1000).toFixed(3)} ms`,
       ).join('');
       if (hopAddress === undefined)
-        yield { for: 'instant', at: machine.now() + (Number(options.value('w') ?? 5) * 1000) / 16 };
+        yield { for: 'instant', at: machine.now() + Math.ceil((Number(options.value('w') ?? 5) * 1000) / 16) };
       const shown = options.has('n') ? hopAddress : `${hop === last ? name : hopAddress} (${hopAddress})`;
       call.out.push(
         `${String(hop).padStart(2)}  ${hopAddress === undefined ? Array(queries).fill('*').join(' ') : `${shown}${times}`}\n`,
