@@ -28,7 +28,9 @@ it('matches a Debian node, consistently across which, type, ls and file', async 
     kubelet.conf  manifests  pki
 
     /opt/cni/bin:
-    bridge  host-local  loopback  portmap
+    bandwidth  bridge   dhcp     dummy  firewall  host-device  host-local  ipvlan
+    loopback   macvlan  portmap  ptp    sbr       static       tap         tuning
+    vlan       vrf
 
     /var/log:
     alternatives.log  apt   btmp     containers  dpkg.log  faillog  journal
@@ -51,11 +53,25 @@ it('matches a Debian node, consistently across which, type, ls and file', async 
     srw-rw---- 1 root root      0  /run/containerd/containerd.sock
 
     /opt/cni/bin:
-    total 13204
+    total 62428
+    -rwxr-xr-x 1 root root 3600000  bandwidth
     -rwxr-xr-x 1 root root 3989666  bridge
+    -rwxr-xr-x 1 root root 3600000  dhcp
+    -rwxr-xr-x 1 root root 3600000  dummy
+    -rwxr-xr-x 1 root root 3600000  firewall
+    -rwxr-xr-x 1 root root 3600000  host-device
     -rwxr-xr-x 1 root root 3002530  host-local
+    -rwxr-xr-x 1 root root 3600000  ipvlan
     -rwxr-xr-x 1 root root 2957474  loopback
+    -rwxr-xr-x 1 root root 3600000  macvlan
     -rwxr-xr-x 1 root root 3555490  portmap
+    -rwxr-xr-x 1 root root 3600000  ptp
+    -rwxr-xr-x 1 root root 3600000  sbr
+    -rwxr-xr-x 1 root root 3600000  static
+    -rwxr-xr-x 1 root root 3600000  tap
+    -rwxr-xr-x 1 root root 3600000  tuning
+    -rwxr-xr-x 1 root root 3600000  vlan
+    -rwxr-xr-x 1 root root 3600000  vrf
     # [ -S /run/containerd/containerd.sock ] && [ -b /dev/vda ] && [ ! -f /dev/null ] && echo "as it should be"
     as it should be
     # runc
@@ -132,10 +148,24 @@ it('can be mounted into a pod', async () => {
   expect(await user.type('kubectl logs $(kubectl get pods -o name)')).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl logs $(kubectl get pods -o name)
     12.11
+    bandwidth
     bridge
+    dhcp
+    dummy
+    firewall
+    host-device
     host-local
+    ipvlan
     loopback
+    macvlan
     portmap
+    ptp
+    sbr
+    static
+    tap
+    tuning
+    vlan
+    vrf
     22
     "
   `);
