@@ -15,7 +15,7 @@ export class ReferenceFiles {
   write(reference: EditorReference | undefined): void {
     this.reference = reference;
     if (!reference) return;
-    const { task, taskWidth, sections, labels } = reference;
+    const { task, focus, taskWidth, sections, labels } = reference;
     const pages = new Set(sections.flatMap((section) => section.pages));
     const list = sections.flatMap(({ title, pages }) => [
       title,
@@ -23,6 +23,7 @@ export class ReferenceFiles {
       '',
     ]);
     this.writeLines('task', task);
+    this.writeLines('focus', focus ? [String(focus.start + 1), String(focus.end)] : []);
     this.writeLines('width', [String(taskWidth)]);
     this.writeLines('labels', [labels.keys, labels.task, labels.list, labels.page]);
     this.writeLines('list', list);

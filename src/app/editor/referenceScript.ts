@@ -49,6 +49,11 @@ function! s:ToggleTask()
   call s:Fill(s:ReadLines('task'), 1)
   execute l:isBeside ? 'vertical resize ' . s:taskWidth : 'resize ' . min([line('$'), &lines / 2])
   setlocal winfixheight winfixwidth
+  let l:focus = map(s:ReadLines('focus'), 'str2nr(v:val)')
+  if !empty(l:focus)
+    let l:top = max([1, min([l:focus[0], l:focus[1] - winheight(0) + 1])])
+    call winrestview({'topline': l:top, 'lnum': l:top + winheight(0) / 2})
+  endif
   wincmd p
 endfunction
 

@@ -7,6 +7,8 @@ import { writeOut } from './stdio.ts';
 export interface EditorReference {
   /** The lines of the task, starting with its title. Empty if there is no task. */
   task: readonly string[];
+  /** The lines of `task` to scroll into view, such as the newest step of a solution. `end` is exclusive. */
+  focus?: { start: number; end: number };
   /** The width of the task if it stays beside the file, or 0 if it is shown above the file on request. */
   taskWidth: number;
   /** The list of documentation pages. `text` is Markdown. */

@@ -169,6 +169,23 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await see('cat x\none\n');
   });
 
+  it.skipIf(!hasVim)('vim scrolls the task to the newest step of the solution', { tags: 'long' }, async () => {
+    const { child, see } = start(120, 24);
+    await see(homeScreen);
+    child.write('2');
+    await see('Search');
+    child.write('\r');
+    await see('base:~$');
+    for (const step of [1, 2]) {
+      child.write('\x1bOS');
+      await see(new RegExp(`${step}/\\d {2}\\w`));
+    }
+    child.write('vim x\r');
+    await see(/\n2\/\d {2}\w.*close the task/s);
+    child.write(':q\r');
+    await see('base:~$');
+  });
+
   it.skipIf(!hasVim)('F1 shows the task in vim, and :wq closes both', { tags: 'long' }, async () => {
     const { child, see } = start(80, 24);
     await see(homeScreen);

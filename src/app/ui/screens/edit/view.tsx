@@ -32,6 +32,9 @@ export function EditorScreen({ edit, title, reference, ...scope }: EditorScreenP
   const taskWidth = isWide(size) && reference?.task.length ? Math.min(reference.taskWidth, size.columns - 46) : 0;
   const notice = edit.requested && app.translate('editor.standIn', { name: edit.requested });
   const [width, height] = [size.columns - 1 - (taskWidth && taskWidth + 2), bodyHeight(size) - (notice ? 1 : 0)];
+  const { start = 0, end = 0 } = reference?.focus ?? {};
+  // The title of the panel takes one row.
+  const taskTop = Math.max(0, Math.min(start, end - (height - 1)));
   const top = useVisibleStart(edit.y, height);
   const left = useVisibleStart(edit.x, width);
   useLayoutEffect(() => {
@@ -58,7 +61,7 @@ export function EditorScreen({ edit, title, reference, ...scope }: EditorScreenP
         {taskWidth > 0 && (
           <Box marginX={1}>
             <Panel title={app.translate('work.notes.task')} width={taskWidth} height={height}>
-              <Lines lines={reference?.task ?? []} />
+              <Lines lines={reference?.task.slice(taskTop) ?? []} />
             </Panel>
           </Box>
         )}

@@ -68,6 +68,17 @@ export function scrollToAnchor(parts: readonly HelpPart[], height: number): numb
   return Math.min(line, line + joinParts(parts.slice(index)).length - height);
 }
 
+/** Returns the lines of the anchor and of the essential parts after it, for a panel that begins at line `offset`. */
+export function findAnchorLines(
+  parts: readonly HelpPart[],
+  offset: number,
+): { start: number; end: number } | undefined {
+  const index = parts.findIndex(({ isAnchor }) => isAnchor);
+  if (index < 0) return undefined;
+  const start = offset + joinParts(parts.slice(0, index)).length;
+  return { start, end: start + countEssentialRows(parts.slice(index)) };
+}
+
 /** Returns the parts that fit, in their original order. The last one may be incomplete. */
 export function fitParts(parts: readonly HelpPart[], height: number): string[] {
   const kept = new Map<HelpPart, readonly string[]>();

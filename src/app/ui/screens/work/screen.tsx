@@ -12,7 +12,7 @@ import type { KeyPress } from '../../tty/keyboard.ts';
 import type { LabCommands } from '../lab/commands.ts';
 import { createEditorReference } from '../docs/editorReference.ts';
 import { insertActions, paneActions, tabActions } from './actions.ts';
-import { joinParts, joinTask, type TaskText } from './fit.ts';
+import { findAnchorLines, joinParts, joinTask, type TaskText } from './fit.ts';
 import { countUsedRows, measureWork, useHelpParts, type WorkLayout } from './measure.ts';
 import type { Panes } from './panes.ts';
 import { listScrollActions, pressWhileScrolling } from './scrolling.ts';
@@ -112,9 +112,11 @@ function useTerminalHandlers(app: App, props: WorkScreenProps): void {
     terminals.tabs.reference = () => {
       // Editors show the task and the open help without colors.
       const style = app.textStyle(measureEditorTask(app) || app.size.columns, createTheme(0));
-      const help = panes.help ? ['', panes.help.title, ...joinParts(panes.help.render(style))] : [];
+      const parts = panes.help?.render(style) ?? [];
+      const help = panes.help ? ['', panes.help.title, ...joinParts(parts)] : [];
       const lines = title === '' ? [] : [title, ...joinTask(task.render(style)), ...help];
-      return createEditorReference(app, lines, measureEditorTask(app), clock);
+      const focus = findAnchorLines(parts, lines.length - joinParts(parts).length);
+      return { ...createEditorReference(app, lines, measureEditorTask(app), clock), ...(focus && { focus }) };
     };
   });
 }
