@@ -626,6 +626,7 @@ walkthrough:
   start: The steps begin at the starting state of the task.
   docs: 'On {site}, search for "{search}", and open "{title}".'
   docsSection: 'On {site}, search for "{search}", open "{title}", and go to "{section}".'
+  docsSamePage: 'On the same page, also see "{section}".'
   wait:
     one: Wait about {count} second.
     other: Wait about {count} seconds.

@@ -581,6 +581,7 @@ walkthrough:
   start: 이 단계들은 문제의 시작 상태에서 출발합니다.
   docs: '{site}에서 "{search}"을(를) 검색하고 "{title}" 문서를 여세요.'
   docsSection: '{site}에서 "{search}"을(를) 검색하고 "{title}" 문서의 "{section}" 절로 이동하세요.'
+  docsSamePage: '같은 문서의 "{section}" 절도 참고하세요.'
   wait:
     other: 약 {count}초 기다리세요.
   copy: 자신의 출력에서 {name} 값을 복사하세요.

@@ -1,10 +1,16 @@
 // The explanation that follows a lab's solution.
 import type { DocsLink, Lab } from './lab.ts';
 
-function describeLookup({ title, url, search, section }: DocsLink): string[] {
-  if (search === undefined || section === undefined) return [];
-  const site = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? 'kubernetes.io';
-  return [`To find an example on ${site}, search for "${search}", open "${title}", and go to "${section}".`];
+/** Returns one sentence for each page. */
+function describeLookups(docs: readonly DocsLink[]): string[] {
+  const links = docs.filter(({ search, section }) => search !== undefined && section !== undefined);
+  return links.flatMap(({ title, url, search }, i) => {
+    const onPage = links.filter((link) => link.url === url);
+    if (links.findIndex((link) => link.url === url) < i) return [];
+    const site = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? 'kubernetes.io';
+    const sections = onPage.map(({ section }) => `"${section}"`).join(' or ');
+    return [`To find an example on ${site}, search for "${search}", open "${title}", and go to ${sections}.`];
+  });
 }
 
 const splitSentences = (text: string): string[] => text.trim().split(/(?<=[.?]) (?=[A-Z`])/);
@@ -33,6 +39,6 @@ function omitHints({ explanation, checks }: Lab, hints: readonly string[]): stri
  */
 export function explainLab(lab: Lab, shownHints: readonly string[] = []): string {
   const explanation = omitHints(lab, shownHints);
-  const lookups = (lab.docs ?? []).flatMap(describeLookup);
+  const lookups = describeLookups(lab.docs ?? []);
   return lookups.length === 0 ? explanation : `${[explanation.trimEnd(), ...lookups].join('\n\n')}\n`;
 }

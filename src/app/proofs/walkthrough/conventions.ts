@@ -1,7 +1,7 @@
 // Finds what makes a walkthrough a poor example, although it solves the task.
 import type { Lab } from '#practice/session/index.ts';
 import { isInspection } from '#practice/session/walkthrough/inspection.ts';
-import { maxPlainLines } from '#practice/session/walkthrough/output.ts';
+import { maxPlainLines, omission } from '#practice/session/walkthrough/output.ts';
 import { listTypedLines, type TypedLine, type WalkthroughStep } from '#practice/session/walkthrough/types.ts';
 
 /** Scripting that a candidate does not type, outside quotes. */
@@ -24,8 +24,9 @@ function reviewLine({ command, edit = [], output }: TypedLine, { docs }: Walkthr
   const unquoted = command.replace(/'[^']*'|"[^"]*"/g, "''");
   const isNewFile = edit.every((line) => line.startsWith('+'));
   const kind = isNewFile && docs.length === 0 && edit.flatMap((line) => generatedKind.exec(line)?.[1] ?? [])[0];
-  const isCut = output.length === maxPlainLines + 1 && output.at(-1) === '…';
-  const isLarge = isCut || output.length > maxOutput.lines || output.some(({ length }) => length > maxOutput.width);
+  const isCut = output.length === maxPlainLines + 1 && output.at(-1) === omission;
+  const lines = output.filter((line) => line.trim() !== omission);
+  const isLarge = isCut || lines.length > maxOutput.lines || lines.some(({ length }) => length > maxOutput.width);
   return [
     ...scripting.filter(([pattern]) => pattern.test(unquoted)).map(([, name]) => `shows ${name}`),
     ...(/\bsed -i/.test(command) ? ['shows sed -i'] : []),

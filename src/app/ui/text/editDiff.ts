@@ -4,10 +4,25 @@ import type { TextStyle } from './textStyle.ts';
 
 const margin = '│ ';
 
-/** Indentation matters here, so a long line is cut at the edge and continues in the next row. */
+/** From the best place to end a row to the worst: before a space, between items, between the parts of a name. */
+const rowEnds = [/^.*[^\s+↳-](?= )/, /^.*\w[,=/](?=\S)/, /^.*\w[.:_-](?=\S)/, /^.*[a-z](?=[A-Z])/];
+
+/** Returns the length of the first row of a line that is too long. */
+export function findRowEnd(line: string, width: number): number {
+  const ends = rowEnds.map((pattern) => pattern.exec(line.slice(0, width + 1))?.[0].length ?? 0);
+  return ends.find((end) => end > Math.max(2, width / 3)) ?? Math.max(3, width);
+}
+
+/** The user types this text, so every character is kept: a space at a break begins the next row. */
 export function splitRow(line: string, width: number): string[] {
-  const rest = line.slice(width).match(new RegExp(`.{1,${Math.max(1, width - 2)}}`, 'gu')) ?? [];
-  return [line.slice(0, width), ...rest.map((part) => `↳ ${part}`)];
+  const rows: string[] = [];
+  let rest = line;
+  while (rest.length > Math.max(3, width)) {
+    const end = findRowEnd(rest, width);
+    rows.push(rest.slice(0, end));
+    rest = `↳ ${rest.slice(end)}`;
+  }
+  return [...rows, rest];
 }
 
 /** `edit` is a result of `diffEdit`. Tabs are shown as in vim's list mode. */

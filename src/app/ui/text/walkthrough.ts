@@ -3,7 +3,7 @@ import { printable } from '#lib/formats/printable.ts';
 import type { DocsLink } from '#practice/session/index.ts';
 import type { WalkthroughAction, WalkthroughStep } from '#practice/session/walkthrough/index.ts';
 import { breakAtWords } from './commands.ts';
-import { renderEditDiff, splitRow } from './editDiff.ts';
+import { findRowEnd, renderEditDiff, splitRow } from './editDiff.ts';
 import { splitInlineCode } from './inlineCode.ts';
 import { hangIndent, type TextStyle } from './textStyle.ts';
 import { widthOf } from './width.ts';
@@ -20,7 +20,9 @@ export interface RenderedAction {
 const renderText = (text: string, { width, theme }: TextStyle): string[] =>
   wrapSpans(splitInlineCode(printable(text), theme), width - textIndent.length).map((line) => textIndent + line);
 
-function describeLookup({ url, title, search = title, section }: DocsLink, { translations }: TextStyle): string {
+function describeLookup(link: DocsLink, previous: DocsLink | undefined, { translations }: TextStyle): string {
+  const { url, title, search = title, section } = link;
+  if (section && url === previous?.url) return translations.format('walkthrough.docsSamePage', { section });
   const site = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? url;
   return translations.format(section ? 'walkthrough.docsSection' : 'walkthrough.docs', {
     site,
@@ -50,8 +52,9 @@ function renderCommandLine(prompt: string, command: string, { width, theme }: Te
 /** Keeps the spaces within a row, which align a table. */
 function wrapOutput(line: string, width: number): string[] {
   if (line.length <= width) return [line];
-  const space = line.lastIndexOf(' ', width);
-  const end = space > width / 2 ? space : width;
+  // The mark for omitted columns is not worth a row of its own.
+  if (line.endsWith('  …')) return wrapOutput(line.slice(0, -1).trimEnd(), width);
+  const end = findRowEnd(line, width);
   return [line.slice(0, end).trimEnd(), ...wrapOutput(`↳ ${line.slice(end).trimStart()}`, width)];
 }
 
@@ -81,7 +84,7 @@ export function renderStep(steps: readonly WalkthroughStep[], index: number, sty
     ...(title === '' && steps.length === 1
       ? []
       : hangIndent(theme.quiet(position), heading.length > 0 ? heading : [''])),
-    ...[note, ...docs.map((link) => describeLookup(link, style))]
+    ...[note, ...docs.map((link, i) => describeLookup(link, docs[i - 1], style))]
       .filter(Boolean)
       .flatMap((text) => renderText(text, style)),
   ];

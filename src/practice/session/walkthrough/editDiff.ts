@@ -25,7 +25,7 @@ const splitLines = (text: string): string[] => (text === '' ? [] : text.replace(
 const isItem = (line: string): boolean => /^ *- /.test(line);
 
 /** In YAML, the dash of a list item may have the indentation of the list's key, but is nested in it. */
-const depthOf = (line: string): number => line.search(/\S/) + (isItem(line) ? 0.5 : 0);
+export const depthOf = (line: string): number => line.search(/\S/) + (isItem(line) ? 0.5 : 0);
 
 /** Returns the `name` of the list item that starts at this line, or else its index. */
 function labelItem(lines: readonly string[], at: number): string {

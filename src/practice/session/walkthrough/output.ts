@@ -1,9 +1,10 @@
 // Selects the lines and columns of a command's output that a walkthrough shows.
 import { RE2JS } from 're2js';
+import { depthOf } from './editDiff.ts';
 
 type Range = [start: number, end: number];
 
-const omission = '…';
+export const omission = '…';
 
 /** Without a pattern, more lines than this are cut. */
 export const maxPlainLines = 8;
@@ -49,7 +50,7 @@ function selectTable(lines: readonly string[], columns: readonly Range[], patter
   const cellsOf = ([start, end]: Range): string[] => rows.map((row) => row.slice(start, end).trim());
   const isCaptured = ([start, end]: Range): boolean => groups.some(([from, to]) => from < end && to > start);
   const saysLittle = ([title, ...cells]: string[]): boolean =>
-    /^(AGE|CREATED|POD ID|IMAGE)$/.test(title ?? '') || cells.every((cell) => /^(<none>|<unset>|)$/.test(cell));
+    /^(AGE|CREATED|UPDATED|POD ID|IMAGE)$/.test(title ?? '') || cells.every((cell) => /^(<none>|<unset>|)$/.test(cell));
   const all = columns.map(cellsOf);
   const isWide = formatTable(all, false).some(({ length }) => length > comfortableWidth);
   const kept =
@@ -62,27 +63,56 @@ function selectTable(lines: readonly string[], columns: readonly Range[], patter
   return formatTable(kept, kept.length < all.length);
 }
 
-/** Of a longer line, only the words around the match are shown. */
+/** Of a longer line, only the text around the match is shown. */
 const maxLineLength = 140;
 
+/** The text around a match may be longer than that, so that it can be a whole message. */
+const maxExcerptLength = 180;
+
+/** From the best place to cut a line to the worst: between columns or sentences or after a klog header, clauses, words. */
+const separators = [/(?<=\S) {2,}|(?<=\.|\.go:\d+\]) /g, /(?<=[,:;]) /g, / /g];
+
+/** Returns the message that contains the match, or else as many of its clauses or words as fit. */
 function findSurroundings(patterns: readonly RE2JS[], line: string): Range[] {
   const matcher = patterns.map((pattern) => pattern.matcher(line)).find((each) => each.find());
   if (!matcher || line.length <= maxLineLength) return [];
-  const spare = Math.max(0, maxLineLength - 10 - (matcher.end() - matcher.start()));
-  const to = Math.min(line.length, matcher.end() + Math.ceil(spare / 2));
-  const from = Math.max(0, matcher.start() - (spare - (to - matcher.end())));
-  const start = from === 0 ? 0 : Math.min(`${line} `.indexOf(' ', from), line.lastIndexOf(' ', matcher.start())) + 1;
-  const end = Math.max(`${line} `.lastIndexOf(' ', to), `${line} `.indexOf(' ', matcher.end()));
+  let [start, end] = [0, line.length];
+  for (const [level, separator] of separators.entries()) {
+    const gaps = [...line.matchAll(separator)].filter(({ index }) => index > start && index < end);
+    const starts = gaps.map((gap) => gap.index + gap[0].length).filter((at) => at <= matcher.start());
+    const ends = gaps.map(({ index }) => index).filter((at) => at >= matcher.end());
+    while (starts.length + ends.length > 0 && (level === 0 || end - start > maxExcerptLength)) {
+      const cutsStart = starts.length > 0 && (ends.length === 0 || matcher.start() - start > end - matcher.end());
+      if (cutsStart) start = starts.shift() ?? start;
+      else end = ends.pop() ?? end;
+    }
+  }
   return [[start, end]];
 }
 
+/** What is shown of the line with this index. */
+interface Excerpt {
+  index: number;
+  text: string;
+}
+
 /** Logs and Events repeat their messages with other times. Only the last of each is kept. */
-function removeRepetitions(lines: readonly string[], sources: readonly string[]): string[] {
-  const isMessage = (i: number): boolean => /\d\d:\d\d:\d\d|\S.{60}/.test(sources[i] ?? '');
-  const maskTimes = (i: number): string =>
-    /\d\d:\d\d:\d\d/.test(sources[i] ?? '') ? (lines[i] ?? '').replace(/\d+/g, '') : (lines[i] ?? '');
-  const keys = lines.map((_, i) => (isMessage(i) ? maskTimes(i) : i));
-  return lines.filter((_, i) => keys.lastIndexOf(keys[i] ?? i) === i);
+function removeRepetitions(excerpts: readonly Excerpt[], lines: readonly string[]): Excerpt[] {
+  const keys = excerpts.map(({ index, text }) => {
+    const line = lines[index] ?? '';
+    if (/\d\d:\d\d:\d\d|^\[[A-Z]+\] /.test(line)) return text.replace(/\d+/g, '');
+    return /\S.{60}/.test(line) ? text : index;
+  });
+  return excerpts.filter((_, i) => keys.lastIndexOf(keys[i] ?? i) === i);
+}
+
+/** Marks a gap that contains the parent of the next line, which would otherwise seem to belong to the line before it. */
+function markGaps(excerpts: readonly Excerpt[], lines: readonly string[]): string[] {
+  return excerpts.flatMap(({ index, text }, i) => {
+    const gap = lines.slice((excerpts[i - 1]?.index ?? index) + 1, index);
+    const hidesParent = gap.some((line) => line === '---' || depthOf(line) < depthOf(text));
+    return hidesParent ? [' '.repeat(text.search(/\S/)) + omission, text] : [text];
+  });
 }
 
 function excerptLine(line: string, groups: readonly Range[]): string {
@@ -95,6 +125,16 @@ function excerptLine(line: string, groups: readonly Range[]): string {
 function removeIndent(lines: readonly string[]): string[] {
   const indent = Math.min(...lines.filter(Boolean).map((line) => line.search(/\S/)));
   return lines.map((line) => line.slice(indent));
+}
+
+/** helm separates its cells with tabs, and their padding does not always align them. */
+function alignTabbedTable(lines: readonly string[]): readonly string[] {
+  if (!/^[A-Z][A-Z ]*(\t[A-Z][A-Z ]*)+$/.test(lines[0] ?? '')) return lines;
+  const rows = lines.map((line) => line.split('\t'));
+  return formatTable(
+    (rows[0] ?? []).map((_, x) => rows.map((cells) => cells[x]?.trim() ?? '')),
+    false,
+  );
 }
 
 function expandTabs(line: string): string {
@@ -116,18 +156,19 @@ function compile(pattern: string): RE2JS[] {
  * of another line. `unmatched` has the patterns that are invalid or match nothing.
  */
 export function selectOutput(text: string, sources: readonly string[]): { lines: string[]; unmatched: string[] } {
-  const all = text.split('\n').map(expandTabs).filter(Boolean);
+  const all = alignTabbedTable(text.split('\n')).map(expandTabs).filter(Boolean);
   const patterns = sources.flatMap(compile);
   const unmatched = sources.filter((source) => !all.some((line) => findGroups(compile(source), line)));
   const columns = findColumns(all);
-  const matching = all.filter((line) => patterns.length === 0 || findGroups(patterns, line));
-  const excerpts = matching.map((line) => {
-    const groups = findGroups(patterns, line) ?? [];
-    return excerptLine(line, groups.length > 0 ? groups : findSurroundings(patterns, line));
+  const excerpts = all.flatMap((line, index) => {
+    const groups = patterns.length === 0 ? [] : findGroups(patterns, line);
+    return groups
+      ? [{ index, text: excerptLine(line, groups.length > 0 ? groups : findSurroundings(patterns, line)) }]
+      : [];
   });
   const lines = columns
     ? selectTable(all, columns, patterns)
-    : removeIndent(patterns.length > 0 ? removeRepetitions(excerpts, matching) : excerpts);
+    : removeIndent(markGaps(patterns.length > 0 ? removeRepetitions(excerpts, all) : excerpts, all));
   const isCut = patterns.length === 0 && lines.length > maxPlainLines;
   return { lines: isCut ? [...lines.slice(0, maxPlainLines), omission] : lines, unmatched };
 }

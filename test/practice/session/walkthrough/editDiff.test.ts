@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
-import { renderEditDiff } from '#app/ui/text/editDiff.ts';
+import { renderEditDiff, splitRow } from '#app/ui/text/editDiff.ts';
 import { applyEditStrictly, diffEdit } from '#practice/session/walkthrough/editDiff.ts';
 
 const pod = `kind: Pod
@@ -51,7 +51,21 @@ it('reproduces any edit', () => {
   fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
-it('continues a long line in the next row', () => {
+it('continues a long line in the next row, without breaking a word', () => {
   const rows = renderEditDiff([' args:', '+- --request-timeout=45s'], { width: 20, theme: plainTheme });
-  expect(rows).toEqual(['│  args:', '│ +- --request-timeo', '│ ↳ ut=45s']);
+  expect(rows).toEqual(['│  args:', '│ +- --request-', '│ ↳ timeout=45s']);
+});
+
+it('keeps every character of a line that it splits', () => {
+  expect(splitRow('+deb [signed] https://pkgs.k8s.io/v1.37/deb/ /', 24)).toEqual([
+    '+deb [signed]',
+    '↳  https://pkgs.k8s.io/',
+    '↳ v1.37/deb/ /',
+  ]);
+  const property = fc.property(fc.string({ size: 'medium' }), fc.integer({ min: 3, max: 30 }), (line, width) => {
+    const rows = splitRow(line, width);
+    expect(rows.join('\n').replaceAll('\n↳ ', '')).toBe(line);
+    expect(rows.filter(({ length }) => length > width)).toEqual([]);
+  });
+  fc.assert(property, { seed: 1 });
 });
