@@ -34,7 +34,7 @@ repair: |
   ssh controlplane sudo kubeadm init phase certs apiserver
 
   # Restart the kubelet
-  # It then forgets its back-off delays, and starts the crashing components at once.
+  # This resets its back-off delays, so it starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-

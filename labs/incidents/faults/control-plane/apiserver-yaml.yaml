@@ -18,7 +18,7 @@ investigation: |
   ssh controlplane sudo crictl ps -a
   #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
 
-  # Ask the kubelet why
+  # Read the kubelet's journal
   # It cannot parse the manifest. The faulty line is at or after the one that it names.
   ssh controlplane "sudo journalctl -u kubelet | grep manifest | tail -3"
   #> (couldn't parse as pod.*?\)),

@@ -18,7 +18,8 @@ evidence:
 investigation: |
   # Look at the endpoints of a recent Service
   # `preview` has a ready Pod, but no EndpointSlice. kube-controller-manager should have created one.
-  kubectl get service preview
+  kubectl get services -o wide
+  #> (AGE|SELECTOR)
   kubectl get pods -l app=preview
   kubectl get endpointslices
 

@@ -18,7 +18,7 @@ investigation: |
   ssh controlplane sudo crictl ps -a
   #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
 
-  # Ask the kubelet why
+  # Read the kubelet's journal
   # It cannot pull the image.
   ssh controlplane "sudo journalctl -u kubelet | grep etcd | tail -3"
   #> etcd:\S+-rc
@@ -32,7 +32,7 @@ repair: |
   ssh controlplane "sudo sed -i 's,etcd:__K8S_ETCD__-rc,etcd:__K8S_ETCD__,' /etc/kubernetes/manifests/etcd.yaml"
 
   # Restart the kubelet
-  # It then forgets its back-off delays, and starts the crashing components at once.
+  # This resets its back-off delays, so it starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-

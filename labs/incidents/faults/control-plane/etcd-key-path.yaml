@@ -31,7 +31,7 @@ repair: |
   ssh controlplane "sudo sed -i 's,etcd/server-key.pem,etcd/server.key,' /etc/kubernetes/manifests/etcd.yaml"
 
   # Restart the kubelet
-  # It then forgets its back-off delays, and starts the crashing components at once.
+  # This resets its back-off delays, so it starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-

@@ -21,7 +21,7 @@ investigation: |
   ssh controlplane sudo crictl ps -a
   #> (Running|Exited) +(etcd|kube-apiserver) +(\d+)
 
-  # Ask the kubelet why
+  # Read the kubelet's journal
   # It rejects the manifest of etcd.
   ssh controlplane "sudo journalctl -u kubelet | grep manifest | tail -3"
   #> must be less than
@@ -35,7 +35,7 @@ repair: |
   ssh controlplane "sudo sed -i 's,memory: 512m,memory: 512Mi,' /etc/kubernetes/manifests/etcd.yaml"
 
   # Restart the kubelet
-  # It then forgets its back-off delays, and starts the crashing components at once.
+  # This resets its back-off delays, so it starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-

@@ -19,6 +19,7 @@ investigation: |
 
   # Compare the APIService with the Service
   # The API server looks for the Service in another namespace.
+  kubectl get apiservices -o name | grep metrics
   kubectl get apiservice v1beta1.metrics.k8s.io -o yaml
   #> ^    (?:namespace|reason):
   kubectl get services -A -l k8s-app=metrics-server

@@ -19,6 +19,11 @@ investigation: |
   kubectl get pods -n kube-system -l k8s-app=metrics-server
   #> 0/1
 
+  # Read its Events
+  # Nothing listens on the port that the probes use.
+  kubectl describe pods -n kube-system -l k8s-app=metrics-server
+  #> probe failed.*refused
+
   # Compare its ports
   # The program listens on `--secure-port`. The probes and the Service use the port named `https`, which has another
   # number.

@@ -18,8 +18,8 @@ investigation: |
 
   # Compare the selector of its Service with the labels
   # The APIService has no endpoints, because the selector matches no Pod.
-  kubectl get apiservice v1beta1.metrics.k8s.io
-  #> (AVAILABLE)
+  kubectl get apiservices
+  #> metrics.* (False)
   kubectl describe service metrics-server -n kube-system
   #> ^Selector|^Endpoints
   kubectl get pods -n kube-system -L k8s-app

@@ -35,7 +35,8 @@ evidence:
 investigation: |
   # Read the Events of the Pod
   # It has no node and no Events, so the scheduler has not looked at it.
-  kubectl describe pods -l app=preview
+  pod=$(kubectl get pods -l app=preview | grep Pending | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod
   #> ^Node: |^Events:
 
   # Look at the control plane
@@ -50,6 +51,7 @@ investigation: |
 
   # Look at its binding
   # It names another user.
+  kubectl get clusterrolebindings -o name | grep scheduler
   kubectl describe clusterrolebinding system:kube-scheduler
   #> Kind +Name|User
 repair: |

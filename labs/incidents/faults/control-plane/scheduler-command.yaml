@@ -32,7 +32,8 @@ evidence:
 investigation: |
   # Read the Events of the Pod
   # It has no node and no Events, so the scheduler has not looked at it.
-  kubectl describe pods -l app=preview
+  pod=$(kubectl get pods -l app=preview | grep Pending | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod
   #> ^Node: |^Events:
 
   # Look at the control plane

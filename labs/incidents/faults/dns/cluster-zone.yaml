@@ -11,17 +11,12 @@ inject:
 evidence:
   run: kubectl get configmap coredns -n kube-system -o yaml | grep kubernetes
   pattern: cluster\.internal
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> could not be resolved
-
+investigation: |
   # Look at the CoreDNS Pods
   # They are healthy, so look at their configuration.
   kubectl get pods -n kube-system -l k8s-app=kube-dns

@@ -13,31 +13,27 @@ inject:
 evidence:
   run: kubectl auth can-i list services --as=system:serviceaccount:kube-system:coredns
   pattern: ^no
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> could not be resolved
-
+investigation: |
   # Look at the CoreDNS Pods
   # They run, but are not ready.
   kubectl get pods -n kube-system -l k8s-app=kube-dns
   #> 0/1 +Running
 
   # Read their log, and look at the binding
-  # CoreDNS may not list Services. Its ServiceAccount is in `kube-system`, but the binding names another namespace.
+  # CoreDNS is not allowed to list Services. Its ServiceAccount is in `kube-system`, but the binding names another namespace.
   kubectl logs -n kube-system -l k8s-app=kube-dns --tail=10
   #> (is forbidden: User \S+ cannot list)
+  kubectl get clusterrolebindings -o name | grep coredns
   kubectl describe clusterrolebinding system:coredns
   #> Kind +Name|ServiceAccount
 repair: |
   # Correct the namespace of the subject
-  # The restart spares you the delay before CoreDNS tries again.
+  # The restart skips the delay before CoreDNS tries again.
   kubectl patch clusterrolebinding system:coredns --type=json \
     -p '[{"op": "replace", "path": "/subjects/0/namespace", "value": "kube-system"}]'
   kubectl rollout restart deployment coredns -n kube-system

@@ -10,17 +10,12 @@ inject:
 evidence:
   run: kubectl get deployment coredns -n kube-system
   pattern: ' 0/0 '
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> could not be resolved
-
+investigation: |
   # Look at CoreDNS
   # It has no replicas.
   kubectl get deployment coredns -n kube-system

@@ -17,17 +17,12 @@ inject:
 evidence:
   run: kubectl get deployment __FRONT__ -n __NS__ -o jsonpath='{..dnsPolicy}'
   pattern: ^Default
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> could not be resolved
-
+investigation: |
   # Look at the DNS server that the Pod uses
   # This is the node's server, and not the `kube-dns` Service. Despite its name, the policy `Default` causes that.
   kubectl exec deployment/__FRONT__ -n __NS__ -- cat /etc/resolv.conf

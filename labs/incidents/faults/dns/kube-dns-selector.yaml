@@ -10,17 +10,12 @@ inject:
 evidence:
   run: kubectl get service kube-dns -n kube-system -o wide
   pattern: k8s-app=coredns
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> could not be resolved
-
+investigation: |
   # Look at the CoreDNS Pods
   # They are healthy, so look at the Service in front of them.
   kubectl get pods -n kube-system -l k8s-app=kube-dns

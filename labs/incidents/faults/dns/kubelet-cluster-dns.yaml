@@ -24,7 +24,7 @@ investigation: |
   ssh __NODE__ sudo grep -A 1 clusterDNS /var/lib/kubelet/config.yaml
 repair: |
   # Correct the address
-  # Running Pods keep their `resolv.conf`, so restart the application too.
+  # Running Pods keep their `resolv.conf`, so restart the application in `__NS__` too.
   ssh __NODE__ sudo sed -i s/10.96.0.100/10.96.0.10/ /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl rollout restart deployment -n __NS__

@@ -14,18 +14,13 @@ inject:
 evidence:
   run: kubectl set env deployment __FRONT__ -n __NS__ --list
   pattern: \.default\.svc
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> could not be resolved
-
-  # Compare the name with the Services
+investigation: |
+  # Compare the name of the backend with the Services
   # The name has the namespace `default`, but the Service is in `__NS__`.
   kubectl get services -n __NS__
   #> (PORT)

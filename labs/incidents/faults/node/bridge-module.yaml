@@ -18,6 +18,8 @@ evidence:
 investigation: |
   # Read the log of the network plugin
   # New Pods get their network from Flannel, whose Pod on this node is crashing. Flannel needs this kernel module.
+  kubectl get pods -A -L app
+  #> ^kube-flannel +(\S+) +(\d/\d) .* (flannel)$
   kubectl logs -n kube-flannel -l app=flannel -c kube-flannel --tail=3
   #> br_netfilter
 

@@ -15,6 +15,8 @@ evidence:
 investigation: |
   # Check that the kubelet listens on the port in the error
   # It does, so something between the two hosts refuses the connection.
+  kubectl get nodes -o wide
+  #> (INTERNAL-IP)
   ssh __NODE__ "sudo ss -ltnp | grep 10250"
 
   # List the firewall rules

@@ -33,7 +33,8 @@ evidence:
 investigation: |
   # Read the Events of the Pod
   # The kubelet cannot read the file from which it takes DNS settings.
-  kubectl describe pods -l app=preview
+  pod=$(kubectl get pods -l app=preview -o wide | grep ' 0/1 .* __NODE__ ' | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod
   #> resolv.conf: no such file
 
   # Compare the setting with the resolver of the node

@@ -33,7 +33,8 @@ evidence:
 investigation: |
   # Read the Events of the Pod
   # The node cannot resolve the name of the registry.
-  kubectl describe pods -l app=preview
+  pod=$(kubectl get pods -l app=preview -o wide | grep ' 0/1 .* __NODE__ ' | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod
   #> lookup \S+
 
   # Compare its resolver with that of the other worker node

@@ -29,12 +29,7 @@ inject:
 evidence:
   run: kubectl get networkpolicies -n __NS__ -o jsonpath='{..egress}'
   pattern: ^(?!.*"port":53).*__BACK__
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
@@ -44,7 +39,7 @@ investigation: |
   # They are healthy, so check whether the Pod may reach them.
   kubectl get pods -n kube-system -l k8s-app=kube-dns
   #> 1/1 +Running
-
+investigation: |
   # Read the NetworkPolicies
   # A Pod with an egress policy may use only the listed destinations, and DNS is not one of them.
   kubectl get networkpolicies -n __NS__

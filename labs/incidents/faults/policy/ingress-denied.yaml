@@ -24,17 +24,12 @@ inject:
 evidence:
   run: kubectl exec -n __NS__ deployment/__FRONT__ -- curl -sS -m 2 __BACK__/healthz
   pattern: timed out|Timeout
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It resolves the name of its backend, but cannot connect.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> (?:timed out|failed).* while connecting to upstream
-
+investigation: |
   # Read the NetworkPolicies
   # `restrict-api` isolates `__BACK__` and allows nothing.
   kubectl get networkpolicies -n __NS__

@@ -34,11 +34,11 @@ investigation: |
 
   # Look at the LimitRanges
   # The default limit is lower than the request of the Pods.
-  kubectl describe limitrange cpu -n __NS__
-  #> Default Limit|Container
+  kubectl describe limitranges -n __NS__
+  #> ^Name:|Default Limit|Container
 repair: |
   # Raise the default limit
-  # The restart spares you the delay before the ReplicaSet tries again.
+  # The restart skips the delay before the ReplicaSet tries again.
   kubectl patch limitrange cpu -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/limits/0/default/cpu", "value": "200m"}]'
   kubectl rollout restart deployment __TIER__ -n __NS__

@@ -13,17 +13,14 @@ evidence:
     kubectl describe networkpolicy __FRONT__ -n __NS__ | grep NamespaceSelector
     kubectl get namespaces -l network.example.com/role=ingress
   pattern: role=ingress\nNo resources found
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of the Ingress controller
-  # It has tried the Pods and got no answer (504), which suggests that a NetworkPolicy drops its packets.
+  # It has tried the Pods and got no response (504), which suggests that a NetworkPolicy drops its packets.
+  kubectl get deployments -A
+  #> (ingress-nginx-controller)
   kubectl logs -n ingress-nginx deployment/ingress-nginx-controller --tail=1
   #> ("GET \S+ \S+ 504) .* \[\] (\S+)
-
+investigation: |
   # Compare the policy of __FRONT__ with the controller's namespace
   # The namespace lacks the label that the policy selects.
   kubectl describe networkpolicy __FRONT__ -n __NS__

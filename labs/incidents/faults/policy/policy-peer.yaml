@@ -26,6 +26,7 @@ investigation: |
 
   # Read the log of the init container
   # It connects to the database, and neither succeeds nor fails. A connection that hangs suggests a NetworkPolicy.
+  kubectl describe deployment __BACK__ -n __NS__ | grep -A 1 'Init Containers'
   kubectl logs deployment/__BACK__ -n __NS__ -c warm-cache 2>&1
 
   # Compare the policy of the database with the client's labels

@@ -13,19 +13,14 @@ inject:
 evidence:
   run: kubectl describe networkpolicy __TIER__ -n __NS__
   pattern: 'To Port: 80/TCP'
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Look at the endpoints
   # Every Service has some, so check whether a NetworkPolicy drops the packets.
   kubectl get endpointslices -n __NS__
   #> (PORTS|ENDPOINTS)
-
-  # Compare the policies with these ports
-  # A policy applies to the port of the Pod. That of `__TIER__` allows only port 80, the port of the Service.
+investigation: |
+  # Compare the policies with the ports of the Pods
+  # A policy applies to the port of the Pod, 8080. That of `__TIER__` allows only port 80, the port of the Service.
   kubectl describe networkpolicies -n __NS__
   #> ^Name:|To Port
 repair: |

@@ -27,7 +27,7 @@ investigation: |
   kubectl get quota pod-count -n __NS__
 repair: |
   # Raise the quota
-  # The restart spares you the delay before the ReplicaSet tries again.
+  # The restart skips the delay before the ReplicaSet tries again.
   kubectl patch quota pod-count -n __NS__ -p '{"spec": {"hard": {"pods": "10"}}}'
   kubectl rollout restart deployment __TIER__ -n __NS__
 explanation: >-

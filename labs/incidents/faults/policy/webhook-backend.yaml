@@ -46,7 +46,7 @@ investigation: |
   kubectl get namespace policy-system 2>&1 || true
 repair: |
   # Delete the leftover webhook
-  # The restart spares you the delay before the ReplicaSet tries again.
+  # The restart skips the delay before the ReplicaSet tries again.
   kubectl delete validatingwebhookconfiguration image-policy
   kubectl rollout restart deployment __TIER__ -n __NS__
 candidates:

@@ -21,9 +21,9 @@ investigation: |
   #> cannot list resource \S+
 
   # Look at its binding
-  # The subject is in another namespace than the ServiceAccount.
-  kubectl describe rolebinding __JOB__ -n __NS__
-  #> Kind +Name|ServiceAccount
+  # The ServiceAccount is in `__NS__`, but the binding names one in `default`.
+  kubectl get rolebindings -n __NS__ -o wide
+  #> (ROLE|SERVICEACCOUNTS)
 repair: |
   # Correct the namespace of the subject
   kubectl patch rolebinding __JOB__ -n __NS__ --type=json \

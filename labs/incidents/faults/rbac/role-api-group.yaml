@@ -22,10 +22,13 @@ investigation: |
 
   # Compare the Role with the error
   # It has `deployments` in the core group, instead of `deployments.apps`.
+  kubectl get rolebindings -n __NS__ -o wide
+  #> (ROLE|SERVICEACCOUNTS)
   kubectl describe role __JOB__ -n __NS__
   #> Resources|\[\]
 repair: |
   # Correct the API group
+  # `""` is the core group, which has Pods. Deployments are in `apps`.
   kubectl patch role __JOB__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/rules/1/apiGroups", "value": ["apps"]}]'
 explanation: >-

@@ -22,6 +22,8 @@ investigation: |
 
   # Compare the Role with the error
   # `get` does not include `list`.
+  kubectl get rolebindings -n __NS__ -o wide
+  #> (ROLE|SERVICEACCOUNTS)
   kubectl describe role __JOB__ -n __NS__
   #> Resources|\[\]
 repair: |

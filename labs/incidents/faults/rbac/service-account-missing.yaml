@@ -24,7 +24,7 @@ investigation: |
   #> serviceaccount "__TIER__" not found
 repair: |
   # Create the ServiceAccount
-  # The restart spares you the delay before the ReplicaSet tries again.
+  # The restart skips the delay before the ReplicaSet tries again.
   kubectl create serviceaccount __TIER__ -n __NS__
   kubectl rollout restart deployment __TIER__ -n __NS__
 explanation: >-

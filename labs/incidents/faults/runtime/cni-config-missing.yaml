@@ -25,6 +25,8 @@ investigation: |
 repair: |
   # Recreate the Flannel Pod of the node
   # Its init container writes the configuration.
+  kubectl get daemonsets -A
+  #> (NAME|READY)
   kubectl delete pods -n kube-flannel --field-selector spec.nodeName=__NODE__
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
 explanation: >-

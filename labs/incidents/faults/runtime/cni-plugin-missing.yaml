@@ -31,7 +31,8 @@ evidence:
 investigation: |
   # Read the Events of the Pod
   # The runtime cannot find a CNI plugin.
-  kubectl describe pods -l app=preview
+  pod=$(kubectl get pods -l app=preview -o wide | grep ' 0/1 .* __NODE__ ' | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod
   #> failed to find plugin \S+ in path \S+
 
   # List the plugins

@@ -18,12 +18,15 @@ investigation: |
   # Read the log of the network plugin
   # New Pods get their network from Flannel, whose Pod on this node is crashing. Flannel's network must contain the Pod
   # CIDR of every node.
+  kubectl get pods -A -L app
+  #> ^kube-flannel +(\S+) +(\d/\d) .* (flannel)$
   kubectl logs -n kube-flannel -l app=flannel -c kube-flannel --tail=3
   #> does not contain|doesn't contain
 
   # Look up the Pod network of the cluster
   kubectl describe configmap kubeadm-config -n kube-system
   #> podSubnet
+  kubectl get configmaps -n kube-flannel
 repair: |
   # Correct Flannel's network
   # Flannel reads it at startup, so recreate the failing Pod.

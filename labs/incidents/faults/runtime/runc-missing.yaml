@@ -31,7 +31,8 @@ evidence:
 investigation: |
   # Read the Events of the Pod
   # containerd needs runc to start any container.
-  kubectl describe pods -l app=preview
+  pod=$(kubectl get pods -l app=preview -o wide | grep ' 0/1 .* __NODE__ ' | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod
   #> runc.*executable file not found
 
   # Look for the program

@@ -33,7 +33,8 @@ evidence:
 investigation: |
   # Read the Events of the Pod
   # Every Pod needs the pause image, and this tag does not exist.
-  kubectl describe pods -l app=preview
+  pod=$(kubectl get pods -l app=preview -o wide | grep ' 0/1 .* __NODE__ ' | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod
   #> pause:v\S+
 
   # Compare the setting with the image that the node has

@@ -24,12 +24,12 @@ investigation: |
 
   # Describe the Pod
   # Each worker node already has a Pod of `__FRONT__`, and the rule allows only one per node.
-  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ | grep -E 'Pending' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> anti-affinity rules
 repair: |
   # Stop an old Pod before starting a new one
-  # This keeps the rule, and needs no extra node.
+  # For two replicas, `maxUnavailable: 25%` rounds down to 0. Allowing 1 frees a node, and keeps the rule.
   kubectl patch deployment __FRONT__ -n __NS__ \
     -p '{"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}}'
 explanation: >-

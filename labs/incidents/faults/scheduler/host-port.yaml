@@ -29,7 +29,7 @@ investigation: |
 
   # Describe the Pod
   # A host port can be used once per node, and the old Pods occupy it on both worker nodes.
-  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ | grep -E 'Pending' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> free ports
 repair: |

@@ -29,7 +29,8 @@ evidence:
 investigation: |
   # Read the Events of the Pod
   # The Pod must run on `__NODE__`, which accepts no new Pods.
-  kubectl describe pods -l app=preview
+  pod=$(kubectl get pods -l app=preview | grep Pending | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod
   #> ^Node-Selectors|unschedulable
   kubectl get nodes
   #> (STATUS)

@@ -24,7 +24,7 @@ investigation: |
 
   # Describe the Pod
   # No node matches its selector.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'Pending' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> didn't match Pod's node affinity/selector|(Node-Selectors: +\S+)
   kubectl get nodes -L kubernetes.io/arch

@@ -20,7 +20,7 @@ investigation: |
 
   # Describe the Pod
   # `cpu: 20` requests 20 CPUs, which no node has.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'Pending' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> Insufficient cpu|cpu: +20$
 repair: |

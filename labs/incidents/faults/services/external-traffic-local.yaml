@@ -14,11 +14,6 @@ evidence:
   run: kubectl describe service __FRONT__ -n __NS__
   pattern: 'External Traffic Policy: +Local'
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Look at the Service
   # With `Local`, a node accepts requests only if it runs one of the Pods. `controlplane` runs none.
   kubectl describe service __FRONT__ -n __NS__

@@ -14,11 +14,6 @@ evidence:
   run: kubectl describe ingress __FRONT__ -n __NS__
   pattern: __FRONT__:8443
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Compare the Ingress with its Service
   # The backend has no endpoints, because the Service has no port 8443.
   kubectl describe ingress __FRONT__ -n __NS__

@@ -13,11 +13,6 @@ evidence:
   run: kubectl get ingress,ingressclass -n __NS__
   pattern: /__FRONT__ +nginx
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Compare the Ingress with the classes that exist
   # A 404 from the controller means that it has no rule for the request. It serves only its own class.
   kubectl get ingress -n __NS__

@@ -14,11 +14,6 @@ evidence:
   run: kubectl get ingress -n __NS__
   pattern: example\.org
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Compare the rule with the request
   # A 404 from the controller means that it has no rule for the request, which is for `__NS__.example.com`.
   kubectl get ingress -n __NS__

@@ -14,13 +14,9 @@ evidence:
   run: kubectl describe httproute __NS__ -n edge
   pattern: NoMatchingListenerHostname
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Read the status of the route
   # No listener accepts the route's hostname, `__NS__.example.com`.
+  kubectl get gateways -A
   kubectl get httproutes -A
   kubectl describe httproute __NS__ -n edge
   #> NoMatchingListenerHostname

@@ -15,11 +15,6 @@ evidence:
   run: kubectl get service __FRONT__ -n __NS__
   pattern: 80:31427
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Compare the Service with the request
   # Clients use node port 30080.
   kubectl get service __FRONT__ -n __NS__

@@ -14,11 +14,6 @@ evidence:
   run: kubectl describe httproute __NS__ -n edge
   pattern: RefNotPermitted
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Read the status of the route
   # A backend in another namespace needs a ReferenceGrant there.
   kubectl get httproutes -A

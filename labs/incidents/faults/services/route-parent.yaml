@@ -14,13 +14,9 @@ evidence:
   run: kubectl describe httproute __NS__ -n edge
   pattern: NoMatchingParent
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Read the status of the route
   # The Gateway has no listener with this name.
+  kubectl get gateways -A
   kubectl get httproutes -A
   kubectl describe httproute __NS__ -n edge
   #> NoMatchingParent|Section Name

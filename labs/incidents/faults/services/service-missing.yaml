@@ -11,17 +11,12 @@ inject:
 evidence:
   run: kubectl get service __BACK__ -n __NS__
   pattern: NotFound
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> could not be resolved
-
+investigation: |
   # List the Services, and find the port of the backend
   # `__BACK__` has no Service. `__FRONT__` calls it on the default HTTP port, 80.
   kubectl get services -n __NS__

@@ -15,19 +15,14 @@ inject:
 evidence:
   run: kubectl get service __BACK__ -n __NS__
   pattern: 8080/TCP
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It resolves the name of its backend, but cannot connect.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> (?:timed out|failed).* while connecting to upstream
-
+investigation: |
   # Compare the Service with the request
-  # The log shows a request to port 80.
+  # `__FRONT__` calls its backend on the default HTTP port, 80.
   kubectl get service __BACK__ -n __NS__
 repair: |
   # Offer port 80

@@ -13,17 +13,12 @@ inject:
 evidence:
   run: kubectl get service __BACK__ -n __NS__
   pattern: /UDP
-investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
+trace: |
   # Read the log of __FRONT__
   # It resolves the name of its backend, but cannot connect.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
   #> (?:timed out|failed).* while connecting to upstream
-
+investigation: |
   # Compare the Service with the request
   # HTTP uses TCP.
   kubectl get service __BACK__ -n __NS__

@@ -12,11 +12,6 @@ evidence:
   run: kubectl describe service __TIER__ -n __NS__
   pattern: '^Endpoints: *(<none>)?$'
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Look at the endpoints of the Services
   # The slice of `__TIER__` has no endpoints.
   kubectl get endpointslices -n __NS__

@@ -14,13 +14,8 @@ evidence:
   run: kubectl describe service __TIER__ -n __NS__
   pattern: 'TargetPort: +80/'
 investigation: |
-  # List the Pods
-  # All are ready, so follow the request.
-  kubectl get pods -n __NS__
-  #> (READY|STATUS)
-
   # Look at the endpoints of the Services
-  # Every Service has endpoints, so the selectors are right. Compare the ports of `__TIER__`.
+  # The slice of `__TIER__` has port 80, which is its Service's target port.
   kubectl get endpointslices -n __NS__
   #> (PORTS|ENDPOINTS)
 

@@ -29,22 +29,22 @@ evidence:
   run: kubectl get pv,pvc -n __NS__
   pattern: __STORE__-data +Pending +fast
 investigation: |
-  # List the Pods and their claims
-  # `__STORE__` is Pending, because its claim is not bound.
+  # List the Pods and their PVCs
+  # `__STORE__` is Pending, because its PVC is not bound.
   kubectl get pods -n __NS__
   #> (READY|STATUS)
   kubectl get pvc -n __NS__
   #> (Pending)
 
-  # Compare the claim with the available volume
-  # The claim names another class than the volume.
+  # Compare the PVC with the available volume
+  # The PVC names another class than the volume.
   kubectl get pv
   #> (CAPACITY|ACCESS MODES|STATUS|STORAGECLASS)
   kubectl get pvc __STORE__-data -n __NS__ -o jsonpath='{.spec}'
   #> storageClassName
 repair: |
-  # Recreate the claim with the class of the volume
-  # The spec of a claim is immutable. This one was never bound, so deleting it loses nothing.
+  # Recreate the PVC with the class of the volume
+  # The spec of a PVC is immutable. This one was never bound, so deleting it loses nothing.
   kubectl get pvc __STORE__-data -n __NS__ -o yaml | sed 's/storageClassName: fast/storageClassName: manual/' | kubectl replace --force -f -
 candidates:
   delete-field:

@@ -25,14 +25,14 @@ investigation: |
   #> Pending
 
   # Describe the Pod
-  # Its volume names a claim that does not exist.
-  pod=$(kubectl get pods -n __NS__ -l app=__STORE__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  # Its volume names a PVC that does not exist.
+  pod=$(kubectl get pods -n __NS__ -l app=__STORE__ | grep -E 'Pending' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> persistentvolumeclaim "__STORE__-pvc" not found
   kubectl get pvc -n __NS__
   #> (STATUS)
 repair: |
-  # Use the existing claim
+  # Use the existing PVC
   # It has the data, so do not create a new one. Deleting the Pod of `__BACK__` skips its back-off delay.
   kubectl patch deployment __STORE__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/template/spec/volumes/0/persistentVolumeClaim/claimName", "value": "__STORE__-data"}]'

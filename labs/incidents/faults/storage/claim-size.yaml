@@ -29,22 +29,22 @@ evidence:
   run: kubectl get pv,pvc -n __NS__
   pattern: __STORE__-data +Pending
 investigation: |
-  # List the Pods and their claims
-  # `__STORE__` is Pending, because its claim is not bound.
+  # List the Pods and their PVCs
+  # `__STORE__` is Pending, because its PVC is not bound.
   kubectl get pods -n __NS__
   #> (READY|STATUS)
   kubectl get pvc -n __NS__
   #> (Pending)
 
-  # Compare the claim with the available volume
-  # The claim requests more storage than the volume has.
+  # Compare the PVC with the available volume
+  # The PVC requests more storage than the volume has.
   kubectl get pv
   #> (CAPACITY|ACCESS MODES|STATUS|STORAGECLASS)
   kubectl get pvc __STORE__-data -n __NS__ -o jsonpath='{.spec}'
   #> "storage":
 repair: |
-  # Recreate the claim with the size of the volume
-  # The spec of a claim is immutable. This one was never bound, so deleting it loses nothing.
+  # Recreate the PVC with the size of the volume
+  # The spec of a PVC is immutable. This one was never bound, so deleting it loses nothing.
   kubectl get pvc __STORE__-data -n __NS__ -o yaml | sed 's/storage: 20Gi/storage: 2Gi/' | kubectl replace --force -f -
 explanation: >-
   The PVC requests 20Gi, and the PersistentVolume with the data has 2Gi. The request of a PVC cannot be reduced, so

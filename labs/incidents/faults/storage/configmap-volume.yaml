@@ -24,7 +24,7 @@ investigation: |
 
   # Describe the Pod
   # A volume names a ConfigMap that does not exist.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'ContainerCreating|Init:' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> configmap "\S+" not found
   kubectl get configmaps -n __NS__

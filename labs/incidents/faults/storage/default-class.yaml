@@ -40,12 +40,12 @@ evidence:
   pattern: ^local-path +rancher
 investigation: |
   # Look at the StorageClasses
-  # A claim without a class gets the default one, and none is marked `(default)`.
+  # A PVC without a class gets the default one, and none is marked `(default)`.
   kubectl get storageclasses
   #> (PROVISIONER)
 repair: |
   # Mark the class as the default
-  # Waiting claims then get it too. To find the annotation, search kubernetes.io for "default storage class".
+  # Waiting PVCs then get it too. To find the annotation, search kubernetes.io for "default storage class".
   kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true
 explanation: >-
   A PVC without `storageClassName` is provisioned only if a StorageClass is marked as the default. Pending PVCs are

@@ -22,7 +22,7 @@ investigation: |
 
   # Describe the Pod
   # nginx does not listen as the application's configuration says.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E '0/1' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> Readiness probe failed
 

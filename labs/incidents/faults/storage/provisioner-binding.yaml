@@ -40,25 +40,26 @@ evidence:
   run: kubectl auth can-i create pv --as=system:serviceaccount:local-path-storage:local-path-provisioner-service-account
   pattern: ^no
 investigation: |
-  # Read the Events of the claim
+  # Read the Events of the PVC
   # It waits for the provisioner that its class names.
   kubectl describe pvc scratch -n analytics
   #> (Waiting for a volume to be created either by the external provisioner \S+)
 
   # Look at the provisioner
-  # It is running, but does nothing about the claim.
+  # It is running, but does nothing about the PVC.
   kubectl get pods -A | grep provisioner
   #> ^(local-path-storage +\S+) .*?((?:\d/\d +)?(?:1/1 +Running))
 
   # Check its permissions
-  # It does not see the claim. Its ServiceAccount is in `local-path-storage`, but the binding names another namespace.
+  # It does not see the PVC. Its ServiceAccount is in `local-path-storage`, but the binding names another namespace.
+  kubectl describe pods -n local-path-storage | grep 'Service Account'
   kubectl auth can-i list pvc -A --as=system:serviceaccount:local-path-storage:local-path-provisioner-service-account || true
   kubectl get clusterrolebindings -o name | grep local-path
   kubectl describe clusterrolebinding local-path-provisioner-bind
   #> Kind +Name|ServiceAccount
 repair: |
   # Correct the namespace of the subject
-  # The restart spares you the delay before the provisioner tries again.
+  # The restart skips the delay before the provisioner tries again.
   kubectl patch clusterrolebinding local-path-provisioner-bind --type=json \
     -p '[{"op": "replace", "path": "/subjects/0/namespace", "value": "local-path-storage"}]'
   kubectl rollout restart deployment local-path-provisioner -n local-path-storage

@@ -42,7 +42,7 @@ evidence:
   run: kubectl get pods,configmaps -n local-path-storage
   pattern: ContainerCreating(?![^]*local-path-config)
 investigation: |
-  # Read the Events of the claim
+  # Read the Events of the PVC
   # It waits for the provisioner that its class names.
   kubectl describe pvc scratch -n analytics
   #> (Waiting for a volume to be created either by the external provisioner \S+)
@@ -54,14 +54,16 @@ investigation: |
 
   # Compare its volume with the ConfigMaps
   # The ConfigMap has been renamed.
-  kubectl describe pods -n local-path-storage
+  pod=$(kubectl get pods -n local-path-storage | grep ContainerCreating | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod -n local-path-storage
   #> configmap "\S+" not found
   kubectl get configmaps -n local-path-storage
 repair: |
   # Copy the ConfigMap to the expected name
-  # The provisioner also reads it through the API, by this name.
+  # The provisioner also reads it through the API, by this name. Deleting its Pod skips the delay before the next mount.
   kubectl get configmap local-path-settings -n local-path-storage -o yaml |
     sed 's/name: local-path-settings/name: local-path-config/' | kubectl create -f -
+  kubectl delete pods --all -n local-path-storage
 explanation: >-
   The PVC waits for a provisioner whose Pod cannot mount the ConfigMap `local-path-config`. The configuration exists
   under the name `local-path-settings`.

@@ -38,7 +38,7 @@ evidence:
   run: kubectl get storageclasses
   pattern: rancher\.io/localpath
 investigation: |
-  # Read the Events of the claim
+  # Read the Events of the PVC
   # It waits for the provisioner that its class names.
   kubectl describe pvc scratch -n analytics
   #> (Waiting for a volume to be created either by the external provisioner \S+)

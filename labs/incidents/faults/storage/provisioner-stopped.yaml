@@ -41,7 +41,7 @@ evidence:
   run: kubectl get deployments -n local-path-storage
   pattern: ' 0/0 '
 investigation: |
-  # Read the Events of the claim
+  # Read the Events of the PVC
   # It waits for the provisioner that its class names.
   kubectl describe pvc scratch -n analytics
   #> (Waiting for a volume to be created either by the external provisioner \S+)

@@ -25,9 +25,11 @@ investigation: |
 
   # Describe the Pod
   # No node satisfies both the Pod's selector and the volume.
-  pod=$(kubectl get pods -n __NS__ -l app=__STORE__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__STORE__ | grep -E 'Pending' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> node affinity|(Node-Selectors: +\S+)
+  kubectl get pvc -n __NS__
+  #> (VOLUME)\s
   kubectl describe pv __NS__-files
   #> Term 0
 repair: |

@@ -27,19 +27,19 @@ evidence:
   run: kubectl get pv __NS__-files
   pattern: Released
 investigation: |
-  # List the Pods and their claims
-  # `__STORE__` is Pending, because its claim is not bound.
+  # List the Pods and their PVCs
+  # `__STORE__` is Pending, because its PVC is not bound.
   kubectl get pods -n __NS__
   #> (READY|STATUS)
   kubectl get pvc -n __NS__
   #> (Pending)
 
   # Look at the volume
-  # `Released` means that it is still reserved for an earlier claim, which had the same name but another UID.
+  # `Released` means that it is still reserved for an earlier PVC, which had the same name but another UID.
   kubectl get pv
   #> (STATUS|CLAIM)
 repair: |
-  # Remove the reference to the old claim
+  # Remove the reference to the old PVC
   # The volume becomes available, and keeps its data.
   kubectl patch pv __NS__-files -p '{"spec": {"claimRef": null}}'
 explanation: >-

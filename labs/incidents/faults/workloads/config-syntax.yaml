@@ -26,7 +26,7 @@ investigation: |
   kubectl get configmaps -n __NS__
 repair: |
   # Correct the configuration
-  # The restart spares you the back-off delay of the crashing Pods.
+  # The restart skips the back-off delay of the crashing Pods.
   kubectl get configmap __TIER__-config -n __NS__ -o yaml | sed 's/acess_log/access_log/' | kubectl replace -f -
   kubectl rollout restart deployment __TIER__ -n __NS__
 candidates:

@@ -26,7 +26,7 @@ investigation: |
 
   # Describe the Pod
   # The command does not exist in the image.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'CrashLoopBackOff|Error' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> (exec: "/entrypoint.sh": stat .*? directory)
 repair: |

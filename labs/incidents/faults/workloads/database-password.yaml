@@ -26,6 +26,7 @@ investigation: |
 
   # Read the log of the init container
   # The database rejects its password.
+  kubectl describe deployment __BACK__ -n __NS__ | grep -A 1 'Init Containers'
   kubectl logs deployment/__BACK__ -n __NS__ -c warm-cache 2>&1
   #> password authentication failed
 

@@ -22,7 +22,7 @@ investigation: |
 
   # Describe the Pod
   # The new version is not on the node, and the policy forbids pulling it.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'ErrImageNeverPull' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> pull policy of Never
 repair: |

@@ -20,7 +20,7 @@ investigation: |
 
   # Describe the Pod
   # The tag does not exist.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'ImagePullBackOff|ErrImagePull' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> (Failed to pull image \S+) .*(not found)
 

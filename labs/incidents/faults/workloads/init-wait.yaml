@@ -27,7 +27,8 @@ investigation: |
 
   # Read its log, and list the Services
   # It waits for a name that no Service has.
-  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ | grep -E 'Init:' | tail -1 | cut -d ' ' -f 1)
+  kubectl describe pod $pod -n __NS__ | grep -A 1 'Init Containers'
   kubectl logs $pod -n __NS__ -c wait
   #> NXDOMAIN
   kubectl get services -n __NS__

@@ -23,7 +23,7 @@ investigation: |
 
   # Describe the Pod
   # The container exceeds its memory limit.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'CrashLoopBackOff|OOMKilled|Error' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> OOMKilled|OOM-killed|memory: +2Mi
 repair: |

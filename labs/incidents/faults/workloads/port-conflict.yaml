@@ -31,6 +31,7 @@ investigation: |
   #> ^  +Port: +8080|-listen
 repair: |
   # Move the second container to a free port
+  # The Service sends requests to port 8080, so the application keeps it.
   kubectl patch deployment __TIER__ -n __NS__ --type=json \
     -p '[{"op": "replace", "path": "/spec/template/spec/containers/1/args/0", "value": "-listen=:9090"}]'
 explanation: >-

@@ -24,9 +24,10 @@ investigation: |
 
   # Describe the Pod
   # The application requires a token for this path.
-  pod=$(kubectl get pods -n __NS__ -l app=__BACK__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__BACK__ | grep -E '0/1 +Running' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> Readiness probe failed|(Readiness: +http-get \S+)
+  kubectl get configmaps -n __NS__
   kubectl describe configmap __BACK__-config -n __NS__
   #> location
 repair: |

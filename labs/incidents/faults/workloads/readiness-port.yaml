@@ -24,7 +24,7 @@ investigation: |
 
   # Describe the Pod
   # The probe uses another port than the container.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E '0/1 +Running' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> Readiness probe failed|(Readiness: +http-get \S+)|^ +Port: +8080
 repair: |

@@ -22,7 +22,7 @@ investigation: |
 
   # Describe the Pod
   # The Pod requires a non-root user, but names user 0.
-  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__FRONT__ | grep -E 'CreateContainerConfigError' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> runAsUser breaks non-root policy
 

@@ -27,7 +27,7 @@ investigation: |
 
   # Describe the Pod
   # An environment variable refers to a key that the Secret lacks.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'CreateContainerConfigError' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
   #> couldn't find key
   kubectl describe secret __BACK__-token -n __NS__

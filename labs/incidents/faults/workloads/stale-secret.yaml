@@ -18,6 +18,7 @@ investigation: |
   # The backend rejects the token. A container reads its environment once, so `__FRONT__` still has the old value.
   kubectl exec deployment/__FRONT__ -n __NS__ -- printenv API_TOKEN
   kubectl exec deployment/__BACK__ -n __NS__ -- printenv API_TOKEN
+  kubectl describe deployment __FRONT__ -n __NS__ | grep API_TOKEN
   kubectl get secret __BACK__-token -n __NS__ -o jsonpath='{.data.token}' | base64 -d
 repair: |
   # Restart the Pods that have the old value

@@ -30,7 +30,8 @@ function planFault(fault: Fault): PlannedFault {
 }
 
 function formatExplanation({ faults, distractions }: IncidentDraw): string {
-  const causes = faults.map(({ title, explanation }, i) => `**Cause ${i + 1}: ${title}.** ${explanation.trim()}`);
+  const labelOf = (i: number): string => (faults.length > 1 ? `Cause ${i + 1}` : 'Cause');
+  const causes = faults.map(({ title, explanation }, i) => `**${labelOf(i)}: ${title}.** ${explanation.trim()}`);
   const order = 'Work from the lowest layer up, because a fault can hide those in the layers that depend on it.';
   const harmless = distractions.map(({ explanation }) => explanation.trim()).join(' ');
   return `${[...causes, ...(faults.length > 1 ? [order] : []), ...(harmless ? [`**Unrelated.** ${harmless}`] : [])].join('\n\n')}\n`;

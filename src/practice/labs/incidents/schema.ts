@@ -75,6 +75,9 @@ export const faultSchema = objectSchema(
   },
   {
     skills: { ...skillsField, description: `${skillsField.description}; defaults to those of the layer` },
+    trace: stringField(
+      'Steps before the investigation that follow the failing request; omitted if another fault breaks it too',
+    ),
     needs: stringListField('The features that the application must have'),
     changes: stringListField('What the fault modifies; faults that modify the same thing are never combined'),
     keep: {

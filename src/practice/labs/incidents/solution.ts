@@ -1,11 +1,18 @@
 // Composes the solution of an incident: for each fault its symptom, investigation and repair, and then a verification.
+import { faultLayers } from './layers.ts';
 import type { ObservationName } from './observations.ts';
+import type { SymptomName } from './symptoms.ts';
 import type { Fault } from './types.ts';
 
 /** Commands, with the `#>` patterns of their output. `__SUBJECT__` is as in the observation. */
 interface ObservationSteps {
   /** May begin with a note. */
   confirm: string;
+  /** Replaces `confirm` if the task does not name the failing object. */
+  locate?: string;
+  /** A step that begins the investigation, unless another fault breaks the same request. */
+  trace?: string;
+  /** May begin with a note. */
   verify: string;
 }
 
@@ -27,6 +34,20 @@ const request: ObservationSteps = {
   verify: expectOutput('__REQUEST__ -m 5', 'is ready'),
 };
 
+const requestToReadyPods: ObservationSteps = {
+  ...request,
+  trace: lines(
+    '# List the Deployments',
+    '# Each tier has ready Pods, so follow the request.',
+    'kubectl get deployments -n __NS__',
+    '#> ^__FRONT__ +[1-9]',
+    '#> ^__BACK__ +[1-9]',
+    '#> \\d/[1-9]',
+  ),
+};
+
+const controlPlanePods = 'kubectl get pods -n kube-system -l tier=control-plane';
+
 const nodes: ObservationSteps = {
   confirm: listNodes,
   verify: lines(waitUntil('kubectl get node __NODE__', ' Ready'), listNodes),
@@ -34,6 +55,11 @@ const nodes: ObservationSteps = {
 
 const previewPod: ObservationSteps = {
   confirm: lines('kubectl get pods -l app=preview -o wide', '#> (READY|STATUS|NODE )'),
+  locate: lines(
+    '# Look in all namespaces for Pods that are not running.',
+    'kubectl get pods -A -L app',
+    '#> ^default +(preview\\S+) +0/1 +(Pending) .* (preview)$',
+  ),
   verify: expectOutput('kubectl get pods -l app=preview', '1/1 +Running'),
 };
 
@@ -50,7 +76,7 @@ const testConnection = (wait: string, pattern: string): string =>
 
 const connection: ObservationSteps = {
   confirm: lines(
-    '# Start a server on one worker node and a client on the other. `nodeName` chooses the node.',
+    '# Start a server on one worker node and a client on the other. `--overrides` sets `nodeName`, which chooses the node.',
     testConnection('sleep 10', '^wget:'),
   ),
   verify: testConnection('sleep 20', '<title>'),
@@ -69,7 +95,12 @@ const logs: ObservationSteps = {
 
 const rolloutStatus = 'kubectl rollout status deployment __SUBJECT__ -n __NS__';
 const pressure = 'kubectl describe node __SUBJECT__';
-const trialDrain = 'kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --dry-run=server --timeout=5s';
+const findFrontNode = lines(
+  'kubectl get pods -n __NS__ -o wide',
+  '#> ^__FRONT__-.* Running .* (node0\\d)',
+  `node=$(kubectl get pods -n __NS__ -l app=__FRONT__ --field-selector status.phase=Running -o jsonpath='{.items[0].spec.nodeName}')`,
+);
+const trialDrain = 'kubectl drain $node --ignore-daemonsets --delete-emptydir-data --dry-run=server --timeout=5s';
 
 const stepsByObservation: Readonly<Record<ObservationName, ObservationSteps>> = {
   'api-unavailable': {
@@ -78,26 +109,50 @@ const stepsByObservation: Readonly<Record<ObservationName, ObservationSteps>> = 
       'kubectl get nodes 2>&1 || true',
       '#> ^The connection|^Unable|^Error',
     ),
-    verify: lines(waitUntil('kubectl get nodes', 'controlplane +Ready'), listNodes),
+    verify: lines(
+      waitUntil(`${controlPlanePods} 2>&1 | grep -c '1/1 *Running'`, '^4'),
+      controlPlanePods,
+      '#> (1/1) +(Running)',
+    ),
   },
-  'http-status': request,
-  'no-response': request,
-  'failing-requests': request,
+  'http-status': requestToReadyPods,
+  'no-response': requestToReadyPods,
+  'failing-requests': requestToReadyPods,
   'no-ready-pods': request,
   'node-not-ready': nodes,
   'nodes-not-ready': { confirm: listNodes, verify: readyNodes },
   'node-pressure': {
     confirm: lines(pressure, '#> (\\w+Pressure +True) .*(Kubelet\\w+)'),
+    locate: lines(
+      '# `kubectl get nodes` does not show pressure, so read the conditions of all nodes.',
+      "kubectl describe nodes | grep -E '^Name:|Pressure +True'",
+      '#> ^Name:',
+      '#> (\\w+Pressure +True) .*(Kubelet\\w+)',
+    ),
     verify: lines(pressure, '#> (\\w+Pressure +False)'),
   },
-  'no-pods': { confirm: 'kubectl get deployment preview', verify: previewPod.verify },
+  'no-pods': {
+    confirm: lines('kubectl get deployment preview -o wide', '#> (READY|UP-TO-DATE|SELECTOR)'),
+    locate: lines(
+      '# Look in all namespaces for Deployments that lack Pods.',
+      'kubectl get deployments -A -o wide',
+      '#> ^default +(preview) +(0/1) +(0) .* (app=preview)$',
+    ),
+    verify: previewPod.verify,
+  },
   'pod-pending': previewPod,
   'pods-not-starting': {
     confirm: lines(
       'kubectl get pods -A --field-selector spec.nodeName=__SUBJECT__',
       '#> (\\S+) +0/\\d +([A-BD-Z]\\S+|C[^o]\\S+|Con\\S+)',
     ),
+    locate: lines(
+      '# Look in all namespaces for Pods that are not running, and note their node.',
+      'kubectl get pods -A -o wide',
+      '#> (\\S+) +0/\\d +([A-BD-Z]\\S+|C[^o]\\S+|Con\\S+) .* (__SUBJECT__) ',
+    ),
     verify: lines(
+      '# The test Pod must run on `__SUBJECT__`. `kubectl run` has no flag for that, so `--overrides` sets `nodeName`.',
       `kubectl run test --image=busybox:1.37 --overrides='{"spec":{"nodeName":"__SUBJECT__"}}' \\`,
       '  --rm -i --restart=Never --pod-running-timeout=2m -- echo started',
       '#> ^started',
@@ -107,6 +162,11 @@ const stepsByObservation: Readonly<Record<ObservationName, ObservationSteps>> = 
   'services-unreachable-from-node': connection,
   'rollout-stuck': {
     confirm: `${rolloutStatus} --timeout=5s 2>&1 || true`,
+    locate: lines(
+      '# Without a name, the command reports on the Deployments of the namespace in turn.',
+      'kubectl rollout status deployment -n __NS__ --watch=false 2>&1 || true',
+      '#> (?:Waiting for|error:) deployment "__SUBJECT__"',
+    ),
     // The command itself does not wait while the Deployment still has the condition of its exceeded deadline.
     verify: lines(waitUntil(`${rolloutStatus} --watch=false`, 'successfully'), rolloutStatus, '#> successfully'),
   },
@@ -126,43 +186,83 @@ const stepsByObservation: Readonly<Record<ObservationName, ObservationSteps>> = 
   },
   'claim-pending': {
     confirm: lines('kubectl get pvc -n analytics', '#> (STATUS|STORAGECLASS)'),
-    verify: expectOutput('kubectl get pod notebook -n analytics', '1/1 +Running'),
+    locate: lines('kubectl get pvc -A', '#> (NAME) +(STATUS) .*(STORAGECLASS)', '#> Pending'),
+    verify: expectOutput('kubectl get pods -n analytics', '1/1 +Running'),
   },
   'logs-fail': logs,
   'logs-fail-on-node': logs,
   'metrics-unavailable': {
     confirm: 'kubectl top nodes 2>&1 || true',
-    verify: lines(waitUntil('kubectl top nodes', 'node02 +[0-9]+m'), 'kubectl top nodes'),
+    verify: lines(waitUntil('kubectl top nodes', 'node02 +[0-9]+m'), 'kubectl top nodes', '#> \\d+m '),
   },
   'eviction-refused': {
     confirm: lines(
-      '# A server-side dry run asks for each eviction without performing it.',
+      '# Choose a node that runs the application. A server-side dry run requests each eviction without performing it.',
+      findFrontNode,
       `${trialDrain} 2>&1 || true`,
       '#> ^(error when evicting \\S+) .*?: (.*(?:budget|Budget).*)',
     ),
-    verify: lines('sleep 10', `${trialDrain} 2>&1`, '#> drained'),
+    verify: lines('sleep 10', findFrontNode, `${trialDrain} 2>&1`, '#> drained'),
   },
 };
 
-const commandsOf = ({ observed: { as, subject } }: Fault, part: keyof ObservationSteps): string =>
-  stepsByObservation[as][part].replaceAll('__SUBJECT__', String(subject));
+/** Each completes "Verify that". */
+const verifiedStates: Readonly<Record<SymptomName, string>> = {
+  api: 'all control plane components are running',
+  outage: 'the application responds',
+  node: 'the nodes are healthy',
+  pods: 'new Pods start',
+  network: 'a new Pod can reach a new Service',
+  rollout: 'the rollout completes',
+  job: 'a new Job completes',
+  volumes: 'the Pod has its volume and is running',
+  logs: 'logs can be read on every node',
+  metrics: 'every node has metrics',
+  drain: 'the node can be drained',
+};
 
-const investigate = (fault: Fault, index: number): string =>
-  lines(
-    index === 0 ? '# Confirm the symptom' : '# Confirm what still fails',
-    commandsOf(fault, 'confirm'),
-    '',
-    fault.investigation.trim(),
-    '',
-    fault.repair.trim(),
-    '',
+const fillSubject = ({ observed }: Fault, script: string): string =>
+  script.replaceAll('__SUBJECT__', String(observed.subject));
+
+/** Until a repair has taken effect, the output shows the old failure. Controllers need longest after the API was down. */
+const waitForEffect = ({ symptom }: Fault): string => `sleep ${symptom === 'api' ? 90 : 30}`;
+
+function investigate(fault: Fault, index: number, faults: readonly Fault[]): string {
+  const { confirm, locate = confirm, trace } = stepsByObservation[fault.observed.as];
+  const later = faults.slice(index + 1);
+  const isMasked = trace !== undefined && later.some(({ symptom }) => symptom === fault.symptom);
+  const confirmation = lines(
+    index > 0 ? '# Confirm what still fails' : '# Confirm the symptom',
+    ...(isMasked
+      ? [`# An error can hide others, so check the layers from the lowest up. ${faultLayers[fault.layer].advice}`]
+      : []),
+    faults.length > 1 ? locate : confirm,
   );
+  const repair = later.length > 0 ? lines(fault.repair.trim(), waitForEffect(fault)) : fault.repair;
+  const steps = [confirmation, ...(isMasked ? [] : [trace, fault.trace]), fault.investigation, repair];
+  return fillSubject(fault, lines(...steps.flatMap((step) => (step ? [step.trim(), ''] : []))));
+}
+
+const verify = (fault: Fault): string =>
+  fillSubject(
+    fault,
+    lines(`# Verify that ${verifiedStates[fault.symptom]}`, stepsByObservation[fault.observed.as].verify, ''),
+  );
+
+/** Many investigations read logs, and a Pod shows why it cannot start only after it has been scheduled. */
+const blocksInvestigation = (fault: Fault, other: Fault): boolean =>
+  (fault.symptom === 'logs' && other.symptom !== 'api' && other.symptom !== 'node') ||
+  (fault.observed.as === 'pod-pending' && other.observed.as === 'pods-not-starting');
+
+function orderRepairs(faults: readonly Fault[]): Fault[] {
+  const ordered: Fault[] = [];
+  for (const fault of faults) {
+    const index = ordered.findIndex((other) => blocksInvestigation(fault, other));
+    ordered.splice(index < 0 ? ordered.length : index, 0, fault);
+  }
+  return ordered;
+}
 
 /** The faults are in the order of diagnosis. */
 export const composeIncidentSolution = (faults: readonly Fault[]): string =>
-  lines(
-    ...faults.map(investigate),
-    `# Verify that the ${faults.length > 1 ? 'symptoms are' : 'symptom is'} gone`,
-    ...new Set(faults.map((fault) => commandsOf(fault, 'verify'))),
-    '',
-  );
+  lines(...orderRepairs(faults).map(investigate), ...new Set(faults.map(verify)));

@@ -69,6 +69,8 @@ export interface Fault {
   inject: readonly InjectionStep[];
   /** Matches while the fault is present, and no longer after a repair. */
   evidence: ExpectedOutput;
+  /** Steps that follow the failing request. They precede `investigation`, unless another fault breaks the request too. */
+  trace?: string;
   /** The steps of the solution that lead from the symptom to the cause. */
   investigation: string;
   repair: string;

@@ -1,12 +1,18 @@
-// Proves 100 seeded incidents with several faults.
+// Proves 100 seeded incidents with several faults, and that no fault hides what the walkthrough shows of another.
 // @module-tag long
 import { expect, it } from 'vitest';
+import { deriveWalkthrough } from '#practice/session/walkthrough/derive.ts';
+import { Cluster } from '#cluster/index.ts';
+import { copyClusterState } from '#practice/session/world.ts';
 import { fullTier } from '../../../sampling.ts';
-import { createIncident, proveIncident } from './proof.ts';
+import { brokenState, createIncident, proveIncident } from './proof.ts';
 
 const options = Array.from({ length: 100 }, (_, seed) => ({ level: seed % 4 === 0 ? 3 : 2, seed }) as const);
 
 for (const incident of options)
   it(`level ${incident.level}, seed ${incident.seed}`, fullTier(incident.seed), () => {
-    expect(proveIncident(createIncident(incident))).toEqual([]);
+    const lab = createIncident(incident);
+    const state = brokenState(lab);
+    expect(deriveWalkthrough(lab, new Cluster(copyClusterState(state), false))?.problems).toEqual([]);
+    expect(proveIncident(lab, state)).toEqual([]);
   });

@@ -124,16 +124,17 @@ function proveOtherRepairs(lab: Incident, state: ClusterState): string[] {
 }
 
 /** Returns the problems that were found. */
-export function proveIncident(lab: Incident): string[] {
-  const state = brokenState(lab);
+export function proveIncident(lab: Incident, state = brokenState(lab)): string[] {
   const problems = lab.incident.faults.length === 1 ? proveOtherRepairs(lab, state) : [];
   const cluster = new Cluster(state, false);
   const untouched = grade(lab, cluster, listGoals(lab));
   if (untouched.points > 0) problems.push(`scores ${untouched.points} untouched: ${untouched.findings.join('; ')}`);
+  let open = lab.incident.faults;
   for (const [i, script] of lab.solution.split(/^(?=# Confirm what still fails)/m).entries()) {
     // The evidence of the first fault must be visible from the start.
     const found = (i === 0 ? findVisibleFault : findOpenFault)(cluster, lab.incident)?.id;
-    const expected = lab.incident.faults[i]?.id;
+    const expected = open[0]?.id;
+    open = open.filter(({ repair }) => !script.includes(repair.trim()));
     const startedAt = cluster.now;
     const { status, stdout, stderr } = runScript(cluster, script);
     const waited = cluster.now - startedAt;
