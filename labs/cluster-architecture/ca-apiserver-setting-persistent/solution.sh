@@ -14,7 +14,9 @@ ssh controlplane "ps -ef | grep kube-apiserver"
 # Change the node port
 ssh controlplane "kubectl patch service lamps -n signals -p '{\"spec\":{\"ports\":[{\"port\":80,\"nodePort\":__PORT__}]}}'"
 
-# Verify that the port responds
+# Verify that the port responds, and that kubeadm has recorded the flag
 sleep 5
 ssh controlplane curl -sI node01:__PORT__
 #> 200 OK
+ssh controlplane kubectl describe configmap kubeadm-config -n kube-system
+#> service-node-port-range|value: \d+-\d+

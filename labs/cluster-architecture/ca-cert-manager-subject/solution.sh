@@ -10,6 +10,7 @@ kubectl explain certificate.spec
 #> ^(?:GROUP|VERSION):|^  (?:dnsNames|issuerRef|secretName|subject)\s
 
 # Create the Certificate
+# The `apiVersion` is the group and the version from above. cert-manager creates the Secret that `secretName` names.
 kubectl apply -f - <<'EOF'
 apiVersion: cert-manager.io/v1
 kind: Certificate

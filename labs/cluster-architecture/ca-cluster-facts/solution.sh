@@ -11,7 +11,8 @@ ssh controlplane "kubectl describe node __NODE__ | grep PodCIDR:"
 
 # Look at the name of a static Pod
 # The kubelet appends a hyphen and the name of its node.
-ssh controlplane kubectl get pods -n kube-system -l component=etcd
+ssh controlplane kubectl get pods -n kube-system
+#> ^etcd-
 
 # Write the facts
 # The cluster has 1 control plane node, and the number of other nodes is ${workers}.

@@ -3,6 +3,7 @@
 kubectl api-resources --api-group=ferry.example.com --namespaced=false -o name > cluster-scoped.txt
 
 # Find the storage version, and save it
+kubectl get crds -o name | grep crossing
 kubectl get crd crossings.ferry.example.com -o yaml | grep -E ' (name: v|served:|storage:)'
 #> name: v|served|storage
 echo v1beta2 > storage-version.txt
@@ -20,5 +21,5 @@ sed -i -e 's/v1alpha1/v1/' -e 's/boat:/vessel:/' -e 's/everyMinutes.*/timetable:
 kubectl apply -f crossing.yaml
 
 # Verify the object and the files
-kubectl get crossing north-sound -n __NS__ -o jsonpath='{.spec}'
+kubectl get -f crossing.yaml -o jsonpath='{.spec}'
 cat cluster-scoped.txt storage-version.txt

@@ -5,6 +5,8 @@ runtime=$(kubectl get node __NODE__ -o jsonpath='{.status.nodeInfo.containerRunt
 
 # Read the CNI configuration
 # Flannel copies it from this ConfigMap to `/etc/cni/net.d` on each node. The first plugin counts.
+kubectl get configmaps -A
+#> (kube-flannel-cfg)
 kubectl get configmap kube-flannel-cfg -n kube-flannel -o yaml | grep '"type"'
 
 # List the CSI drivers

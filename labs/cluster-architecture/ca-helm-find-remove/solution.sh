@@ -12,10 +12,10 @@ helm uninstall __NAME__ -n harbour
 
 # Find the pending release, and write its name and namespace
 helm list -A --pending
-#> ^([a-z]+ +[a-z]+) .* (deployed|pending-install)
+#> (NAMESPACE|REVISION|STATUS|CHART)
 echo __STUCK__ night > pending.txt
 
 # Verify that the other four releases remain
 helm list -A
-#> ^([a-z]+ +[a-z]+) .* (deployed|pending-install)
+#> (NAMESPACE|REVISION|STATUS|CHART)
 cat pending.txt

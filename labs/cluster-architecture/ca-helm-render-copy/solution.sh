@@ -1,6 +1,6 @@
 # Read the chart version and the values of the release
 helm list -n hotel
-#> ^(lobby) .* (postcard-\S+)
+#> (NAMESPACE|REVISION|STATUS|CHART)
 helm get values lobby -n hotel
 #> .
 

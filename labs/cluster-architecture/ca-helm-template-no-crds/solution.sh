@@ -11,5 +11,5 @@ helm install flagship dock/flagship --version __VERSION__ -n __SPACE__ --create-
 
 # Verify the release, and that the file has no CustomResourceDefinition
 helm list -n __SPACE__
-#> ^(flagship).*(deployed +flagship-\S+)
+#> (NAMESPACE|REVISION|STATUS|CHART)
 grep ^kind: flagship.yaml

@@ -13,6 +13,6 @@ helm upgrade postcard post/postcard --version 1.4.0 -n mailroom --reuse-values -
 
 # Verify the release, its values and its replicas
 helm list -n mailroom
-#> ^(postcard).*(deployed +postcard-1.4.0)
+#> (NAMESPACE|REVISION|STATUS|CHART)
 helm get values postcard -n mailroom
 kubectl get deployments -n mailroom

@@ -28,6 +28,7 @@ sed -i 's/scaler.yaml/hpa.yaml/' base/kustomization.yaml
 rm base/scaler.yaml
 
 # Patch the maximum in the prod overlay
+# `target` selects the object, and `path` follows its keys to the field that the patch replaces.
 #docs Customizing
 cat >> overlays/prod/kustomization.yaml <<'EOF'
 patches:

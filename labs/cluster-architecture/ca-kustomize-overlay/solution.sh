@@ -1,7 +1,7 @@
 # Look at the existing overlay and the base
 cat overlays/stage/kustomization.yaml
 cat base/deployment.yaml
-#> kind:|name: press$|image:|limits|requests|memory
+#> kind:|^metadata:|name: press$|containers:|image:|resources:|limits|requests
 
 # Write the prod overlay
 # `includeTemplates` adds the label to the Pods too. The memory limit has no field of its own, so it needs a patch.
@@ -36,8 +36,9 @@ EOF
 
 # Preview the result, and apply it
 kubectl kustomize overlays/prod
-#> ^kind:|replicas:|image:|limits:|requests:|memory:
+#> ^kind: Deployment|replicas:|image:|resources:|limits:|requests:|memory:
 kubectl apply -k overlays/prod
+#> created
 
 # Verify that the Pods have the label, and that the Service routes to them
 kubectl rollout status deployment __PREFIX__press -n __SPACE__

@@ -4,6 +4,7 @@ ssh __NODE__ "sudo kubeadm init phase preflight 2>&1 || true"
 #> (\[WARNING Swap\])|(\[ERROR.*)
 
 # Turn off swap, now and at boot
+# `swapoff` lasts until the next boot, which enables the swap entries of `/etc/fstab` again. `^I` stands for a tab.
 ssh __NODE__ sudo swapoff -a
 ssh __NODE__ "sudo sed -i '/ swap /d' /etc/fstab"
 

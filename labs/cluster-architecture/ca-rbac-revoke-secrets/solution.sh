@@ -27,7 +27,8 @@ kubectl patch clusterrolebinding platform-readers --type=json -p '[{"op":"remove
 kubectl create role configmap-reader -n payroll --verb=get,list --resource=configmaps
 kubectl create rolebinding configmap-reader -n payroll --role=configmap-reader --serviceaccount=__NS__:__ACCOUNT__
 
-# Verify that it can read Pods and ConfigMaps, but no Secrets
+# Verify that it can read Pods and ConfigMaps, but no Secrets and no other namespace
 kubectl auth can-i --list -n payroll --as=system:serviceaccount:__NS__:__ACCOUNT__
 #> ^(pods|configmaps|secrets) .*(\[get.*)
 kubectl auth can-i get secrets -n payroll --as=system:serviceaccount:__NS__:__ACCOUNT__ || true
+kubectl auth can-i list pods -n default --as=system:serviceaccount:__NS__:__ACCOUNT__ || true

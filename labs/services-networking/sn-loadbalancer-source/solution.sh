@@ -2,6 +2,7 @@
 kubectl expose deployment kiosk -n square --name=kiosk-lb --type=LoadBalancer --port=80 --target-port=__PORT__
 
 # Preserve the source IP address
+# With `Local`, a node forwards requests only to its own Pods, so it need not replace the client's address.
 #docs Preserving the client source IP
 kubectl patch service kiosk-lb -n square -p '{"spec":{"externalTrafficPolicy":"Local"}}'
 

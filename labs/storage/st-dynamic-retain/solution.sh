@@ -1,4 +1,5 @@
 # Create the StorageClass
+# `Retain` keeps a volume after its PVC is deleted. These fields are at the top level: a StorageClass has no `spec`.
 #docs StorageClass objects
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1

@@ -11,9 +11,9 @@ kubectl exec deploy/south -n tidewatch -- curl -sSI -m 3 $north 2>&1
 
 # Find out how Pod traffic travels between nodes
 # flannel is running, and uses a VXLAN tunnel. On Linux, its default port is UDP 8472.
-kubectl get daemonset -n kube-flannel
-#> (DESIRED|READY)
-kubectl describe configmap kube-flannel-cfg -n kube-flannel
+kubectl get daemonsets -A
+#> (NAME|DESIRED|READY)
+kubectl describe configmaps -n kube-flannel
 #> Backend|vxlan
 
 # Read the firewall rules of both nodes

@@ -1,5 +1,6 @@
 # Repeat the request by name and by IP address
 # Only the name fails, so the DNS lookup is the problem.
+kubectl get pod __APP__ -n __NS__ -o jsonpath='{.spec.containers[*].name}'
 kubectl exec __APP__ -n __NS__ -c main -- curl -sS -m 5 http://__SERVICE__.__MINE__:8080/ 2>&1
 #> ^curl:
 kubectl get service __SERVICE__ -n __MINE__

@@ -14,8 +14,8 @@ kubectl rollout status deployment metrics-server -n kube-system
 # Try again, and follow the request to the Service
 # The APIService registers the Metrics API, and reports that the API server cannot reach the Pod. The Service targets a port named `__PORT__`, and the container's port is named `https`.
 kubectl top nodes 2>&1
-kubectl get apiservice v1beta1.metrics.k8s.io
-#> (AVAILABLE)
+kubectl get apiservices
+#> metrics.* (False)
 kubectl describe service metrics-server -n kube-system
 #> ^TargetPort:
 kubectl get deployment metrics-server -n kube-system -o yaml | grep -A 1 'containerPort: '

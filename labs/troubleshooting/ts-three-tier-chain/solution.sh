@@ -35,6 +35,7 @@ kubectl exec deploy/web -n __NS__ -- curl -sSI store 2>&1
 #> ^curl:
 kubectl describe service store -n __NS__
 #> ^(?:TargetPort|Endpoints):
+kubectl get configmaps -n __NS__
 kubectl describe configmap store-config -n __NS__
 #> listen
 

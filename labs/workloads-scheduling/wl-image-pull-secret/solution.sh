@@ -2,6 +2,7 @@
 kubectl create secret docker-registry __SECRET__ -n __NS__ --docker-server=registry.lab --docker-username=__USER__ --docker-password=__USER__-pull-7c1f
 
 # Add it to the ServiceAccount
+# Every new Pod that uses the ServiceAccount then gets the Secret.
 #docs Add image pull secret to service account
 kubectl patch serviceaccount __ACCOUNT__ -n __NS__ -p '{"imagePullSecrets":[{"name":"__SECRET__"}]}'
 

@@ -1,5 +1,9 @@
-# Put the log directory on an emptyDir volume
-kubectl patch deployment gauge -n estuary -p '
+# Add the __ROLE__, and a volume that both containers mount
+# A sidecar container belongs under `initContainers:`, where `restartPolicy: Always` keeps it running, as in the example. A co-located container belongs under `containers:`, without that field.
+# `tail -F` waits for a file that does not exist yet, whereas `tail -f` would exit with an error.
+#docs Example application
+list=$(echo __FIELD__: | grep init || true) # Empty if the new entry continues the list of containers.
+kubectl patch deployment gauge -n estuary -p "
 spec:
   template:
     spec:
@@ -8,19 +12,7 @@ spec:
           volumeMounts:
             - name: logs
               mountPath: /var/log/gauge
-      volumes:
-        - name: logs
-          emptyDir: {}
-'
-
-# Add the __ROLE__, and mount the same volume
-# A __ROLE__ belongs in `__FIELD__`. `tail -F` waits for a file that does not exist yet, whereas `tail -f` would exit with an error.
-#docs Streaming sidecar container
-kubectl patch deployment gauge -n estuary -p '
-spec:
-  template:
-    spec:
-      __FIELD__:
+      $list
         - name: __NAME__
           image: busybox:1.37__POLICY__
           command:
@@ -30,7 +22,10 @@ spec:
           volumeMounts:
             - name: logs
               mountPath: /var/log/gauge
-'
+      volumes:
+        - name: logs
+          emptyDir: {}
+"
 
 # Verify that the new container prints the log
 kubectl rollout status deployment gauge -n estuary

@@ -36,3 +36,5 @@ kubectl rollout status deployment boiler -n __NS__ --timeout=4m
 #> successfully rolled out
 kubectl get pods -n __NS__
 #> 1/1 +Running +0
+kubectl describe deployment boiler -n __NS__
+#> (?:Liveness|Readiness|Startup):

@@ -101,7 +101,7 @@ function installDriver(spec: CsiSpec): Subtask {
     checks: listDriverChecks(driver),
     run: script(
       stepComment('Apply the manifests, and see where the driver runs'),
-      apply,
+      withOutput(apply, '^(?:namespace|daemonset)'),
       withOutput(`kubectl rollout status ${target}`, 'successfully'),
       withOutput(`kubectl get pods -n ${plugin} -o wide`, tableColumns('READY', 'NODE')),
       obstacle && script(findObstacle(spec), fix, withOutput(`kubectl rollout status ${target}`, 'successfully')),
@@ -251,6 +251,7 @@ function makeDefault({ className }: CsiSpec): Subtask {
         'Move the default to the new class',
         'Marking a class as the default does not unmark the previous one.',
       ),
+      withOutput('kubectl get storageclass', tableColumns('PROVISIONER')),
       mark(defaultClass, false),
       mark(className, true),
     ),

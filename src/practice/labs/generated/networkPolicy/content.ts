@@ -58,6 +58,8 @@ export const listBluntMistakes = (policy: Policy): TaskScript[] =>
     }),
   ]);
 
+export const dnsLabelNote = 'The DNS Pods have the label `k8s-app=kube-dns` in `kube-system`.';
+
 /** One sentence for each feature of the rules that is easy to get wrong. */
 export function explainRules({ rules, namespace }: Policy): string[] {
   const peers = rules.flatMap(podPeersOf);
@@ -80,8 +82,7 @@ export function explainRules({ rules, namespace }: Policy): string[] {
       `Policies apply after the Service address is translated, so the rule needs the Service's \`targetPort\`, ${code(viaService.ports[0]?.port ?? '')}, and not its port ${code(servicePort)}.`,
     ports.some(({ protocol }) => protocol === 'UDP') && 'The `protocol` of a port defaults to TCP.',
     ports.some(({ endPort }) => endPort) && '`port` and `endPort` define a range.',
-    rules.some(({ isDns, peers: own }) => isDns && own.length > 0) &&
-      'The DNS Pods have the label `k8s-app=kube-dns` in `kube-system`.',
+    rules.some(({ isDns, peers: own }) => isDns && own.length > 0) && dnsLabelNote,
     rules.some(({ peers: own }) => own.length === 0) && 'A rule without `to` matches every destination.',
   ]);
 }

@@ -1,7 +1,7 @@
 // The steps of solutions that write and edit policies, and test connections between the Pods of a task.
 import { patchCommand, runInTestPod, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
 import { paragraph, presentItems } from '../text.ts';
-import { applyPolicies, explainRules, policyDocs } from './content.ts';
+import { applyPolicies, dnsLabelNote, explainRules, policyDocs } from './content.ts';
 import { type PodPeer, type Policy, policySpec, type Rule } from './policy.ts';
 import { adminPort, bystander, podPeersOf } from './setup.ts';
 
@@ -35,8 +35,9 @@ export const findTargetPorts = (...policies: readonly Policy[]): string =>
     ),
   );
 
-/** The first sentences of `explainRules` are about the peers, which are the hardest part. */
-export const summarizeRules = (policy: Policy): string => paragraph(...explainRules(policy).slice(0, 2));
+/** The first sentences of `explainRules` are about the peers, which are the hardest part. No task states the DNS label. */
+export const summarizeRules = (policy: Policy): string =>
+  paragraph(...explainRules(policy).filter((sentence, i) => i < 2 || sentence === dnsLabelNote));
 
 export const writePolicy = (title: string, policy: Policy, note = summarizeRules(policy)): string =>
   script(stepComment(title, note || undefined, policyDocs(policy)), applyPolicies(policy));
@@ -76,8 +77,14 @@ function findDeniedConnection(policy: Policy): Connection {
 const findAddress = ({ namespace, app }: PodName): string =>
   `ip=$(kubectl get pod ${app} -n ${namespace} -o jsonpath='{.status.podIP}')`;
 
-const showAddress = ({ namespace, app }: PodName): string =>
-  withOutput(`kubectl get pod ${app} -n ${namespace} -o wide`, tableColumns('IP'));
+const showPods = (pods: readonly PodName[]): string =>
+  withOutput(
+    'kubectl get pods -A -o wide',
+    tableColumns('NAME', 'IP'),
+    ...new Set(pods.map(({ namespace, app }) => `^${namespace} +${app}\\s`)),
+  );
+
+const testPodNote = 'Test with the existing Pods, whose first container is `shell`.';
 
 const execInPod = ({ namespace, app }: PodName, command: string): string =>
   `kubectl exec ${app} -n ${namespace} -c shell -- ${command}`;
@@ -87,7 +94,7 @@ function testConnections(connections: readonly Connection[]): string {
     const previous = connections[i - 1]?.to;
     const request = execInPod(from, `wget -qO- -T 2 $ip:${port}`);
     return script(
-      (previous?.app !== to.app || previous.namespace !== to.namespace) && script(showAddress(to), findAddress(to)),
+      (previous?.app !== to.app || previous.namespace !== to.namespace) && findAddress(to),
       isAllowed ? withOutput(request, '^http-') : withOutput(`${request} 2>&1 || true`, 'timed out'),
     );
   });
@@ -104,18 +111,21 @@ export function verifyTraffic(
   others: readonly Policy[] = [],
   denied = [findDeniedConnection(policy)],
 ): string {
+  const connections = [...listConnections(policy), ...denied];
   const hasRange = policy.rules.some(({ peers }) => peers.some(({ scope }) => scope === 'cidr'));
   return script(
     stepComment(
       'Verify what is allowed and what is denied',
       paragraph(
         hasRange && 'No Pod has an address in the IP range, so read that rule instead of testing it.',
-        'The last request must time out, because no rule matches it.',
+        testPodNote,
+        'Each is named after its `app` label. The last request must time out, because no rule matches it.',
       ),
     ),
     hasRange && showPolicy(policy, portLines, '^ +(?:CIDR|Except):'),
+    showPods(connections.flatMap(({ from, to }) => [from, to])),
     ...presentItems([policy, ...others].map(testDns)),
-    testConnections([...listConnections(policy), ...denied]),
+    testConnections(connections),
   );
 }
 
@@ -126,15 +136,16 @@ export function verifyDefaultDeny(deny: Policy, exceptions: readonly Policy[]): 
   return script(
     stepComment(
       `Verify that ${exceptions.length > 0 ? 'only DNS is allowed' : 'the traffic is denied'}`,
-      paragraph('A denied connection times out.', deniesEgress && '10.96.0.1 is the Service of the API server.'),
+      paragraph(
+        (deniesEgress || exceptions.length > 0) && testPodNote,
+        'A denied connection times out.',
+        deniesEgress && '10.96.0.1 is the Service of the API server.',
+      ),
     ),
+    showPods([pod]),
     ...exceptions.map(testDns),
     deniesEgress && withOutput(`${execInPod(pod, 'wget -qO- -T 2 10.96.0.1:443')} 2>&1 || true`, 'timed out'),
     (deny.hasBothTypes || !deniesEgress) &&
-      script(
-        showAddress(pod),
-        findAddress(pod),
-        runInTestPod('default', `wget -qO- -T 2 $ip:${adminPort} 2>&1 || true`, 'timed out'),
-      ),
+      script(findAddress(pod), runInTestPod('default', `wget -qO- -T 2 $ip:${adminPort} 2>&1 || true`, 'timed out')),
   );
 }

@@ -106,7 +106,7 @@ function describeListQuestions({
       answer: `${group}/${version}`,
       inspect: script(
         stepComment(`Look up the API version of ${subject.kind}`),
-        withOutput(`kubectl api-resources --api-group=${group}`, tableColumns('APIVERSION', 'KIND')),
+        withOutput(`kubectl api-resources | grep -wE 'KIND|${subject.kind}'`, tableColumns('APIVERSION', 'KIND')),
       ),
       isCopied: true,
       run: `${resources} | awk '$NF == "${subject.kind}" {print $(NF-2)}'`,

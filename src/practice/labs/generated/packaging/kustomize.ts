@@ -216,7 +216,7 @@ function writeOverlay(spec: OverlaySpec): Subtask {
       write(features),
       stepComment('Preview the result, and apply it'),
       withOutput(`kubectl kustomize ${directory}`, '^kind:', ...features.map((feature) => builtLines[feature])),
-      apply,
+      withOutput(apply, '^deployment'),
     ),
     also: [
       features.includes('limit') &&

@@ -89,7 +89,10 @@ function configureStore(spec: OperatorSpec): Subtask {
       withOutput('kubectl explain vaultlet.spec', '^ {2}members|of members', seal && 'seal|shamir|transit|pkcs11'),
     ),
     run: script(
-      stepComment(`${exists ? 'Edit' : 'Write'} the custom resource`),
+      stepComment(
+        `${exists ? 'Edit' : 'Write'} the custom resource`,
+        'The operator watches this object, and creates or updates the Pods to match it.',
+      ),
       exists
         ? patchCommand(`vaultlet ${name} -n ${namespace} --type=merge`, { spec: { members, seal } })
         : applyCommand(storeManifest(spec, members, seal)),

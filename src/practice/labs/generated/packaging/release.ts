@@ -95,7 +95,7 @@ export const prepareRelease = (release: HelmRelease): string =>
   `ssh controlplane ${directCommand('upgrade --install', release, '--create-namespace --reset-values')}`;
 
 export const listReleases = (flags: string): string =>
-  withOutput(`helm list ${flags}`, '^(\\S+) +(\\S+) .* (STATUS|deployed|uninstalled) +(\\S+)');
+  withOutput(`helm list ${flags}`, tableColumns('NAMESPACE', 'REVISION', 'STATUS', 'CHART'));
 
 export const showVersions = ({ chart }: HelmRelease): string =>
   withOutput(`helm search repo lab/${chart} --versions`, tableColumns('CHART VERSION', 'APP VERSION'));
@@ -111,6 +111,7 @@ export const showRelease = ({ name, namespace, chart }: HelmRelease): string =>
   script(
     listReleases(`-n ${namespace}`),
     `helm get values ${name} -n ${namespace}`,
+    withOutput(`kubectl get deployments -n ${namespace} -o name`, `/${name}-${chart}$`),
     showRollout({ app: `${name}-${chart}`, namespace, replicas: 1 }),
   );
 

@@ -140,6 +140,7 @@ const findPaths = ({ table, names, columns, order }: TableSpec, get: string, key
       'Find the paths of the fields in one object',
       'A path follows the keys from the top. `[0]` selects the first item of a list.',
     ),
+    withOutput(`${get} -o name`, `/${names[0]}$`),
     withOutput(
       `${get} ${names[0]} -o yaml`,
       ...new Set([...(order === 'name' ? [] : [key]), ...columns].flatMap(({ path }) => yamlPath(path))),

@@ -52,6 +52,17 @@ const ruleFaults = {
   verb: 'A rule lacks a verb.',
 };
 
+/** The notes of the steps that repair each fault. */
+const repairNotes: Readonly<Record<keyof typeof ruleFaults | keyof typeof bindingFaults, string>> = {
+  'api-group':
+    'The group is the part of APIVERSION before the slash. `v1` alone is a version of the core group, which is written `""`.',
+  'kind-name': 'Use the name in the NAME column of `kubectl api-resources`.',
+  verb: 'No verb implies another, so list each one that the task names.',
+  'subject-kind': 'A ServiceAccount has a `namespace` and no `apiGroup`. For a User or a Group, it is the reverse.',
+  'subject-namespace': 'A ServiceAccount is identified by its namespace and its name.',
+  'role-ref': '`--role` refers to a Role, and `--clusterrole` to a ClusterRole.',
+};
+
 interface RepairSpec {
   namespace: string;
   subject: Subject;
@@ -174,9 +185,15 @@ export const repairGoal = defineGoal<RepairSpec>({
       checks: createRepairChecks(spec, binding, role),
       solution: script(
         investigateAccess(spec, role),
-        fixRole && script(stepComment('Fix the rule'), fixRole),
+        fixRole && script(stepComment('Fix the rule', ruleFault && repairNotes[ruleFault]), fixRole),
         fixBinding &&
-          script(stepComment(bindingFault === 'role-ref' ? 'Recreate the RoleBinding' : 'Fix the subject'), fixBinding),
+          script(
+            stepComment(
+              bindingFault === 'role-ref' ? 'Recreate the RoleBinding' : 'Fix the subject',
+              bindingFault && repairNotes[bindingFault],
+            ),
+            fixBinding,
+          ),
         verifyAccesses(subject, accesses, [namespace]),
       ),
       also: [taskScript('recreate', 'Writes both objects again.', applyRole(role, accesses), recreate)],

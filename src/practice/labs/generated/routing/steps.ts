@@ -83,7 +83,13 @@ export function findAddress({ kind, namespace, parent, secret }: Site): string {
       : [`kubectl get gateway ${parent.name} -n ${parent.namespace ?? namespace}`, 'ADDRESS', 'addresses[0].value'];
   const hasPort = kind === 'Ingress' && secret !== undefined;
   return script(
-    withOutput(get, tableColumns(column, hasPort && 'PORT')),
+    kind === 'Ingress'
+      ? withOutput(
+          'kubectl get services -A',
+          tableColumns('NAME', column, hasPort && 'PORT'),
+          'ingress-nginx-controller\\s',
+        )
+      : withOutput(get, tableColumns(column)),
     `address=$(${get} -o jsonpath='{.status.${path}}')`,
     hasPort && `port=$(${get} -o jsonpath='{.spec.ports[?(@.name=="https")].port}')`,
   );

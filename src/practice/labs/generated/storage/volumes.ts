@@ -160,7 +160,14 @@ export const writeClaim = (claim: Claim, note: string): string =>
   );
 
 export const mountClaimStep = (spec: StorageApp): string =>
-  script(stepComment('Mount the PVC in the Deployment', undefined, mountDocs), mountClaim(spec));
+  script(
+    stepComment(
+      'Mount the PVC in the Deployment',
+      'The volume names the PVC, and the mount refers to the volume by its name.',
+      mountDocs,
+    ),
+    mountClaim(spec),
+  );
 
 export const showClaim = ({ name, namespace }: Claim): string =>
   withOutput(`kubectl get pvc ${name} -n ${namespace}`, tableColumns('STATUS', 'VOLUME'));

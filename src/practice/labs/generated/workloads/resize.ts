@@ -3,7 +3,7 @@ import { protectObjects } from '../checks.ts';
 import { appImage, drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { namespaceManifest, podManifest } from '../manifests.ts';
+import { mergeFields, namespaceManifest, podManifest } from '../manifests.ts';
 import { patchCommand, script, stepComment, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
@@ -14,10 +14,27 @@ type ResizeSpec = TaskApp & { changes: Change[] };
 const resources = { requests: { cpu: '100m', memory: '64Mi' }, limits: { cpu: '500m', memory: '512Mi' } };
 const page = 'tasks/configure-pod-container/resize-container-resources';
 
-function resizeContainer({ app, namespace }: ResizeSpec, { field, resource, amount }: Change): Subtask {
+function patchResources({ app, namespace }: TaskApp, changes: readonly Change[], flags = ''): string {
+  const changed = mergeFields(...changes.map(({ field, resource, amount }) => ({ [field]: { [resource]: amount } })));
+  return patchCommand(`pod ${app} -n ${namespace}${flags}`, {
+    spec: { containers: [{ name: app, resources: changed }] },
+  });
+}
+
+const resize = (spec: TaskApp, changes: readonly Change[]): string =>
+  script(
+    stepComment(
+      'Edit the resize subresource of the Pod',
+      'Without `--subresource=resize`, the API server rejects changes to the resources of a Pod.',
+    ),
+    patchResources(spec, changes, ' --subresource=resize'),
+  );
+
+function resizeContainer(spec: ResizeSpec, change: Change): Subtask {
+  const { app, namespace, changes } = spec;
+  const { field, resource, amount } = change;
   const [id, name] = [`${resource}-${field}`, `${resource === 'cpu' ? 'CPU' : resource} ${field.slice(0, -1)}`];
-  const patch = { spec: { containers: [{ name: app, resources: { [field]: { [resource]: amount } } }] } };
-  const update = patchCommand(`pod ${app} -n ${namespace}`, patch);
+  const update = patchResources(spec, [change]);
   const that = `sameQuantity(containerStatuses(object)[0].resources.${field}.${resource}, "${amount}")`;
   const why = 'The container runs with the values in its status, which the kubelet sets after a resize.';
   const check = { id, title: `The container has the new ${name}`, why, weight: 30, resource: 'pods', namespace };
@@ -25,10 +42,9 @@ function resizeContainer({ app, namespace }: ResizeSpec, { field, resource, amou
     id,
     steps: [`Set the container's ${name} to ${code(amount)}.`],
     checks: [{ ...check, kind: 'converge', name: app, conditions: [{ that, expect: `a ${name} of ${amount}` }] }],
-    run: script(
-      stepComment(`Change the ${name} through the resize subresource`),
-      patchCommand(`pod ${app} -n ${namespace} --subresource=resize`, patch),
-    ),
+    run: resize(spec, [change]),
+    // A candidate makes all changes in one edit.
+    worked: change === changes[0] ? resize(spec, changes) : '',
     wrong: [taskScript('update', 'You sent a regular update, which cannot change the resources of a Pod.', update)],
     hint: '`kubectl edit` and `kubectl patch` accept `--subresource=resize`.',
     explanation: 'The kubelet applies a resize to the running container, so the Pod keeps its state.',
