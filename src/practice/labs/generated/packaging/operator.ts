@@ -58,6 +58,8 @@ function installOperator({ release }: OperatorSpec): Subtask {
   };
 }
 
+const operatorNote = 'The operator watches this object, and creates or updates the Pods to match it.';
+
 function configureStore(spec: OperatorSpec): Subtask {
   const { name, namespace, members, seal, exists } = spec;
   const target = { resource: 'vaultlets.keeper.example.com', namespace, name };
@@ -89,10 +91,7 @@ function configureStore(spec: OperatorSpec): Subtask {
       withOutput('kubectl explain vaultlet.spec', '^ {2}members|of members', seal && 'seal|shamir|transit|pkcs11'),
     ),
     run: script(
-      stepComment(
-        `${exists ? 'Edit' : 'Write'} the custom resource`,
-        'The operator watches this object, and creates or updates the Pods to match it.',
-      ),
+      stepComment(`${exists ? 'Edit' : 'Write'} the custom resource`, operatorNote),
       exists
         ? patchCommand(`vaultlet ${name} -n ${namespace} --type=merge`, { spec: { members, seal } })
         : applyCommand(storeManifest(spec, members, seal)),

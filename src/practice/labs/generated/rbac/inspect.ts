@@ -167,6 +167,7 @@ export const repairGoal = defineGoal<RepairSpec>({
     const fixRole = ruleFault && editRules(role, accesses);
     const recreate = script(deleteBinding(binding), createBinding(binding));
     const fixBinding = bindingFault && (bindingFault === 'role-ref' ? recreate : editSubjects(binding));
+    const bindingStep = bindingFault === 'role-ref' ? 'Recreate the RoleBinding' : 'Fix the subject';
     const causes = paragraph(ruleFault && ruleFaults[ruleFault], bindingFault && bindingFaults[bindingFault]);
     return {
       namespace,
@@ -186,14 +187,7 @@ export const repairGoal = defineGoal<RepairSpec>({
       solution: script(
         investigateAccess(spec, role),
         fixRole && script(stepComment('Fix the rule', ruleFault && repairNotes[ruleFault]), fixRole),
-        fixBinding &&
-          script(
-            stepComment(
-              bindingFault === 'role-ref' ? 'Recreate the RoleBinding' : 'Fix the subject',
-              bindingFault && repairNotes[bindingFault],
-            ),
-            fixBinding,
-          ),
+        fixBinding && script(stepComment(bindingStep, bindingFault && repairNotes[bindingFault]), fixBinding),
         verifyAccesses(subject, accesses, [namespace]),
       ),
       also: [taskScript('recreate', 'Writes both objects again.', applyRole(role, accesses), recreate)],
