@@ -5,7 +5,7 @@ import type { TextStyle } from './textStyle.ts';
 const margin = '│ ';
 
 /** From the best place to end a row to the worst: before a space, between items, between the parts of a name. */
-const rowEnds = [/^.*[^\s+↳-](?= )/, /^.*\w[,=/](?=\S)/, /^.*\w[.:_-](?=\S)/, /^.*[a-z](?=[A-Z])/];
+const rowEnds = [/^.*[^\s+↳-] *(?= )/, /^.*\w[,=/](?=\S)/, /^.*\w[.:_-](?=\S)/, /^.*[a-z](?=[A-Z])/];
 
 /** Returns the length of the first row of a line that is too long. */
 export function findRowEnd(line: string, width: number): number {

@@ -56,6 +56,10 @@ it('continues a long line in the next row, without breaking a word', () => {
   expect(rows).toEqual(['│  args:', '│ +- --request-', '│ ↳ timeout=45s']);
 });
 
+it('breaks in the padding before a value', () => {
+  expect(splitRow('IP:          10.244.2.7', 14)).toEqual(['IP:         ', '↳  10.244.2.7']);
+});
+
 it('keeps every character of a line that it splits', () => {
   expect(splitRow('+deb [signed] https://pkgs.k8s.io/v1.37/deb/ /', 24)).toEqual([
     '+deb [signed]',
