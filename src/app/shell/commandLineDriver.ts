@@ -37,6 +37,8 @@ const slice = { shortest: 25, longest: 750, perSave: 4 };
 export class CommandLineDriver {
   private resumedAt = 0;
   private saveDuration = 0;
+  /** The output of the program that is running. A background job writes to it after its own command line has ended. */
+  private output: BufferedOutput | undefined;
 
   constructor(private readonly deps: CommandLineDriverDeps) {}
 
@@ -56,7 +58,8 @@ export class CommandLineDriver {
     const clusterId = this.deps.attachedTo() ?? lease.clusterId;
     try {
       if (lease.clusterId !== clusterId) throw new ClusterReplacedError();
-      const program = begin((write, text) => output.append(write, text));
+      this.output = output;
+      const program = begin((write, text) => this.output?.append(write, text));
       let step = program.next();
       this.deps.onStart();
       while (!step.done) {
@@ -78,6 +81,7 @@ export class CommandLineDriver {
           }
         }
         if (lease.clusterId !== clusterId) return this.disconnect(program);
+        this.output = output;
         this.deps.onResume(line);
         step = line.control.signal.aborted ? this.stopped(program, wait, result, line) : program.next(result);
       }

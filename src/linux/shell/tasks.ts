@@ -172,6 +172,8 @@ export class TaskScheduler<Call> {
 
   /** Runs all tasks until `main` ends. Background tasks continue when the next command line runs. */
   *until(main: ShellTask): DriverProgram<number> {
+    // The previous command line may have made the change that a background task is waiting for.
+    for (const task of this.background) if (task.wait?.for === 'change') task.reply(undefined);
     this.add(main);
     // On Ctrl-C or Ctrl-Z, an exception is thrown in and the shell decides how to proceed. If this generator is closed
     // instead, `main` is killed with it.

@@ -7,6 +7,7 @@ import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { chooseEditor } from '#app/editor/userEditor.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
+import { waitUntil } from '../../until.ts';
 
 let folder: string;
 let lease: LabLease;
@@ -37,11 +38,12 @@ afterEach(() => {
 const pause = (milliseconds: number) => new Promise((done) => setTimeout(done, milliseconds));
 
 interface Meanwhile {
+  onOutput?: (text: string) => void;
   meanwhile?: (running: ReturnType<InteractiveShell['run']>) => void;
   edit?: (name: string, text: string) => string | undefined;
 }
 
-async function typed(line: string, { meanwhile, edit }: Meanwhile = {}) {
+async function typed(line: string, { meanwhile, edit, onOutput }: Meanwhile = {}) {
   let text = '';
   const running = shell.run(line, {
     columns: 80,
@@ -50,6 +52,7 @@ async function typed(line: string, { meanwhile, edit }: Meanwhile = {}) {
     edit: async (name, before) => edit?.(name, before),
     write: (part) => {
       text += part;
+      onOutput?.(part);
     },
   });
   meanwhile?.(running);
@@ -146,6 +149,18 @@ it('runs background jobs while the terminal is idle', async () => {
   expect((await typed('kill %1; sleep 0.1; jobs')).text).toBe(
     '[1]+  Terminated              sleep 0.2 && echo one > /tmp/one && sleep 30\n',
   );
+});
+
+it('prints the output of a background job at the idle prompt and during later commands', async () => {
+  let screen = '';
+  const onOutput = (text: string): void => {
+    screen += text.replace(/^\[1\] \d+\n/, '');
+  };
+  await typed('kubectl get configmaps -w -o name &', { onOutput });
+  await waitUntil(() => screen !== '');
+  await typed('kubectl create configmap later');
+  await waitUntil(() => screen.includes('later'));
+  expect(screen).toBe('configmap/kube-root-ca.crt\nconfigmap/later\n');
 });
 
 it('keeps running background jobs after a nested shell is entered', async () => {
