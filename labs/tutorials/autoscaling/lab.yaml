@@ -126,12 +126,12 @@ steps:
     live: components
     text: Stop the load. Look at the HPA a few times, and then use Skip.
     prediction:
-      question: When will render shrink?
+      question: When will the HPA scale the Deployment down?
       verify: >-
         kubectl scale deployment load -n surge --replicas=1; sleep 100; kubectl scale deployment load -n surge
         --replicas=0; sleep 150; kubectl get deployment render -n surge
       choices:
-        - text: As quickly as it grew
+        - text: As quickly as it scaled up
           feedback: Only scaling up is immediate.
         - {text: After several minutes, output: '^render +([2-4])/\1 '}
     hints:
@@ -190,9 +190,9 @@ steps:
     solution: kubectl run test --image=nginx -n surge
     output: ['must specify requests.cpu']
     explanation: >-
-      If a quota limits a resource, every new container must state how much of it it needs. When a quota rejects the Pod
-      of a Deployment, kubectl prints no error. The Pod is missing, and `kubectl events` shows `FailedCreate` for the
-      ReplicaSet.
+      If a quota limits a resource, every new container must specify an amount for that resource. When a quota rejects
+      the Pod of a Deployment, kubectl prints no error. The Pod is missing, and `kubectl events` shows `FailedCreate`
+      for the ReplicaSet.
   - id: defaults
     title: Set defaults
     text: A LimitRange sets defaults and bounds for each container in a namespace.

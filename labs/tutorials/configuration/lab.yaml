@@ -156,8 +156,8 @@ steps:
   - id: mount
     title: Read the mounted file
     text: >-
-      Create the Pod `db-client` from that manifest, and wait a few seconds for it to start. Then print the password
-      from the file in its container. The file is `tutorial/db-client.yaml`.
+      Create the Pod `db-client` from `tutorial/db-client.yaml`, and wait a few seconds for it to start. Then print the
+      password from the mounted file in its container.
     hints:
       - Apply `tutorial/db-client.yaml`. The file is `/etc/db/password`.
     solution: |-

@@ -72,7 +72,6 @@ steps:
       Deployment is updated, so it identifies the version that you saved.
   - id: overtake
     title: The second user updates it first
-    live: components
     text: As the second user, scale the Deployment to 3 replicas.
     hints:
       - Use `kubectl scale` with `--replicas`.
@@ -132,7 +131,8 @@ steps:
   - id: restore
     title: Restore the first scheduler
     live: components
-    text: Move the first scheduler's manifest back. Then delete the second one's.
+    text: >-
+      Move the first scheduler's manifest back. Then delete that of the standby.
     solution: |-
       ssh controlplane sudo mv kube-scheduler.yaml /etc/kubernetes/manifests/
       ssh node01 sudo rm /etc/kubernetes/manifests/kube-scheduler.yaml
@@ -263,6 +263,7 @@ steps:
       through a proxy process: the kernel forwards it directly to a Pod. Every node has the same rules.
   - id: challenge
     title: 'Your turn: cause a symptom'
+    live: components
     text: >-
       Stop one component, so that new Pods are created but stay `Pending` without any events. When it has stopped, prove
       it by adding replicas to `hello`.

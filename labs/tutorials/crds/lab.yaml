@@ -31,9 +31,9 @@ steps:
       all: kubectl api-resources -o name
     output: ['^nodes$', '(?<![\s\S])(?![\s\S]*^pods$)']
     explanation: >-
-      Each full name has the form `PLURAL.GROUP`. One of them is `customresourcedefinitions`. A CustomResourceDefinition
-      (CRD) adds a type to this list. The Gateway API is installed in this way. Scroll up with Shift-↑ to see the whole
-      output.
+      Each full name has the form `PLURAL.GROUP`. One of them is `customresourcedefinitions`. A
+      CustomResourceDefinition (CRD) adds a type to this list. The Gateway API is installed as a set of CRDs. Scroll up
+      with Shift-↑ to see the whole output.
   - id: unknown
     title: An unknown kind
     text: >-
@@ -93,7 +93,8 @@ steps:
   - id: create
     title: Create a custom resource
     live: components
-    text: Correct the manifest and create the Backup. Then list the Backups. The file is `tutorial/backup.yaml`.
+    text: >-
+      Correct `tutorial/backup.yaml`, and create the Backup. Then list the Backups.
     prediction:
       question: What will the cluster do with the Backup?
       verify: kubectl get jobs,cronjobs,pods

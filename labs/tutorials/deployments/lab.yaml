@@ -111,9 +111,9 @@ steps:
     solution: kubectl get rs -l app=catalog
     output: ['catalog-\w+ +0 +0 +0 ', 'catalog-\w+ +3 +3 ']
     explanation: >-
-      There are now two. The rollout scaled the new ReplicaSet up to 3 and the old one down to 0. The Deployment keeps
-      the old one as a revision that you can return to. `kubectl rollout history deployment catalog` lists the
-      revisions, each with an optional note, its change cause.
+      There are now two ReplicaSets. The rollout scaled the new ReplicaSet up to 3 and the old one down to 0. The
+      Deployment keeps the old one as a revision that you can return to. `kubectl rollout history deployment catalog`
+      lists the revisions, each with an optional note, its change cause.
   - id: break
     title: Roll out a bad version
     live: components

@@ -23,9 +23,9 @@ steps:
     title: Create a Deployment
     live: components
     text: >-
-      Kubernetes runs applications in containers, on computers called nodes. You declare the desired state with the
-      command `kubectl`. Create a Deployment named hello that runs 2 replicas (copies) of an image (a packaged
-      application), the nginx web server.
+      Kubernetes runs applications in containers, on computers called nodes. A container starts from an image, a
+      packaged application such as the nginx web server. You declare the desired state with the command `kubectl`.
+      Create a Deployment named hello, which runs 2 replicas (copies) of nginx.
     solution: kubectl create deployment hello --image=nginx --replicas=2
     remove: kubectl delete deployment hello
     eventually: [ready]
@@ -56,9 +56,9 @@ steps:
         conditions:
           - {that: 'replicas(object).ready == 2', expect: ready}
     explanation: >-
-      kubectl sent your request to the API server, which only stored your Deployment. Other components did the rest:
-      controllers created 2 Pods (a Pod is one running replica), the scheduler chose a node for each, and the kubelet on
-      that node started it.
+      The API server stored your Deployment in its database, etcd. The Live panel shows what followed, in order.
+      Controllers created a ReplicaSet, which maintains the number of replicas, and 2 Pods. A Pod is one running
+      replica. The scheduler chose a node for each Pod. The kubelet, the agent on that node, started it.
   - id: list
     title: List the Pods
     text: >-
@@ -74,7 +74,8 @@ steps:
     title: Delete the Pods
     live: components
     text: >-
-      `kubectl delete` takes the same arguments as `kubectl get`. Delete both Pods.
+      Press 1, 2 or 3 to predict the result, and then delete both Pods. `kubectl delete` takes the same arguments as
+      `kubectl get`.
     prediction:
       question: Which Pods will exist afterward?
       verify: kubectl get pods -l app=hello
@@ -82,7 +83,7 @@ steps:
         - text: None
           feedback: You deleted the Pods, but not the Deployment that requires them.
         - text: 'The same two, restarted'
-          feedback: A deleted Pod never returns. Compare the names.
+          feedback: A deleted Pod never returns, and its replacement has a new name.
         - {text: Two new Pods, output: '(hello-\S+ +1/1 +Running +0 +1?\ds\n){2}'}
     hints:
       - Press ↑ to recall the previous command, and replace `get` with `delete`.
@@ -128,8 +129,8 @@ steps:
     title: Drain the node
     live: components
     text: >-
-      Next, evict (remove) the Pods that are running on node01. This is called draining the node. The two flags skip
-      DaemonSet Pods, which run on every node, and allow temporary (emptyDir) data to be deleted.
+      Next, evict (remove) the Pods that are running on node01. This is called draining the node. The first flag skips
+      DaemonSet Pods, which must run on every node. The second allows temporary (emptyDir) data to be deleted.
     solution: kubectl drain node01 --ignore-daemonsets --delete-emptydir-data
     replay: kubectl drain node01 --pod-selector=app=hello
     eventually: [moved]
@@ -155,8 +156,9 @@ steps:
           - that: objects.filter(p, nodeName(p) == "node02" && hasCondition(p, "Ready")).size() == 2
             expect: moved
     explanation: >-
-      node01 no longer runs any hello Pods. Pods never move between nodes. Each evicted Pod was deleted, a controller created a
-      replacement, and the scheduler assigned it to node02. You could now shut down node01 without affecting the application.
+      Pods never move between nodes. The hello Pod on node01 was deleted, a controller created a replacement, and the
+      scheduler assigned it to node02. The output also lists system Pods, which Live omits. You could now shut down
+      node01 without affecting the application.
   - id: uncordon
     title: Uncordon the node
     text: The maintenance is complete. Uncordon node01, so that it accepts new Pods again.
@@ -185,9 +187,9 @@ steps:
     title: Simulate a node failure
     live: components
     text: >-
-      The kubelet on each node starts the node's Pods and sends a heartbeat every 10 seconds. Stop the kubelet on
-      node02, which looks like a node failure. `ssh` runs a command on another host, `sudo` runs it as the
-      administrator, and `systemctl` stops and starts system services.
+      The kubelet on each node starts the node's Pods and sends a heartbeat every 10 seconds. To simulate a failure of
+      node02, stop its kubelet. `ssh` runs a command on another host, `sudo` runs it as the administrator, and
+      `systemctl` stops and starts system services.
     solution: ssh node02 sudo systemctl stop kubelet
     replayUntil: return
     checks:
@@ -213,9 +215,9 @@ steps:
         conditions:
           - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status != "True")', expect: lost}
     explanation: >-
-      node02 is NotReady because it sent no heartbeat for 40 seconds (this lab keeps the older default, which CKA
-      courses teach; since v1.32 it is 50). The control plane cannot
-      determine whether the node has crashed or only lost its network connection, so it does not evict the node's Pods yet.
+      node02 is NotReady because it sent no heartbeat for 40 seconds. The control plane cannot determine whether the
+      node has crashed or only lost its network connection, so it does not evict the node's Pods yet. This lab uses the
+      40 seconds that CKA courses teach. Since v1.32, real clusters wait 50 seconds.
   - id: forsaken
     title: After 5 minutes
     live: components
@@ -260,15 +262,16 @@ steps:
         conditions:
           - {that: '!objects.exists(p, has(p.metadata.deletionTimestamp))', expect: cleaned}
     explanation: >-
-      The kubelet stopped its old Pods, which were marked for deletion, and node02 is Ready. No manual cleanup was
-      needed. `start` lasts only until the host reboots. `systemctl enable kubelet` makes the kubelet start at every
-      boot, and `systemctl status kubelet` shows whether it is running and whether it is enabled.
+      The kubelet stopped its old Pods, which were marked for deletion, and node02 is Ready. On that node, `systemctl
+      status kubelet` shows that the kubelet is running. It is also enabled, which means that it starts at every boot.
+      On a node where it is disabled, run `systemctl enable kubelet`.
   - id: service
     title: Expose the Pods with a Service
     live: components
     text: >-
       Every new Pod gets a new IP address, so clients cannot rely on Pod addresses. `kubectl expose` creates a Service,
-      which provides one stable address for all hello Pods. `--port` is the port on which nginx listens.
+      which provides one stable address for all hello Pods. `--port` sets the Service's port. By default, it forwards
+      to the same port of the Pods.
     # Undoes the moved steps `elect` and `restore` for a user who stopped there. It changes nothing for other users.
     prepare:
       - >-
@@ -288,7 +291,8 @@ steps:
           - {that: 'object.spec.ports.exists(p, p.port == 80)', expect: service}
     explanation: >-
       Run `kubectl get service hello` to see the address in the CLUSTER-IP column. This is a virtual IP address that
-      does not belong to any Pod or node. Each connection to it is forwarded to one of the hello Pods.
+      does not belong to any Pod or node. Each connection to it is forwarded to one of the hello Pods, which are called
+      the Service's endpoints.
   - id: tidy
     title: Clean up
     live: components
@@ -356,8 +360,8 @@ steps:
           - {that: 'replicas(object).ready == 3', expect: running}
     explanation: >-
       This is how Kubernetes works: you declare the desired state, and the components change the cluster to match it.
-      Every command describes its flags with `--help`. For example, `kubectl create deployment --help` lists `--port`,
-      which records the port of the container.
+      You do not have to memorize flags. `kubectl create deployment --help` lists those that you just used, and others
+      such as `--port`, which records the port of the container.
 expectations:
   two: Deployment hello with 2 replicas
   nginx: a container that uses the nginx image

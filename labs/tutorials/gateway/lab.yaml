@@ -90,7 +90,8 @@ steps:
       root: "curl -H 'Host: app.example' http://172.30.1.200/"
     output: ['^green$']
     explanation: >-
-      `/beta` and the paths below it go to `green`, and all other paths go to `blue`.
+      `/beta` and the paths below it go to `green`, and all other paths go to `blue`. In Live, the HTTPRoute takes
+      effect at the hop Gateway. The hop Route is the node's IP route to the Pod.
   - id: orphan
     title: A route that does nothing
     text: >-
@@ -126,6 +127,7 @@ steps:
       patch replaces each list as a whole. Scroll up with Shift-↑ to see the whole output.
   - id: backend
     title: Fix the backend
+    live: connection
     text: >-
       Find the Service that `news` should use, and correct the route. Then send a request for the host `news.example`.
     hints:

@@ -105,9 +105,9 @@ steps:
         conditions:
           - &greeting {that: 'object.spec.template.spec.containers[0].env.exists(e, e.value == "Hello")', expect: greeting}
     explanation: >-
-      Only one. An upgrade with `--set` or `-f` starts from the chart's defaults, so your earlier value was lost.
-      `--reuse-values` keeps the earlier values. Without `--version`, Helm also moved to the newest chart. `helm get
-      values card -n post` shows the values that you have set.
+      The Deployment has only one replica. An upgrade with `--set` or `-f` starts from the chart's defaults, so your
+      earlier value was lost. `--reuse-values` keeps the earlier values. Without `--version`, Helm also moved to the
+      newest chart. `helm get values card -n post` shows the values that you have set.
   - id: reuse
     title: Keep the other values
     text: Upgrade `card` to 2 replicas again, without losing the greeting.

@@ -100,7 +100,7 @@ steps:
     live: connection
     text: A second Ingress routes `/cart` to the Service `cart`. Its rule has no `*`.
     prediction:
-      question: Which one responds to /cart/items?
+      question: Which Service responds to /cart/items?
       choices:
         - {text: shop, output: '^Welcome to the shop'}
         - text: cart
@@ -123,6 +123,7 @@ steps:
       it would also match `/cart/items`, but not `/cartoon`. If several rules match, the longest path wins.
   - id: prefix
     title: Match a prefix
+    live: connection
     text: Change the Ingress `cart`, so that `/cart/items` reaches the Service `cart`. Then repeat the request.
     hints:
       - Change `pathType` with `kubectl edit ingress cart`, or delete the Ingress and create it with `*`.
@@ -181,7 +182,7 @@ steps:
     title: Store a certificate
     text: >-
       HTTPS is HTTP that is encrypted with TLS. The server proves its identity with a certificate for its hostname, and
-      the matching private key. Store those of `pay.example` in a Secret.
+      the matching private key. Store the certificate and key of `pay.example` in a Secret.
     solution: kubectl create secret tls pay-tls --cert=tls.crt --key=tls.key
     remove: kubectl delete secret pay-tls
     checks:

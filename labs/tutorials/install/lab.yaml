@@ -221,7 +221,7 @@ steps:
     title: Create the control plane
     text: >-
       `kubeadm init` makes this host a control plane node. `--pod-network-cidr` is the range of Pod IP addresses. It
-      must match the range of the Pod network, and this is the default of Flannel.
+      must match the network plugin's range. The value below is Flannel's default.
     host: n1
     solution: sudo kubeadm init --pod-network-cidr=10.244.0.0/16
     wrong:

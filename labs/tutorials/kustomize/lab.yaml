@@ -123,7 +123,15 @@ steps:
     title: Change the configuration
     text: >-
       In the base, change `THEME` to `dark`, and apply the dev overlay. Changing a ConfigMap normally restarts nothing.
-      Will the Pods get the new value? The file is `tutorial/wiki/base/kustomization.yaml`.
+      The file is `tutorial/wiki/base/kustomization.yaml`.
+    prediction:
+      question: Which value will the Pods have?
+      verify: kubectl exec -n wiki-dev deploy/dev-wiki -- printenv THEME
+      choices:
+        - text: light
+          feedback: A generated ConfigMap is not changed in place.
+        - text: dark
+          output: ^dark$
     hints:
       - Edit `literals` in `tutorial/wiki/base/kustomization.yaml`. Apply `tutorial/wiki/dev`, not the base.
     solution: |-
@@ -139,7 +147,7 @@ steps:
         conditions:
           - {that: 'objects.exists(c, c.?data.?THEME.orValue("") == "dark") && objects.filter(c, c.?data.?THEME.hasValue()).size() > 1', expect: dark}
     explanation: >-
-      Yes. The new content has a new hash, so a new ConfigMap was created. Its name is in the Pod template, so the
+      The new content has a new hash, so a new ConfigMap was created. Its name is in the Pod template, so the
       Deployment replaces its Pods. The old ConfigMap remains, because `apply` does not delete objects.
   - id: patch
     title: Read a patch

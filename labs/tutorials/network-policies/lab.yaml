@@ -63,7 +63,8 @@ steps:
     output: ['timed out']
     explanation: >-
       The packets are dropped. `Connection refused` would point to a wrong port or a Service without endpoints. Flannel
-      ignores policies, so its Pods here have a second container, `kube-network-policies`, that enforces them.
+      itself ignores policies. In this cluster, the container `kube-network-policies` in each Flannel Pod enforces
+      them.
   - id: allow
     title: Allow one client
     text: A second policy is meant to allow `web` to connect to `api`.
@@ -101,7 +102,7 @@ steps:
     title: Fix the port
     live: connection
     text: >-
-      Correct the port in the policy `api-web`, and connect from `web` again. The file is `tutorial/api-web.yaml`.
+      Correct the port in `tutorial/api-web.yaml`, apply the policy, and connect from the Pod `web` again.
     hints:
       - Edit `tutorial/api-web.yaml` and apply it, or use `kubectl edit netpol api-web -n bazaar`.
     solution: |-
@@ -143,7 +144,15 @@ steps:
   - id: leak
     title: Test the wrong client
     live: connection
-    text: Connect from the Pod `intern` in `audit` to `http://api.bazaar`. Is it blocked?
+    text: >-
+      Connect from the Pod `intern` in `audit` to `http://api.bazaar`.
+    prediction:
+      question: What will happen to the connection?
+      choices:
+        - text: It times out
+          feedback: A client needs to match only one of the two selectors.
+        - text: It works
+          output: ^Hello from the API
     hints:
       - Use `kubectl exec -n audit intern` with the same `wget` flags.
     solution: kubectl exec -n audit intern -- wget -qO- -T 2 http://api.bazaar

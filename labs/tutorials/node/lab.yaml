@@ -29,8 +29,8 @@ steps:
   - id: kubelet
     title: Check the kubelet
     text: >-
-      The kubelet is the agent that runs the node's Pods. It is not a Pod itself, but a service that systemd, the
-      service manager of Linux, runs. Show the first lines of its status.
+      The kubelet is the agent that runs the node's Pods. It is not a Pod itself, but a service of systemd, the Linux
+      service manager. Show the first lines of its status.
     host: node01
     solution: systemctl status kubelet | head -5
     output: ['kubelet\.service', 'Active: ']

@@ -16,8 +16,8 @@ steps:
   - id: pods
     title: Find the Pods
     text: >-
-      This cluster has a client Pod, `near`, and two servers, `neighbor` and `far`. List the Pods with their addresses
-      and nodes.
+      The Pod named `near` is a client. The Pods named `neighbor` and `far` are servers. List the Pods with their IP
+      addresses and nodes.
     hints:
       - Add `-o wide` to `kubectl get pods`.
     solution: kubectl get pods -o wide
@@ -28,18 +28,19 @@ steps:
   - id: pause
     title: The pause container
     text: >-
-      The address belongs to a Pod, and not to one of your containers. `ps -ef` lists the processes of a host. Find
-      those that hold the addresses on node01.
+      All containers of a Pod share its IP address. An extra container, the pause container, holds that address. `ps
+      -ef` lists the processes of a host. Find the pause containers on node01.
     solution: ssh node01 ps -ef | grep /pause
     output: ['\d /pause$']
     explanation: >-
-      There is one `/pause` for each Pod on the node. It only sleeps, and holds the Pod's network namespace: its own
-      interfaces, addresses and ports. The other containers join that namespace, so they share `localhost` and keep the
-      address when they restart.
+      Each Pod on node01, including the system Pods, has one `/pause`. It only sleeps, and holds the Pod's network
+      namespace: its interfaces, addresses and ports. The other containers join that namespace, so they share
+      `localhost` and keep the address when they restart. The Pods of kube-proxy and Flannel are exceptions, which use
+      the node's network instead.
   - id: inside
     title: 'The Pod''s interface'
     text: >-
-      `ip addr` shows network interfaces with their addresses. Run it in `near`.
+      `ip addr` shows network interfaces with their addresses. Run it in the Pod `near`.
     solution: kubectl exec near -- ip addr show eth0
     output: ['eth0@if\d+', 'inet 10\.244\.']
     explanation: >-
@@ -54,28 +55,32 @@ steps:
     diagram: |
       near ─ veth ─ cni0 ─ veth ─ neighbor
     explanation: >-
-      Each line is the cable to one Pod. `master cni0` means that it is attached to the bridge `cni0`, a virtual switch.
-      The network plugin, Flannel, sets this up for each new Pod.
+      Each entry is the cable to one Pod, including two system Pods. The one that starts with the index from the
+      previous step leads to the Pod `near`. `master cni0` means that it is attached to the bridge `cni0`, a virtual
+      switch. The network plugin, Flannel, sets this up for each new Pod.
   - id: bridge
     title: A Pod on the same node
     live: connection
     text: >-
       In this cluster, the names `neighbor` and `far` resolve directly to those Pods, which listen on port 5678. Send a
-      request from `near` to `neighbor`.
+      request from the Pod `near` to the Pod `neighbor`.
     solution: kubectl exec near -- wget -qO- neighbor:5678
     output: [^Hello from node01]
-    explanation: Both Pods are attached to the same bridge, so the packets never left node01.
+    explanation: >-
+      The client first looked up the name with a separate DNS query. Both Pods are attached to the same bridge, so the
+      request itself never left node01.
   - id: route
     title: The routes of a node
     text: >-
-      For any other address, the node selects a route. `ip route` lists the routes, each with its interface after `dev`.
+      To reach a Pod on another node, a packet needs a route. `ip route` lists the routes, each with its interface
+      after `dev`.
     prediction:
-      question: Which interface leads to the Pods on node02?
+      question: Which interface does the route to the Pods on node02 name?
       choices:
         - text: cni0
           feedback: The bridge connects only the Pods of its own node.
         - text: eth0
-          feedback: The network between the hosts has no routes for Pod addresses.
+          feedback: The hosts' network cannot route Pod addresses, so a packet is wrapped before it reaches eth0.
         - {text: Another one, output: '^10\.244\.2\.0/24 .*dev flannel\.1'}
     solution: ssh node01 ip route
     output: ['^10\.244\.2\.0/24 .*flannel']
@@ -85,42 +90,45 @@ steps:
   - id: tunnel
     title: A Pod on another node
     live: connection
-    text: Send a request from `near` to `far`, on port 5678.
+    text: >-
+      Send a request from the Pod `near` to the Pod `far`, on port 5678.
     hints:
       - Repeat the request to `neighbor`, with `far` instead.
     solution: kubectl exec near -- wget -qO- far:5678
     output: [^Hello from node02]
     explanation: >-
       `flannel.1` is a VXLAN tunnel. It wraps each packet in a UDP packet to port 8472 of the other node, which unwraps
-      it. If a firewall blocks that port, Pods reach only their own node's Pods.
+      it. If a firewall blocks that port, Pods on different nodes cannot reach each other.
   - id: service
     title: Through a Service
     live: connection
     text: >-
-      The Service `web` has the cluster IP 10.96.0.90 and port 80, and selects `far`. Send a request from `near` to
-      `web`.
+      The Service `web` has the cluster IP 10.96.0.90 and port 80, and selects the Pod `far`. Send a request from the
+      Pod `near` to this Service.
     hints:
       - Use the same command with the name `web`. Port 80 is the default.
     solution: kubectl exec near -- wget -qO- web
     output: [^Hello from node02]
     explanation: >-
-      There is one more hop, on the client's own node: the cluster IP was replaced with the address of `far`. From
-      there, the packet took the same route as before.
+      There is one more hop, on the client's own node: a rule replaced the cluster IP with the address of the Pod
+      `far`. From there, the packet took the same route as before.
   - id: rule
     title: The rule behind the address
     text: >-
-      kube-proxy writes such rules into each node's kernel, and `iptables-save` prints them. `grep -v` leaves out lines
-      that do not matter here.
+      kube-proxy writes the rules for Services into each node's kernel, and `iptables-save` prints them. `grep -v`
+      leaves out lines that do not matter here.
     solution: ssh node01 sudo iptables-save | grep default/web | grep -v MASQ
     output: ['default/web.*DNAT']
     explanation: >-
-      The rule in `KUBE-SERVICES` matches the cluster IP, `-p tcp` and `--dport 80`. It leads to the `DNAT` rule, which
-      rewrites the destination to the Pod. The kernel does this, so no packet passes through kube-proxy itself.
+      Start at the `KUBE-SERVICES` rule, which matches the cluster IP and TCP port 80. It jumps (`-j`) to the
+      `KUBE-SVC` rule, which selects an endpoint. That jumps to the `KUBE-SEP` rule, whose `DNAT` rewrites the
+      destination to the Pod. The kernel does all this, so no packet passes through kube-proxy itself.
   - id: ping
     title: Ping the Service
     live: connection
     text: >-
-      `ping -c 1 -W 2 NAME` sends one ICMP packet, and waits 2 seconds for a reply. Ping `web` from `near`.
+      `ping -c 1 -W 2 NAME` sends one ICMP packet, and waits 2 seconds for a reply. Ping the Service `web` from the Pod
+      `near`.
     prediction:
       question: What will reply to the ping?
       choices:
@@ -138,7 +146,8 @@ steps:
       test a Service on its port.
   - id: challenge
     title: 'Your turn: the way back'
-    text: The replies of `far` need a route too. Print the route that carries them from its node toward `near`.
+    text: >-
+      Replies need a route too. On the node of the Pod `far`, print the route that leads back to the Pod `near`.
     challenge: true
     solution: ssh node02 ip route
     also:
@@ -147,9 +156,10 @@ steps:
       other-node: ssh node01 ip route
     output: ['^10\.244\.1\.\S+ via \S+ dev flannel']
     diagram: |
+      node01                       node02
       near ─ veth ─ cni0           cni0 ─ veth ─ far
                      │              │
                  flannel.1 ═ UDP ═ flannel.1
     explanation: >-
-      node02 sends the range of node01 into the same tunnel. When a connection fails, test the hops in order: the name,
-      the cluster IP, a Pod on another node, and a Pod on the same node.
+      node02 sends packets for the Pods on node01 through the same tunnel. When a connection fails, test the hops in
+      order: the name, the cluster IP, a Pod on another node, and a Pod on the same node.

@@ -195,9 +195,9 @@ steps:
     solution: kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=1
     output: ['kubeconfig\.yaml']
     explanation: >-
-      kube-proxy cannot find `kubeconfig.yaml`. Its directory is a volume of the ConfigMap `kube-proxy`, which has two
-      keys: `kubeconfig.conf`, and the settings in `config.conf`. The settings include the path of the kubeconfig, and
-      the `mode`: `iptables` (the default if empty) or its successor, `nftables`.
+      kube-proxy cannot find `kubeconfig.yaml`. The files in that directory come from the ConfigMap `kube-proxy`, which
+      has two keys: `kubeconfig.conf`, and the settings in `config.conf`. The settings include the path of the
+      kubeconfig, and the `mode`: `iptables` (the default if empty) or its successor, `nftables`.
   - id: proxy
     title: Fix kube-proxy
     text: Correct the path in the ConfigMap `kube-proxy`, and get kube-proxy running on all nodes.

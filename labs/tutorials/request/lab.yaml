@@ -14,8 +14,8 @@ steps:
     title: Watch a Pod start
     live: components
     text: >-
-      A watch is a request that stays open, and on which the API server sends each change. Create a Deployment, and
-      watch its Pod. `timeout` ends the watch after 15 seconds.
+      A watch (`-w`) is a request that stays open, so that the API server can send each change as it happens. Create a
+      Deployment, and watch its Pod. `timeout` ends the watch after 15 seconds.
     solution: kubectl create deployment echo --image=nginx; timeout 15 kubectl get pods -w
     output: ['^echo-\S+ +1/1 +Running']
     checks:
@@ -26,22 +26,24 @@ steps:
         conditions:
           - {that: 'true', expect: created}
     explanation: >-
-      The first row was the current state, and each later row was a change. The components use watches too: each one
-      sees a change, does its part, and writes the result back. Live shows their order.
+      Each row after the first is a change to the Pod. Two rows look the same if the changed field has no column. The
+      components use watches too: each one sees a change, acts on it, and writes the result back. Live shows their
+      order.
   - id: events
     title: Name the components
     text: A component records what it has done in an Event. List the Events with the component that reported each one.
     solution: kubectl get events -o custom-columns=BY:.reportingComponent,WHAT:.reason
     output: [Scheduled, Started]
     explanation: >-
-      Two controllers created the ReplicaSet and the Pod, the scheduler chose a node, and the kubelet there started the
-      container. None of them called another. Each reacted to a change in the API server.
+      The list is sorted by object, not by time. First, the two controllers at the bottom created the ReplicaSet and
+      the Pod. Then the scheduler chose a node, and the kubelet there started the container. None of them called
+      another. Each reacted to a change in the API server.
   - id: filter
-    title: The scheduler filters
+    title: How the scheduler filters nodes
     live: components
     text: >-
-      First, the scheduler filters out the nodes that cannot run a Pod. Apply `tutorial/giant.yaml`, a Pod that requests
-      64 CPUs, and read its events.
+      The scheduler chooses a node in two stages. First, it filters out the nodes that cannot run a Pod. Apply
+      `tutorial/giant.yaml`, a Pod that requests 64 CPUs, and read its events.
     hints:
       - Use `kubectl apply -f`, and then `kubectl describe pod giant`.
     given: [tutorial/giant.yaml]
@@ -53,11 +55,11 @@ steps:
       The message counts the nodes that each filter removed: one has the taint of the control plane, and two have too
       little CPU. No node is left, so the Pod stays `Pending`.
   - id: score
-    title: The scheduler scores
+    title: How the scheduler scores nodes
     live: components
     text: >-
-      Then the scheduler scores the nodes. The Pod in `tutorial/picky.yaml` prefers controlplane with weight 100, and
-      node01 with weight 50. Apply it.
+      In the second stage, the scheduler scores nodes. The Pod in `tutorial/picky.yaml` prefers controlplane with
+      weight 100, and node01 with weight 50. Apply it.
     prediction:
       question: Where will the Pod run?
       verify: kubectl get pod picky -o jsonpath='{.spec.nodeName}'
@@ -128,7 +130,7 @@ steps:
       choices:
         - {text: Running, output: '^picky +\d/1 +Running'}
         - text: Unknown
-          feedback: No other component updates the status of a container.
+          feedback: Only the kubelet updates the status of a container.
         - text: An error
           feedback: The API server responds without calling the node.
     hints:
@@ -156,7 +158,8 @@ steps:
       and `exec` fail, check the kubelet and the connection to it.
   - id: challenge
     title: 'Your turn: get the log back'
-    text: Repair the path to the log of `picky`, and print the log with kubectl.
+    text: >-
+      Make `kubectl logs` work again for the Pod `picky`, and print its log.
     challenge: true
     solution: |-
       ssh node01 sudo systemctl start kubelet
@@ -176,8 +179,9 @@ steps:
         conditions:
           - {that: host.units.kubelet.active == "active", expect: started}
     explanation: >-
-      There are two directions. The kubelet calls the API server to watch its Pods and to report their status. The API
-      server calls the kubelet for `logs`, `exec` and `port-forward`. Either can fail while the other works.
+      The kubelet and the API server call each other. The kubelet calls the API server to watch its Pods and to report
+      their status. The API server calls the kubelet for `logs`, `exec` and `port-forward`. Either direction can fail
+      while the other works.
 expectations:
   created: Deployment echo
   applied: Pod picky

@@ -49,9 +49,9 @@ steps:
     solution: kubectl get sc
     output: ['^local-path ']
     explanation: >-
-      The PROVISIONER of `local-path`, the program that creates its volumes, uses a directory on a node. You will see
-      the effects of `Delete` and `WaitForFirstConsumer` next. The class is the default because of an annotation, a note
-      on an object. `kubectl annotate sc NAME KEY=true` sets it, with the key
+      The PROVISIONER is the program that creates the volumes. For `local-path`, each is a directory on a node. You
+      will see the effects of `Delete` and `WaitForFirstConsumer` next. The class is the default because of an
+      annotation, a note on an object. `kubectl annotate sc NAME KEY=true` sets it, with the key
       `storageclass.kubernetes.io/is-default-class`.
   - id: manifest
     title: Describe the storage that you need
@@ -93,8 +93,9 @@ steps:
           - {that: 'volumes(object).exists(v, v.claimName == "notes")', expect: mounted}
           - &running {that: 'object.status.phase == "Running"', expect: running}
     explanation: >-
-      `volumes` refers to the PVC, and names the volume `data`. `volumeMounts` makes that volume appear in the container at
-      `/mnt`. A Pod never refers to a PV directly, so the same manifest works with any kind of storage.
+      `volumes` refers to the PVC, and names the volume `data`. `volumeMounts` makes that volume appear in the
+      container at `/mnt`. A Pod never refers to a PV directly, so the same manifest works with any kind of storage.
+      Scroll up with Shift-↑ to see the whole manifest.
   - id: bound
     title: The PVC is bound
     text: List the PersistentVolumes (`pv`).

@@ -177,7 +177,7 @@ steps:
     title: Send a request as mina
     live: components
     text: >-
-      `--context` selects a context for one command.
+      `--context` selects a context for one command. List the Pods as mina.
     prediction:
       question: What will mina get?
       choices:

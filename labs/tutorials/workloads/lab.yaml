@@ -82,9 +82,9 @@ steps:
           - {that: 'object.metadata.name == "flaky"', expect: flaky}
           - {that: 'conditions(object).exists(c, c.type == "Failed")', expect: failed}
     explanation: >-
-      `kubectl get pods` shows three: the first attempt and two retries. With `restartPolicy: Never`, each retry is a
-      new Pod. With `OnFailure`, the container restarts in the same Pod. `activeDeadlineSeconds` limits the total time
-      of the Job, including all retries.
+      `kubectl get pods` shows three Pods: the first attempt and two retries. With `restartPolicy: Never`, each retry
+      is a new Pod. With `OnFailure`, the container restarts in the same Pod. `activeDeadlineSeconds` limits the total
+      time of the Job, including all retries.
   - id: cronjob
     title: Run a Job on a schedule
     text: >-
@@ -211,8 +211,8 @@ steps:
         conditions:
           - {that: 'object.metadata.name == "log-agent"', expect: daemonset}
     explanation: >-
-      `kubectl get pods -o wide` shows only two, one on each worker node. The control plane node has a taint, and this
-      Pod template has no toleration for it. A `nodeSelector` would restrict the nodes further.
+      `kubectl get pods -o wide` shows only two Pods, one on each worker node. The control plane node has a taint, and
+      this Pod template has no toleration for it. A `nodeSelector` would restrict the nodes further.
   - id: statefulset
     title: Pods with an identity
     live: components
@@ -238,10 +238,6 @@ steps:
       Service (`clusterIP: None`), which gives each Pod its own DNS name, such as `queue-0.queue`. A replacement Pod
       gets the same name and the same PVC. In a file, `---` separates objects. Scroll up with Shift-↑ to see the whole
       output.
-    diagram: |
-      queue-0 ──> PVC data-queue-0
-      queue-1 ──> PVC data-queue-1
-      queue-2 ──> PVC data-queue-2
   - id: shrink
     title: Scale it down
     live: components

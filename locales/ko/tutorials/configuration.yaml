@@ -78,8 +78,8 @@ steps:
   mount:
     title: 마운트된 파일 읽기
     text: >-
-      이 매니페스트로 `db-client` 파드를 생성하고 시작될 때까지 몇 초 기다리세요. 그다음 컨테이너의 파일에서 비밀번호를
-      출력하세요. 파일은 `tutorial/db-client.yaml`입니다.
+      `tutorial/db-client.yaml`로 `db-client` 파드를 생성하고 시작될 때까지 몇 초 기다리세요. 그다음 컨테이너에
+      마운트된 파일에서 비밀번호를 출력하세요.
     hints: >-
       `tutorial/db-client.yaml`을 적용하세요. 파일은 `/etc/db/password`입니다.
     explanation: >-

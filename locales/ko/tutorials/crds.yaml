@@ -59,7 +59,8 @@ steps:
       표시됩니다.
   create:
     title: 커스텀 리소스 생성하기
-    text: 매니페스트를 고쳐 Backup을 생성한 다음 Backup을 나열하세요. 파일은 `tutorial/backup.yaml`입니다.
+    text: >-
+      `tutorial/backup.yaml`을 고쳐 Backup을 생성한 뒤 Backup을 나열하세요.
     prediction:
       question: 클러스터는 Backup으로 무엇을 할까요?
       choices:

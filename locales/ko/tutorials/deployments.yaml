@@ -55,9 +55,9 @@ steps:
     hints: >-
       `kubectl get`에 `rs` 타입을 지정하세요.
     explanation: >-
-      이제 2개입니다. 롤아웃이 새 레플리카셋을 3으로 늘리고 기존 레플리카셋을 0으로 줄였습니다. 디플로이먼트는 기존
-      레플리카셋을 되돌아갈 수 있는 리비전으로 보관합니다. 리비전 목록은 `kubectl rollout history deployment catalog`로
-      확인합니다. CHANGE-CAUSE 열은 리비전에 남긴 메모입니다.
+      레플리카셋은 이제 2개입니다. 롤아웃이 새 레플리카셋을 3으로 늘리고 기존 레플리카셋을 0으로 줄였습니다.
+      디플로이먼트는 기존 레플리카셋을 되돌아갈 수 있는 리비전으로 보관합니다. 리비전 목록은 `kubectl rollout history
+      deployment catalog`로 확인합니다. CHANGE-CAUSE 열은 리비전에 남긴 메모입니다.
   break:
     title: 잘못된 버전 롤아웃하기
     text: 일부러 실수해 봅니다. `catalog`의 이미지를 존재하지 않는 태그인 `nginx:9.99`로 바꾸세요.

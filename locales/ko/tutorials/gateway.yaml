@@ -40,7 +40,8 @@ steps:
     hints: >-
       `curl -H 'Host: app.example'`에 첫 번째 규칙의 경로를 사용하세요.
     explanation: >-
-      `/beta`와 그 하위 경로는 `green`으로, 나머지 경로는 모두 `blue`로 갑니다.
+      `/beta`와 그 하위 경로는 `green`으로, 나머지 경로는 모두 `blue`로 갑니다. 실시간 패널에서 HTTPRoute는 게이트웨이
+      구간에 적용됩니다. 라우트 구간은 파드로 가는 노드의 IP 라우트입니다.
   orphan:
     title: 동작하지 않는 라우트
     text: >-

@@ -64,13 +64,19 @@ steps:
     title: 설정 변경하기
     text: >-
       베이스에서 `THEME`을 `dark`로 바꾸고 dev 오버레이를 적용하세요. 보통은 컨피그맵을 바꿔도 아무것도 재시작되지
-      않습니다. 파드는 새 값을 받을까요? 파일은 `tutorial/wiki/base/kustomization.yaml`입니다.
+      않습니다. 파일은 `tutorial/wiki/base/kustomization.yaml`입니다.
+    prediction:
+      question: 파드는 어떤 값을 갖게 될까요?
+      choices:
+        - text: light
+          feedback: 제너레이터는 기존 컨피그맵을 수정하지 않습니다.
+        - text: dark
     hints: >-
       `tutorial/wiki/base/kustomization.yaml`의 `literals`를 편집하세요. 베이스가 아니라 `tutorial/wiki/dev`를
       적용하세요.
     explanation: >-
-      받습니다. 내용이 바뀌면 해시도 바뀌므로 새 컨피그맵이 생성되었습니다. 그 이름이 파드 템플릿에 들어 있어서
-      디플로이먼트가 파드를 교체합니다. `apply`는 오브젝트를 삭제하지 않으므로 이전 컨피그맵은 남습니다.
+      내용이 바뀌면 해시도 바뀌므로 새 컨피그맵이 생성되었습니다. 그 이름이 파드 템플릿에 들어 있어서 디플로이먼트가
+      파드를 교체합니다. `apply`는 오브젝트를 삭제하지 않으므로 이전 컨피그맵은 남습니다.
   patch:
     title: 패치 읽기
     text: 그 밖의 변경에는 패치를 작성합니다. 패치는 Kustomize가 베이스의 오브젝트에 병합하는 부분 매니페스트입니다.

@@ -52,7 +52,7 @@ steps:
   port:
     title: 포트 고치기
     text: >-
-      `api-web` 정책의 포트를 고치고 `web`에서 다시 연결하세요. 파일은 `tutorial/api-web.yaml`입니다.
+      `tutorial/api-web.yaml`의 포트를 고쳐 정책을 적용하고, `web` 파드에서 다시 연결하세요.
     hints: >-
       `tutorial/api-web.yaml`을 편집해 적용하거나 `kubectl edit netpol api-web -n bazaar`를 사용하세요.
     explanation: >-
@@ -69,7 +69,13 @@ steps:
   leak:
     title: 허용하면 안 되는 클라이언트 테스트하기
     text: >-
-      `audit`의 `intern` 파드에서 `http://api.bazaar`에 연결하세요. 차단될까요?
+      `audit`의 `intern` 파드에서 `http://api.bazaar`에 연결하세요.
+    prediction:
+      question: 연결은 어떻게 될까요?
+      choices:
+        - text: 시간 초과
+          feedback: 두 셀렉터 중 하나만 만족해도 허용됩니다.
+        - text: 연결된다
     hints: >-
       `kubectl exec -n audit intern`에 같은 `wget` 플래그를 사용하세요.
     explanation: >-

@@ -4,22 +4,23 @@ steps:
   watch:
     title: 파드의 시작 지켜보기
     text: >-
-      워치(watch)는 열린 채로 유지되는 요청으로, API 서버가 변경이 생길 때마다 보내 줍니다. 디플로이먼트를 생성하고
+      워치(`-w`)는 열린 채로 유지되는 요청으로, API 서버가 변경이 생길 때마다 보내 줍니다. 디플로이먼트를 생성하고
       파드를 워치하세요. `timeout`은 15초 뒤에 워치를 끝냅니다.
     explanation: >-
-      첫 행은 현재 상태이고 그 뒤의 행은 각각 변경 하나입니다. 컴포넌트도 워치로 변경을 보고, 맡은 일을 한 뒤 결과를
-      다시 기록합니다. 실시간 화면에 그 순서가 표시됩니다.
+      첫 행은 현재 상태이고 그 뒤의 행은 각각 변경 하나입니다. 표에 없는 필드가 바뀌면 같은 행이 반복됩니다. 컴포넌트도
+      워치로 변경을 보고, 맡은 일을 한 뒤 결과를 다시 기록합니다. 실시간 화면에 그 순서가 표시됩니다.
   events:
     title: 컴포넌트 확인하기
     text: 컴포넌트는 자신이 한 일을 이벤트에 기록합니다. 이벤트를 보고한 컴포넌트와 함께 나열하세요.
     explanation: >-
-      두 컨트롤러가 레플리카셋과 파드를 생성하고, 스케줄러가 노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다.
-      서로를 호출한 것이 아니라 각자 API 서버의 변경에 반응했습니다.
+      목록은 시간순이 아니라 오브젝트순입니다. 먼저 맨 아래의 두 컨트롤러가 레플리카셋과 파드를 생성하고, 스케줄러가
+      노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다. 서로를 호출한 것이 아니라 각자 API 서버의 변경에
+      반응했습니다.
   filter:
     title: 스케줄러의 필터링
     text: >-
-      스케줄러는 먼저 파드를 실행할 수 없는 노드를 걸러 냅니다. CPU 64개를 요청하는 파드인 `tutorial/giant.yaml`을
-      적용하고 이벤트를 읽으세요.
+      스케줄러는 두 단계로 노드를 고릅니다. 먼저 파드를 실행할 수 없는 노드를 걸러 냅니다. CPU 64개를 요청하는 파드인
+      `tutorial/giant.yaml`을 적용하고 이벤트를 읽으세요.
     hints: >-
       `kubectl apply -f` 다음에 `kubectl describe pod giant`를 사용하세요.
     explanation: >-
@@ -28,8 +29,8 @@ steps:
   score:
     title: 스케줄러의 점수 계산
     text: >-
-      그다음 스케줄러는 노드에 점수를 매깁니다. `tutorial/picky.yaml`의 파드는 controlplane을 가중치 100으로, node01을
-      50으로 선호합니다. 적용하세요.
+      두 번째 단계에서 스케줄러는 노드에 점수를 매깁니다. `tutorial/picky.yaml`의 파드는 controlplane을 가중치 100으로,
+      node01을 50으로 선호합니다. 적용하세요.
     prediction:
       question: 파드는 어디에서 실행될까요?
       choices:
@@ -76,7 +77,7 @@ steps:
       choices:
         - text: Running
         - text: Unknown
-          feedback: 다른 컴포넌트는 컨테이너의 상태를 갱신하지 않습니다.
+          feedback: 컨테이너의 상태는 kubelet만 갱신합니다.
         - text: 오류
           feedback: API 서버는 노드를 호출하지 않고 응답합니다.
     hints: >-
@@ -102,10 +103,10 @@ steps:
   challenge:
     title: '직접 해 보기: 로그 되찾기'
     text: >-
-      `picky`의 로그로 가는 경로를 복구하고 kubectl로 로그를 출력하세요.
+      `picky` 파드에 `kubectl logs`가 다시 동작하게 하고 로그를 출력하세요.
     explanation: >-
-      방향은 두 가지입니다. kubelet은 파드를 워치하고 상태를 보고하려고 API 서버를 호출하고, API 서버는 `logs`, `exec`,
-      `port-forward`를 위해 kubelet을 호출합니다. 한쪽만 실패할 수도 있습니다.
+      kubelet과 API 서버는 서로를 호출합니다. kubelet은 파드를 워치하고 상태를 보고하려고 API 서버를 호출하고, API
+      서버는 `logs`, `exec`, `port-forward`를 위해 kubelet을 호출합니다. 한쪽만 실패할 수도 있습니다.
 expectations:
   created: echo 디플로이먼트
   applied: picky 파드

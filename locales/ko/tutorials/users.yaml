@@ -87,7 +87,7 @@ steps:
   forbidden:
     title: mina로 요청 보내기
     text: >-
-      `--context`는 명령 하나에만 적용할 컨텍스트를 선택합니다.
+      `--context`는 명령 하나에만 적용할 컨텍스트를 선택합니다. mina로 파드를 나열하세요.
     prediction:
       question: mina는 어떤 결과를 받을까요?
       choices:

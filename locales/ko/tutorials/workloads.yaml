@@ -39,9 +39,9 @@ steps:
             `backoffLimit`은 첫 시도를 세지 않습니다.
         - text: '3개'
     explanation: >-
-      `kubectl get pods`에 첫 시도와 재시도 두 번, 모두 3개가 보입니다. `restartPolicy: Never`이면 재시도마다 새 파드가
-      생기고, `OnFailure`이면 같은 파드에서 컨테이너가 재시작됩니다. `activeDeadlineSeconds`는 재시도를 포함한 잡 전체의
-      실행 시간을 제한합니다.
+      `kubectl get pods`에 첫 시도와 재시도 두 번, 파드 3개가 보입니다. `restartPolicy: Never`이면 재시도마다 새 파드가
+      생기고, `OnFailure`이면 같은 파드에서 컨테이너가 재시작됩니다. `activeDeadlineSeconds`는 재시도를 포함한 잡
+      전체의 실행 시간을 제한합니다.
   cronjob:
     title: 일정에 따라 잡 실행하기
     text: 크론잡(줄여서 `cj`)은 일정에 지정된 시각마다 잡을 생성합니다. 5분마다 날짜를 출력하는 크론잡을 생성하세요.
@@ -100,8 +100,8 @@ steps:
     hints: >-
       파일을 `vim`으로 여세요. `kind: DaemonSet`으로 바꾸고, `replicas` 줄에서 `dd`를 눌러 삭제하세요.
     explanation: >-
-      `kubectl get pods -o wide`에는 워커 노드마다 하나씩, 2개만 보입니다. 컨트롤 플레인 노드에는 테인트가 있는데 이
-      파드 템플릿에는 톨러레이션이 없기 때문입니다. `nodeSelector`로 노드를 더 제한할 수도 있습니다.
+      `kubectl get pods -o wide`에는 워커 노드마다 하나씩, 파드 2개만 보입니다. 컨트롤 플레인 노드에는 테인트가 있는데
+      이 파드 템플릿에는 톨러레이션이 없기 때문입니다. `nodeSelector`로 노드를 더 제한할 수도 있습니다.
   statefulset:
     title: 고유한 이름을 가진 파드
     text: >-

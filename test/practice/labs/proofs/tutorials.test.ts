@@ -29,8 +29,17 @@ const pictureRows = 4;
 const prove = (lab: Lab) => [...proveLab(lab, initialClusterState)];
 type ProofResults = ReturnType<typeof prove>;
 
-const countRows = (shown: ShownStep, translations: Translations): number =>
-  joinTask(renderStep(shown, { width: 78, theme: createTheme(1), translations })).length;
+const renderRows = (shown: ShownStep, translations: Translations): string[] =>
+  joinTask(renderStep(shown, { width: 78, theme: createTheme(1), translations }));
+
+/** The rows of text that leave room for each picture at 80x24. */
+const rowsAbovePicture = { components: 8, connection: 9 };
+
+function isTooLong(shown: ShownStep, translations: Translations): boolean {
+  const rows = renderRows(shown, translations);
+  const live = shown.done && shown.step.live;
+  return rows.length > paneRows || (live !== undefined && rows.filter(Boolean).length > rowsAbovePicture[live]);
+}
 
 /** Returns the code in an explanation that is only in output above the window, unless it says to scroll up. */
 function listScrolledOff(tutorial: Tutorial, results: ProofResults): string[] {
@@ -43,7 +52,7 @@ function listScrolledOff(tutorial: Tutorial, results: ProofResults): string[] {
     const height =
       sharedRows -
       (step.live ? pictureRows : 0) -
-      countRows({ tutorial, step, status: { kind: 'done' }, done: 'here' }, english);
+      renderRows({ tutorial, step, status: { kind: 'done' }, done: 'here' }, english).length;
     const [above, visible] = [rows.slice(0, -height).join(''), rows.slice(-height).join('')];
     return [...step.explanation.matchAll(/`([^`]+)`/g)].flatMap(([, code = '']) =>
       above.includes(code) && !visible.includes(code) ? `${step.id}: ${code}` : [],
@@ -81,7 +90,7 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
           [`verdict ${answer + 1}`, { ...shown, answer, done: 'here' }] as const,
         ]),
       ] as const;
-      return states.filter(([, state]) => countRows(state, words) > paneRows).map(([name]) => `${step.id}: ${name}`);
+      return states.filter(([, state]) => isTooLong(state, words)).map(([name]) => `${step.id}: ${name}`);
     });
     expect(tooLong).toEqual([]);
   });
