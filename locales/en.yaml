@@ -1450,7 +1450,7 @@ dashboard:
 # The tutorial screens. The English text of each tutorial is in labs/tutorials/, whose README explains how to translate it.
 tutorial:
   type: 'Type the command after the `$` in the terminal, and press Enter:'
-  wait: 'This step has no command. Press Ctrl-G k to skip the wait.'
+  wait: 'This step completes by itself. Press Ctrl-G k to skip the wait.'
   already: 'This step is already complete. Press Enter to continue.'
   notYet: 'This step is not complete yet. Press Ctrl-G k to skip it.'
   impossible: 'The tutorial requires a cluster with node01 and node02. To create one, run `cka-lab cluster new`.'
@@ -1460,13 +1460,13 @@ tutorial:
   confirmRestart: Delete the sandbox cluster and restart the tutorial?
   repairs: 'A change that you made in the tutorial still affects the cluster. To undo it, run the following in the sandbox terminal:'
   connect: 'This step runs on {host}. Run `ssh {host}` first.'
-  unexpectedOutput: Not complete yet. Compare your command with the step, or get a hint (F3).
+  unexpectedOutput: Not complete yet. The step needs a different output. Press F3 for a hint.
   challenge: 'Choose the commands yourself. Press F3 for a hint.'
   task: Solve this task on your own.
   confirmRestartOwn: Restart the tutorial on a new cluster? Your sandbox is kept.
   derivedHint:
     demonstration: 'Type {commands} with the arguments that are shown. Tab completes a name, and ↑ recalls a command so that you can correct it.'
-    challenge: 'One solution uses {commands}. Go back through the earlier steps for examples.'
+    challenge: 'Commands that you can use: {commands}. Go back through the earlier steps for examples.'
     edit: 'Add the lines with `+`, and remove those with `-`. In vim, Esc and `u` undo a change, and `:wq` saves and quits.'
     wait: No command is needed. The step completes as time passes, and you can skip the wait.
   notRestored: Other changes to the sandbox cluster prevented a full restore. Run `cka-lab why` to find them, or restart the tutorial on a new cluster.
@@ -1481,7 +1481,9 @@ tutorial:
     cleaned: The objects of this tutorial have been deleted from your sandbox cluster.
   waiting: 'Waiting for: {what}.'
   stalled: Waiting has not helped. Get a hint (F3), or restart the step (Ctrl-G r).
-  broken: Something is wrong. Get a hint (F3), or restart the step (Ctrl-G r).
+  failed: The command failed. Read its error message, or get a hint (F3).
+  otherPrograms: other
+  broken: Pod {name} cannot start. Get a hint (F3), or restart the step (Ctrl-G r).
   confirmRestore: 'Restore this step? Your edits to the tutorial''s objects and files are discarded. Your other work is kept.'
   confirmSkip: 'Skip this step? It is completed for you.'
   wholeTutorial: Whole tutorial
@@ -1637,6 +1639,7 @@ parts:
     endpoints:
       one: "{name}: {count} endpoint"
       other: "{name}: {count} endpoints"
+    completed: "{kind} {name}: {count} of {wanted} completed"
     counted: "{kind} {name}: {count} of {wanted} ready"
     volume: "{name} is bound"
     furnished: create {kind} {name}

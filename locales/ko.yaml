@@ -1376,7 +1376,7 @@ dashboard:
 
 tutorial:
   type: '`$` 뒤의 명령을 터미널에 입력하고 Enter를 누르세요:'
-  wait: '이 단계에는 명령이 없습니다. Ctrl-G k를 누르면 기다리지 않고 넘어갑니다.'
+  wait: '이 단계는 저절로 완료됩니다. Ctrl-G k를 누르면 기다리지 않고 넘어갑니다.'
   already: '이미 완료된 단계입니다. Enter를 눌러 계속하세요.'
   notYet: '아직 완료되지 않은 단계입니다. 건너뛰려면 Ctrl-G k를 누르세요.'
   impossible: '튜토리얼에는 node01 노드와 node02 노드가 있는 클러스터가 필요합니다. `cka-lab cluster new` 명령으로 생성하세요.'
@@ -1386,7 +1386,7 @@ tutorial:
   confirmRestart: 샌드박스 클러스터를 삭제하고 다시 시작할까요?
   repairs: '튜토리얼에서 변경한 내용이 아직 클러스터에 영향을 줍니다. 되돌리려면 샌드박스 터미널에서 다음 명령을 실행하세요.'
   connect: '이 단계는 {host} 호스트에서 실행합니다. 먼저 `ssh {host}` 명령을 실행하세요.'
-  unexpectedOutput: 아직 완료되지 않았습니다. 입력한 명령을 단계와 비교하거나 힌트(F3)를 보세요.
+  unexpectedOutput: 아직 완료되지 않았습니다. 이 단계에는 다른 출력이 필요합니다. 힌트(F3)를 보세요.
   challenge: '명령을 직접 작성하세요. 힌트를 보려면 F3 키를 누르세요.'
   task: 도움 없이 직접 풀어 보세요.
   confirmRestartOwn: 새 클러스터에서 다시 시작할까요? 샌드박스는 유지됩니다.
@@ -1407,7 +1407,9 @@ tutorial:
     cleaned: 이 튜토리얼의 오브젝트를 샌드박스 클러스터에서 삭제했습니다.
   waiting: '기다리는 중: {what}.'
   stalled: 기다려도 해결되지 않습니다. 힌트(F3)를 보거나 단계를 다시 시작(Ctrl-G r)하세요.
-  broken: 문제가 있습니다. 힌트(F3)를 보거나 단계를 다시 시작(Ctrl-G r)하세요.
+  failed: 명령이 실패했습니다. 오류 메시지를 읽거나 힌트(F3)를 보세요.
+  otherPrograms: 기타
+  broken: '{name} 파드가 시작되지 않습니다. 힌트(F3)를 보거나 단계를 다시 시작(Ctrl-G r)하세요.'
   confirmRestore: '이 단계를 복원할까요? 튜토리얼의 오브젝트와 파일에서 수정한 내용은 사라집니다. 다른 작업은 유지됩니다.'
   confirmSkip: '이 단계를 건너뛸까요? 단계는 자동으로 완료됩니다.'
   wholeTutorial: 튜토리얼 전체
@@ -1544,6 +1546,7 @@ parts:
     job: "{name} 잡 생성"
     endpoints:
       other: "{name}: 엔드포인트 {count}개"
+    completed: "{kind} {name}: {wanted}개 중 {count}개 완료"
     counted: "{kind} {name}: {wanted}개 중 {count}개 준비"
     volume: "{name} 바인딩됨"
     furnished: "{kind} {name} 생성"

@@ -14,12 +14,22 @@ home:
     lookup-drill: On kubernetes.io
 live:
   chosen: You chose "{choice}".
+  answer: The answer is "{answer}".
   noRequest: >-
     No request yet. Send one from a Pod or a host, for example with "kubectl exec POD -- wget -qO- SERVICE", to see each hop
     on its way.
   hidden: >-
     This picture would show where the fault is, so it counts as help. In a lab, it appears after your first hint.
   several: '{count} {kind}s'
+  down: not running
+  stillRunning: 'Pods still running: {count}'
+  leader: 'leader: {node}'
+  # What the API server did with the user's request.
+  outcomes:
+    accepted: request accepted
+    authorization: authenticated, but not authorized
+    admission: authorized, but rejected by admission
+    invalid: authorized, but rejected
   # What a component has done. A box fits about 22 characters.
   verbs:
     create: create {what}
@@ -29,11 +39,20 @@ live:
     start: start {what}
     stop: stop {what}
     scale: scale {what} to {count}
-    bind: '{what} → {node}'
+    scaleSeveral: scale {what}
+    restart: restart {what}
+    cordon: cordon {what}
+    request: '{verb} {what}'
+    nodeLost: mark {what} NotReady
+    nodeReady: report {what} Ready
+    unready: mark {what} not ready
+    bind: assign {what} to {node}
     unschedulable: no suitable node
-    failing: '{reason}'
-    ended: 'Pod status: {phase}'
-    endpoints: 'endpoints: {count}'
+    failing: report {reason}
+    ended: report {phase}
+    endpoints:
+      one: record {count} endpoint
+      other: record {count} endpoints
     volume: bind {what}
   hops:
     pod: Pod {name}

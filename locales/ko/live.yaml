@@ -13,11 +13,20 @@ home:
     lookup-drill: kubernetes.io 검색
 live:
   chosen: '선택: "{choice}".'
+  answer: '정답: "{answer}".'
   noRequest: >-
     아직 요청이 없습니다. "kubectl exec POD -- wget -qO- SERVICE"처럼 파드나 호스트에서 요청을 보내면 거쳐 간 구간이
     표시됩니다.
   hidden: 이 그림은 장애 위치를 알려 주므로 도움에 해당합니다. 랩에서는 첫 힌트를 본 뒤에 표시됩니다.
   several: '{kind} {count}개'
+  down: 실행 중이 아님
+  stillRunning: 파드 {count}개 계속 실행 중
+  leader: '리더: {node}'
+  outcomes:
+    accepted: 요청 수락됨
+    authorization: 인증되었지만 인가되지 않음
+    admission: 인가되었지만 어드미션에서 거부됨
+    invalid: 인가되었지만 거부됨
   verbs:
     create: '{what} 생성'
     delete: '{what} 삭제'
@@ -26,11 +35,18 @@ live:
     start: '{what} 시작'
     stop: '{what} 중지'
     scale: '{what} → {count}개'
+    scaleSeveral: '{what} 스케일링'
+    restart: '{what} 재시작'
+    cordon: '{what} 차단'
+    request: '{what} {verb} 요청'
+    nodeLost: '{what} NotReady 표시'
+    nodeReady: '{what} Ready 보고'
+    unready: '{what} 준비 해제'
     bind: '{what} → {node}'
     unschedulable: 적합한 노드 없음
-    failing: '{reason}'
-    ended: '파드 상태: {phase}'
-    endpoints: 엔드포인트 {count}개
+    failing: '{reason} 보고'
+    ended: '{phase} 보고'
+    endpoints: 엔드포인트 {count}개 기록
     volume: '{what} 바인딩'
   hops:
     pod: 파드 {name}

@@ -1,66 +1,121 @@
 // Summarizes what each component has done because of the user's last command, for the small picture of a tutorial step.
 import type { Cluster } from '#cluster/index.ts';
+import { isMirror } from '#kubernetes/apis/core/pod/drain.ts';
 import { groupBy } from '#lib/groupBy.ts';
+import { isActive } from '#linux/host/index.ts';
 import type { Translations } from '../i18n/index.ts';
+import {
+  type ComponentAction,
+  describeActions,
+  fitActions,
+  formatShortName,
+  isByUser,
+  isSystemObject,
+  selectActionSteps,
+  selectRecentSteps,
+} from './actions.ts';
 import { listStoredObjects } from './backlog.ts';
-import { describeStepAction } from './describeStep.ts';
+import { findKubeletHost } from './components.ts';
 import { buildClusterDiagram, type ClusterDiagram, type ComponentBox } from './diagram.ts';
-import { abbreviateObjectName, type TraceStep } from './steps.ts';
+import type { TraceStep } from './steps.ts';
+
+interface ActivityRow {
+  /** The position in the order of events, or the mark of a state. */
+  mark: number | 'failed' | 'current';
+  actor: string;
+  actions: readonly ComponentAction[];
+}
 
 export interface ClusterActivity {
   diagram: ClusterDiagram;
-  /** The same without boxes. `mark` is the position in the order of events, or `×` for a component that is down. */
-  rows: readonly { mark: string; actor: string; text: string }[];
+  /** The same without boxes. */
+  rows: readonly ActivityRow[];
 }
 
-/** Requests of the user that are at most this many milliseconds apart belong to one command. */
-const commandGap = 2000;
-
-function sliceLastCommand(steps: readonly TraceStep[]): readonly TraceStep[] {
-  const own = steps.filter(({ actor }) => actor.component === 'you');
-  const first = own.findLast(({ write }, i) => write.at - (own[i - 1]?.write.at ?? 0) > commandGap);
-  return first ? steps.slice(steps.indexOf(first)) : steps;
+interface ActivityContext {
+  cluster: Cluster;
+  steps: readonly TraceStep[];
+  translations: Translations;
 }
 
-const verbs: Readonly<Record<string, string>> = {
-  ...{ created: 'create', replicaset: 'create', pod: 'create', job: 'create', made: 'create', furnished: 'create' },
-  ...{ deleted: 'delete', fewer: 'delete', garbage: 'delete', removed: 'delete', evicted: 'evict', preempt: 'evict' },
-  ...{ starting: 'start', running: 'start', mirror: 'start', stopped: 'stop', gone: 'stop', changed: 'update' },
-  ...{ scaled: 'scale', resized: 'scale', bind: 'bind', unschedulable: 'unschedulable', failing: 'failing' },
-  ...{ ended: 'ended', endpoints: 'endpoints', volume: 'volume' },
-};
+/** The lines in the box of a component. */
+const boxRows = 2;
 
-/** Steps with the same verb and kind of object become one line. */
-function describeSteps(steps: readonly TraceStep[], translations: Translations): string[] {
-  const keyOf = ({ kind, resource, params }: TraceStep): string =>
-    `${verbs[kind] ?? kind} ${resource.kind} ${kind === 'bind' ? params.node : ''}`;
-  return [...groupBy(steps, keyOf).values()].flatMap((group) => {
-    const last = group.at(-1);
-    if (!last) return [];
-    const { resource, change, actor, params } = last;
-    const verb = verbs[last.kind];
-    if (!verb) return describeStepAction(last, translations);
-    const count = new Set(group.map((step) => step.change.object.metadata.name)).size;
-    const name = abbreviateObjectName(change.object);
-    const kind = resource.kind.replace(/^PersistentVolume(C)?.*/, 'PV$1');
-    // The boxes of the components are too narrow for both a kind and a name.
-    const one = actor.component === 'you' ? `${kind} ${name}` : kind === 'Pod' && verb !== 'bind' ? name : kind;
-    const what = count > 1 ? translations.format('live.several', { count, kind }) : one;
-    return translations.format(`live.verbs.${verb}`, { ...params, what });
-  });
+/** All kubelets share one position in the order of events, except for their static Pods. */
+function roleOf({ actor: { component }, change }: TraceStep): string {
+  if (!component.startsWith('kubelet/')) return component;
+  return isMirror(change.object) ? component : 'kubelet';
 }
 
-/** The Pods on a node other than those of the cluster itself. */
-function listOwnPods(cluster: Cluster, node: string): string[] {
+/** Groups the steps by role, in the order of events. Kubelets follow the scheduler, even if they stopped a Pod first. */
+function orderSteps(steps: readonly TraceStep[]): TraceStep[][] {
+  const startOf = (group: readonly TraceStep[]): number =>
+    (group.find(({ kind }) => kind === 'starting') ?? group[0])?.revision ?? 0;
+  return [...groupBy(steps, roleOf).values()].sort((a, b) => startOf(a) - startOf(b));
+}
+
+/** Names the user's running Pods on a node. */
+function listRunningPods(cluster: Cluster, node: string): string[] {
+  const host = findKubeletHost(cluster.state.hosts, `kubelet/${node}`);
+  if (!host || !isActive(host, 'containerd')) return [];
   return listStoredObjects(cluster, 'pods')
-    .filter(
-      ({ spec, metadata }) => spec.nodeName === node && !/^kube-|-(system|storage)$/.test(metadata.namespace ?? ''),
-    )
-    .map((pod) => `${pod.status?.phase === 'Running' ? '●' : '○'} ${abbreviateObjectName(pod)}`);
+    .filter((pod) => pod.spec.nodeName === node && pod.status?.phase === 'Running' && !isSystemObject(pod))
+    .map(formatShortName);
 }
 
-/** All kubelets have the same position in the order of events. */
-const roleOf = (component: string): string => component.replace(/\/.*/, '');
+/** Describes a component that is down, or names its leader if one of its Pods has just started or stopped. */
+function describeState(context: ActivityContext, { component, isOff, title, lines }: ComponentBox): string[] {
+  const { cluster, steps, translations } = context;
+  if (!component) return [];
+  if (isOff && !component.startsWith('kubelet/')) return [translations.format('live.down')];
+  if (isOff) {
+    const count = listRunningPods(cluster, title).length;
+    return [...lines.slice(0, 1), ...(count > 0 ? [translations.format('live.stillRunning', { count })] : [])];
+  }
+  const hasActed = steps.some(({ actor }) => actor.component === component);
+  if (hasActed || !steps.some(({ change }) => change.object.metadata.labels?.component === component)) return [];
+  const lease = listStoredObjects(cluster, 'leases.coordination.k8s.io').find((one) => one.metadata.name === component);
+  const node = lease?.spec.holderIdentity?.split('_')[0];
+  return node ? [translations.format('live.leader', { node })] : [];
+}
+
+/** Returns the outcome of the user's request, or else the latest status of a workload. */
+function describeOutcome(recent: readonly TraceStep[], translations: Translations): string[] {
+  const request = recent.findLast(isByUser);
+  const refused = request?.write.refused;
+  // The API server records a conflict or an invalid field in the same way as the verdict of an admission plugin.
+  if (refused)
+    return [translations.format(`live.outcomes.${/forbidden|denied/.test(refused.message) ? refused.by : 'invalid'}`)];
+  const status = recent.findLast(({ why, resource }) => why === 'counted' && resource.kind !== 'ReplicaSet');
+  if (!status) return request ? [translations.format('live.outcomes.accepted')] : [];
+  const { kind, params, resource, change } = status;
+  return [
+    translations.format(`parts.what.${kind}`, { ...params, kind: resource.kind, name: change.object.metadata.name }),
+  ];
+}
+
+function formatActor({ actor: { component, name } }: TraceStep, translations: Translations): string {
+  if (component === 'you') return translations.format(name ? 'parts.who.person' : 'parts.box.you', { name });
+  return component === 'containers'
+    ? name.replace(/.*\/|-service-account$/g, '')
+    : component.replace(/^kube(-|let\/)/, '');
+}
+
+/** Shows the actions of a component in its box, or else its state, or else the lines `idle`. */
+function fillBox(context: ActivityContext, box: ComponentBox, component: string, idle: string[] = []): ComponentBox {
+  const { steps, translations } = context;
+  const isOwn = ({ actor }: TraceStep): boolean => actor.component === component;
+  const state = describeState(context, box);
+  const last = steps.findLast(isOwn);
+  if (state.length > 0 || !last) return { ...box, lines: state.length > 0 ? state : idle };
+  const lines = orderSteps(steps).flatMap((group, position) => {
+    const actions = describeActions(group.filter(isOwn), translations);
+    const texts = fitActions(actions, ({ length }) => length <= boxRows);
+    const shown = component === 'you' && texts.length > 0 ? [texts.join(', ')] : texts;
+    return shown.map((text, i) => `${i === 0 ? position + 1 : ' '} ${text}`);
+  });
+  return { ...box, title: formatActor(last, translations), lines, isNumbered: true, isActive: last === steps.at(-1) };
+}
 
 /** `all` are the steps since the picture was opened. */
 export function summarizeActivity(
@@ -68,41 +123,33 @@ export function summarizeActivity(
   all: readonly TraceStep[],
   translations: Translations,
 ): ClusterActivity {
-  const recent = sliceLastCommand(all).filter(({ isMinor, actor }) => !isMinor && actor.component !== 'kube-apiserver');
-  const steps = recent.filter(({ kind }) => kind !== 'counted');
-  const roles = [...new Set(steps.map(({ actor }) => roleOf(actor.component)))];
-  const request = steps.findLast(({ actor }) => actor.component === 'you');
+  const recent = selectRecentSteps(all);
+  const steps = selectActionSteps(recent);
+  const context = { cluster, steps, translations };
   const base = buildClusterDiagram(cluster, [], translations);
-  const rows: ClusterActivity['rows'][number][] = [];
-  const fill = (box: ComponentBox, component: string, idle: readonly string[] = []): ComponentBox => {
-    const own = steps.filter(({ actor }) => actor.component === component);
-    const lines = box.isOff ? box.lines.slice(0, 1) : describeSteps(own, translations);
-    if (lines.length === 0) return { ...box, lines: idle };
-    const mark = box.isOff ? '×' : String(roles.indexOf(roleOf(component)) + 1);
-    rows.push({ mark, actor: box.title, text: lines.join(', ') });
-    if (box.isOff) return { ...box, lines };
-    const shown = lines.slice(component === 'you' ? -1 : -2).map((line, i) => `${i === 0 ? mark : ' '} ${line}`);
-    return { ...box, lines: shown, isActive: own.at(-1) === steps.at(-1) };
-  };
-  const client = fill(base.client, 'you');
-  const counted = recent.findLast(({ kind, resource }) => kind === 'counted' && resource.kind !== 'ReplicaSet');
-  const checks = request ? buildClusterDiagram(cluster, [request], translations).server.lines.slice(0, 1) : [];
-  if (request?.write.refused) rows.push({ mark: '×', actor: base.server.title, text: checks.join() });
-  const status = counted ? [describeStepAction(counted, translations)] : checks;
-  const server = fill(base.server, 'kube-apiserver', base.server.lines.length > 0 ? base.server.lines : status);
-  const controller = steps.find(({ actor }) => actor.component === 'containers')?.actor.name.replace(/.*\//, '');
-  const watchers = base.watchers.flatMap((box, i) => {
-    const filled = fill(box, box.component ?? '', i < 2 ? [] : listOwnPods(cluster, box.title));
+  const boxes = base.watchers.map((box) => (box.component === 'kube-scheduler' ? { ...box, title: 'scheduler' } : box));
+  const watchers = boxes.flatMap((box, i) => {
+    const names = listRunningPods(cluster, box.title);
+    const total = translations.format('live.several', { count: names.length, kind: 'Pod' });
+    const pods = (names.length > boxRows ? [total] : names).map((name) => `● ${name}`);
+    const filled = fillBox(context, box, box.component ?? '', pods);
     // The first node runs the control plane, and usually nothing else.
-    return i === 2 && filled.lines.length === 0 && base.watchers.length > 3 ? [] : filled;
+    return i === 2 && filled.lines.length === 0 && boxes.length > 3 ? [] : filled;
   });
-  if (controller) watchers.splice(2, 0, fill({ title: controller, lines: [] }, 'containers'));
-  const merged = [...groupBy(rows, ({ mark, actor }) => (mark === '×' ? `×${actor}` : mark))]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, group]) => {
-      const own = steps.filter(({ actor }) => roleOf(actor.component) === roles[Number(key) - 1]);
-      const text = key.startsWith('×') ? (group[0]?.text ?? '') : describeSteps(own, translations).join(', ');
-      return { mark: key.charAt(0), actor: group.map(({ actor }) => actor).join(', '), text };
-    });
-  return { diagram: { client, server, etcd: base.etcd, watchers }, rows: merged };
+  const controller = fillBox(context, { title: '', lines: [] }, 'containers');
+  if (controller.lines.length > 0) watchers.splice(2, 0, controller);
+  const isFailing = base.server.lines.length > 0;
+  const server = isFailing ? base.server : { ...base.server, lines: describeOutcome(recent, translations) };
+  const toRow = (mark: ActivityRow['mark'], actor: string, lines: readonly string[]): ActivityRow[] =>
+    lines.length > 0 ? [{ mark, actor, actions: lines.map((text) => ({ text, rank: 0 })) }] : [];
+  const rows = [
+    ...orderSteps(steps).map((group, i) => ({
+      mark: i + 1,
+      actor: [...new Set(group.map((step) => formatActor(step, translations)))].join(', '),
+      actions: describeActions(group, translations),
+    })),
+    ...toRow('failed', server.title, isFailing || steps.findLast(isByUser)?.write.refused ? server.lines : []),
+    ...boxes.flatMap((box) => toRow(box.isOff ? 'failed' : 'current', box.title, describeState(context, box))),
+  ];
+  return { diagram: { client: fillBox(context, base.client, 'you'), server, etcd: base.etcd, watchers }, rows };
 }

@@ -18,6 +18,8 @@ export interface ComponentBox {
   /** The most informative line comes first. */
   lines: readonly string[];
   isOff?: boolean;
+  /** A number at the start of a line is a position in the order of events. */
+  isNumbered?: boolean;
   /** `isActive`: the component made the step's write. `isNotified`: it is notified of the write. */
   isActive?: boolean;
   isNotified?: boolean;

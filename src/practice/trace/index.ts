@@ -2,6 +2,7 @@
 export type { Cluster } from '#cluster/index.ts';
 export type { Hop } from '#cluster/requestTrace/hops.ts';
 export type { RequestTrace } from '#cluster/requestTrace/tracer.ts';
+export { fitActions } from './actions.ts';
 export { type ClusterActivity, summarizeActivity } from './activity.ts';
 export { diffTraceStep } from './changes.ts';
 export { type ComponentBox, type ClusterDiagram, buildClusterDiagram } from './diagram.ts';

@@ -63,6 +63,14 @@ const countReadyEndpoints = (slice: KubeObject): number =>
 const imagesOf = ({ spec }: KubeObject): string =>
   [...new Set(spec.containers.map(({ image }: Json) => image))].join(', ');
 
+const matchScaling: StepKind['of'] = ({ object, old }) =>
+  old?.spec?.replicas !== undefined && object.spec?.replicas !== old.spec.replicas && { count: object.spec?.replicas };
+
+const matchPodCount: StepKind['of'] = ({ type, object, old }) =>
+  type === 'MODIFIED' &&
+  old !== undefined &&
+  countReady(object) !== countReady(old) && { count: countReady(object), wanted: countDesired(object) };
+
 /** Step kinds for actions by the user. */
 const userKinds: readonly StepKind[] = [
   {
@@ -74,13 +82,7 @@ const userKinds: readonly StepKind[] = [
       !old.spec?.unschedulable &&
       none,
   },
-  {
-    name: 'scaled',
-    why: 'asked',
-    of: ({ object, old }) =>
-      old?.spec?.replicas !== undefined &&
-      object.spec?.replicas !== old.spec.replicas && { count: object.spec?.replicas },
-  },
+  { name: 'scaled', why: 'asked', of: matchScaling },
   { name: 'deleted', of: (change) => isDeletion(change) && none },
   { name: 'created', why: 'asked', of: ({ type }) => type === 'ADDED' && none },
   { name: 'changed', why: 'asked', of: () => none },
@@ -190,7 +192,15 @@ const controllerKinds: readonly StepKind[] = [
     name: 'evicted',
     of: (change) => isPodChange(change) && isByController(change, 'node controller') && isDeletion(change) && none,
   },
-  { name: 'unready', of: (change) => isPodChange(change) && isByController(change, 'node controller') && none },
+  {
+    name: 'unready',
+    of: (change) =>
+      isPodChange(change) &&
+      isByController(change, 'node controller') &&
+      isReady(change.old) &&
+      !isReady(change.object) &&
+      none,
+  },
   { name: 'garbage', of: (change) => /garbage/.test(change.actor.name) && isDeletion(change) && none },
   { name: 'replicaset', of: ({ resource, type }) => resource === 'replicasets.apps' && type === 'ADDED' && none },
   {
@@ -210,21 +220,16 @@ const controllerKinds: readonly StepKind[] = [
       type !== 'DELETED' &&
       (!old || !deepEqual(object.endpoints, old.endpoints)) && { count: countReadyEndpoints(object) },
   },
-  {
-    name: 'counted',
-    of: ({ resource, type, object, old }) =>
-      /\.(apps|batch)$/.test(resource) &&
-      type === 'MODIFIED' &&
-      old !== undefined &&
-      countReady(object) !== countReady(old) && {
-        count: countReady(object),
-        wanted: countDesired(object),
-      },
-  },
+  { name: 'counted', of: (change) => change.resource.endsWith('.apps') && matchPodCount(change) },
+  { name: 'completed', why: 'counted', of: (change) => change.resource === 'jobs.batch' && matchPodCount(change) },
   {
     name: 'volume',
-    of: ({ resource, object, old }) =>
-      /^persistentvolume/.test(resource) && object.status?.phase === 'Bound' && old?.status?.phase !== 'Bound' && none,
+    of: ({ resource, type, object, old }) =>
+      /^persistentvolume/.test(resource) &&
+      type !== 'DELETED' &&
+      object.status?.phase === 'Bound' &&
+      old?.status?.phase !== 'Bound' &&
+      none,
   },
   {
     name: 'furnished',
@@ -244,6 +249,7 @@ const fallbackKinds: readonly StepKind[] = [
     isMinor: true,
     of: ({ resource }) => resource === 'ipaddresses.networking.k8s.io' && none,
   },
+  { name: 'scaled', why: 'other', of: matchScaling },
   { name: 'made', why: 'other', of: ({ type }) => type === 'ADDED' && none },
   { name: 'removed', why: 'other', of: (change) => isDeletion(change) && none },
   { name: 'noted', why: 'other', isMinor: true, of: () => none },

@@ -58,9 +58,21 @@ it('offers a hint and the solution, and restores or skips the step', async () =>
   await type(keys.escape, '\r');
   expect(frame()).toMatchSnapshot('broken');
   await type(`${keys.menu}r`, '\r');
-  expect(frame()).not.toContain('Something is wrong');
+  expect(frame()).not.toContain('The command failed');
   await type(`${keys.menu}k`, '\r');
   expect(frame()).toMatch(/\n After 40 seconds\n.*prevented a full restore/s);
+});
+
+it('reports a failed command without repeating its error, until the next command starts', async () => {
+  const { frame, type, deps } = await openFirstStep();
+  const cause = { text: { key: 'requests.rejected', params: { line: 'unknown flag' } }, where: [] };
+  Object.assign(deps, { openWhy: () => () => ({ steps: [], cause }) });
+  deps.tutorial.status = { kind: 'broken' };
+  deps.shell.status = 1;
+  await type('kubectl create\r');
+  expect(frame().match(/×.*/g)).toEqual(['× The command failed. Read its error message, or get a hint (F3).']);
+  await type('watch\r');
+  expect(frame().match(/×.*/g)).toBeNull();
 });
 
 it('restarts on a new cluster on request', async () => {

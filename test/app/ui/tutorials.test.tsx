@@ -99,7 +99,7 @@ it('names the host of a step, and completes the step with the output of a comman
   await type('something else\r');
   expect(frame()).not.toContain('Not complete');
   await type('systemctl status kubelet\r');
-  expect(frame()).toContain(' Not complete yet. Compare your command with the step, or get a hint (F3).\n');
+  expect(frame()).toContain(' Not complete yet. The step needs a different output. Press F3 for a hint.\n');
   await type('kubelet.service Active: active\r');
   expect(frame()).toContain(' ✓ Check the kubelet\n');
 });
@@ -130,6 +130,17 @@ it.each([
   expect(frame()).toContain(' ● You chose "None".\n');
   await run('kubectl delete pod -l app=hello');
   expect(maskDiagram(frame())).toMatchSnapshot();
+});
+
+it('widens a box for its text, and lists the actions if the boxes would cut them', { tags: 'long' }, async () => {
+  const { frame, type, run, app } = await openTutorialList(120, 30);
+  const readPicture = (): string | undefined => /Enlarge\n(.*?)\n\n/s.exec(maskDiagram(frame()))?.[1];
+  openTutorial(app, 'first');
+  await type('');
+  await run(`kubectl create configmap ${'a'.repeat(30)}`);
+  expect(readPicture()).toMatchSnapshot();
+  await run(`kubectl create configmap ${'a'.repeat(70)}`);
+  expect(readPicture()).toBe(` 1 you   create ConfigMap ${'a'.repeat(70)}`);
 });
 
 it('skips a prediction when the user runs a command', { tags: 'long' }, async () => {

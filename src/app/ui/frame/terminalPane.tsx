@@ -7,7 +7,7 @@ import { wheelLines } from './regions.ts';
 import { Lines } from './text.tsx';
 
 /** Returns what `read` finds in the terminal. After a key, the component is rendered again only if that has changed. */
-export const useTerminalValue = (terminal: Terminal, read: () => number): number =>
+export const useTerminalValue = <Value extends number | boolean>(terminal: Terminal, read: () => Value): Value =>
   useSyncExternalStore(terminal.subscribe, read);
 
 interface TerminalPaneProps {

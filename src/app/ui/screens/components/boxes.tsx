@@ -14,6 +14,7 @@ export interface BoxSpec {
   isActive?: boolean | undefined;
   isNotified?: boolean | undefined;
   isOff?: boolean | undefined;
+  isNumbered?: boolean | undefined;
   isChosen?: boolean | undefined;
 }
 
@@ -50,7 +51,9 @@ export function DiagramBox({ box, width, rows, isJoined, stem }: DiagramBoxProps
   return (
     <Box flexShrink={0}>
       <Lines
-        lines={box.lines.slice(0, rows)}
+        lines={box.lines
+          .slice(0, rows)
+          .map((line) => (box.isNumbered ? line.replace(/^\d+/, (n) => theme.selected(n)) : line))}
         width={width}
         height={rows + 2}
         paddingLeft={1}

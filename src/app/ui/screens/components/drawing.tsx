@@ -65,9 +65,37 @@ function split(width: number, count: number, gap: number): number[] {
   );
 }
 
+/** A title has a mark and a connector, and a line has padding. */
+const measureBox = ({ title, lines }: BoxSpec): number =>
+  Math.max(widthOf(title) + 7, ...lines.map((line) => widthOf(line) + 4));
+
+/** Whether the short form shows every box with its whole text. */
+export function fitsShortBoxes({ client, server, etcd, watchers }: ComponentsScene['diagram'], width: number): boolean {
+  const fits = (boxes: readonly BoxSpec[], gap: number): boolean =>
+    boxes.reduce((sum, box) => sum + measureBox(box) + gap, -gap) <= width;
+  return (
+    fits([client, server, etcd], arrowWidth) &&
+    fits(watchers, 1) &&
+    selectVisibleBoxes(watchers, undefined, width).length === watchers.length
+  );
+}
+
+/** Moves spare columns to the boxes whose text would be cut. */
+function fitWidths(boxes: readonly BoxSpec[], usual: readonly number[]): number[] {
+  const sizes = boxes.map((box, i) => ({ width: usual[i] ?? 0, needed: measureBox(box) }));
+  for (const size of sizes)
+    while (size.width < size.needed) {
+      const roomiest = sizes.reduce((a, b) => (b.width - b.needed > a.width - a.needed ? b : a));
+      if (roomiest.width <= roomiest.needed) break;
+      roomiest.width--;
+      size.width++;
+    }
+  return sizes.map(({ width }) => width);
+}
+
 interface ComponentBoxesProps extends Pick<ComponentsScene, 'diagram'> {
   chosen?: ClusterComponent | undefined;
-  /** Each box is one row lower, and the user's box has room for a command. */
+  /** Each box is one row lower, and grows to the width of its text. */
   isShort?: boolean;
 }
 
@@ -75,15 +103,19 @@ export function ComponentBoxes({ diagram, chosen, isShort }: ComponentBoxesProps
   const rows = isShort ? 1 : 2;
   const { theme } = useApp();
   const width = useColumnWidth();
-  const [you, etcd] = [
+  const [left, right] = [
     Math.max(width < minDetailWidth ? 11 : 13, Math.floor(width * (isShort ? 0.32 : 0.14))),
     Math.max(16, Math.floor(width * (isShort ? 0.18 : 0.26))),
   ];
-  const server = width - you - etcd - 2 * arrowWidth;
+  const upper = [left, width - left - right - 2 * arrowWidth, right];
+  const [you = 0, server = 0, etcd = 0] = isShort
+    ? fitWidths([diagram.client, diagram.server, diagram.etcd], upper)
+    : upper;
   const watchers = selectVisibleBoxes(diagram.watchers, chosen, width).map((each) => toBoxSpec(each, chosen));
-  const widths = split(width - managerExtraWidth, watchers.length, 1).map((each, i) =>
+  const lower = split(width - managerExtraWidth, watchers.length, 1).map((each, i) =>
     i === 0 ? each + managerExtraWidth : each,
   );
+  const widths = isShort ? fitWidths(watchers, lower) : lower;
   const starts = widths.map((_, i) => widths.slice(0, i).reduce((sum, each) => sum + each + 1, 0));
   const joints = watchers.map((each, i) => (starts[i] as number) + connectorColumn(each, widths[i] as number));
   const acting = watchers.findIndex(({ isActive }) => isActive);

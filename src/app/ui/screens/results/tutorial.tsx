@@ -32,12 +32,20 @@ interface TutorialOutcome {
 
 const programs = ['kubectl', 'helm', 'kubeadm', 'etcdctl', 'etcdutl', 'crictl', 'systemctl'];
 
-/** One entry per program, with the subcommands that the steps run. */
-function renderCommands({ steps }: Tutorial, { theme, width }: TextStyle): string[] {
+/** The program of a command line, also if it runs on another host or in a container. */
+const programPattern = /^(?:ssh \S+ |sudo |kubectl exec .*? -- )*([a-z][\w-]*)(?= )/gm;
+
+/** One entry per program with the subcommands that the steps run, and one for all other programs. */
+function renderCommands({ steps }: Tutorial, { theme, width, translations }: TextStyle): string[] {
   const script = steps.flatMap(({ solution }) => commandsOf(solution)).join('\n');
-  return programs.flatMap((program) => {
-    const uses = script.matchAll(new RegExp(`\\b${program}(?: -n \\S+| --\\S+)* ([a-z][a-z-]*)(?=\\s|$)`, 'g'));
-    const verbs = [...new Set([...uses].map(([, verb]) => verb))];
+  const patterns = new Map(
+    programs.map((program) => [program, new RegExp(`\\b${program}(?: -n \\S+| --\\S+)* ([a-z][a-z-]*)(?=\\s|$)`, 'g')]),
+  );
+  patterns.set(translations.format('tutorial.otherPrograms'), programPattern);
+  return [...patterns].flatMap(([program, pattern]) => {
+    const verbs = [...new Set([...script.matchAll(pattern)].map(([, verb = '']) => verb))].filter(
+      (verb) => !programs.includes(verb),
+    );
     const lines = wrapText(verbs.join(' '), width - 12 - 2 * verbs.length).map((line) => line.replaceAll(' ', '   '));
     return verbs.length === 0 ? [] : hangIndent(`  ${fitToWidth(program, 10)}`, lines.map(theme.code));
   });

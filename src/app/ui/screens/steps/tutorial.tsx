@@ -8,6 +8,7 @@ import type { AppDeps } from '../../appDeps.ts';
 import type { App, AppScreen, ScreenName } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
+import { useTerminalValue } from '../../frame/terminalPane.tsx';
 import { renderCodeLines } from '../../text/code.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { stripStyles } from '../../text/width.ts';
@@ -80,10 +81,10 @@ function restartAction(app: App, { lab, steps, status }: OpenTutorial): Action {
   return { name: 'tutorial.restart', key: 'restart', priority: isStuck ? 6 : undefined, run };
 }
 
-/** Returns what `why` knows about the command that has just failed. */
+/** Returns what `why` knows about the command that has just failed, unless that only repeats its output. */
 function explainFailure(app: App): string | undefined {
   const report = app.deps.openWhy()(undefined, true);
-  return 'key' in report || !report.cause
+  return 'key' in report || !report.cause || report.cause.text.key === 'requests.rejected'
     ? undefined
     : printable(formatSentence(report.cause.text, app.deps.translations));
 }
@@ -180,9 +181,10 @@ function TutorialScreen({ initial, terminals, startedAt }: TutorialProps) {
   const step = tutorialStepAt(lab, viewed);
   const [failure, setFailure] = useState<{ viewed: number; cause: string | undefined }>();
   const prediction = usePrediction({ step, done }, terminal);
+  const isRetrying = useTerminalValue(terminal, () => failure !== undefined && terminal.isBusy);
   const shown = {
     answer: prediction.answer,
-    failure: failure?.viewed === viewed ? failure : undefined,
+    failure: failure?.viewed === viewed && !isRetrying ? failure : undefined,
     tutorial: lab,
     step,
     done,

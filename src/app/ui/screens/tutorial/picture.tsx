@@ -1,7 +1,13 @@
 // The Live picture of a tutorial step. It shows what has happened since the step opened, in the largest form that fits.
 import { useLayoutEffect, useRef, useState } from 'react';
 import { printable } from '#practice/session/index.ts';
-import { type ClusterActivity, type RequestTrace, summarizeActivity, TraceStepCache } from '#practice/trace/index.ts';
+import {
+  type ClusterActivity,
+  fitActions,
+  type RequestTrace,
+  summarizeActivity,
+  TraceStepCache,
+} from '#practice/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { bodyHeight } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
@@ -9,7 +15,7 @@ import { renderMark } from '../../text/glyphs.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { renderConnection } from '../../text/connection.ts';
-import { ComponentBoxes } from '../components/drawing.tsx';
+import { ComponentBoxes, fitsShortBoxes } from '../components/drawing.tsx';
 import { joinTask, type TaskText } from '../work/fit.ts';
 import { stackRows } from '../work/layout.ts';
 import type { LivePicture } from '../work/measure.ts';
@@ -57,17 +63,19 @@ function useScene({ id, live }: ShownStep['step']): Scene | undefined {
   return scene?.id === id ? scene : undefined;
 }
 
-function renderRows({ rows }: ClusterActivity, { theme }: TextStyle): string[] {
-  const width = Math.max(0, ...rows.map(({ actor }) => widthOf(actor)));
-  return rows.map(({ mark, actor, text }) => {
-    const start = mark === '×' ? renderMark('failed', theme) : theme.selected(mark);
-    return `${start} ${theme.strong(fitToWidth(actor, width))}   ${printable(text)}`;
+function renderRows({ rows }: ClusterActivity, { theme, width }: TextStyle): string[] {
+  const actorWidth = Math.max(0, ...rows.map(({ actor }) => widthOf(actor)));
+  return rows.map(({ mark, actor, actions }) => {
+    const start = typeof mark === 'number' ? theme.selected(String(mark)) : renderMark(mark, theme);
+    const render = (texts: readonly string[]): string =>
+      `${start} ${theme.strong(fitToWidth(printable(actor), actorWidth))}   ${printable(texts.join(', '))}`;
+    return render(fitActions(actions, (texts) => widthOf(render(texts)) <= width));
   });
 }
 
 function choosePicture({ activity, request }: Scene, room: number, style: TextStyle): LivePicture | undefined {
   const isWide = style.width >= boxes.minWidth;
-  if (activity && room >= boxes.rows && isWide)
+  if (activity && room >= boxes.rows && isWide && fitsShortBoxes(activity.diagram, style.width))
     return { rows: boxes.rows, isStacked: true, view: () => <ComponentBoxes diagram={activity.diagram} isShort /> };
   const lines = activity
     ? renderRows(activity, style)

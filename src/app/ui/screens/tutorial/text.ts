@@ -21,7 +21,7 @@ export interface ShownStep extends Pick<OpenTutorial, 'unmet' | 'status'> {
   remoteHost?: string | undefined;
   /** The index of the choice with which the user has answered the prediction, or `skipped` after a command. */
   answer?: number | 'skipped' | undefined;
-  /** Set if the last command failed. */
+  /** Set if the last command failed, until the next one starts. */
   failure?: { cause: string | undefined } | undefined;
 }
 
@@ -54,7 +54,9 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
       host: remoteHost ?? step.host ?? '',
     });
   if (status.kind === 'broken' && shown.failure?.cause) return escapeText(shown.failure.cause);
-  if (status.kind === 'broken') return shown.failure || status.subject ? translations.format('tutorial.broken') : '';
+  if (status.kind === 'broken' && status.subject)
+    return translations.format('tutorial.broken', { name: status.subject.name });
+  if (status.kind === 'broken') return shown.failure ? translations.format('tutorial.failed') : '';
   if (status.kind !== 'incomplete' && status.kind !== 'waiting') return '';
   if (!unmet) return translations.format('tutorial.unexpectedOutput');
   const name = unmet.expectation;
@@ -91,20 +93,20 @@ function renderPrediction(shown: ShownStep, style: TextStyle): readonly string[]
     text: translate(`choices.${i}.text`, text),
     feedback: translate(`choices.${i}.feedback`, feedback),
   }));
+  const question = wrapText(translate('question', step.prediction.question), width).map(theme.strong);
   if (isAsking(shown)) {
     const items = choices.map(({ text }, i) => `  ${theme.selected(String(i + 1))} ${text}`);
     const row = ['    ', ' '].map((gap) => items.join(gap)).find((line) => widthOf(line) <= width);
-    const question = translate('question', step.prediction.question);
-    return [...wrapText(question, width).map(theme.strong), ...(row ? [row] : items)];
+    return [...question, ...(row ? [row] : items)];
   }
   const choice = typeof answer === 'number' ? choices[answer] : undefined;
   if (!choice) return [];
   const chosen = translations.format('live.chosen', { choice: choice.text });
+  const correct = translations.format('live.answer', { answer: choices.find(({ feedback }) => !feedback)?.text ?? '' });
+  // The feedback can refer to the user's choice, so it follows that directly.
+  const verdict = done && choice.feedback ? `${chosen} ${choice.feedback} ${correct}` : chosen;
   const mark = renderMark(!done ? 'current' : choice.feedback ? 'partial' : 'passed', theme);
-  return hangIndent(
-    `${mark} `,
-    renderProse(done ? `${chosen} ${choice.feedback}` : chosen, { ...style, width: width - 2 }),
-  );
+  return [...(done ? [] : question), ...hangIndent(`${mark} `, renderProse(verdict, { ...style, width: width - 2 }))];
 }
 
 export function renderStep(shown: ShownStep, style: TextStyle): TaskLines {
