@@ -74,8 +74,8 @@ steps:
     title: Delete the Pods
     live: components
     text: >-
-      Press 1, 2 or 3 to predict the result, and then delete both Pods. `kubectl delete` takes the same arguments as
-      `kubectl get`.
+      Press 1, 2 or 3 to answer the question below, and then delete both Pods. `kubectl delete` takes the same
+      arguments as `kubectl get`.
     prediction:
       question: Which Pods will exist afterward?
       verify: kubectl get pods -l app=hello

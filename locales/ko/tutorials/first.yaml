@@ -23,7 +23,7 @@ steps:
   replace:
     title: 파드 삭제하기
     text: >-
-      1, 2, 3 중 하나를 눌러 결과를 예상한 뒤 파드 2개를 모두 삭제하세요. `kubectl delete`는 `kubectl get`과 같은
+      1, 2, 3 중 하나를 눌러 아래 질문에 답한 뒤 파드 2개를 모두 삭제하세요. `kubectl delete`는 `kubectl get`과 같은
       인자를 받습니다.
     prediction:
       question: 삭제한 뒤에는 어떤 파드가 있을까요?
