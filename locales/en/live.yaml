@@ -74,10 +74,17 @@ live:
     sent: '{ip}'
     resolved: '{name} is {address}'
     noName: no address for {name}
+    noNameOnHost: the host's resolver has no address for {name}
+    noNameAt: '{server} has no address for {name}'
     dnsError: '{status} for {name}'
     rewritten: port {port} goes to {to}
     noEndpoints: 'no ready endpoints: refused'
+    # Only in requests that an earlier build has saved.
     noLocalEndpoint: 'no endpoint on this node (policy Local): dropped'
+    localPolicy: '{field} Local, no Pod on this node: dropped'
+    notReady: 'its Pods are not ready: refused'
+    staleEndpoint: an outdated rule sends port {port} to {to}
+    staleRefused: 'kube-proxy has not updated the rules here: refused'
     noPort: 'no rule for port {port}/{protocol}: no response'
     staleRules: 'kube-proxy has written no rule here: no response'
     noPing: 'no rule matches a ping: no response'
@@ -99,8 +106,26 @@ live:
     unreachable: no Pod or host has this address
     responded: returns {status}
     noResponse: no valid HTTP response
+    late: no response before the client's timeout
+    noTls: 'TLS handshake fails: the port does not use TLS'
+    tlsVersion: 'TLS handshake fails: no common version'
+    untrusted: TLS handshake fails
+    badCertificate: 'TLS verification fails: {problem}'
+    wrongName: certificate is not valid for {name}
     proxied: forwards {url}
     noRule: 'no rule matches {url}: {status}'
+    matched: routes {url} to {name}
+    proxyError: forwards {url}, then returns {status}
+    plainHttp: 'plain HTTP on an HTTPS port: {status}'
+    clientDenied: 'client address not allowed: {status}'
+    unauthenticated: 'no valid credentials: {status}'
+    tooLarge: 'request body too large: {status}'
+    badRule: 'invalid configuration for {url}: {status}'
+    noService: 'not found in namespace {namespace}: {status}'
+    noServicePort: 'has no port {port}: {status}'
+    noGrant: 'no matching ReferenceGrant in namespace {namespace}: {status}'
+    emptyBackend: 'no ready endpoints: {status}'
+    noBackendAddress: 'externalName does not resolve: {status}'
     noBackend: 'no endpoints for {url}: {status}'
     badBackend: 'invalid backend for {url}: {status}'
     unreached: not reached

@@ -67,10 +67,16 @@ live:
     sent: '{ip}'
     resolved: '{name} = {address}'
     noName: '{name}의 주소 없음'
+    noNameOnHost: 호스트의 리졸버에 {name}의 주소 없음
+    noNameAt: '{server}에 {name}의 주소 없음'
     dnsError: '{name} 조회 결과 {status}'
     rewritten: 포트 {port} → {to}
     noEndpoints: '준비된 엔드포인트 없음: 거부됨'
     noLocalEndpoint: '이 노드에 엔드포인트 없음(Local 정책): 폐기됨'
+    localPolicy: '{field} Local, 이 노드에 파드 없음: 폐기됨'
+    notReady: '파드가 준비되지 않음: 거부됨'
+    staleEndpoint: '오래된 규칙: 포트 {port} → {to}'
+    staleRefused: 'kube-proxy가 규칙을 갱신하지 않음: 거부됨'
     noPort: '{port}/{protocol} 포트의 규칙 없음: 응답 없음'
     staleRules: 'kube-proxy가 규칙을 쓰지 않음: 응답 없음'
     noPing: 'ping에 맞는 규칙 없음: 응답 없음'
@@ -92,8 +98,26 @@ live:
     unreachable: 이 주소의 파드나 호스트 없음
     responded: '{status} 반환'
     noResponse: 올바른 HTTP 응답 없음
+    late: 클라이언트의 제한 시간 안에 응답 없음
+    noTls: 'TLS 핸드셰이크 실패: TLS를 쓰지 않는 포트'
+    tlsVersion: 'TLS 핸드셰이크 실패: 공통 버전 없음'
+    untrusted: TLS 핸드셰이크 실패
+    badCertificate: 'TLS 검증 실패: {problem}'
+    wrongName: 인증서가 {name}에 유효하지 않음
     proxied: '{url} 전달'
     noRule: '{url}에 맞는 규칙 없음: {status}'
+    matched: '{url} → {name}'
+    proxyError: '{url} 전달 후 {status} 반환'
+    plainHttp: 'HTTPS 포트에 HTTP 요청: {status}'
+    clientDenied: '허용되지 않은 클라이언트 주소: {status}'
+    unauthenticated: '유효한 자격 증명 없음: {status}'
+    tooLarge: '요청 본문이 너무 큼: {status}'
+    badRule: '{url}의 설정이 잘못됨: {status}'
+    noService: '네임스페이스 {namespace}에 없음: {status}'
+    noServicePort: '포트 {port} 없음: {status}'
+    noGrant: '네임스페이스 {namespace}에 맞는 ReferenceGrant 없음: {status}'
+    emptyBackend: '준비된 엔드포인트 없음: {status}'
+    noBackendAddress: 'externalName의 주소 없음: {status}'
     noBackend: '{url}의 엔드포인트 없음: {status}'
     badBackend: '{url}의 백엔드가 잘못됨: {status}'
     unreached: 도달하지 못함

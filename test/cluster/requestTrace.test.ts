@@ -1,9 +1,10 @@
 // Tests that the recorded path of a request ends at the right hop, and agrees with what the client reports.
 // @module-tag long
+import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
 import { getChosenRelease } from '#app/content/release.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { renderConnection } from '#app/ui/text/connection.ts';
+import { renderConnection, renderConnectionPage } from '#app/ui/text/connection.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { widthOf } from '#app/ui/text/width.ts';
 import { Cluster } from '#cluster/index.ts';
@@ -82,6 +83,7 @@ it.each<[keyof typeof faults, string, string]>([
   ['none', 'kubectl exec client -- nslookup web', 'pod dns: resolved'],
   ['none', `${curl} node01:30080`, 'host service route tunnel pod: responded'],
   ['none', `${curl} node01:30081`, 'host host: refused'],
+  ['none', 'ssh node02 sudo reboot; ping -c 1 -W 1 node02', 'host host: timeout'],
   ['none', `${curl} ${addressOf('web')}`, 'host route: unroutable'],
   [
     'selector',
@@ -89,7 +91,7 @@ it.each<[keyof typeof faults, string, string]>([
     'pod dns service: noEndpoints',
   ],
   ['targetPort', `${fromPod} web`, 'pod dns service route tunnel pod: refused'],
-  ['local', `${curl} node01:30080`, 'host service: noLocalEndpoint'],
+  ['local', `${curl} node01:30080`, 'host service: localPolicy'],
   ['ingress', `${fromPod} web`, 'pod dns service route tunnel policy: deniedIngress'],
   ['ingress', `kubectl exec client -- ping -c 1 -W 1 ${podAddress}`, 'pod route tunnel policy: deniedIngress'],
   ['egress', `${fromPod} web`, 'pod dns: deniedEgress'],
@@ -124,10 +126,148 @@ ${apply('gateway.networking.k8s.io/v1', 'HTTPRoute', 'web', route)}`,
   expect([send('none'), send('none', 'b.example'), send('selector'), send('ingress'), send('targetPort')]).toEqual([
     `host service ${kind} pod: responded`,
     `host service ${kind}: noRule`,
-    `host service ${kind}: noBackend`,
+    `host service ${kind} service: emptyBackend`,
     `host service ${kind} policy: deniedIngress`,
     `host service ${kind} pod: refused`,
   ]);
+});
+
+/** Returns one line for each request, with the captions of its proxy, any outdated rule, and the hop at which it fails. */
+function listCaptions(cluster: Cluster, lines: readonly string[]): string {
+  const style = { width: 200, theme: createTheme(0), translations: loadTranslations('en') };
+  return lines
+    .map((line) => {
+      const { request } = trace(cluster, line);
+      const rows = request ? renderConnectionPage(request, style).slice(-request.hops.length) : [];
+      return rows
+        .map(stripVTControlCharacters)
+        .filter((row) => /^×|^. (Ingress|Gateway)|outdated/.test(row))
+        .join(' ')
+        .replace(/ {2,}\S+ {2,}/g, ': ')
+        .replace(/10\.244\.\d+\.\d+/g, 'POD');
+    })
+    .join('\n');
+}
+
+it('shows why a lookup, a Service or an open connection fails', () => {
+  const cluster = prepare(
+    'standard',
+    `${faults.local}
+kubectl patch svc web -p '{"spec":{"internalTrafficPolicy":"Local"}}'
+kubectl run db --image=redis --port=6379 --expose
+kubectl run broken --image=nginx:missing --port=80 --expose`,
+  );
+  expect(
+    listCaptions(cluster, [
+      `ssh node01 ${curl} web.default`,
+      'kubectl exec client -- dig @8.8.8.8 web.default',
+      `${curl} node01:30080`,
+      ...['web', 'broken', 'db:6379', 'https://near:80', 'https://kubernetes'].map((url) => `${fromPod} ${url}`),
+      'kubectl run t --image=curlimages/curl --rm -i --restart=Never -- curl https://kubernetes',
+      'openssl s_client -connect node02:30080 </dev/null',
+    ]),
+  ).toMatchInlineSnapshot(`
+    "× DNS: the host's resolver has no address for web.default
+    × DNS: 8.8.8.8 has no address for web.default
+    × Service web: externalTrafficPolicy Local, no Pod on this node: dropped
+    × Service web: internalTrafficPolicy Local, no Pod on this node: dropped
+    × Service broken: its Pods are not ready: refused
+    × Pod db: no valid HTTP response
+    × Pod near: TLS handshake fails
+    × Host controlplane: TLS verification fails: unable to get local issuer certificate
+    × Host controlplane: TLS verification fails: unable to get local issuer certificate
+    × Pod web: TLS handshake fails: the port does not use TLS"
+  `);
+});
+
+it('shows the rules that kube-proxy has not updated', () => {
+  const cluster = prepare(
+    'standard',
+    `${faults.selector}
+${faults.proxy}
+kubectl set selector svc web run=web
+kubectl create service nodeport new --tcp=80 --node-port=30081
+kubectl delete pod near`,
+  );
+  expect(listCaptions(cluster, [`${fromPod} web`, `${curl} node01:30081`, `${fromPod} near`])).toMatchInlineSnapshot(`
+    "× Service web: kube-proxy has not updated the rules here: refused
+    × Service new: kube-proxy has not updated the rules here: refused
+    ✓ Service near: an outdated rule sends port 80 to POD:80 × Server POD          no Pod or host has this address"
+  `);
+});
+
+it('shows why an Ingress request fails', () => {
+  const annotate = '--annotation=nginx.ingress.kubernetes.io';
+  const backends = {
+    missing: 'gone:80',
+    port: 'web:81',
+    external: 'external:80',
+    https: `web:80 ${annotate}/backend-protocol=HTTPS`,
+    range: `web:80 ${annotate}/whitelist-source-range=192.0.2.0/24`,
+    secret: `web:80 ${annotate}/auth-type=basic ${annotate}/auth-secret=gone`,
+  };
+  const cluster = prepare(
+    'ing',
+    [
+      'kubectl create service externalname external --external-name=gone.invalid',
+      'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=other -keyout /tmp/key -out /tmp/crt',
+      'kubectl create secret tls other --key=/tmp/key --cert=/tmp/crt',
+      ...Object.entries({ ...backends, tls: 'web:80,tls=other' }).map(
+        ([name, rest]) => `kubectl create ingress ${name} --class=edge --rule=${name}/=${rest}`,
+      ),
+    ].join('\n'),
+  );
+  expect(
+    listCaptions(cluster, [
+      ...Object.keys(backends).map((host) => `${curl} -H 'Host: ${host}' 172.30.1.200`),
+      `${curl} -H 'Host: port' 172.30.1.200/other`,
+      `${curl} 172.30.1.200:443`,
+      ...['', '--cacert /tmp/crt', '-k --tls-max 1.1', '-k'].map(
+        (flags) => `${curl} ${flags} --resolve tls:443:172.30.1.200 https://tls`,
+      ),
+    ]),
+  ).toMatchInlineSnapshot(`
+    "✓ Ingress: routes missing/ to gone × Service gone: not found in namespace default: 503
+    ✓ Ingress: routes port/ to web × Service web: has no port 81: 503
+    ✓ Ingress: routes external/ to external × Service external: externalName does not resolve: 502
+    ✓ Ingress: forwards https/, then returns 502 × Pod web: TLS handshake fails: the port does not use TLS
+    × Ingress: client address not allowed: 403
+    × Ingress: invalid configuration for secret/: 503
+    × Ingress: no rule matches port/other: 404
+    × Ingress: plain HTTP on an HTTPS port: 400
+    × Ingress: TLS verification fails: self-signed certificate
+    × Ingress: certificate is not valid for tls
+    × Ingress: TLS handshake fails: no common version
+    ✓ Ingress: routes tls/ to web"
+  `);
+});
+
+it('shows why a Gateway request fails', () => {
+  const mirror = '{type: RequestMirror, requestMirror: {backendRef: {name: near, port: 80}}}';
+  const rules = [
+    'backendRefs: [{name: kube-dns, namespace: kube-system, port: 53}]',
+    'backendRefs: [{name: web, port: 81}]',
+    'backendRefs: [{name: web, kind: Pod, port: 80}]',
+    `backendRefs: [{name: gone, port: 80}], filters: [${mirror}]`,
+    'backendRefs: [{name: web, port: 80}]',
+  ].map((rule, i) => `{matches: [{path: {value: /${i}}}], ${rule}}`);
+  const cluster = prepare(
+    'gw',
+    `${apply('gateway.networking.k8s.io/v1', 'Gateway', 'front', gateway)}
+${apply('gateway.networking.k8s.io/v1', 'HTTPRoute', 'web', `{parentRefs: [{name: front}], rules: [${rules.join()}]}`)}`,
+  );
+  expect(
+    listCaptions(
+      cluster,
+      rules.map((_, i) => `${fromPod} -H 'Host: a' 172.30.1.200/${i}`),
+    ),
+  ).toMatchInlineSnapshot(`
+    "✓ Gateway: routes a/0 to kube-dns × Service kube-dns: no matching ReferenceGrant in namespace kube-system: 500
+    ✓ Gateway: routes a/1 to web × Service web: has no port 81: 500
+    × Gateway: invalid backend for a/2: 500
+    ✓ Gateway: routes a/3 to gone × Service gone: not found in namespace default: 500
+    ✓ Gateway: routes a/4 to web × Pod web: returns 404"
+  `);
 });
 
 /** What curl has reported, in the terms of a hop. */

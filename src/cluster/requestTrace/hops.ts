@@ -1,7 +1,7 @@
 // Lists the hops of one connection. It decides nothing: the network reports its decision, and the path is the one that
 // the packet filters and tcpdump use.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import type { ConnectionDecision } from '#kubernetes/network/decision.ts';
+import type { ConnectionDecision, ServiceDecision } from '#kubernetes/network/decision.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { findHostOfNode, findPacketPaths, type HostState, type InterfaceCrossing } from '#linux/host/index.ts';
 
@@ -69,16 +69,24 @@ function describePeer(
   return { kind, name: name.replace(`-${labels?.['pod-template-hash']}-`, '-…-'), host: host?.name };
 }
 
+function selectServiceEvent(
+  { hasRule, isStale, hasUnready }: ServiceDecision,
+  { server, outcome, protocol }: ConnectionDecision['flow'],
+): string {
+  if (server) return isStale ? 'staleEndpoint' : 'rewritten';
+  if (isStale) return outcome === 'refused' ? 'staleRefused' : 'staleRules';
+  if (!hasRule) return protocol === 'ICMP' ? 'noPing' : 'noPort';
+  if (outcome !== 'refused') return 'localPolicy';
+  return hasUnready ? 'notReady' : 'noEndpoints';
+}
+
 function listServiceHop({ service, flow }: ConnectionDecision, host: string | undefined): Hop[] {
   if (!service) return [];
   const { asked, server, outcome, protocol } = flow;
-  const hop = { kind: 'service', name: service.name, host } as const;
-  if (server) return [{ ...hop, event: 'rewritten', params: { port: asked.port, to: `${server.ip}:${server.port}` } }];
-  const unmatched = protocol === 'ICMP' ? 'noPing' : service.isStale ? 'staleRules' : 'noPort';
-  const event = !service.hasRule ? unmatched : outcome === 'refused' ? 'noEndpoints' : 'noLocalEndpoint';
-  return [
-    { ...hop, event, params: { port: asked.port, protocol }, failure: outcome === 'refused' ? outcome : 'timeout' },
-  ];
+  const hop = { kind: 'service', name: service.name, host, event: selectServiceEvent(service, flow) } as const;
+  if (server) return [{ ...hop, params: { port: asked.port, to: `${server.ip}:${server.port}` } }];
+  const params = { port: asked.port, protocol, field: service.trafficPolicy };
+  return [{ ...hop, params, failure: outcome === 'refused' ? outcome : 'timeout' }];
 }
 
 function listPolicyHop(
@@ -116,7 +124,8 @@ function describeServer(hosts: readonly HostState[], { flow, serverPod, clientPo
   const peer = ip.startsWith('127.') ? describePeer(hosts, flow.client, clientPod) : describePeer(hosts, ip, serverPod);
   const { outcome, protocol } = flow;
   if (outcome === 'open') return { ...peer, event: protocol === 'ICMP' ? 'echoed' : 'accepted', params: { port } };
-  return { ...peer, event: outcome, params: { port }, failure: outcome };
+  const event = outcome === 'unreachable' && peer.kind === 'host' ? 'timeout' : outcome;
+  return { ...peer, event, params: { port }, failure: outcome };
 }
 
 /** Returns the hop at which a host drops the packet or its reply, and the number of crossings before it. */

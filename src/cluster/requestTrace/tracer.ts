@@ -3,7 +3,7 @@
 import type { ConnectionDecision, ConnectionTracer } from '#kubernetes/network/decision.ts';
 import { isIPv4Address } from '#kubernetes/network/addresses.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
-import type { Connection, WebRequest, WebResponse } from '#lib/wire/index.ts';
+import type { AbortCause, Connection, WebRequest, WebResponse } from '#lib/wire/index.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { type Hop, listHops } from './hops.ts';
 
@@ -27,31 +27,43 @@ const lookupLifetime = 50;
 
 const findFailure = (hops: readonly Hop[]): Hop | undefined => hops.find(({ failure }) => failure);
 
-/** The errors that an Ingress or Gateway proxy returns without contacting a backend. */
-const proxyEvents: Readonly<Record<number, string>> = { 404: 'noRule', 500: 'badBackend', 503: 'noBackend' };
-
 /** `upstream` has the hops of the server's own connection for this request, without its client. */
 function addResponse(
   hops: readonly Hop[],
   { path, headers }: WebRequest,
-  { status }: WebResponse,
+  { status, routing: { service, refusal } = {} }: WebResponse,
   upstream: readonly Hop[] | undefined,
 ): Hop[] {
   const server = hops.at(-1);
   if (!server) return [];
-  const params = { status, url: `${headers.Host ?? ''}${path}` };
+  const params = { status, url: `${headers.Host ?? ''}${path}`, ...service };
   const failure = status >= 400 || status === 0 ? 'error' : undefined;
-  const isProxy = server.kind === 'ingress' || server.kind === 'gateway';
-  if (!upstream || (!failure && findFailure(upstream))) {
-    const event = status === 0 ? 'noResponse' : (isProxy && proxyEvents[status]) || 'responded';
+  if (refusal && service && (service.problem || refusal !== 'badBackend')) {
+    const event = service.problem ?? (refusal === 'noBackend' ? 'emptyBackend' : refusal);
+    return [
+      ...hops.with(-1, { ...server, event: 'matched', params }),
+      { kind: 'service', name: service.name, host: server.host, event, params, failure },
+    ];
+  }
+  if (refusal || !upstream || (!failure && findFailure(upstream))) {
+    const event = refusal ?? (status === 0 ? 'noResponse' : 'responded');
     return hops.with(-1, { ...server, event, params, failure });
   }
-  const whole = [...hops.with(-1, { ...server, event: 'proxied', params }), ...upstream];
+  const isOwnError = status >= 500 && upstream.at(-1)?.params?.status !== status;
+  const event = isOwnError ? 'proxyError' : service ? 'matched' : 'proxied';
+  const whole = [...hops.with(-1, { ...server, event, params }), ...upstream];
   const backend = upstream.at(-1);
   if (!failure || !backend || findFailure(upstream)) return whole;
   return backend.event === 'accepted'
     ? whole.with(-1, { ...backend, event: 'noResponse', failure })
     : hops.with(-1, { ...server, event: 'responded', params, failure });
+}
+
+/** Ends the request at its server, which has accepted the connection. */
+function addAbort(hops: readonly Hop[], { reason, ...params }: AbortCause): Hop[] {
+  const server = hops.at(-1);
+  const failure = reason === 'late' ? 'timeout' : 'error';
+  return server ? hops.with(-1, { ...server, event: reason, params, failure }) : [];
 }
 
 export class RequestTracer implements ConnectionTracer {
@@ -87,9 +99,10 @@ export class RequestTracer implements ConnectionTracer {
       else this.save(all);
     };
     save(hops);
-    if (connection.outcome !== 'open' || !connection.listener.respond) return connection;
-    const { listener } = connection;
-    const handle = connection.listener.respond.bind(listener);
+    if (connection.outcome !== 'open') return connection;
+    const listener = { ...connection.listener, abort: (cause: AbortCause) => save(addAbort(hops, cause)) };
+    const handle = listener.respond?.bind(listener);
+    if (!handle) return { ...connection, listener };
     const respond = (request: WebRequest): WebResponse => {
       if (request.isImagined) return handle(request);
       const own: (typeof this.serving)[number] = { ip: server.ip };
@@ -97,15 +110,14 @@ export class RequestTracer implements ConnectionTracer {
       try {
         const response = handle(request);
         save(addResponse(hops, request, response, own.upstream));
-        return response;
+        // A server that relays this response has not made the routing decision.
+        const { routing: _routing, ...relayed } = response;
+        return relayed;
       } finally {
         this.serving.pop();
       }
     };
-    return {
-      ...connection,
-      listener: { respond, ...(listener.converse && { converse: listener.converse.bind(listener) }) },
-    };
+    return { ...connection, listener: { ...listener, respond } };
   }
 
   private save(hops: readonly Hop[]): void {
@@ -118,7 +130,7 @@ export class RequestTracer implements ConnectionTracer {
   }
 
   /** The whole connection to the DNS server becomes one hop. */
-  private traceLookup({ flow }: ConnectionDecision, hops: readonly Hop[], connection: Connection): Connection {
+  private traceLookup({ flow, service }: ConnectionDecision, hops: readonly Hop[], connection: Connection): Connection {
     const [client] = hops;
     if (!client) return connection;
     const dns = { kind: 'dns', host: client.host } as const;
@@ -134,6 +146,11 @@ export class RequestTracer implements ConnectionTracer {
       });
     if (connection.outcome !== 'open' || !connection.listener.converse) return connection;
     const handle = connection.listener.converse.bind(connection.listener);
+    const noName = service
+      ? 'noName'
+      : client.kind === 'host' && flow.asked.ip.startsWith('127.')
+        ? 'noNameOnHost'
+        : 'noNameAt';
     let shortest: string | undefined;
     const converse = (request: WebRequest): WebResponse => {
       const response = handle(request);
@@ -148,8 +165,13 @@ export class RequestTracer implements ConnectionTracer {
       const [address = records[0]] = records.filter(isIPv4Address);
       if (address === undefined) {
         const { status } = messages[0] ?? {};
-        const event = status === undefined ? 'timeout' : /^(NXDOMAIN|NOERROR)$/.test(status) ? 'noName' : 'dnsError';
-        fail({ ...dns, event, params: { name: shortest, status: status ?? '' }, failure: 'error' });
+        const event = status === undefined ? 'timeout' : /^(NXDOMAIN|NOERROR)$/.test(status) ? noName : 'dnsError';
+        fail({
+          ...dns,
+          event,
+          params: { name: shortest, status: status ?? '', server: flow.asked.ip },
+          failure: 'error',
+        });
         return response;
       }
       const hop = { ...dns, event: 'resolved', params: { name: name.replace(/\.svc\..*/, ''), address } };

@@ -14,7 +14,7 @@ import type { IcmpEcho, NetworkFlow, NetworkPath } from '#lib/wire/flow.ts';
 import { transmitConnection } from './transmit.ts';
 import { createServiceCatalog } from './serviceCatalog.ts';
 import { isPublicAddress, findExternalListener, type ExternalPageLookup } from './internet.ts';
-import type { ConnectionDecision, ConnectionTracer } from './decision.ts';
+import type { ConnectionDecision, ConnectionTracer, ServiceDecision } from './decision.ts';
 import { type ConnectionPeer, findBlockingDirection, listEnforcedPolicies } from './policies.ts';
 import { findServiceName, type ServiceProxyRule, findProxyRule, buildProxyRules } from './proxyRules.ts';
 import { type NetworkObjectSource, NetworkObjectCache } from './objectCache.ts';
@@ -116,11 +116,10 @@ class ClusterNetworkClient implements NetworkClient {
   /** `rule` is the one that the connection has matched. */
   private describe(flow: ConnectionDecision['flow'], rule?: ServiceProxyRule): ConnectionDecision {
     const { view, own } = this;
-    const { asked, server = asked, protocol, at } = flow;
-    const name = rule?.name ?? findServiceName(view, asked.ip);
-    const isStale = !rule && findProxyRule(view, undefined, { ...asked, protocol, isNode: false }, at) !== undefined;
+    const { asked, server = asked } = flow;
+    const service = this.describeService(flow, rule);
     const serverPod = view.podAt(server.ip);
-    const isLocal = isLoopback(server.ip) || server.ip === own.ip || (name !== undefined && !flow.server);
+    const isLocal = isLoopback(server.ip) || server.ip === own.ip || (service !== undefined && !flow.server);
     const list = (direction: 'Egress' | 'Ingress', pod: KubeObject | undefined): string[] =>
       isLocal
         ? []
@@ -131,10 +130,34 @@ class ClusterNetworkClient implements NetworkClient {
       flow,
       clientPod: own.pod,
       serverPod,
-      service:
-        name === undefined ? undefined : { name: name.replace(/^.*\/|:.*$/g, ''), hasRule: Boolean(rule), isStale },
+      service,
       isUnroutable: this.isGuest && this.isInside(asked.ip),
       policies: { Egress: list('Egress', own.pod), Ingress: list('Ingress', serverPod) },
+    };
+  }
+
+  private describeService(
+    { asked, server, protocol, outcome, at }: ConnectionDecision['flow'],
+    rule: ServiceProxyRule | undefined,
+  ): ServiceDecision | undefined {
+    const { view } = this;
+    // Without a rule, the connection to a node port goes to the host itself, which refuses it.
+    const isNode = rule ? rule.nodePort === asked.port : outcome === 'refused' && this.isNode(asked.ip);
+    const current = findProxyRule(view, undefined, { ...asked, protocol, isNode }, at);
+    const name = (rule ?? current)?.name ?? findServiceName(view, asked.ip);
+    if (name === undefined) return undefined;
+    const endpoints = current?.endpoints ?? [];
+    const isOutdated = server
+      ? !endpoints.some(({ ip, port }) => ip === server.ip && port === server.port)
+      : outcome === 'refused' && endpoints.length > 0;
+    const service = view.services().find(({ metadata }) => metadata.uid === rule?.uid);
+    const listed = service ? view.slicesOf(service).flatMap((slice) => slice.endpoints ?? []) : [];
+    return {
+      name: name.replace(/^.*\/|:.*$/g, ''),
+      hasRule: Boolean(rule),
+      isStale: rule ? isOutdated : current !== undefined,
+      hasUnready: listed.some(({ conditions }) => conditions?.ready === false && !conditions.terminating),
+      trafficPolicy: rule?.clusterIP === asked.ip ? 'internalTrafficPolicy' : 'externalTrafficPolicy',
     };
   }
 

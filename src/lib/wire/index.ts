@@ -10,7 +10,15 @@ export interface PortListener {
   respond?(request: WebRequest): WebResponse;
   /** Handles a non-HTTP protocol, which is identified by the request's method. */
   converse?(request: WebRequest): WebResponse;
+  /** Call when the client gives up on the open connection. Only a traced connection has it. */
+  abort?: ((cause: AbortCause) => void) | undefined;
 }
+
+/** Why a client closes a connection without a response. */
+export type AbortCause =
+  | { reason: 'noResponse' | 'noTls' | 'tlsVersion' | 'untrusted' | 'late' }
+  | { reason: 'badCertificate'; problem: string }
+  | { reason: 'wrongName'; name: string };
 
 /** The result of a connection attempt: a listener, or the reason for the failure. */
 export type Connection = ConnectFailure | { outcome: 'open'; ip: string; port: number; listener: PortListener };

@@ -86,6 +86,33 @@ export interface ProxyUpstream {
   tls?: true;
   /** The HTTP status to return if the upstream is not a valid backend. */
   fault?: number;
+  service?: BackendService | undefined;
+}
+
+/** The Service port that a route refers to. */
+export interface BackendService {
+  namespace: string;
+  name: string;
+  port: number | string;
+  /** Why the controller could not resolve the reference. */
+  problem?: 'noService' | 'noServicePort' | 'noGrant';
+}
+
+export interface ProxyDecision {
+  /** The Service of the selected upstream. */
+  service?: BackendService | undefined;
+  /** Why the proxy has returned an error without connecting to an endpoint. */
+  refusal?:
+    | 'plainHttp'
+    | 'noRule'
+    | 'clientDenied'
+    | 'unauthenticated'
+    | 'tooLarge'
+    | 'badRule'
+    | 'badBackend'
+    | 'noBackend'
+    | 'noBackendAddress'
+    | undefined;
 }
 
 /** The in-memory state of the ingress-nginx controller. */

@@ -1,4 +1,5 @@
 // Requests and responses for HTTP and for application-specific protocols.
+import type { ProxyDecision } from './proxy.ts';
 
 export interface WebRequest {
   method: string;
@@ -32,6 +33,8 @@ export interface WebResponse {
   logs?: readonly { text: string; stream: 'stdout' | 'stderr' }[];
   /** A `cka-lab:` line for the client to print, if a limit of the lab affects the response. */
   notice?: string | undefined;
+  /** How an Ingress or Gateway proxy has routed the request, for the request's trace. */
+  routing?: ProxyDecision;
   /** For streaming responses: returns the data added since the last call, or undefined when the stream has ended. */
   more?(): string | undefined;
 }

@@ -12,6 +12,7 @@ export const toConnectResult = (found: Connection): ConnectResult =>
         outcome: 'open',
         respond: found.listener.respond?.bind(found.listener),
         converse: found.listener.converse?.bind(found.listener),
+        abort: found.listener.abort,
       }
     : found;
 

@@ -1,6 +1,6 @@
 // The results of the network operations of tools.
 import type { CapturedExchange } from '../host/index.ts';
-import type { ConnectFailure, WebResponse, WebRequest } from '#lib/wire/index.ts';
+import type { ConnectFailure, PortListener, WebResponse, WebRequest } from '#lib/wire/index.ts';
 import type { Instant, Wait } from '#lib/sim/index.ts';
 
 export type ConnectResult =
@@ -10,6 +10,7 @@ export type ConnectResult =
       outcome: 'open';
       respond?: ((request: WebRequest) => WebResponse) | undefined;
       converse?: ((request: WebRequest) => WebResponse) | undefined;
+      abort?: PortListener['abort'];
     };
 
 /** The result of a ping: a reply with its remaining TTL, no reply, or an unreachable error. */

@@ -2,7 +2,7 @@
 import type { PackedInputs } from './program.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerResponse, ContainerRequest, ProgramReplayState } from './program.ts';
-import type { Connection, PortListener, NetworkClient } from '#lib/wire/index.ts';
+import type { Connection, NetworkClient } from '#lib/wire/index.ts';
 
 /**
  * Migrates a result saved by an older version, which stored resolved addresses without the DNS response, and DNS
@@ -202,7 +202,7 @@ export function withNetworkReplay(reach: NetworkClient, replayLog: ReplayLog): N
     });
     if (recorded.outcome !== 'open') return created ?? recorded;
     const ask =
-      (way: keyof PortListener) =>
+      (way: 'respond' | 'converse') =>
       (request: ContainerRequest): ContainerResponse =>
         replayLog.recall(() => {
           if (!['GET', 'HEAD', 'dns'].includes(request.method)) replayLog.recordSideEffect();
@@ -225,6 +225,7 @@ export function withNetworkReplay(reach: NetworkClient, replayLog: ReplayLog): N
       listener: {
         ...(recorded.isWeb ? { respond: ask('respond') } : {}),
         ...(recorded.speaks ? { converse: ask('converse') } : {}),
+        abort: created?.outcome === 'open' ? created.listener.abort : undefined,
       },
     };
   }

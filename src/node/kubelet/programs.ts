@@ -165,6 +165,7 @@ const dryRunNetwork = (reach: NetworkClient, mode: RequestMode): NetworkClient =
       listener: {
         ...(respond ? { respond: only(respond) } : {}),
         ...(converse ? { converse: only(converse) } : {}),
+        abort: found.listener.abort,
       } as typeof found.listener,
     };
   },

@@ -1,4 +1,5 @@
 // Resolves a Service port to its endpoints, as controllers that watch EndpointSlices do.
+import type { BackendService } from '#lib/wire/proxy.ts';
 import type { EndpointSlice, Service, ServicePort } from '../../apis/types.ts';
 
 export interface ServicePortReference {
@@ -19,6 +20,19 @@ export const findServiceByName = (
   services: readonly Service[],
   { namespace, name }: Pick<ServicePortReference, 'namespace' | 'name'>,
 ): Service | undefined => services.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
+
+/** Returns undefined if the reference is not to a Service port. */
+export function describeBackendService(
+  { namespace, name, port }: ServicePortReference,
+  services: readonly Service[],
+): BackendService | undefined {
+  if (name === undefined || port === undefined) return undefined;
+  const backend = { namespace, name, port };
+  const service = findServiceByName(services, backend);
+  if (!service) return { ...backend, problem: 'noService' };
+  const isResolved = findServicePort(service, port) || listExternalEndpoints(backend, services).length > 0;
+  return isResolved ? backend : { ...backend, problem: 'noServicePort' };
+}
 
 /** Returns the target of an ExternalName Service as an endpoint, such as `db.example.com:80`. */
 export function listExternalEndpoints(reference: ServicePortReference, services: readonly Service[]): string[] {

@@ -72,16 +72,20 @@ export function* sClient(call: CommandCall): ShellProgram<number> {
   yield* write(call.out, 'CONNECTED(00000003)\n');
   const name = options.value('servername') ?? (/^[\d.]+$/.test(host) || options.has('noservername') ? '' : host);
   const hello = reached.converse?.({ method: 'tls', path: name, headers: {}, tls: true, client: network.address });
-  if (!hello || hello.status === 0)
+  if (!hello || hello.status === 0) {
+    reached.abort?.({ reason: 'noTls' });
     throw new OpensslError(
       `${'0'.repeat(16)}:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:../ssl/record/ssl3_record.c:354:`,
     );
+  }
   const forced = ['tls1', 'tls1_1', 'tls1_2', 'tls1_3'].findIndex((flag) => options.has(flag));
   const version = negotiateTls(hello, forced < 0 ? undefined : [`1.${forced}`]);
-  if (!version)
+  if (!version) {
+    reached.abort?.({ reason: 'tlsVersion' });
     throw new OpensslError(
       `${'0'.repeat(16)}:error:0A00042E:SSL routines:ssl3_read_bytes:tlsv1 alert protocol version:../ssl/record/rec_layer_s3.c:1599:SSL alert number 70`,
     );
+  }
   const authorities = options.has('CAfile')
     ? yield* readOpensslInput(call, options.value('CAfile'), 'certificate')
     : '';

@@ -13,7 +13,7 @@ import type { EndpointSlice, Service } from '../../../apis/types.ts';
 import type { ProxyUpstream } from '#lib/wire/proxy.ts';
 import { type GatewayCondition, falseCondition } from './conditions.ts';
 import { type ReferenceGrantSource, isReferenceAllowed } from './grants.ts';
-import { listReadyEndpoints, findServicePort, findServiceByName } from '../services.ts';
+import { describeBackendService, listReadyEndpoints, findServicePort, findServiceByName } from '../services.ts';
 
 export interface BackendResources {
   grants: readonly KubeObject[];
@@ -73,7 +73,10 @@ export function resolveBackendRef(
 ): ResolvedBackend {
   const problem = validateBackendRef(ref, field, from, resources);
   const { name, namespace = from.namespace, port, weight = 1 } = ref;
-  const common = { name: `${namespace}_${name}_${port}`, weight };
+  const isSupported = problem?.reason !== 'InvalidKind' && problem?.reason !== 'UnsupportedValue';
+  const service = isSupported ? describeBackendService({ namespace, name, port }, resources.services) : undefined;
+  if (service && problem?.reason === 'RefNotPermitted') service.problem = 'noGrant';
+  const common = { name: `${namespace}_${name}_${port}`, weight, ...(service && { service }) };
   if (problem) return { upstream: { ...common, endpoints: [], fault: 500 }, problem };
   return { upstream: { ...common, endpoints: listReadyEndpoints({ namespace, name, port }, resources) } };
 }

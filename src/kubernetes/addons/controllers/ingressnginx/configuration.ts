@@ -2,7 +2,7 @@
 // 443.
 import type { EndpointSlice, Ingress, IngressBackend, Secret, Service } from '../../../apis/types.ts';
 import type { ProxyRouteMatch, ProxyConfiguration, ProxyRoute, ProxyUpstream, VirtualServer } from '#lib/wire/proxy.ts';
-import { listExternalEndpoints, listReadyEndpoints } from '../services.ts';
+import { describeBackendService, listExternalEndpoints, listReadyEndpoints } from '../services.ts';
 import { readIngressAnnotations, tlsOf, buildRouteSettings, withCanary } from './annotations.ts';
 import { type IngressPathRule, listIngressPaths } from './classes.ts';
 
@@ -29,10 +29,12 @@ function upstreamFor(
   const name = backend.service?.name;
   const requested = backend.service?.port?.name ?? backend.service?.port?.number;
   const reference = { namespace, name, port: requested };
+  const service = describeBackendService(reference, resources.services);
   return {
     name: `${namespace}-${name}-${requested}`,
     weight: 1,
     endpoints: [...listExternalEndpoints(reference, resources.services), ...listReadyEndpoints(reference, resources)],
+    ...(service && { service }),
     ...(isSecure ? { tls: true as const } : {}),
   };
 }

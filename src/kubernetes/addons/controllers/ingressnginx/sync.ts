@@ -125,11 +125,11 @@ function publishStatus(
 }
 
 /**
- * Serializes the part of the configuration that is in nginx.conf. Endpoints are excluded because they are updated
- * without a reload.
+ * Serializes the part of the configuration that is in nginx.conf. Services and endpoints are excluded because they are
+ * updated without a reload.
  */
 const serializeStaticConfig = (proxy: IngressControllerState['proxy']): string =>
-  JSON.stringify(proxy, (name, value) => (name === 'endpoints' ? undefined : value));
+  JSON.stringify(proxy, (name, value) => (name === 'endpoints' || name === 'service' ? undefined : value));
 
 const listLimits = (involvedObject: Ingress): ObjectLimit[] =>
   listAnnotationNotices(involvedObject.metadata.annotations).map((notice) => ({ involvedObject, notice }));

@@ -11,7 +11,7 @@ import type { InformerCache } from '../addonController.ts';
 import { listIngressPaths } from '../ingressnginx/classes.ts';
 import { fakeCertificate } from '../ingressnginx/fakeCertificate.ts';
 import { type ObjectLimit, reportLimits } from '../limitEvents.ts';
-import { findServiceByName, findServicePort, listReadyEndpoints } from '../services.ts';
+import { describeBackendService, findServiceByName, findServicePort, listReadyEndpoints } from '../services.ts';
 
 const provider = 'providers.kubernetesingress';
 
@@ -60,7 +60,14 @@ function buildRouters(ingress: Ingress, cache: InformerCache, errors: string[]):
     const endpoints = listReadyEndpoints(reference, { services, slices });
     const route: ProxyRoute = {
       fit: { path: { type: isExact ? 'Exact' : 'Start', value: path } },
-      upstreams: [{ name: `${namespace}-${name}-${reference.port}`, weight: 1, endpoints }],
+      upstreams: [
+        {
+          name: `${namespace}-${name}-${reference.port}`,
+          weight: 1,
+          endpoints,
+          service: describeBackendService(reference, services),
+        },
+      ],
     };
     return [{ ingress, host, priority: path === '' ? 0 : rule.length, route }];
   });

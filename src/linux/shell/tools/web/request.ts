@@ -2,7 +2,7 @@
 // failure.
 import { explainUnresolvedHost } from '#lib/unsimulated/index.ts';
 import type { CommandCall } from '../../machine.ts';
-import type { WebResponse, WebRequest } from '#lib/wire/index.ts';
+import type { AbortCause, WebResponse, WebRequest } from '#lib/wire/index.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { type ConnectFailureText, waitForConnectFailure } from '../network/connectFailures.ts';
@@ -96,6 +96,11 @@ export interface HttpFetchOptions extends Omit<WebRequest, 'path' | 'tls' | 'cli
   deadline?: number | undefined;
 }
 
+function describeRejection(check: ServerCertificateCheck | undefined, name: string): AbortCause {
+  if (!check) return { reason: 'untrusted' };
+  return check.problem ? { reason: 'badCertificate', problem: check.problem.words } : { reason: 'wrongName', name };
+}
+
 export function* fetchHttpUrl(
   call: CommandCall,
   url: ParsedHttpUrl,
@@ -113,13 +118,18 @@ export function* fetchHttpUrl(
     yield* waitForConnectFailure(call, reached, timeoutMs);
     return { sort: 'failed', address, why: reached.outcome };
   }
-  if (!reached.respond) return { sort: 'mute', address };
+  const abort = (cause: AbortCause, result: HttpFetchResult = { sort: 'mute', address }): HttpFetchResult => {
+    reached.abort?.(cause);
+    return result;
+  };
+  if (!reached.respond) return abort({ reason: 'noResponse' });
   const hello = url.tls
     ? reached.converse?.({ method: 'tls', path: url.host, headers: {}, tls: true, client: network.address })
     : undefined;
-  if (hello?.status === 0) return { sort: 'mute', address };
+  if (hello?.status === 0) return abort({ reason: 'noTls' });
   const tlsVersion = url.tls ? negotiateTls(hello, tlsVersions) : undefined;
-  if (url.tls && !tlsVersion) return { sort: 'mute', address, isVersionRejected: true };
+  if (url.tls && !tlsVersion)
+    return abort({ reason: 'tlsVersion' }, { sort: 'mute', address, isVersionRejected: true });
   const shown =
     hello &&
     checkServerCertificate(
@@ -132,7 +142,8 @@ export function* fetchHttpUrl(
     (shown
       ? !shown.problem && !shown.isForOthers
       : !url.tls || authorities !== undefined || !isPrivateAddress(address));
-  if (!isTrusted) return { sort: 'untrusted', address, ...(shown ? { shown } : {}) };
+  if (!isTrusted)
+    return abort(describeRejection(shown, url.host), { sort: 'untrusted', address, ...(shown ? { shown } : {}) });
   const answer = reached.respond({
     ...request,
     headers: { Host: formatUrlAuthority(url), ...request.headers },
@@ -144,6 +155,7 @@ export function* fetchHttpUrl(
   if (answer.status === 0) return { sort: 'mute', address };
   const doneAt = call.shell.machine.now() + (answer.took ?? 0);
   const isLate = Boolean(answer.took) && deadline !== undefined && doneAt > deadline;
+  if (isLate) reached.abort?.({ reason: 'late' });
   if (answer.took) yield { for: 'instant', at: isLate ? deadline : doneAt };
   return { sort: 'answer', address, answer, tlsVersion, ...(shown ? { shown } : {}), ...(isLate ? { isLate } : {}) };
 }

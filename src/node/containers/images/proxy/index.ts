@@ -2,7 +2,14 @@
 // upstream endpoints.
 import { buildNginxHeaders } from '../nginx/headers.ts';
 import { inNetwork } from '#lib/formats/ip.ts';
-import type { HeaderChanges, PathRewrite, ProxyConfiguration, ProxyRoute, ProxyUpstream } from '#lib/wire/proxy.ts';
+import type {
+  HeaderChanges,
+  PathRewrite,
+  ProxyConfiguration,
+  ProxyDecision,
+  ProxyRoute,
+  ProxyUpstream,
+} from '#lib/wire/proxy.ts';
 import type { Connection } from '#lib/wire/index.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { ContainerResponse, ContainerProgram, ContainerRequest, ContainerStartContext } from '../../program.ts';
@@ -22,6 +29,7 @@ export interface ProxyRequestContext {
   tried: string[];
   /** Lines for the error log. */
   problems: string[];
+  refusal?: ProxyDecision['refusal'];
 }
 
 /** The proxy behavior that differs between controllers. */
@@ -41,22 +49,33 @@ const page = (status: number, reason?: string): ContainerResponse => ({
   headers: { 'Content-Type': 'text/html' },
 });
 
+/** Records why the proxy returns an error itself. */
+function refuseRequest(
+  context: ProxyRequestContext,
+  refusal: ProxyDecision['refusal'],
+  response: ContainerResponse,
+): ContainerResponse {
+  context.refusal = refusal;
+  return response;
+}
+
 function checkAccess(
-  { request, problems }: ProxyRequestContext,
+  context: ProxyRequestContext,
   { allowed, logins, largestBody }: ProxyRoute,
 ): ContainerResponse | undefined {
+  const { request, problems } = context;
   if (allowed && !allowed.some((block) => inNetwork(request.client, block))) {
     problems.push('access forbidden by rule');
-    return page(403);
+    return refuseRequest(context, 'clientDenied', page(403));
   }
   if (logins && !verifyBasicAuth(headerOf(request, 'authorization'), logins.file)) {
-    const refused = page(401);
+    const refused = refuseRequest(context, 'unauthenticated', page(401));
     return { ...refused, headers: { ...refused.headers, 'WWW-Authenticate': `Basic realm="${logins.realm}"` } };
   }
   const bytes = Buffer.byteLength(request.body ?? '');
   if (largestBody && bytes > largestBody) {
     problems.push(`client intended to send too large body: ${bytes} bytes`);
-    return page(413);
+    return refuseRequest(context, 'tooLarge', page(413));
   }
   return undefined;
 }
@@ -144,8 +163,8 @@ function sendToUpstream(
   request: Omit<ContainerRequest, 'tls'>,
 ): ContainerResponse {
   const { start, at, tried, problems } = context;
-  if (fault !== undefined) return page(fault);
-  if (endpoints.length === 0) return page(503);
+  if (fault !== undefined) return refuseRequest(context, 'badBackend', page(fault));
+  if (endpoints.length === 0) return refuseRequest(context, 'noBackend', page(503));
   const first = seededInt(endpoints.length, ...start.key, 'endpoint', at, start.served ?? 0);
   let status = 502;
   for (const endpoint of [...endpoints.slice(first), ...endpoints.slice(0, first)]) {
@@ -153,11 +172,12 @@ function sendToUpstream(
     const ip = resolveContainerHostname(start, host, at);
     if (ip === undefined) {
       problems.push(`failed to query the DNS server for ${host}`);
-      return page(502);
+      return refuseRequest(context, 'noBackendAddress', page(502));
     }
     tried.push(`${ip}:${port}`);
     const connection = start.network?.connect(ip, Number(port), at) ?? { outcome: 'refused' };
     if (connection.outcome === 'open' && tls && !acceptsTls(connection, start.ip)) {
+      connection.listener.abort?.({ reason: 'noTls' });
       problems.push(handshakeError);
       status = 502;
       continue;
@@ -195,7 +215,7 @@ function forwardRequest(context: ProxyRequestContext, route: ProxyRoute, behavio
     if (seededInt(10_000, ...start.key, 'mirror', mirror.name, context.at, start.served ?? 0) < percent * 100)
       sendToUpstream({ ...context, tried: [], problems: [] }, mirror, sent);
   const upstream = pickUpstream(context, route.upstreams ?? []);
-  if (!upstream) return page(500);
+  if (!upstream) return refuseRequest(context, 'badBackend', page(500));
   context.upstream = upstream;
   const { status, body, headers = {} } = sendToUpstream(context, upstream, sent);
   const kept = Object.fromEntries(
@@ -211,17 +231,18 @@ function handleRequest(
 ): ContainerResponse {
   const { port, request } = context;
   const isSecure = configuration.servers.some((each) => each.port === port && each.certificate !== undefined);
-  if (isSecure && !request.tls) return page(400, 'The plain HTTP request was sent to HTTPS port');
+  if (isSecure && !request.tls)
+    return refuseRequest(context, 'plainHttp', page(400, 'The plain HTTP request was sent to HTTPS port'));
   const route = selectVirtualServer(configuration, port, getRequestHost(request))?.routes.find((each) =>
     matchesRoute(each, request),
   );
-  if (!route) return page(404);
+  if (!route) return refuseRequest(context, 'noRule', page(404));
   const { answer } = route;
-  return (
-    checkAccess(context, route) ??
-    buildRedirect(context, route) ??
-    (answer ? { ...page(answer.status), ...answer } : forwardRequest(context, route, behavior))
-  );
+  const early = checkAccess(context, route) ?? buildRedirect(context, route);
+  if (early) return early;
+  if (!answer) return forwardRequest(context, route, behavior);
+  const fixed = { ...page(answer.status), ...answer };
+  return answer.status >= 500 ? refuseRequest(context, 'badRule', fixed) : fixed;
 }
 
 /** Returns the certificate for an SNI name. A port without any certificate does not use TLS. */
@@ -251,7 +272,8 @@ export function createProxyHandlers(
           ...answer.headers,
         }),
       };
-      return { ...whole, logs: [{ text: behavior.access(context, whole), stream: 'stdout' }] };
+      const routing = { service: context.upstream?.service, refusal: context.refusal };
+      return { ...whole, routing, logs: [{ text: behavior.access(context, whole), stream: 'stdout' }] };
     },
     converse: (port, _, { method, path }) =>
       method === 'tls' ? selectCertificate(configuration, port, path) : { status: 0, body: '' },
