@@ -45,6 +45,8 @@ export const seedEmptyEtcd = ({ server, state }: Pick<BootstrapTarget, 'server' 
  * stays as it is, because the edit may be a task's fault or the user's answer.
  */
 export function reconcileBootstrapObjects(cluster: BootstrapTarget): void {
+  // An empty etcd is seeded when its API server first runs, with that server's Service CIDR.
+  if (cluster.state.etcd.revision === 1) return;
   adoptLeaders(
     cluster.state.hosts,
     (program) => createLoopbackClient(cluster.server).find(leasesResource, program, 'kube-system'),

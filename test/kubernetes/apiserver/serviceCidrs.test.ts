@@ -43,6 +43,12 @@ it('adds the IPAddresses to a cluster that was saved without them', async () => 
   expect(await run(cluster, 'kubectl get ipaddresses')).toBe(before);
 });
 
+it('leaves the etcd of saved hosts without a cluster empty, because its Service CIDR is not chosen yet', () => {
+  const cluster = new Cluster(settledClusterState('bare', '2026-03-02T10:00:00Z'));
+  reconcileBootstrapObjects(cluster);
+  expect(Object.keys(cluster.state.etcd.keys)).toEqual([]);
+});
+
 it('allocates only free addresses of ready ranges', async () => {
   const script = `${createService('early', '10.200.0.1')}
     ${createRange('small', '10.200.0.0/30')}
