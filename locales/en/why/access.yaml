@@ -12,6 +12,7 @@ ruleField: The rule of {role} has the {field} {listed}, but the request needs {w
 refersTo: '{binding} refers to {kind} {name}.'
 roleKind: '{binding} refers to a {kind} named {name}, but {name} is a {other}.'
 unbound: '{role} would allow the request, but no binding grants it to {user}.'
+notAggregated: '{role} would allow the request, but {aggregated} aggregates only roles with the labels {selector}.'
 noBinding: No binding grants {user} a role that allows it to {verb} {resource}.
 newBinding: a new {kind}
 otherSubject: No binding gives this permission to {user}. {binding} would allow the request, but only for {subjects}.

@@ -11,6 +11,7 @@ ruleField: '{role} 규칙의 {field} 값은 {listed}이지만 요청에는 {want
 refersTo: '{binding}은(는) {kind} {name}을(를) 참조합니다.'
 roleKind: '{binding}은(는) {kind} {name}을(를) 참조하지만 실제 종류는 {other}입니다.'
 unbound: '{role}은(는) 이 요청을 허용하지만 이를 {user}에게 부여하는 바인딩이 없습니다.'
+notAggregated: '{role}은(는) 이 요청을 허용하지만, {aggregated}은(는) {selector} 레이블이 있는 역할만 집계합니다.'
 noBinding: '{resource}에 대한 {verb} 권한이 있는 롤을 {user}에게 부여하는 바인딩이 없습니다.'
 newBinding: 새 {kind}
 otherSubject: '{user}에게 이 권한을 주는 바인딩이 없습니다. {binding}은(는) 이 요청을 허용하지만 대상은 {subjects}뿐입니다.'

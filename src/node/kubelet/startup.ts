@@ -104,6 +104,7 @@ function isUsable(host: HostState, path: string, now: Instant): boolean {
     isKnown &&
     Boolean(access?.server) &&
     decodeError(host, path) === undefined &&
+    !tryLoad(() => loadKubeconfig(path, (file) => readFile(host, file))).error?.startsWith('invalid configuration') &&
     expiredIn(host, path, now) === undefined
   );
 }

@@ -1,4 +1,5 @@
 // Why a request is forbidden: finds the binding that comes closest to allowing it, in its subject, scope, role or rule.
+import { formatSelector, fromLabelSelector, type Selector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { describeMatchingSubject, type RbacRule, ruleAllows } from '#kubernetes/apiserver/authorization/rbac.ts';
@@ -240,6 +241,8 @@ export const explainAccess: Explainer<'access'> = (given, context) => {
     .filter(({ cost }) => cost <= (isSystem ? 2 : maxCost))
     .sort((a, b) => a.cost - b.cost);
   const unbound = isSystem || (closest && closest.cost < 3) ? undefined : findUnboundRole(attributes, context);
+  const unselected = unbound && explainAggregation(unbound, attributes, context);
+  if (unselected) return withSteps([first], unselected);
   if (unbound || !closest)
     return withSteps([first], isSystem ? { steps: [] } : explainNoBinding(question, unbound, context));
   const [one, two] = closest.defects.map(({ answer }) => answer());
@@ -287,6 +290,43 @@ function findUnboundRole(attributes: AuthorizationAttributes, { client }: WhyCon
   return roles.find(
     (role) => !isBuiltIn(role) && !isBound(role) && role.rules?.some((rule: RbacRule) => ruleAllows(rule, attributes)),
   );
+}
+
+/** If the user is bound to a custom aggregated ClusterRole, a role needs that role's labels instead of a binding. */
+function explainAggregation(
+  role: KubeObject,
+  { user, namespace }: AuthorizationAttributes,
+  { client, cluster }: WhyContext,
+): Answer | undefined {
+  const bindings: KubeObject[] = [
+    ...(namespace ? client.list(`rolebindings.${rbac}`, { namespace }) : []),
+    ...client.list(`clusterrolebindings.${rbac}`),
+  ];
+  const aggregated = bindings
+    .filter(
+      ({ roleRef, subjects = [], metadata }) =>
+        roleRef.kind === 'ClusterRole' && describeMatchingSubject(subjects, user, metadata.namespace ?? ''),
+    )
+    .map(({ roleRef }): KubeObject | undefined => cluster.server.rules.find('clusterroles', roleRef.name))
+    .find((each) => each?.aggregationRule && !isBuiltIn(each));
+  const selectors: Selector[] = aggregated?.aggregationRule.clusterRoleSelectors?.map(fromLabelSelector) ?? [];
+  const [selector] = selectors;
+  if (
+    role.kind !== 'ClusterRole' ||
+    !aggregated ||
+    !selector ||
+    selectors.some((each) => each.matches(role.metadata.labels ?? {}))
+  )
+    return undefined;
+  const text = sentence('access.notAggregated', {
+    role: nameOf(role),
+    aggregated: nameOf(aggregated),
+    selector: formatSelector(selector),
+  });
+  return {
+    steps: [step(text, kubectlCommand('get', aggregated, '-o yaml'), 'clusterRoleSelectors')],
+    cause: { text, where: [locate(role, 'metadata.labels')] },
+  };
 }
 
 function explainNoBinding(

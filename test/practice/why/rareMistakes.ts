@@ -308,6 +308,18 @@ export const rareMistakes: Readonly<Record<string, readonly [setup: string, args
       `sed -i /KUBELET_KUBECONFIG_ARGS=/d ${kubeletUnit}; systemctl daemon-reload; systemctl restart kubelet`,
     ),
   ],
+  'a missing CA file in the kubeconfig of a kubelet': [
+    onHost(
+      'node01',
+      'sed -i "s,certificate-authority.*,certificate-authority: /etc/kubernetes/pki/ca.cert," /etc/kubernetes/kubelet.conf; systemctl restart kubelet',
+    ),
+  ],
+  'a role that is not aggregated': [
+    `kubectl create clusterrole on-call --aggregation-rule=team=ops
+kubectl create rolebinding on-call --clusterrole=on-call --user=ada
+kubectl create clusterrole extra --verb=list --resource=daemonsets`,
+    run('kubectl get daemonsets --as=ada'),
+  ],
   'a kubelet on the loopback address': [editKubelet('$a address: 127.0.0.1')],
   'an invalid CNI configuration': [
     onHost('node01', 'echo "{" > /etc/cni/net.d/00-bad.conflist; systemctl restart containerd'),
