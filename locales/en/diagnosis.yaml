@@ -11,6 +11,7 @@ others:
   other: There are {count} more mistakes.
 subject:
   same: the {kind}
+  sameFile: 'the same file'
   object: '{kind} {name}'
   namespaced: '{kind} {name} in namespace {namespace}'
   volume: the PersistentVolume of PVC {name}
@@ -23,9 +24,14 @@ subject:
   requirement: the requirement "{title}"
 next: The next requirement is "{title}".
 missing: '{subject} does not exist.'
-extra: '{subject} exists, but must not.'
+extra: '{subject} must not exist.'
 remains: '{subject} still exists.'
 deleted: '{subject} was deleted, but the task needs it.'
+lostVolume: '{subject} was deleted together with its data, because its reclaim policy was still `Delete`.'
+lostHistory: '{subject} was uninstalled without `--keep-history`, but the task needs its history.'
+permanent: 'This cannot be undone.'
+untolerated: '{subject} does not tolerate the taint {taint} of node {node}.'
+workerJoin: '{host} joined the cluster as a worker node, because `kubeadm join` ran without `--control-plane`.'
 unset: '{subject} is not set.'
 field:
   changed: In {subject}, {field} was changed from {old} to {value}, but it must stay as it was.
@@ -38,6 +44,11 @@ field:
   unchanged: In {subject}, {field} is still {value}.
   extra: In {subject}, {field} is {value}, which does not belong there.
   remains: '{subject} still has {field}, which is {value}.'
+  unwanted: '{subject} has {field}, which must be removed.'
+  defaulted: '{subject} was created without {field}, so it got the default, {value}.'
+  unit: 'In {subject}, {field} is {value}, which has the wrong unit.'
+  order: 'In {subject}, the entries of {field} are in the wrong order.'
+  extraEntries: 'In {subject}, {field} has the entries {value}, which do not belong there.'
   wrongEntry: In {subject}, {field} has {value}, but the task needs another entry.
   extraEntry: In {subject}, {field} has {value}, which does not belong there.
   command: In {subject}, container {name} runs {value}, which does not do what the task needs.
@@ -56,6 +67,8 @@ lines:
 answer:
   empty: '{subject} is empty.'
   wrong: '{subject} contains {line}, which is not what the task asks for.'
+  stderr: 'Without `2>&1`, a pipe or `>` does not capture standard error.'
+  column: 'That value is in the right row, but in the column {column}.'
   allWrong: The lines of {subject}, such as {line}, are not what the task asks for.
   extra:
     one: '{subject} has a line that does not belong: {line}.'
@@ -69,6 +82,7 @@ answer:
 file:
   content: '{subject} does not have the content that the task needs.'
   unchanged: '{subject} still has its old content.'
+  owner: '{subject} is owned by {owner}, but the task needs another owner.'
   permissions: '{subject} has the mode {mode} and the owner {owner}, which is not what the task needs.'
 package:
   missing: The package {subject} is not installed.
@@ -76,7 +90,7 @@ package:
   held: The package {subject} is on hold.
   notHeld: The package {subject} is not on hold.
 restart:
-  unit: '{subject} has not been restarted, so it still uses its old configuration.'
+  unit: '{subject} has not been restarted since its configuration changed.'
   pods: '{subject} has not been restarted, so its containers still use the old configuration.'
   oldPods: The Pods of {subject} have not been recreated.
 stopped: '{subject} is not running.'
@@ -98,13 +112,14 @@ origin:
   refused: The change was not made, because of an error in {command}.
   dryRun: The change was not made, because of `--dry-run` in {command}.
   createdElsewhere: You created {actual} instead, with {command}.
-  misplaced: You put it in {actual} instead, with {command}.
+  misplaced: You put the value in {actual} instead, with {command}.
   onlyInFile: The change is only in the file {file}, which has not been applied.
-  notRestarted: The configuration was changed by {command}.
+  notRestarted: The change was made by {command}.
 repair:
   solution: 'The solution does this with:'
   immutable: The field cannot be changed, so recreate the object.
   deletePods: Delete the Pods of {subject}, so that they are recreated.
+  restart: 'Restart {name}, which reads the file only when it starts, and wait until it is ready.'
   move: It belongs in {place}.
   wait: Wait about {seconds} seconds.
   retry: Continue from the state before that command.

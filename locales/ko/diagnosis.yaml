@@ -9,6 +9,7 @@ label:
 others: 실수가 {count}개 더 있습니다.
 subject:
   same: 이 {kind}
+  sameFile: '같은 파일'
   object: '{kind} {name}'
   namespaced: '{namespace} 네임스페이스의 {kind} {name}'
   volume: PVC {name}의 PersistentVolume
@@ -24,6 +25,11 @@ missing: '{subject}이(가) 없습니다.'
 extra: '{subject}이(가) 있지만, 있어서는 안 됩니다.'
 remains: '{subject}이(가) 아직 있습니다.'
 deleted: '{subject}이(가) 삭제되었지만, 과제에 필요합니다.'
+lostVolume: '회수 정책이 아직 `Delete`였기 때문에 {subject}이(가) 데이터와 함께 삭제되었습니다.'
+lostHistory: '{subject}이(가) `--keep-history` 없이 제거되었지만, 과제에는 그 이력이 필요합니다.'
+permanent: '이 작업은 되돌릴 수 없습니다.'
+untolerated: '{subject}에 {node} 노드의 {taint} 테인트에 대한 톨러레이션이 없습니다.'
+workerJoin: '`kubeadm join`을 `--control-plane` 없이 실행하여 {host}이(가) 워커 노드로 조인되었습니다.'
 unset: '{subject} 값이 설정되어 있지 않습니다.'
 field:
   changed: '{subject}의 {field} 값이 {old}에서 {value}(으)로 바뀌었지만, 그대로 두어야 합니다.'
@@ -36,6 +42,11 @@ field:
   unchanged: '{subject}의 {field} 값이 아직 {value}입니다.'
   extra: '{subject}의 {field} 값은 {value}이며, 여기에 있어서는 안 됩니다.'
   remains: '{subject}에 {field} 필드가 아직 있으며, 값은 {value}입니다.'
+  unwanted: '{subject}의 {field} 필드를 제거해야 합니다.'
+  defaulted: '{subject}을(를) {field} 없이 생성하여 기본값 {value}이(가) 적용되었습니다.'
+  unit: '{subject}의 {field} 값은 {value}이며, 단위가 잘못되었습니다.'
+  order: '{subject}의 {field} 항목 순서가 잘못되었습니다.'
+  extraEntries: '{subject}의 {field}에 있는 {value} 항목은 여기에 있어서는 안 됩니다.'
   wrongEntry: '{subject}의 {field}에 {value} 항목이 있지만, 과제에는 다른 항목이 필요합니다.'
   extraEntry: '{subject}의 {field}에 있는 {value} 항목은 여기에 있어서는 안 됩니다.'
   command: '{subject}의 {name} 컨테이너는 {value} 명령을 실행하며, 과제에 필요한 동작과 다릅니다.'
@@ -52,6 +63,8 @@ lines:
 answer:
   empty: '{subject} 파일이 비어 있습니다.'
   wrong: '{subject} 파일의 내용은 {line}이며, 과제가 요구하는 답이 아닙니다.'
+  stderr: '`2>&1`이 없으면 파이프나 `>`는 표준 오류를 전달하지 않습니다.'
+  column: '행은 맞지만, 이 값은 {column} 열의 값입니다.'
   allWrong: '{subject} 파일의 줄은 과제가 요구하는 답이 아닙니다. 예: {line}.'
   extra: '{subject} 파일에 불필요한 줄이 {count}개 있습니다. 예: {line}.'
   missing: '{subject} 파일에 {count}개의 줄이 빠져 있습니다.'
@@ -61,6 +74,7 @@ answer:
 file:
   content: '{subject} 파일의 내용이 과제에 필요한 것과 다릅니다.'
   unchanged: '{subject} 파일의 내용이 아직 그대로입니다.'
+  owner: '{subject} 파일의 소유자는 {owner}이지만, 과제에는 다른 소유자가 필요합니다.'
   permissions: '{subject} 파일의 모드는 {mode}, 소유자는 {owner}이며, 과제에 필요한 것과 다릅니다.'
 package:
   missing: '{subject} 패키지가 설치되어 있지 않습니다.'
@@ -68,7 +82,7 @@ package:
   held: '{subject} 패키지가 hold 상태입니다.'
   notHeld: '{subject} 패키지가 hold 상태가 아닙니다.'
 restart:
-  unit: '{subject} 서비스를 재시작하지 않아 이전 설정을 계속 사용합니다.'
+  unit: '설정을 변경한 뒤 {subject} 서비스를 재시작하지 않아 이전 설정을 계속 사용합니다.'
   pods: '{subject}을(를) 재시작하지 않아 컨테이너가 이전 설정을 계속 사용합니다.'
   oldPods: '{subject}의 Pod가 다시 생성되지 않았습니다.'
 stopped: '{subject} 서비스가 실행 중이 아닙니다.'
@@ -97,6 +111,7 @@ repair:
   solution: '풀이에서는 다음과 같이 합니다:'
   immutable: 이 필드는 변경할 수 없으므로 오브젝트를 다시 생성하세요.
   deletePods: '{subject}의 Pod를 삭제하여 다시 생성되게 하세요.'
+  restart: '{name}은(는) 시작할 때만 이 파일을 읽으므로, 재시작한 뒤 준비될 때까지 기다리세요.'
   move: 올바른 위치는 {place}입니다.
   wait: 약 {seconds}초 동안 기다리세요.
   retry: 그 명령 이전의 상태에서 계속하세요.

@@ -1,18 +1,20 @@
 // Finds the author's sentence for a mistake: that of a `wrong` script which makes the same one.
 import type { Json } from '#lib/json.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
 import { describeScripts } from '../review/knownMistakes.ts';
 import { isRestart, signatureOf } from './differences.ts';
 import { isAnswerFile } from './files.ts';
 import { summarizeCommand } from './lines.ts';
 import { findWriter } from './origins.ts';
 import type { Repair } from './repair.ts';
-import { forkCluster, recordScript, splitScript } from './scripts.ts';
+import { forkCluster, recordReference, recordScript, splitScript } from './scripts.ts';
 import { compareWith, type SearchGoal } from './search.ts';
 import { applyDifferences, listFailures, passesChecks } from './trial.ts';
 import type { DiagnosedTask, Difference, TracedDifference, Work } from './types.ts';
 
 /** Running a script is slow, so only the most similar ones are compared. */
 const maxScripts = 3;
+const maxScriptWork = 25_000;
 
 const listWords = (value: Json): string[] =>
   (typeof value === 'string' ? value : JSON.stringify(value ?? '').replaceAll('\\n', ' ')).match(
@@ -36,13 +38,19 @@ const lineOf = ({ steps }: Work, number: number | undefined): string => steps[(n
 const listTraces = (shown: readonly TracedDifference[]): Difference[] =>
   shown.flatMap((each) => ('actual' in each.origin ? [each, each.origin.actual] : [each]));
 
+/** A script that computes nothing can repeat a value that the user typed only if it, or a given file, has that value. */
+function mayWrite({ lab }: DiagnosedTask, script: string, { type, mine }: Difference, typed: string): boolean {
+  if (type !== 'field' || !/^(string|number)$/.test(typeof mine) || !typed.includes(mine)) return true;
+  return script.includes('$(') || `${script} ${JSON.stringify(lab.files)}`.includes(mine);
+}
+
 export function findConcept(
   goal: SearchGoal,
   work: Work,
   repair: Repair,
   shown: readonly TracedDifference[],
 ): string | undefined {
-  const { task, failed } = goal;
+  const { task } = goal;
   const { reference, differences, isPending } = repair.comparison;
   const [first] = shown;
   // An omission or a failed command leaves the same state as many other actions.
@@ -63,7 +71,7 @@ export function findConcept(
   );
   const all = new Set(differences.map(signatureOf));
   const makesSameMistake = (script: string): boolean => {
-    const run = recordScript(task, script);
+    const run = recordReference(task, script);
     const other = compareWith({ ...goal, state: run.state }, reference);
     const same = traces.map((trace) => other.differences.find((each) => signatureOf(each) === signatureOf(trace)));
     if (same.includes(undefined)) return false;
@@ -82,17 +90,16 @@ export function findConcept(
       ...same.slice(0, traces.length).flatMap((each) => each ?? []),
       ...repair.differences.filter(isRestart),
     ];
-    return passesChecks(task, applyDifferences(run.state, reference.state, fixes).cluster, [
-      ...failed,
-      ...goal.passing,
-    ]);
+    return passesChecks(task, applyDifferences(run.state, reference.state, fixes).cluster, task.lab.checks, true);
   };
+  const budget = new WorkBudget(maxScriptWork);
   return describeScripts(task.lab.wrong)
+    .filter(({ script }) => traces.every((trace) => mayWrite(task, script, trace, typed)))
     .map((each) => ({ ...each, resemblance: measureResemblance(each.script, mine, theirs) }))
     .filter(({ resemblance }) => resemblance > 0)
     .sort((a, b) => b.resemblance - a.resemblance)
     .slice(0, maxScripts)
-    .find(({ script }) => !goal.budget.isSpent && makesSameMistake(script))?.description;
+    .find(({ script }) => !goal.budget.isSpent && !budget.isSpent && makesSameMistake(script))?.description;
 }
 
 /** For a command that has broken a check for good: the only script that breaks just this check with the same command. */

@@ -1,7 +1,7 @@
 // Proposes small corrections of the user's own work, which may take another route than the solution.
 import { editDistance } from '#lib/formats/editDistance.ts';
 import { isObject, type Json } from '#lib/json.ts';
-import { readObject } from './differences.ts';
+import { objectsOf, readObject } from './differences.ts';
 import type { DiagnosedTask, Difference, FieldPath, Work } from './types.ts';
 import { listScalars, valueAt } from './values.ts';
 
@@ -12,7 +12,7 @@ const maxCorrections = 5;
 type WrittenValue = Difference;
 
 function listParts(value: Json, path: FieldPath): { path: FieldPath; mine: Json }[] {
-  if (path[0] === 'metadata') return [];
+  if (['metadata', 'kind', 'apiVersion'].includes(String(path[0])) || path.at(-1) === 'kind') return [];
   const entries = typeof value === 'object' && value !== null ? Object.entries(value) : [];
   const inner = entries.flatMap(([key, each]) => listParts(each, [...path, Array.isArray(value) ? Number(key) : key]));
   return [{ path, mine: value }, ...inner];
@@ -64,6 +64,16 @@ function useTaskValue({ mine }: WrittenValue, known: ReadonlySet<string>, unused
   return [...(kept.length < mine.length ? [kept] : []), ...words.map((word) => [...kept, word])];
 }
 
+/** A reference, such as the subject of a binding, names an object that exists only in another namespace. */
+function correctNamespace(value: WrittenValue, state: Work['state']): Json[] {
+  if (value.path.at(-1) !== 'namespace') return [];
+  const { kind, name } = valueAt(readObject(state, value), value.path.slice(0, -1));
+  const namespaces = [...objectsOf(state).values()]
+    .filter((object) => object.kind === kind && object.metadata.name === name)
+    .map(({ metadata }) => metadata.namespace);
+  return namespaces.includes(value.mine) ? [] : namespaces;
+}
+
 const splitWords = (text: string): string[] => text.match(/[\w/][\w./-]*\w|\w/g) ?? [];
 
 /** `written` are the differences from the solution that the user caused. The most likely correction is the first. */
@@ -78,7 +88,7 @@ export function listCorrections(
   const values = written.flatMap((each) => listWrittenValues(task, state, each));
   const used = JSON.stringify(values.map((each) => listScalars(readObject(state, each))));
   const unused = [...new Set(lab.task.match(/(?<=`)[\w.-]+(?=`)/g))].filter((word) => !used.includes(`"${word}"`));
-  const rules = [correctTypo, mergeEntries, useTaskValue];
+  const rules = [(value: WrittenValue) => correctNamespace(value, state), correctTypo, mergeEntries, useTaskValue];
   const corrections = rules.flatMap((rule) =>
     values.flatMap((value) => rule(value, known, unused).map((reference): Difference => ({ ...value, reference }))),
   );

@@ -3,6 +3,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { fileAt } from '#linux/host/index.ts';
 import { deepEqual, isObject, type Json } from '#lib/json.ts';
 import { normalizeLines } from '../../labs/checks/file.ts';
+import { describeAnswer } from './answers.ts';
 import { findHost, isRestart, readObject } from './differences.ts';
 import { isAnswerFile } from './files.ts';
 import { baseNameOf, isMistake } from './origins.ts';
@@ -10,23 +11,25 @@ import { asCode, phrase } from './phrases.ts';
 import { formatField, labelOf, nameLinePlace, namePlace, nameSubject } from './places.ts';
 import { parseObjectId } from './objects.ts';
 import type { DiagnosedTask, Difference, Evidence, Phrase, TracedDifference, Work } from './types.ts';
-import { compareValues, listScalars, valueAt } from './values.ts';
+import { compareValues, listScalars, subtract, valueAt } from './values.ts';
 
 /** Formats a value in YAML's flow style. */
 function formatValue(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
-  if (!isObject(value)) return String(value);
+  if (!isObject(value)) return String(value) || '""';
   return `{${Object.entries(value)
     .map(([key, inner]) => `${key}: ${formatValue(inner)}`)
     .join(', ')}}`;
 }
 
+const maxValueLength = 90;
+
 /** Makes visible what a reader would overlook, such as a final newline. */
 const quoteValue = (value: Json): string =>
-  asCode(typeof value === 'string' && value !== value.trim() ? JSON.stringify(value) : formatValue(value), 90);
-
-const subtract = <Item>(items: readonly Item[], others: readonly Item[]): Item[] =>
-  items.filter((item) => !others.includes(item));
+  asCode(
+    typeof value === 'string' && value !== value.trim() ? JSON.stringify(value) : formatValue(value),
+    maxValueLength,
+  );
 
 /** `isOld` is set for a value that the user has not touched. */
 function describeValue(
@@ -36,6 +39,8 @@ function describeValue(
 ): Phrase {
   const say = (key: string, value?: Json): Phrase => phrase(`field.${key}`, { ...params, value: quoteValue(value) });
   if (mine === undefined) return say(typeof path.at(-1) === 'number' ? 'lacksEntry' : 'missing');
+  if (reference === undefined && formatValue(mine).length > maxValueLength && typeof path.at(-1) === 'string' && !isOld)
+    return say('unwanted');
   if (reference === undefined) return say(isOld ? 'remains' : 'extra', mine);
   if (Array.isArray(mine) && Array.isArray(reference)) {
     // Only the correction of a split entry replaces a whole list of objects.
@@ -44,9 +49,17 @@ function describeValue(
       return phrase('field.split', { ...params, first, second: first + 1 });
     }
     const [extra, missing] = [subtract(mine, reference), subtract(reference, mine)];
+    if (extra.length + missing.length === 0 && mine.length === reference.length) return say('order');
+    if (extra.length > 1 && extra.length < mine.length && missing.length === 0) return say('extraEntries', extra);
     if (extra.length === 0 && missing.length > 0) return say('incomplete', mine);
     if (extra.length === 1 && mine.length > 1) return say(missing.length > 0 ? 'wrongEntry' : 'extraEntry', extra[0]);
   }
+  if (
+    !isOld &&
+    /^(requests|limits|hard|capacity)$/.test(String(path.at(-2))) &&
+    Number.parseFloat(mine) === Number.parseFloat(reference)
+  )
+    return say('unit', mine);
   return say(isOld ? 'unchanged' : 'wrong', mine);
 }
 
@@ -67,18 +80,6 @@ function describeLines(difference: Difference, place: Phrase, isOld: boolean): P
   return phrase(reference.length === 0 ? 'lines.extra' : 'lines.wrong', params);
 }
 
-function describeAnswer(text: string, expected: string, subject: Phrase): Phrase {
-  const [mine, reference] = [normalizeLines(text), normalizeLines(expected)];
-  const [extra, missing] = [subtract(mine, reference), subtract(reference, mine)];
-  const say = (key: string, count = 0): Phrase =>
-    phrase(`answer.${key}`, { subject, count, line: asCode(extra[0] ?? '') });
-  if (mine.length === 0) return say('empty');
-  if (extra.length === mine.length) return say(mine.length === 1 ? 'wrong' : 'allWrong');
-  if (extra.length > 0) return say('extra', extra.length);
-  if (missing.length > 0) return say('missing', missing.length);
-  return say(mine.length > reference.length ? 'repeated' : mine.join() === reference.join() ? 'spacing' : 'order');
-}
-
 function describeFile(
   task: DiagnosedTask,
   { host, subject: path, mine, reference }: Difference,
@@ -89,6 +90,8 @@ function describeFile(
   if (!reference) return phrase(isOld ? 'remains' : 'extra', { subject });
   if (isAnswerFile(task, host, path)) return describeAnswer(mine.text, reference.text, subject);
   if (mine.text !== reference.text) return phrase(isOld ? 'file.unchanged' : 'file.content', { subject });
+  if (mine.mode === reference.mode && mine.owner !== reference.owner)
+    return phrase('file.owner', { subject, owner: mine.owner });
   return phrase('file.permissions', { subject, mode: mine.mode.toString(8), owner: mine.owner });
 }
 
@@ -147,7 +150,10 @@ export function describeDifference(
     isRepeated && difference.host === undefined
       ? phrase('subject.same', { kind: parseObjectId(difference.subject).kind })
       : nameSubject(state, difference);
-  const [place, field] = [nameLinePlace(state, difference), formatField(readObject(state, difference), path)];
+  const [place, field] = [
+    nameLinePlace(state, difference, isRepeated && type === 'lines' ? phrase('subject.sameFile') : undefined),
+    formatField(readObject(state, difference), path),
+  ];
   if (origin.kind === 'substituted')
     return phrase('field.ineffective', {
       subject,
@@ -230,7 +236,7 @@ function listFieldPatterns(state: ClusterState, difference: Difference): string[
 /** Undefined if no line of any output shows the mistake, as for a missing object. */
 export function findEvidence(state: ClusterState, difference: TracedDifference): Evidence | undefined {
   const { origin } = difference;
-  if (!isMistake(origin)) return undefined;
+  if (!isMistake(origin) || difference.type === 'join') return undefined;
   const shown = 'actual' in origin ? origin.actual : difference;
   const { type, host, subject, line, mine } = shown;
   const { name, namespace = '' } = host === undefined ? parseObjectId(subject) : { name: baseNameOf(subject) };

@@ -191,6 +191,10 @@ function compareUnits(start: HostState | undefined, mine: HostState, reference: 
 
 function compareHosts(task: DiagnosedTask, mine: HostState, reference: HostState): Difference[] {
   const host = mine.name;
+  const [kubeconfig, manifest] = ['/etc/kubernetes/kubelet.conf', '/etc/kubernetes/manifests/kube-apiserver.yaml'];
+  const hasJoined = fileAt(mine, kubeconfig) && !hadFile(task, host, kubeconfig);
+  if (hasJoined && fileAt(reference, manifest) && !fileAt(mine, '/etc/kubernetes/admin.conf'))
+    return [{ type: 'join', host, subject: kubeconfig, path: [], mine: 'worker', reference: undefined }];
   const packages = Object.keys({ ...mine.packages, ...reference.packages }).flatMap((subject): Difference[] => {
     const [own, other] = [mine, reference].map(({ packages }) => packages?.[subject]);
     return deepEqual(own, other) ? [] : [{ type: 'package', host, subject, path: [], mine: own, reference: other }];
@@ -212,8 +216,15 @@ function compareHosts(task: DiagnosedTask, mine: HostState, reference: HostState
 }
 
 export function listStateDifferences(task: DiagnosedTask, mine: ClusterState, reference: ClusterState): Difference[] {
+  // An encrypted Secret cannot be compared, but it exists.
+  const isEncrypted = ({ type, subject }: Difference): boolean =>
+    type === 'object' &&
+    [mine, reference].some(({ etcd }) => {
+      const entry: Json = etcd.keys[subject.replace(/^Secret/, '/registry/secrets')];
+      return entry !== undefined && !entry.value?.kind;
+    });
   return [
-    ...compareObjects(task, objectsOf(mine), objectsOf(reference)),
+    ...compareObjects(task, objectsOf(mine), objectsOf(reference)).filter((each) => !isEncrypted(each)),
     ...allMachines(mine).flatMap((host) => compareHosts(task, host, findHost(reference, host.name) ?? host)),
   ];
 }

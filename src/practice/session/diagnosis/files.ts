@@ -10,7 +10,7 @@ import { givenFilesOf, type Lab, taskHosts } from '../../labs/index.ts';
 import { candidateHome, createAnswerFileReader, writeFilesToBase } from '../userFiles.ts';
 import type { DiagnosedTask } from './types.ts';
 
-const isFileCheck = (spec: CheckSpec): spec is FileSpec => spec.kind === 'file';
+export const isFileCheck = (spec: CheckSpec): spec is FileSpec => spec.kind === 'file';
 
 const isOwnFileCheck = (spec: CheckSpec): spec is FileSpec =>
   isFileCheck(spec) && spec.host === undefined && spec.as !== 'kustomization' && !spec.path.startsWith('/');

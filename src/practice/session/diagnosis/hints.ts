@@ -107,7 +107,12 @@ export function listChainHints(
       ...(pattern.length >= minPatternLength && { evidence: { name: '', patterns: [pattern] } }),
     },
     { text: joinParagraphs(steps.map((step) => formatLink(step, step === last ? '' : say(step)))) || look },
-    { text: joinParagraphs([last && links.includes(last) && last !== first && say(last), answer]) },
+    {
+      text: joinParagraphs([
+        last && links.includes(last) && last !== first && !answer?.includes(say(last)) && say(last),
+        answer,
+      ]),
+    },
   ]);
 }
 

@@ -4,16 +4,20 @@ import { groupBy } from '#lib/groupBy.ts';
 import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { type CheckResult, checkStatusOf } from '../../labs/index.ts';
+import { narrowAnswer } from './answers.ts';
 import { findConcept, findConceptOfCommand } from './concepts.ts';
 import { describeDifference, describeOrigin, findEvidence, nameCommand } from './describe.ts';
 import { isRestart, listStateDifferences, signatureOf } from './differences.ts';
 import { hidesFault } from './hidden.ts';
 import { listInstructions } from './instructions.ts';
+import { listStoredObjects } from './objects.ts';
 import { findFailedAttempt, findLastFailure, isMistake, traceOrigin } from './origins.ts';
 import { asCode, phrase } from './phrases.ts';
-import { namePlace, sectionOf } from './places.ts';
-import { findBreakingStep, findRepair, listLostChecks, type Repair } from './repair.ts';
-import { recordScript, type ScriptRun } from './scripts.ts';
+import { isSameSection, namePlace, sectionOf } from './places.ts';
+import { findBreakingStep, findLostData, listLostChecks } from './losses.ts';
+import { findRepair, type Repair } from './repair.ts';
+import { recordReference, type ScriptRun } from './scripts.ts';
+import { describeSpecialCase } from './specialCases.ts';
 import { BudgetSpent, type SearchGoal } from './search.ts';
 import type { DiagnosedTask, Diagnosis, DiagnosisResult, Difference, Phrase, TracedDifference, Work } from './types.ts';
 
@@ -55,7 +59,11 @@ function groupDifferences(traced: readonly TracedDifference[], repair: Repair): 
       ) ?? each;
     // One command of a tool writes many places, and one command that failed leaves many undone.
     const isOneCommand = repair.steps.length > 0 || ['refused', 'dryRun'].includes(owner.origin.kind);
-    return isOneCommand ? `command ${owner.origin.command}` : [owner.host, owner.subject, ...sectionOf(owner)].join();
+    // One calculation gives the requests and limits of all containers.
+    const section = /^resources,(requests|limits)$/.test(owner.path.slice(-3, -1).join())
+      ? ['resources']
+      : sectionOf(owner);
+    return isOneCommand ? `command ${owner.origin.command}` : [owner.host, owner.subject, ...section].join();
   };
   return [...groupBy(sorted, keyOf).values()];
 }
@@ -82,7 +90,7 @@ function describeGroup(
     describeDifference(task, work.state, first),
     ...(second && second.path.join() !== first.path.join() ? [describeDifference(task, work.state, second, true)] : []),
     ...describeOrigin(work, first),
-    ...intended.map((each) => describeDifference(task, work.state, each)),
+    ...intended.map((each) => describeDifference(task, work.state, each, true)),
   ];
 }
 
@@ -95,22 +103,26 @@ function explainRepair(goal: SearchGoal, work: Work, repair: Repair): Diagnosis 
       repaired.map((each) => ({ ...each, origin: traceOrigin({ ...context, repaired }, each) })),
       repair,
     );
-  const [shown = [], ...others] = listGroups(repair.differences);
+  const [group = [], ...others] = listGroups(repair.differences);
+  const shown = group.map((each) => narrowAnswer(task, work, each));
   const [first] = shown;
   const isUntouched = (first?.origin.kind ?? 'untouched') === 'untouched';
   const failure = isUntouched && repair.steps[0] ? findFailedAttempt(context, repair.steps[0]) : undefined;
   const isWrong = failure !== undefined || (first !== undefined && isMistake(first.origin));
   const title = printable(results[0]?.title ?? '');
   // A failed attempt to change the faulty object does not show that the user knows the faulty field.
-  const isHidden = hidesFault(task.lab) && !['wrote', 'notRestarted'].includes(first?.origin.kind ?? '');
+  const isNextToFault = first?.origin.kind === 'misplaced' && isSameSection(first, first.origin.actual);
+  const isHidden =
+    hidesFault(task.lab) && !isNextToFault && !['wrote', 'notRestarted'].includes(first?.origin.kind ?? '');
   const lastFailure = isUntouched ? findLastFailure(context) : undefined;
+  const special = first && describeSpecialCase(task, work, repair, [first, ...shown.slice(1)]);
   const what = [
     ...(isUntouched && !isHidden ? [phrase('next', { title })] : []),
-    ...describeGroup(task, work, repair, shown),
+    ...(special ? [...special, ...describeOrigin(work, first)] : describeGroup(task, work, repair, shown)),
     ...(lastFailure ? [phrase('lastFailed', { command: nameCommand(work, lastFailure) })] : []),
   ];
   const place = first?.origin.kind === 'substituted' ? first.origin.actual : first;
-  const [compared = shown] = listGroups(repair.replaced ?? []);
+  const [compared = group] = listGroups(repair.replaced ?? []);
   return {
     kind: !isWrong ? 'unfinished' : repair.proof === 'none' ? 'probable' : 'mistake',
     key: String(fnv32(`${first ? signatureOf(first) : repair.steps.map(({ line }) => line).join()} ${isWrong}`)),
@@ -120,7 +132,7 @@ function explainRepair(goal: SearchGoal, work: Work, repair: Repair): Diagnosis 
     what: failure === undefined ? what : [phrase('failedStep', { command: nameCommand(work, failure) })],
     command: failure ?? first?.origin.command,
     others: others.filter(([each]) => each && isMistake(each.origin)).length,
-    concept: repair.proof === 'none' ? undefined : findConcept(goal, work, repair, compared),
+    concept: special || repair.proof === 'none' ? undefined : findConcept(goal, work, repair, compared),
     repair: listInstructions(task, work.state, repair, shown),
     evidence: first && findEvidence(work.state, first),
   };
@@ -131,9 +143,10 @@ function explainLoss(
   work: Work,
   lost: CheckResult,
   results: readonly CheckResult[],
-  budget: WorkBudget,
+  command: number | undefined,
+  data?: Phrase,
 ): Diagnosis {
-  const command = findBreakingStep(task, work, lost, budget);
+  const named = nameCommand(work, command);
   const title = printable(lost.title);
   const line = work.steps[(command ?? 0) - 1]?.line;
   return {
@@ -142,10 +155,12 @@ function explainLoss(
     checks: results.map(({ id }) => id),
     isHidden: false,
     where: phrase('subject.requirement', { title }),
-    what: [phrase('irreversible', { title, command: nameCommand(work, command) })],
+    what: data
+      ? [data, phrase('origin.wrote', { command: named }), phrase('permanent')]
+      : [phrase('irreversible', { title, command: named })],
     command,
     others: 0,
-    concept: line === undefined ? undefined : findConceptOfCommand(task, line, lost.id),
+    concept: line === undefined || data ? undefined : findConceptOfCommand(task, line, lost.id),
     repair: [
       { text: phrase('repair.retry'), command: command ? `cka-lab review --retry ${command}` : 'cka-lab reset' },
     ],
@@ -162,7 +177,10 @@ function diagnoseFailures(
 ): Diagnosis | undefined {
   const { lab } = task;
   const [lost] = listLostChecks(task, work.state, results);
-  if (lost) return explainLoss(task, work, lost, results, budget);
+  if (lost) return explainLoss(task, work, lost, results, findBreakingStep(task, work, lost, budget));
+  const solution = options.solution ?? recordReference(task, lab.solution);
+  const data = findLostData(task, work, solution.state, results);
+  if (data && results[0]) return explainLoss(task, work, results[0], results, data.command, data.what);
   const failed = lab.checks.filter(({ id }) => results.some((result) => result.id === id));
   const goal = {
     task,
@@ -171,11 +189,20 @@ function diagnoseFailures(
     results,
     passing: lab.checks.filter((spec) => !failed.includes(spec)),
     budget,
+    trials: new Map(),
   };
-  const repair = findRepair(goal, options.solution ?? recordScript(task, lab.solution));
+  const repair = findRepair(goal, solution);
   if (!repair || repair.differences.length + repair.steps.length === 0) return undefined;
   options.onRepair?.(repair);
   return explainRepair(goal, work, repair);
+}
+
+/** Terminating objects are not compared, so removing a finalizer leaves no difference. Pods disappear by themselves. */
+function hasCompletedDeletion({ start }: DiagnosedTask, { state }: Work): boolean {
+  const uids = new Set(listStoredObjects(state).map(({ metadata }) => metadata.uid));
+  return listStoredObjects(start).some(
+    ({ metadata }) => metadata.deletionTimestamp && metadata.finalizers?.length && !uids.has(metadata.uid),
+  );
 }
 
 /** `results` are those of the user's present state. */
@@ -193,7 +220,10 @@ export function diagnose(
     const isIdle =
       diagnosis === undefined ||
       (diagnosis.kind === 'unfinished' && diagnosis.what.every(({ key }) => !/^(origin\.|lastFailed)/.test(key)));
-    const hasStarted = !isIdle || listStateDifferences(task, work.state, task.start).some((each) => !isRestart(each));
+    const hasStarted =
+      !isIdle ||
+      hasCompletedDeletion(task, work) ||
+      listStateDifferences(task, work.state, task.start).some((each) => !isRestart(each));
     return { diagnosis: hasStarted ? diagnosis : undefined, hasStarted, isComplete: !budget.isSpent };
   } catch (error) {
     if (error instanceof BudgetSpent) return { diagnosis: undefined, hasStarted: true, isComplete: false };

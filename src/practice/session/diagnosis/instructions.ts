@@ -2,6 +2,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
@@ -10,12 +11,12 @@ import { namespaceFlag, resourceArgument } from '../../why/steps.ts';
 import { diffEdit } from '../walkthrough/editDiff.ts';
 import { findHost, isRestart, objectsOf, readObject, signatureOf } from './differences.ts';
 import { parseObjectId, toManifest } from './objects.ts';
-import { findWriter } from './origins.ts';
+import { listWriters } from './origins.ts';
 import { phrase } from './phrases.ts';
 import { namePlace, nameSubject, shortenPath } from './places.ts';
 import type { Repair } from './repair.ts';
 import type { ScriptStep } from './scripts.ts';
-import { applyDifferences, formatUninstall } from './trial.ts';
+import { applyDifferences, formatUninstall, listStaticReaders, listUsers } from './trial.ts';
 import { listTypedSteps } from './typed.ts';
 import type { DiagnosedTask, Difference, RepairStep, TracedDifference } from './types.ts';
 import { applyLines, applyValues } from './values.ts';
@@ -28,9 +29,31 @@ function formatTarget(state: ClusterState, id: string): string {
 const onHost = (state: ClusterState, host: string | undefined, command: string, ssh = 'ssh'): string =>
   host === workHostOf(state).name ? command : `${ssh} ${host} ${command}`;
 
+const stopContainer = (name: string): string => `sudo crictl stop $(sudo crictl ps -q --name ${name})`;
+
 /** The API server does not print empty maps and lists. */
 const formatManifest = (object: Json): string =>
   toYaml(toManifest(object)).replace(/^ *(labels|annotations|taints): (\{\}|\[\])\n/gm, '');
+
+/** `kubectl replace --force` would wait for the users of a volume, and a saved manifest would keep its binding. */
+function recreateStorage(state: ClusterState, stored: KubeObject, fixed: Json): RepairStep[] {
+  const users = listUsers(state, stored);
+  const nameOf = ({ kind, metadata }: KubeObject): string => `${resourceArgument(kind)}/${quoteWord(metadata.name)}`;
+  const names = `${users.map(nameOf).join(' ')}${namespaceFlag(users[0]?.metadata.namespace)}`;
+  const ifUsed = (...commands: string[]): RepairStep[] =>
+    users.length > 0 ? commands.map((command) => ({ command })) : [];
+  const volume =
+    stored.status?.phase === 'Bound' && objectsOf(state).get(`PersistentVolume//${stored.spec.volumeName}`);
+  return [
+    { text: phrase('repair.immutable') },
+    ...ifUsed(`kubectl get ${names} -o yaml > users.yaml`, `kubectl delete ${names}`),
+    { command: `kubectl delete ${nameOf(stored)}${namespaceFlag(stored.metadata.namespace)}` },
+    ...(volume ? [{ command: `kubectl patch ${nameOf(volume)} -p '{"spec":{"claimRef":null}}'` }] : []),
+    { command: 'vim fixed.yaml', edit: diffEdit('', formatManifest(fixed)) },
+    { command: 'kubectl create -f fixed.yaml' },
+    ...ifUsed('kubectl create -f users.yaml'),
+  ];
+}
 
 function editObject(
   state: ClusterState,
@@ -42,6 +65,13 @@ function editObject(
   const edit = diffEdit(formatManifest(object), formatManifest(applyValues(object, group)));
   const target = formatTarget(state, first.subject);
   if (!isRecreated) return [{ command: `kubectl edit ${target}`, edit }];
+  const stored = objectsOf(state).get(first.subject);
+  if (
+    stored &&
+    /^PersistentVolume/.test(stored.kind) &&
+    (stored.status?.phase === 'Bound' || listUsers(state, stored).length > 0)
+  )
+    return recreateStorage(state, stored, applyValues(object, group));
   return [
     { text: phrase('repair.immutable'), command: `kubectl get ${target} -o yaml > fixed.yaml` },
     { command: 'vim fixed.yaml', edit },
@@ -74,8 +104,19 @@ function instruct(
     const [machine, document] = [findHost(state, host), readObject(state, first)];
     const text = type === 'field' ? toYaml(document) : ((machine && fileAt(machine, subject)?.text) ?? '');
     const edit = diffEdit(text, type === 'field' ? toYaml(applyValues(document, group)) : applyLines(text, group));
-    return [{ command: onHost(state, host, `${sudo}vim ${path}`, 'ssh -t'), edit }];
+    return [
+      { command: onHost(state, host, `${sudo}vim ${path}`, 'ssh -t'), edit },
+      ...listStaticReaders(state, first).map((name) => ({
+        text: phrase('repair.restart', { name }),
+        command: onHost(
+          state,
+          host,
+          host === workHostOf(state).name ? stopContainer(name) : quoteWord(stopContainer(name)),
+        ),
+      })),
+    ];
   }
+  if (type === 'join') return [{ command: onHost(state, host, 'sudo kubeadm reset -f') }];
   if (type === 'unit') {
     const action = `sudo systemctl ${reference === 'active' ? 'restart' : 'stop'} ${subject}`;
     return [{ command: onHost(state, host, 'sudo systemctl daemon-reload') }, { command: onHost(state, host, action) }];
@@ -138,7 +179,7 @@ export function listInstructions(
     const own = instruct(state, group, repair.recreated);
     const numbers = own
       ? []
-      : group.map((each) => findWriter(reference, each)).filter((number) => !writers.has(number));
+      : group.flatMap((each) => listWriters(reference, each)).filter((number) => !writers.has(number));
     for (const number of numbers) writers.add(number);
     if (own) return own;
     const commands = listCommands(

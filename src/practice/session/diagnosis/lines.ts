@@ -31,6 +31,13 @@ export function selectEffectiveLines(lines: readonly string[]): Set<string> {
   return new Set([...needed, ...lines.filter(isEffective)]);
 }
 
+/** A host, a deletion and a volume can still change what is compared while a script waits. A rollout cannot. */
+export function countLinesBeforeLastWaits(lines: readonly string[], effective: ReadonlySet<string>): number {
+  const hasLateEffects = [...effective].some((line) => /\b(ssh|delete|pvc?|hostPath)\b|Claim/.test(line));
+  const isPlainWait = (line: string): boolean => isWait(line) && isReadOnly(line);
+  return hasLateEffects ? lines.length : lines.findLastIndex((line) => effective.has(line) && !isPlainWait(line)) + 1;
+}
+
 /** Reduces a command to the start of its program, its verb and its type, as in `kubectl delete pod`. */
 export const summarizeCommand = (line: string): string =>
   line

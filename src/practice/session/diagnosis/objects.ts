@@ -53,7 +53,7 @@ export const indexObjects = (state: ClusterState): Map<string, KubeObject> =>
 const omitKeys = (record: Json, pattern: RegExp): Json =>
   Object.fromEntries(Object.entries(record ?? {}).filter(([key]) => !pattern.test(key)));
 
-const hasWritten = ({ metadata }: Json, field: string): boolean =>
+export const hasWritten = ({ metadata }: Json, field: string): boolean =>
   metadata.managedFields?.some(({ fieldsV1 }: Json) => fieldsV1?.['f:spec']?.[`f:${field}`]) ?? false;
 
 function stripPod({ spec }: Json, stored: Json): void {

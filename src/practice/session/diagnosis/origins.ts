@@ -8,6 +8,7 @@ import { findHost, isRestart, objectsOf, readObject } from './differences.ts';
 import { isScratchFile } from './files.ts';
 import { isReadOnly, isWait, summarizeCommand } from './lines.ts';
 import { parseObjectId, summarizeRelease, toWritten } from './objects.ts';
+import type { ScriptRun } from './scripts.ts';
 import type { DiagnosedTask, Difference, Origin, Work, WorkStep } from './types.ts';
 import { listScalars, measureSimilarity, sharesValues, valueAt } from './values.ts';
 
@@ -34,13 +35,16 @@ function readPlace(state: ClusterState, difference: Difference): Json {
   return type === 'lines' ? countLines(file?.text) : file && [file.text, file.mode, file.owner];
 }
 
+/** A plain `ssh HOST` runs its standard input. */
+const mayChangeState = ({ kind, line, input }: WorkStep): boolean =>
+  kind === 'save' || (/^ssh \S+$/.test(line) && input ? !isReadOnly(input) : !(isReadOnly(line) || isWait(line)));
+
 /** A change that takes effect during a wait belongs to the step before it. Returns the number of that step. */
 export const findActingStep = (steps: readonly WorkStep[], index: number): number | undefined =>
-  steps.slice(0, index + 1).findLastIndex(({ kind, line }) => kind === 'save' || !(isReadOnly(line) || isWait(line))) +
-    1 || undefined;
+  steps.slice(0, index + 1).findLastIndex(mayChangeState) + 1 || undefined;
 
 /** Returns the number of the last step that changed what `read` returns. */
-function findLastChange({ steps, state }: Work, read: (state: ClusterState) => Json): number | undefined {
+export function findLastChange({ steps, state }: Work, read: (state: ClusterState) => Json): number | undefined {
   const now = read(state);
   const index = steps.findLastIndex((step) => {
     const before = step.loadBefore();
@@ -59,6 +63,17 @@ const readSubject = (state: ClusterState, difference: Difference): Json =>
 export const findWriter = (work: Work, difference: Difference): number | undefined =>
   findLastChange(work, (state) => readPlace(state, difference)) ??
   findLastChange(work, (state) => readSubject(state, difference));
+
+/** Several commands can build one file, such as a kubeconfig. */
+export function listWriters(script: ScriptRun, difference: Difference): (number | undefined)[] {
+  const last = findWriter(script, difference);
+  if (difference.type !== 'file') return [last];
+  const earlier = script.steps.flatMap(({ line, loadBefore, after }, i) => {
+    const before = line.includes(baseNameOf(difference.subject)) && loadBefore();
+    return before && !deepEqual(readPlace(before, difference), readPlace(after, difference)) ? [i + 1] : [];
+  });
+  return [...earlier, last];
+}
 
 const contentOf = (value: Json): Json => value?.text?.trim().split(/\s+/) ?? { ...value, metadata: undefined };
 

@@ -20,6 +20,7 @@ export const shortenPath = (state: ClusterState, { host, subject }: Difference):
 
 export function nameSubject(state: ClusterState, difference: Difference): Phrase {
   const { type, host, subject } = difference;
+  if (type === 'join') return phrase('subject.object', { kind: 'Node', name: host ?? '' });
   if (host !== undefined) {
     const name = shortenPath(state, difference);
     if (name !== subject) return phrase('subject.ownFile', { name: asCode(name) });
@@ -61,6 +62,9 @@ export function sectionOf({ path, line }: Difference): FieldPath {
   return line !== undefined || isTopLevel ? path : path.slice(0, -1);
 }
 
+export const isSameSection = (a: Difference, b: Difference): boolean =>
+  a.host === b.host && a.subject === b.subject && sectionOf(a).join() === sectionOf(b).join();
+
 export function namePlace(state: ClusterState, difference: Difference, path = difference.path): Phrase {
   const subject = nameSubject(state, difference);
   if (difference.type !== 'field' || path.length === 0) return subject;
@@ -68,11 +72,14 @@ export function namePlace(state: ClusterState, difference: Difference, path = di
 }
 
 /** Like `namePlace`, but names the field for a deeply nested line of a YAML file. */
-export function nameLinePlace(state: ClusterState, difference: Difference): Phrase {
+export function nameLinePlace(
+  state: ClusterState,
+  difference: Difference,
+  subject = namePlace(state, difference),
+): Phrase {
   const host = difference.type === 'lines' && /\.ya?ml$/.test(difference.subject) && findHost(state, difference.host);
   const text = (host && fileAt(host, difference.subject)?.text) || undefined;
   const [header = ''] = text === undefined ? [] : diffEdit(text, applyLines(text, [difference]));
   const field = /^@@ (.+)/.exec(header)?.[1];
-  const subject = namePlace(state, difference);
   return field === undefined ? subject : phrase('subject.field', { field: asCode(field, 120), subject });
 }

@@ -1,16 +1,12 @@
 // Chooses the experiments that find a repair: differences first, and the solution's commands where those fail.
-import type { ClusterState } from '#cluster/index.ts';
 import { isObject } from '#lib/json.ts';
-import type { WorkBudget } from '#lib/sim/index.ts';
-import type { CheckResult } from '../../labs/index.ts';
 import { listCorrections } from './corrections.ts';
-import { isRestart, listStateDifferences, objectsOf, signatureOf } from './differences.ts';
-import { isAnswerFile } from './files.ts';
+import { isRestart, listStateDifferences, objectsOf, readObject, signatureOf } from './differences.ts';
+import { isAnswerFile, isFileCheck } from './files.ts';
 import { summarizeRelease } from './objects.ts';
-import { baseNameOf, findActingStep, findWriter, isSubstitute } from './origins.ts';
-import { forkCluster, recordScript, type ScriptRun, type ScriptStep } from './scripts.ts';
+import { baseNameOf, findWriter, isSubstitute } from './origins.ts';
+import { recordReference, type ScriptRun, type ScriptStep } from './scripts.ts';
 import {
-  BudgetSpent,
   type Comparison,
   compareWith,
   type EditRepair,
@@ -20,8 +16,8 @@ import {
   tryWithinBudget,
 } from './search.ts';
 import { searchSteps } from './steps.ts';
-import { applyDifferences, passesChecks } from './trial.ts';
-import type { DiagnosedTask, Difference, Work } from './types.ts';
+import { applyDifferences, listStaticReaders, passesChecks } from './trial.ts';
+import type { DiagnosedTask, Difference } from './types.ts';
 
 export interface Repair {
   /** `partial` repairs only the first failed check, and `none` has only a difference that the checks read. */
@@ -101,7 +97,7 @@ function searchOtherRoutes(
     .filter((text) => !text.includes('# Proof only:'))
     .slice(0, maxOtherRoutes)) {
     if (goal.budget.isSpent || (best[1] && !isCoarse(best[1], best[0]))) break;
-    const comparison = compareWith(goal, recordScript(goal.task, script));
+    const comparison = compareWith(goal, recordReference(goal.task, script));
     if (edits && comparison.differences.length >= first.differences.length) continue;
     const found = tryWithinBudget(() => searchEdits(goal, comparison));
     if (found && (!best[1] || measureRepair(found) < measureRepair(best[1]))) best = [comparison, found];
@@ -136,6 +132,8 @@ function repairWithSteps(goal: SearchGoal, comparison: Comparison, edits: EditRe
   const rankOf = (each: Difference): number => (isPending(each) ? (findWriter(reference, each) ?? 0) : -1);
   const read = removed.filter((each) => comparison.read.includes(each) && !isAnswerFile(task, each.host, each.subject));
   const candidates = [
+    // A search that ran out of budget can keep needless commands, whose objects are not missing.
+    ...(goal.budget.isSpent && goal.failed.every(isFileCheck) ? answers : []),
     ...read.filter((each) => !isRestart(each)).sort((a, b) => rankOf(a) - rankOf(b)),
     ...answers,
     ...read,
@@ -146,6 +144,25 @@ function repairWithSteps(goal: SearchGoal, comparison: Comparison, edits: EditRe
     ...(edits?.differences.filter(({ type }) => type !== 'pods') ?? candidates.slice(0, 1)),
   ];
   return { proof: 'steps', comparison, differences, recreated: [], steps, undone };
+}
+
+/** Corrects these differences, and then runs the commands that could not have their effect before. */
+function redoAfter(goal: SearchGoal, comparison: Comparison, undone: readonly Difference[]): Repair | undefined {
+  if (undone.length === 0) return undefined;
+  const steps = tryWithinBudget(() => searchSteps(goal, comparison, undone, true))?.steps;
+  const base = { comparison, differences: undone, recreated: [], undone };
+  if (steps) return { proof: 'steps', ...base, steps };
+  return goal.budget.isSpent ? { proof: 'partial', ...base, steps: [] } : undefined;
+}
+
+/** Commands that ran with a wrong configuration file may have to be repeated, so its edit repairs only the first check. */
+function repairConfiguration(goal: SearchGoal, comparison: Comparison): Repair | undefined {
+  const own = comparison.read.filter(
+    (each) => !comparison.isPending(each) && listStaticReaders(goal.state, each).length > 0,
+  );
+  if (own.length === 0 || goal.failed.length < 2) return undefined;
+  const found = tryEdits({ ...goal, failed: goal.failed.slice(0, 1), passing: [] }, own.slice(0, 2), []);
+  return found && !tryEdits(goal, found.differences, []) ? redoAfter(goal, comparison, found.differences) : undefined;
 }
 
 const maxProbableDifferences = 5;
@@ -160,21 +177,33 @@ function repairPartly(goal: SearchGoal, comparison: Comparison): Repair | undefi
   if (partial?.differences.length) return { proof: 'partial', ...base, ...partial };
   const [first] = comparison.read;
   if (!first || comparison.read.length > maxProbableDifferences || comparison.isPending(first)) return undefined;
+  // A value that the solution has generated, such as a key, is no better than the user's.
+  const { lab, start } = goal.task;
+  const known = `${lab.task} ${lab.solution} ${JSON.stringify(readObject(start, first))}`;
+  if (typeof first.mine === 'string' && typeof first.reference === 'string' && !known.includes(first.reference))
+    return undefined;
   // An object can be missing for many reasons, such as the restore of another snapshot.
   if (first.type === 'object' && !first.mine) return undefined;
   // The solution of a user's own lab may be wrong.
-  if (!passesChecks(goal.task, forkCluster(comparison.reference.state), goal.failed, true)) return undefined;
+  if (!passesChecks(goal.task, applyDifferences(comparison.reference.state, goal.state, []).cluster, goal.failed, true))
+    return undefined;
   return { proof: 'none', ...base, differences: [first], recreated: [] };
 }
 
 /** Throws `BudgetSpent`. The repair has no differences and no steps if the checks pass after a short wait. */
 export function findRepair(goal: SearchGoal, solution: ScriptRun): Repair | undefined {
   const first = compareWith(goal, solution);
+  const rejoined = redoAfter(
+    goal,
+    first,
+    first.differences.filter(({ type }) => type === 'join'),
+  );
+  if (rejoined) return rejoined;
   // Trials with the many files and objects of a release or a package are slow, and no repair for the user.
   const isToolWork = first.differences.some(
     (each) => each.type === 'release' || (each.type === 'package' && first.isPending(each)),
   );
-  const withTools = isToolWork ? repairWithSteps(goal, first, undefined) : undefined;
+  const withTools = isToolWork ? repairWithSteps(goal, first, undefined) : repairConfiguration(goal, first);
   if (withTools) return withTools;
   const smallest = searchEdits(goal, first);
   const direct = smallest && addSubstitute(goal, first, smallest);
@@ -194,40 +223,4 @@ export function findRepair(goal: SearchGoal, solution: ScriptRun): Repair | unde
   const writers = new Set(found.differences.map((each) => findWriter(other.reference, each)));
   const steps = needsTool(other, found) ? other.reference.steps.filter((_, i) => writers.has(i + 1)) : [];
   return { proof: steps.length > 0 ? 'partial' : 'edit', comparison: other, ...found, steps, undone: [] };
-}
-
-/** Returns the failed checks that no repair can restore, because they are about the past. */
-export function listLostChecks(
-  task: DiagnosedTask,
-  state: ClusterState,
-  results: readonly CheckResult[],
-): CheckResult[] {
-  return results.filter(({ id, kind, findings }) => {
-    if (kind === 'history') return findings.some(({ expected }) => expected.endsWith(' at all times'));
-    if (findings.some(({ slip }) => slip === 'anew')) return true;
-    if (!findings.some(({ found }) => found.startsWith('it was deleted'))) return false;
-    const deleted = listStateDifferences(task, state, task.start).filter(
-      ({ type, mine }) => type === 'object' && !mine,
-    );
-    const checks = task.lab.checks.filter((spec) => spec.id === id);
-    return !passesChecks(task, applyDifferences(state, task.start, deleted).cluster, checks);
-  });
-}
-
-/** Returns the number of the step after which a check failed for the first time. */
-export function findBreakingStep(
-  task: DiagnosedTask,
-  { steps }: Work,
-  { id }: CheckResult,
-  budget: WorkBudget,
-): number | undefined {
-  const checks = task.lab.checks.filter((spec) => spec.id === id);
-  let last: number | undefined;
-  for (const [index, step] of steps.entries()) {
-    if (budget.isSpent) throw new BudgetSpent();
-    const before = step.loadBefore();
-    if (before && last !== undefined && !passesChecks(task, forkCluster(before), checks)) break;
-    if (before) last = index + 1;
-  }
-  return findActingStep(steps, (last ?? 0) - 1);
 }

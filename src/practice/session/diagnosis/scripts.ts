@@ -8,7 +8,7 @@ import { isIncompleteCommand } from '../terminal/index.ts';
 import { candidateHome } from '../userFiles.ts';
 import { copyClusterState } from '../world.ts';
 import { addUserFiles } from './files.ts';
-import { selectEffectiveLines } from './lines.ts';
+import { countLinesBeforeLastWaits, selectEffectiveLines } from './lines.ts';
 import type { DiagnosedTask, Work, WorkStep } from './types.ts';
 
 /** A command of a script and the state after it. */
@@ -46,12 +46,16 @@ export function splitScript(script: string): string[] {
 }
 
 /** Returns a function that runs a command in the user's shell, and returns whether it succeeded. */
-export function openShell(cluster: Cluster, maxTime = maxCommandTime): (line: string) => boolean {
+export function openShell(
+  cluster: Cluster,
+  maxTime = maxCommandTime,
+  out = (_text: string): void => {},
+): (line: string) => boolean {
   const { state } = cluster;
   const shells = [{ host: workHostOf(state).name, user: 'candidate', cwd: candidateHome }];
   const terminal = createTerminal(cluster, state.login ? undefined : { shells });
   return (line) => {
-    const program = terminal.script(line, { out: () => {}, err: () => {} });
+    const program = terminal.script(line, { out, err: () => {} });
     try {
       return runInSimulatedTime(program, cluster, {}, { total: maxTime, work: new WorkBudget(maxCommandWork) }) === 0;
     } catch (error) {
@@ -62,18 +66,22 @@ export function openShell(cluster: Cluster, maxTime = maxCommandTime): (line: st
 }
 
 /** Runs a script from the start of the task, and keeps the state after each command. Lines that only inspect do not run. */
-export function recordScript({ lab, start }: DiagnosedTask, script: string): ScriptRun {
+export function recordScript({ lab, start }: DiagnosedTask, script: string, skipsLastWaits = false): ScriptRun {
   const cluster = forkCluster(start);
   const run = openShell(cluster);
   let state = start;
   const lines = splitScript(script);
   const effective = selectEffectiveLines(lines);
-  const steps = lines.map((line): ScriptStep => {
+  const end = skipsLastWaits ? countLinesBeforeLastWaits(lines, effective) : lines.length;
+  const steps = lines.map((line, i): ScriptStep => {
     if (!effective.has(line))
       return { kind: 'command', line, hasFailed: false, loadBefore: () => undefined, after: state };
-    const [before, hasFailed] = [state, !run(line)];
-    state = addUserFiles(lab, copyClusterState(cluster.state));
+    const [before, hasFailed] = [state, i < end && !run(line)];
+    if (i < end) state = addUserFiles(lab, copyClusterState(cluster.state));
     return { kind: 'command', line, hasFailed, loadBefore: () => before, after: state };
   });
   return { steps, state };
 }
+
+/** Records a script only for what it writes, so its Pods may still be starting at the end. */
+export const recordReference = (task: DiagnosedTask, script: string): ScriptRun => recordScript(task, script, true);

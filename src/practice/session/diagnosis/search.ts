@@ -1,12 +1,14 @@
 // Finds by experiment the smallest set of differences that makes the failed checks pass.
 import type { ClusterState } from '#cluster/index.ts';
+import { deepEqual } from '#lib/json.ts';
 import type { WorkBudget } from '#lib/sim/index.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
-import { type CheckResult, isQuickCheck } from '../../labs/index.ts';
+import type { CheckResult } from '../../labs/index.ts';
 import { isRestart, listPodRenewals, listStateDifferences, objectsOf, signatureOf } from './differences.ts';
+import { isAnswerFile, isFileCheck } from './files.ts';
 import { parseObjectId } from './objects.ts';
 import { baseNameOf, findWriter } from './origins.ts';
-import { sectionOf } from './places.ts';
+import { isSameSection } from './places.ts';
 import type { ScriptRun } from './scripts.ts';
 import { applyDifferences, passesChecks, type Trial } from './trial.ts';
 import type { DiagnosedTask, Difference } from './types.ts';
@@ -33,6 +35,8 @@ export interface SearchGoal {
   results: readonly CheckResult[];
   passing: readonly CheckSpec[];
   budget: WorkBudget;
+  /** The edits that were applied to `state`, which the searches of one diagnosis share. */
+  trials: Map<string, Trial>;
 }
 
 /** The user's state compared with the end of a correct script. */
@@ -94,6 +98,12 @@ function listPending(task: DiagnosedTask, reference: ScriptRun): ReadonlySet<str
   return pending;
 }
 
+/** Generators add labels and port names, which rarely matter unless a failed check mentions them. */
+function isCosmetic({ path, reference }: Difference, text: string): boolean {
+  if (path[0] === 'metadata') return !text.includes(`metadata.${path[1]}`);
+  return path.at(-1) === 'name' && reference === undefined;
+}
+
 export function compareWith({ task, state, failed, results }: SearchGoal, reference: ScriptRun): Comparison {
   const pending = listPending(task, reference);
   const isPending = (difference: Difference): boolean => isRestart(difference) || pending.has(signatureOf(difference));
@@ -101,11 +111,14 @@ export function compareWith({ task, state, failed, results }: SearchGoal, refere
   const text = JSON.stringify([conditions, results.map(({ findings }) => findings)]).toLowerCase();
   const firstText = JSON.stringify([conditions[0], results[0]?.findings]).toLowerCase();
   const ranked = listOwnDifferences(task, state, reference).map((difference) => {
-    const isRead = isReadBy(failed, text, difference);
+    const isNamedFile =
+      difference.host !== undefined && !isPending(difference) && task.lab.task.includes(difference.subject);
+    const isRead = isNamedFile || isReadBy(failed, text, difference);
     const key = difference.path.findLast((each) => typeof each === 'string');
     const signs = [
       isRead,
-      isReadBy(failed.slice(0, 1), firstText, difference),
+      isNamedFile || isReadBy(failed.slice(0, 1), firstText, difference),
+      !isCosmetic(difference, text),
       key !== undefined && key !== 'name' && text.includes(key.toLowerCase()),
       !isPending(difference),
       ['field', 'lines'].includes(difference.type),
@@ -115,6 +128,16 @@ export function compareWith({ task, state, failed, results }: SearchGoal, refere
   ranked.sort((a, b) => b.rank - a.rank);
   const differences = ranked.map(({ difference }) => difference);
   return { reference, differences, read: differences.filter((_, i) => ranked[i]?.isRead), isPending };
+}
+
+export function applyOnce({ state, trials }: SearchGoal, reference: ClusterState, edits: readonly Difference[]): Trial {
+  const key = edits
+    .map((each) => JSON.stringify(each))
+    .sort()
+    .join();
+  const trial = trials.get(key) ?? applyDifferences(state, reference, edits);
+  trials.set(key, trial);
+  return trial;
 }
 
 /** Runs each subset of some items at most once. */
@@ -198,6 +221,25 @@ export function searchEdits(goal: SearchGoal, comparison: Comparison): EditRepai
   return (quick === goal ? undefined : findEdits(quick, comparison, 3)) ?? findEdits(goal, comparison);
 }
 
+/** Such as the same request in two containers. The task may require them to be equal, so neither passes alone. */
+const isSameChange = (a: Difference, b: Difference): boolean =>
+  a === b ||
+  (a.type === 'field' &&
+    a.mine !== undefined &&
+    a.subject === b.subject &&
+    deepEqual([a.mine, a.reference], [b.mine, b.reference]));
+
+/** Differences that depend on each other, such as a renamed port and its users, survive the bisection. */
+function dropDependent(found: Difference[], repairs: (subset: readonly Difference[]) => boolean): Difference[] {
+  if (found.length < 2 || found.length > maxSingleTrials) return found;
+  const edits = found.filter((each) => !isRestart(each));
+  const subsets = [
+    ...edits.map((each) => [each]),
+    ...edits.map((each) => found.filter((other) => isSameChange(each, other))),
+  ];
+  return tryWithinBudget(() => subsets.find(repairs)) ?? found;
+}
+
 function findEdits(
   goal: SearchGoal,
   { reference, differences, read, isPending }: Comparison,
@@ -205,13 +247,13 @@ function findEdits(
 ): EditRepair | undefined {
   const { task, state } = goal;
   const all = [...differences, ...listPodRenewals(task, state, reference.state)];
-  const experiment = new Experiment(goal, all, (subset) => applyDifferences(state, reference.state, subset));
+  const experiment = new Experiment(goal, all, (subset) => applyOnce(goal, reference.state, subset));
   const { repairs, solves } = experiment;
   // Removing the user's own additions can do harm that a smaller repair would not.
   const additions = all.filter((each) => each.reference !== undefined || isPending(each));
-  const placeOf = (each: Difference): string => [each.host, each.subject, ...sectionOf(each)].join();
-  const section = read.filter((each) => placeOf(each) === placeOf(read[0] ?? each));
-  const base = [read.slice(0, 1), section, read, differences, all, additions, read.filter(isPending)]
+  const section = read.filter((each) => isSameSection(each, read[0] ?? each));
+  const twins = read.filter((each) => isSameChange(each, read[0] ?? each));
+  const base = [twins, section, read, differences, all, additions, read.filter(isPending)]
     .slice(0, maxCandidates)
     .find((each) => each.length > 0 && repairs(each));
   if (!base) return undefined;
@@ -220,14 +262,16 @@ function findEdits(
   // Part of a repair still shows a mistake.
   if (!found && needed.some((each) => !isPending(each))) return { differences: needed, recreated: [] };
   if (!found) throw new BudgetSpent();
-  // Differences that depend on each other, such as a renamed port and its users, survive the bisection.
-  const single =
-    found.length > 1 &&
-    found.length <= maxSingleTrials &&
-    tryWithinBudget(() => found?.find((each) => !isRestart(each) && repairs([each])));
-  if (single) found = [single];
+  found = dropDependent(found, repairs);
+  // No program reads an answer, so it can affect only the checks of files.
+  if (
+    goal.failed.every(isFileCheck) &&
+    found.every(({ host, subject }) => isAnswerFile(task, host, subject)) &&
+    passesChecks(task, experiment.run(found).cluster, goal.passing.filter(isFileCheck))
+  )
+    return { differences: found, recreated: [] };
   // The other checks have already waited.
-  const mayNeedTime = goal.failed.every((spec) => isQuickCheck(spec) || spec.kind === 'host');
+  const mayNeedTime = goal.failed.every(({ kind }) => ['absent', 'file', 'object', 'unchanged', 'host'].includes(kind));
   if (found.length === 1 && mayNeedTime && repairs([])) return { differences: [], recreated: [] };
   const smallest = found;
   // Objects that become exactly the solution's do not stop anything from working.
@@ -255,7 +299,7 @@ export function tryEdits(
   needsOthers = false,
 ): EditRepair | undefined {
   const experiment = new Experiment(withShortWaits(goal), [...edits, ...others], (subset) =>
-    applyDifferences(goal.state, goal.state, subset),
+    applyOnce(goal, goal.state, subset),
   );
   const subsets = edits.flatMap((edit) => [...(needsOthers ? [] : [[edit]]), [edit, ...others]]);
   const differences = subsets.find(experiment.solves);

@@ -5,8 +5,7 @@ import { isRestart, listStateDifferences } from './differences.ts';
 import { isReadOnly, isShellSetup, isWait } from './lines.ts';
 import { findWriter } from './origins.ts';
 import { forkCluster, openShell, type ScriptStep } from './scripts.ts';
-import { BudgetSpent, type Comparison, Experiment, type SearchGoal, tryWithinBudget } from './search.ts';
-import { applyDifferences } from './trial.ts';
+import { applyOnce, BudgetSpent, type Comparison, Experiment, type SearchGoal, tryWithinBudget } from './search.ts';
 import type { DiagnosedTask, Difference } from './types.ts';
 
 /** Whether a command of a script changes something that the task is about, and not only a scratch file. */
@@ -30,14 +29,18 @@ export interface StepRepair {
 const maxStepTime = 200_000;
 const maxSuffixes = 6;
 
-/** Finds the last commands of the script that pass on the user's state, and drops each of them that is not needed. */
+/**
+ * Finds the last commands of the script that pass on the user's state, and drops each of them that is not needed.
+ * With `isRedo`, the user has done all the work, so probably only its end must be repeated.
+ */
 export function searchSteps(
   goal: SearchGoal,
   { reference, differences }: Comparison,
   undone: readonly Difference[] = [],
+  isRedo = false,
 ): StepRepair | undefined {
   const { task } = goal;
-  const state = undone.length > 0 ? applyDifferences(goal.state, reference.state, undone).cluster.state : goal.state;
+  const state = undone.length > 0 ? applyOnce(goal, reference.state, undone).cluster.state : goal.state;
   const actions = reference.steps.filter((step) => isAction(task, step));
   const experiment = new Experiment(goal, actions, (subset) => {
     const cluster = forkCluster(state);
@@ -60,7 +63,11 @@ export function searchSteps(
       : (reference.steps[(findWriter(reference, each) ?? 0) - 1] ?? []),
   );
   const next = actions.findIndex((step) => writers.includes(step));
-  const starts = new Set([next, next - 1, ...actions.keys()].filter((i) => i >= 0));
+  const starts = new Set(
+    [...(isRedo ? [actions.length - 1, actions.length - 2] : []), next, next - 1, ...actions.keys()].filter(
+      (i) => i >= 0,
+    ),
+  );
   const suffixes = [...starts].map((i) => actions.slice(i));
   let steps = [...suffixes.slice(0, maxSuffixes), ...actions.slice(0, maxSuffixes).map((step) => [step])].find(
     experiment.solves,

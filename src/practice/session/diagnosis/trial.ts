@@ -37,6 +37,14 @@ const settleTimes = { object: 10_000, host: 15_000, staticPod: 60_000, deletion:
 const ofType = (differences: readonly Difference[], ...types: Difference['type'][]): Difference[] =>
   differences.filter(({ type }) => types.includes(type));
 
+/** Returns the control plane components that read this configuration file, which they do only when they start. */
+export function listStaticReaders(state: ClusterState, { type, host: name, subject }: Difference): string[] {
+  const host = (type === 'field' || type === 'lines') && /\.ya?ml$/.test(subject) && findHost(state, name);
+  return ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].filter(
+    (component) => host && fileAt(host, `/etc/kubernetes/manifests/${component}.yaml`)?.text.includes(`=${subject}\n`),
+  );
+}
+
 function changeHost(cluster: Cluster, name: string, differences: readonly Difference[]): void {
   const host = findHost(cluster.state, name);
   if (!host) return;
@@ -58,6 +66,9 @@ function changeHost(cluster: Cluster, name: string, differences: readonly Differ
   }
   if (host.kernel) host.kernel = applyValues(host.kernel, ofType(differences, 'kernel'));
   cluster.touch(name);
+  if (ofType(differences, 'join').length > 0) createLabWorld(cluster).shell(name, 'kubeadm reset -f');
+  for (const reader of new Set(differences.flatMap((each) => listStaticReaders(cluster.state, each))))
+    createLabWorld(cluster).shell(name, `crictl stop $(crictl ps -q --name ${reader})`);
   for (const { subject, reference } of ofType(differences, 'unit'))
     createLabWorld(cluster).shell(
       name,
@@ -69,13 +80,13 @@ const runKubectl = (world: LabCluster, args: string, object: Json): { status: nu
   world.kubectl([...args.split(' '), '-f', 'object.json'], { 'object.json': JSON.stringify(object) });
 
 /** A PVC is deleted only once no Pod uses it, and a PersistentVolume once no PVC does. */
-function listUsers(cluster: Cluster, { kind, metadata, spec }: KubeObject): KubeObject[] {
-  const objects = [...indexObjects(cluster.state).values()];
+export function listUsers(state: ClusterState, { kind, metadata, spec }: KubeObject): KubeObject[] {
+  const objects = [...indexObjects(state).values()];
   if (kind === 'PersistentVolume') {
     const claims = objects.filter(
       (each) => each.kind === 'PersistentVolumeClaim' && each.metadata.uid === spec.claimRef?.uid,
     );
-    return claims.flatMap((claim) => [...listUsers(cluster, claim), claim]);
+    return claims.flatMap((claim) => [...listUsers(state, claim), claim]);
   }
   if (kind !== 'PersistentVolumeClaim') return [];
   const usesClaim = ({ persistentVolumeClaim }: Json): boolean => persistentVolumeClaim?.claimName === metadata.name;
@@ -89,7 +100,7 @@ function listUsers(cluster: Cluster, { kind, metadata, spec }: KubeObject): Kube
 /** Recreates the users of the object too, and frees the volume of a PVC. */
 function recreate(cluster: Cluster, stored: KubeObject, manifest: Json): void {
   const world = createLabWorld(cluster);
-  const users = listUsers(cluster, stored);
+  const users = listUsers(cluster.state, stored);
   for (const object of [...users, stored]) runKubectl(world, 'delete --grace-period=1 --wait=false', object);
   const uids = [...users, stored].map(({ metadata }) => metadata.uid);
   const remains = (): boolean => listStoredObjects(cluster.state).some(({ metadata }) => uids.includes(metadata.uid));
@@ -192,8 +203,8 @@ export function applyDifferences(
   const cluster = forkCluster(mine);
   const onHosts = differences.filter(({ host }) => host !== undefined);
   for (const [host = '', group] of groupBy(onHosts, ({ host }) => host)) changeHost(cluster, host, group);
-  if (onHosts.some(({ subject }) => !subject.startsWith('/home/'))) {
-    const isStaticPod = onHosts.some(({ subject }) => subject.startsWith('/etc/kubernetes/'));
+  if (onHosts.some(({ subject }) => !/^\/home\/|\.(txt|log)$/.test(subject))) {
+    const isStaticPod = onHosts.some(({ type, subject }) => type !== 'join' && subject.startsWith('/etc/kubernetes/'));
     cluster.advance(cluster.now + settleTimes[isStaticPod ? 'staticPod' : 'host']);
   }
   const inObjects = differences.filter(({ host }) => host === undefined);
@@ -212,6 +223,9 @@ export function listFailures(
   return results.filter(({ findings }) => findings.length > 0);
 }
 
+/** A trial's cluster no longer changes once it is graded, and several searches grade the same one. */
+const verdicts = new WeakMap<Cluster, Map<CheckSpec, boolean>>();
+
 /** Grades the quick checks first, and stops at the first failure. Checks that are likely to pass share their copies. */
 export function passesChecks(
   task: DiagnosedTask,
@@ -221,5 +235,13 @@ export function passesChecks(
 ): boolean {
   const slow = checks.filter((spec) => !isQuickCheck(spec));
   const groups = [checks.filter(isQuickCheck), ...(isLikely ? [slow] : [slow.slice(0, 1), slow.slice(1)])];
-  return groups.every((group) => group.length === 0 || listFailures(task, cluster, group).length === 0);
+  const known = verdicts.get(cluster) ?? new Map<CheckSpec, boolean>();
+  verdicts.set(cluster, known);
+  if (checks.some((spec) => known.get(spec) === false)) return false;
+  return groups.every((group) => {
+    const open = group.filter((spec) => !known.has(spec));
+    const failures = open.length > 0 ? listFailures(task, cluster, open) : [];
+    for (const spec of open) known.set(spec, !failures.some(({ id }) => id === spec.id));
+    return failures.length === 0;
+  });
 }

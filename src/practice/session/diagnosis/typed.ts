@@ -18,7 +18,7 @@ function addPreparation(task: DiagnosedTask, { steps }: ScriptRun, chosen: reado
     const later = steps.slice(index).flatMap((each) => (needed.has(each) ? [each.line] : []));
     const variable = /^(?:export )?(\w+)=/.exec(step.line)?.[1];
     const names = variable
-      ? [`$${variable}`, `\${${variable}}`, `((${variable}`, ` ${variable} `]
+      ? [`$${variable}`, `\${${variable}}`, `(${variable}`, ` ${variable} `, ` ${variable})`]
       : (step.line.match(/[\w-]+\.(ya?ml|json|sh|conf|txt)\b/g) ?? []);
     const isUsed = isWait(step.line)
       ? index > start

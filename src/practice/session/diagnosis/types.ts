@@ -33,7 +33,8 @@ export type FieldPath = readonly (string | number)[];
 
 /** One place in which the user's state differs from a reference, or a restart that may be needed. */
 export interface Difference {
-  type: 'field' | 'object' | 'release' | 'lines' | 'file' | 'package' | 'kernel' | 'unit' | 'pods';
+  /** `join` is a host that has joined as a worker node instead of a control plane node. */
+  type: 'field' | 'object' | 'release' | 'lines' | 'file' | 'package' | 'kernel' | 'unit' | 'pods' | 'join';
   /** The ID of an object, a path, or the name of a package, a kernel setting or a unit. */
   subject: string;
   host?: string;

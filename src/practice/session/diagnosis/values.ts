@@ -11,6 +11,9 @@ type Hunk = { line: number; mine: string[]; reference: string[] };
 export const valueAt = (value: Json, path: FieldPath): Json =>
   path.reduce((parent, key) => (typeof parent === 'object' && parent ? getOwn(parent, String(key)) : undefined), value);
 
+export const subtract = <Item>(items: readonly Item[], others: readonly Item[]): Item[] =>
+  items.filter((item) => !others.includes(item));
+
 /** A value counts twice as much as a key. */
 function listLeaves(value: Json, path = ''): string[] {
   if (typeof value !== 'object' || value === null) return [path, `${path}=${value}`, `${path}==${value}`];
@@ -51,9 +54,16 @@ export function pairEntries(mine: readonly Json[], reference: readonly Json[]): 
   return pairs;
 }
 
+/** The lists whose order has an effect. */
+const orderedLists = ['providers', 'authorizers'];
+
 function compareLists(mine: readonly Json[], reference: readonly Json[], path: FieldPath): ValueDifference[] {
   const pairs = pairEntries(mine, reference);
   const paired = new Set(pairs.values());
+  if (orderedLists.includes(String(path.at(-1))) && pairs.size === mine.length && pairs.size === reference.length) {
+    const sorted = [...pairs].sort((a, b) => a[1] - b[1]).map(([i]) => mine[i]);
+    if (!deepEqual(sorted, mine)) return [{ path, mine, reference: sorted }];
+  }
   return [
     ...mine.flatMap((entry, i) => compareValues(entry, reference[pairs.get(i) ?? -1], [...path, i])),
     ...reference.flatMap((entry, j) => (paired.has(j) ? [] : compareValues(undefined, entry, [...path, mine.length]))),
@@ -142,12 +152,12 @@ export const compareLines = (mine: string, reference: string): Hunk[] =>
   );
 
 /** Later lines come first, and a replacement before an insertion at the same line, so that the indexes stay valid. */
-const sortFromEnd = (differences: readonly ValueDifference[]): ValueDifference[] =>
+const sortFromEnd = <Part extends Omit<ValueDifference, 'path'>>(differences: readonly Part[]): Part[] =>
   differences.toSorted(
     (a, b) => (b.line ?? -1) - (a.line ?? -1) || (b.line === undefined ? 0 : b.mine.length - a.mine.length),
   );
 
-export const applyLines = (text: string, hunks: readonly ValueDifference[]): string =>
+export const applyLines = (text: string, hunks: readonly Omit<ValueDifference, 'path'>[]): string =>
   sortFromEnd(hunks)
     .reduce(
       (lines, { line = 0, mine, reference }) => lines.toSpliced(line, mine.length, ...reference),

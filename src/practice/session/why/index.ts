@@ -152,6 +152,15 @@ function limitLinks(store: SessionStore, report: WhyReport): WhyReport {
   return { ...report, isStepwise: true, ...(isComplete ? {} : { shownLinks: links }) };
 }
 
+/** A task can lack something by design, such as an ingress controller. That is not the cause of the user's mistake. */
+function addDiagnosis(report: WhyReport, diagnosis: Diagnosis | undefined): WhyReport {
+  const { state, base, subject, cause, unmet, others = [] } = report;
+  const isByDesign = diagnosis?.kind === 'mistake' && cause?.where.every((place) => 'text' in place);
+  return isByDesign && unmet && subject
+    ? { state, base, steps: [], cause: undefined, verdict: unmet, others: [subject, ...others], diagnosis }
+    : { ...report, diagnosis };
+}
+
 /** Returns a sentence if the target does not exist. */
 export function explainForUser(
   store: SessionStore,
@@ -174,7 +183,7 @@ export function explainForUser(
   });
   if ('key' in chosen) return chosen;
   const isAboutTask = !target && !(chosen.origin === 'failure' && chosen.cause);
-  const report = { ...chosen, diagnosis: isAboutTask ? findOpenDiagnosis(store, chosen) : undefined };
+  const report = addDiagnosis(chosen, isAboutTask ? findOpenDiagnosis(store, chosen) : undefined);
   const shown = showsAll ? report : limitLinks(store, report);
   const words = store.translations?.();
   recordForReview(store, 'why', (words && summarizeWhy(shown, words)) || undefined);

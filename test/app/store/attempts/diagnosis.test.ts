@@ -12,6 +12,7 @@ import { formatHint } from '#practice/session/diagnosis/hints.ts';
 import type { Diagnosis } from '#practice/session/diagnosis/types.ts';
 import { explainForUser } from '#practice/session/why/index.ts';
 import { commandOnHost } from '#practice/session/why/context.ts';
+import { ciTier } from '../../../sampling.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
 
@@ -141,6 +142,28 @@ it('has three hints for each mistake, and lists them and `why` in the review', a
     "
   `);
   expect(fixture.session.opened().helped).toBe(false);
+});
+
+it('does not give a controller that the task lacks by design as the cause of a mistake', ciTier, async () => {
+  const solution = 'kubectl create ingress web -n shop --rule=shop.example/=web:80';
+  const conditions = [{ that: 'object.spec.rules[0].host == "shop.example"', expect: 'the host' }];
+  const target = { resource: 'ingresses.networking.k8s.io', namespace: 'shop', name: 'web', conditions };
+  const fields = {
+    solution,
+    checks: [{ id: 'host', kind: 'object', title: 'The host is set', weight: 100, ...target }],
+  };
+  const fixture = await attempt([solution.replace('shop.', 'store.')], fields);
+  const store = {
+    ...createDiskSessionStore(fixture.home, fixture.terminal.openLease()),
+    labInUse: () => ({ ...lab, ...fields }),
+  };
+  const caller = { command: () => commandOnHost('base', 'true'), readFailure: () => undefined };
+  expect(explainForUser(store, undefined, caller, false)).toMatchObject({
+    steps: [],
+    cause: undefined,
+    others: ['ingress/web -n shop'],
+    diagnosis: { kind: 'mistake', command: 1 },
+  });
 });
 
 it('has the diagnosis in --json and in Korean', async () => {

@@ -3,8 +3,9 @@ import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { formatRepairMarkdown } from '#practice/session/diagnosis/hints.ts';
+import { recordScript } from '#practice/session/diagnosis/scripts.ts';
 import { reviewLabs } from '../../../app/store/attempts/reviewLab.ts';
-import { sampleCases } from '../../../sampling.ts';
+import { ciTier, sampleCases } from '../../../sampling.ts';
 import { ScriptedTask } from './scripts.ts';
 
 const generate = 'kubectl create service clusterip web -n shop --tcp=80:8080 --dry-run=client -o yaml > web.yaml';
@@ -64,3 +65,10 @@ for (const [[name, script], tier] of sampleCases(3, cases))
     const repair = formatRepairMarkdown(diagnosis?.repair ?? [], loadTranslations('en'));
     expect(`${diagnosis?.kind}: ${text}\n\n${repair}`).toMatchSnapshot();
   });
+
+it('traces a mistake to a script on the standard input of ssh', ciTier, () => {
+  const scripted = new ScriptedTask(lab);
+  const { steps, state } = recordScript(scripted.task, `${bind('pods', 'get,list')}\n${service.replace('8080', '80')}`);
+  const piped = steps.map((step) => ({ ...step, line: 'ssh base', input: step.line }));
+  expect(scripted.diagnoseWork({ steps: piped, state }).text).toMatchSnapshot();
+});

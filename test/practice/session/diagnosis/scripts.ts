@@ -4,7 +4,7 @@ import type { Lab } from '#practice/labs/index.ts';
 import { diagnose } from '#practice/session/diagnosis/index.ts';
 import { formatPhrases } from '#practice/session/diagnosis/phrases.ts';
 import type { Repair } from '#practice/session/diagnosis/repair.ts';
-import { forkCluster, recordScript, type ScriptRun } from '#practice/session/diagnosis/scripts.ts';
+import { forkCluster, recordReference, recordScript, type ScriptRun } from '#practice/session/diagnosis/scripts.ts';
 import { isAction } from '#practice/session/diagnosis/steps.ts';
 import { applyDifferences, listFailures } from '#practice/session/diagnosis/trial.ts';
 import type { DiagnosedTask, Diagnosis, Work } from '#practice/session/diagnosis/types.ts';
@@ -26,7 +26,7 @@ export class ScriptedTask {
 
   constructor(lab: Lab, { state, before } = prepareLabCached(lab)) {
     this.task = { lab, before, start: state };
-    this.solution = recordScript(this.task, lab.solution);
+    this.solution = recordReference(this.task, lab.solution);
   }
 
   diagnoseScript(script: string): ScriptDiagnosis {

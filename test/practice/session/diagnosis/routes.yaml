@@ -1,0 +1,162 @@
+# Natural mistakes in the built-in tasks, for routes.test.ts. `repairs` also runs the commands of the last hint.
+
+an empty API group:
+  lab: ca-rbac-subresources
+  values: {space: turbine, account: night-shift}
+  script: |
+    kubectl -n turbine patch role night-shift --type=json -p '[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["deployments/scale"],"verbs":["patch"]}},{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}},{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["pods/exec"],"verbs":["create"]}}]'
+
+a certificate that is not embedded:
+  lab: ca-csr-new-admin
+  values: {space: quarry, request: new-mason, days: 14, kind: configmaps}
+  repairs: true
+  script: |
+    echo "{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: new-mason}, spec: {request: $(base64 -w0 ines.csr), signerName: kubernetes.io/kube-apiserver-client, expirationSeconds: 1209600, usages: [client auth]}}" | sed '1i ---' > csr.yaml
+    kubectl apply -f csr.yaml
+    kubectl certificate approve new-mason
+    kubectl get csr new-mason -o jsonpath='{.status.certificate}' | base64 -d > ines.crt
+    kubectl get cm kube-root-ca.crt -o jsonpath='{.data.ca\.crt}' > ca.crt
+    kubectl config --kubeconfig ines.conf set-cluster c --server https://172.30.1.2:6443 --certificate-authority ca.crt --embed-certs
+    kubectl config --kubeconfig ines.conf set-credentials ines --client-certificate ines.crt --client-key ines.key
+    kubectl config --kubeconfig ines.conf set-context ines --cluster c --user ines
+    kubectl config --kubeconfig ines.conf use-context ines
+    kubectl create clusterrole cm-edit --verb get,list,watch,create,update,patch,delete --resource cm
+    kubectl -n quarry create rolebinding cm-edit --clusterrole cm-edit --user ines
+
+two extra verbs:
+  lab: ca-rbac-custom-resources
+  values: {account: cataloger, role: index-manager, search: query, store: texts}
+  script: |
+    kubectl -n folio create role index-manager --verb get,list,create,delete --resource indices.query.folio.example,corpora
+    kubectl -n folio create rolebinding index-manager --role index-manager --serviceaccount folio:cataloger
+
+a wrong key next to a hidden fault:
+  lab: ts-kube-dns-no-endpoints
+  values: {ns: pottery, label: coredns}
+  script: |
+    kubectl -n kube-system patch svc kube-dns -p '{"spec":{"selector":{"app":"kube-dns"}}}'
+    kubectl -n kube-system scale deploy coredns --replicas 2
+
+a join without --control-plane:
+  lab: ca-etcd-member-replace
+  values: {node: controlplane2}
+  script: |
+    ssh controlplane 'sudo etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key member remove cccea17a76e77284'
+    kubectl delete node controlplane2
+    J=$(ssh -n controlplane sudo kubeadm token create --print-join-command)
+    ssh -n controlplane2 sudo $J
+
+an answer without standard error:
+  lab: ts-apiserver-bad-plugin
+  values: {wrong: NodeRestrictor}
+  script: |
+    ssh controlplane 'sudo mkdir -p /opt/report'
+    ssh controlplane 'sudo crictl logs $(sudo crictl ps -a -q --name kube-apiserver|head -1) | sudo tee /opt/report/apiserver-error.txt'
+    ssh controlplane 'sudo sed -i s/NodeRestrictor/NodeRestriction/ /etc/kubernetes/manifests/kube-apiserver.yaml'
+
+a removed finalizer:
+  lab: ts-stuck-terminating
+  values: {old: spring-fair, booth: ring-toss, user: report-b, other: report-a}
+  repairs: true
+  script: |
+    kubectl -n spring-fair patch $(kubectl -n spring-fair get booths -o name) --type merge -p '{"metadata":{"finalizers":null}}'
+    kubectl -n fair patch pvc ticket-scans -p '{"metadata":{"finalizers":null}}'
+
+the same wrong request in two containers:
+  lab: wl-requests-share-node
+  values: {ns: printshop, app: signature, replicas: 3}
+  script: |
+    kubectl -n printshop scale deploy signature --replicas 0
+    kubectl -n printshop patch deploy signature -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"typeset","resources":{"requests":{"cpu":"500m","memory":"1000Mi"}}}],"containers":[{"name":"press","resources":{"requests":{"cpu":"500m","memory":"1000Mi"}}}]}}}}'
+    kubectl -n printshop scale deploy signature --replicas 3
+
+Events of another Pod:
+  lab: ts-pod-restart-events
+  values: {ns: weather, agent: barometer, first: node01, second: node02}
+  script: |
+    kubectl -n weather delete po --field-selector spec.nodeName=node01
+    sleep 15
+    kubectl -n weather get events | grep pod/ | grep -v $(kubectl -n weather get po -o name --field-selector spec.nodeName=node02) > pod-deleted.log
+    ssh node02 'sudo crictl stop $(sudo crictl ps | grep barometer | cut -c1-13)'
+    ssh node02 'sleep 30'
+    kubectl -n weather get events > container-stopped.log
+
+a subject in the wrong namespace:
+  lab: ca-operator-install
+  values: {seal: shamir}
+  script: |
+    kubectl apply -f operator
+    kubectl create clusterrole keeper-sts --verb get,list,watch,create,update,patch --resource statefulsets
+    kubectl create clusterrolebinding keeper-sts --clusterrole keeper-sts --serviceaccount strongroom:keeper
+    sed -i 's/members: 1/members: 3\n  seal: shamir/' demo.yaml
+    kubectl apply -f demo.yaml
+    sleep 20
+
+one toleration of two:
+  lab: wl-daemonset-everywhere
+  values: {ns: rampart, app: watchman, duty: patrol, cpu: 20m, part: fan}
+  script: |
+    kubectl apply -f - <<EOF
+    ---
+    {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: watchman, namespace: rampart},
+      spec: {selector: {matchLabels: {duty: patrol}},
+      template: {metadata: {labels: {duty: patrol}},
+      spec: {tolerations: [{key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}],
+      containers: [{name: lantern, image: "busybox:1.37", command: [sleep, 1d], resources: {requests: {cpu: 20m, memory: 32Mi}}}]}}}}
+    EOF
+
+a PVC with the default class:
+  lab: st-static-pv-pod
+  values: {space: silo, volume: oats, claim: sack-claim, size: 600Mi, mount: /data, word: weighed}
+  repairs: true
+  script: |
+    kubectl apply -f - <<EOF
+    ---
+    {apiVersion: v1, kind: PersistentVolume, metadata: {name: oats},
+      spec: {storageClassName: manual, capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv/oats}}}
+    EOF
+    kubectl apply -f - <<EOF
+    ---
+    {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: sack-claim, namespace: silo},
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 600Mi}}}}
+    EOF
+    kubectl apply -f - <<EOF
+    ---
+    {apiVersion: v1, kind: Pod, metadata: {name: miller, namespace: silo},
+      spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: sack-claim}}],
+      containers: [{name: c, image: "busybox:1.37", command: [sh, -c, "echo weighed > /data/first.txt; sleep 3600"], volumeMounts: [{name: v, mountPath: /data}]}]}}
+    EOF
+
+providers in the wrong order:
+  lab: ca-encrypt-secrets
+  values: {provider: secretbox, key: vintage}
+  script: |
+    ssh controlplane 'sudo mkdir -p /etc/kubernetes/encryption'
+    ssh controlplane 'printf "apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources:\n- resources: [secrets]\n  providers:\n  - identity: {}\n  - secretbox:\n      keys:\n      - name: vintage\n        secret: %s\n" $(head -c 32 /dev/urandom | base64) | sudo tee /etc/kubernetes/encryption/config.yaml'
+    ssh controlplane 'sudo sed -i -e "s#^    - kube-apiserver#&\n    - --encryption-provider-config=/etc/kubernetes/encryption/config.yaml#" -e "s#^    volumeMounts:#&\n    - {name: enc, mountPath: /etc/kubernetes/encryption}#" -e "s#^  volumes:#&\n  - {name: enc, hostPath: {path: /etc/kubernetes/encryption}}#" /etc/kubernetes/manifests/kube-apiserver.yaml'
+    ssh controlplane 'sleep 90'
+    ssh controlplane 'kubectl -n vineyard get secret -o json | kubectl replace -f -'
+
+a lost Helm history:
+  lab: gen-packaging-2-23514
+  script: |
+    helm uninstall ledger -n quartz
+
+a wrong unit:
+  lab: gen-scheduling-2-16105
+  script: |
+    kubectl -n ember set resources deploy inventory --requests cpu=0.1,memory=128M --limits memory=256M
+
+a deleted volume:
+  lab: gen-storage-2-18943
+  script: |
+    C=$(kubectl -n fjord get deploy payments -o jsonpath='{..claimName}'); V=$(kubectl -n fjord get pvc $C -o jsonpath='{.spec.volumeName}')
+    kubectl -n fjord delete deploy payments
+    kubectl -n fjord delete pvc $C
+    sleep 20
+    kubectl patch pv $V -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+
+an answer from the wrong column:
+  lab: gen-queries-2-12530
+  script: |
+    kubectl top po -A -l team=data --sort-by memory --no-headers | head -1 | awk '{print $1}' > memory.txt
