@@ -8,9 +8,9 @@ const asksForCause =
   /\b(find (out why|the (root )?cause)|fix|repair|troubleshoot|diagnose|(identify|determine) (the cause|why))\b/i;
 
 /** Whether the cause of a failure is the answer, which checks and early hints must not give away. */
-export function hidesFault({ domain, incident, source, task, checks }: Lab): boolean {
+export function hidesFault({ domain, incident, source, steps, task, checks }: Lab): boolean {
   if (incident) return true;
-  if (source) return false;
+  if (source && steps) return false;
   const kinds = checks.map(({ kind }) => kind);
   const isInspection = kinds.includes('file') && !kinds.some((kind) => kindsOfRepairs.includes(kind));
   return asksForCause.test(task) || (domain === 'troubleshooting' && !isInspection);

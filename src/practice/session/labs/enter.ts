@@ -78,7 +78,7 @@ function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderVa
     state,
     files: givenFilesOf(lab),
     // A review grades every state with the same checks, so it cannot follow steps.
-    record: lab.steps || lab.source ? undefined : { setup: { template, values, before } },
+    record: lab.steps ? undefined : { setup: { template, values, before } },
     opened: {
       ...(hasValues(template) ? { values } : {}),
       ...(setup && { position: positionAt(firstPageOf(lab), setup) }),

@@ -78,6 +78,11 @@ it('has no diagnosis before the first change, and no accusation for unfinished w
   );
 });
 
+it("diagnoses a lab that is played from the user's own directory", async () => {
+  const source = { directory: '/labs/offers', warnings: [], missing: [] };
+  expect(readDiagnosis(await attempt(misplace, { source }))).toBe(readDiagnosis(await attempt(misplace)));
+});
+
 it('does not show the fault that a task hides', async () => {
   expect(readDiagnosis(await attempt([answer], { task: `Fix the shop. ${lab.task}` }))).toBe('');
 });
