@@ -155,6 +155,7 @@ it('does not give a controller that the task lacks by design as the cause of a m
   const target = { resource: 'ingresses.networking.k8s.io', namespace: 'shop', name: 'web', conditions };
   const fields = {
     solution,
+    prepare: [...lab.prepare, 'kubectl run web -n shop --image=nginx:1.29 --port=80 --expose', 'sleep 30'],
     checks: [{ id: 'host', kind: 'object', title: 'The host is set', weight: 100, ...target }],
   };
   const fixture = await attempt([solution.replace('shop.', 'store.')], fields);
