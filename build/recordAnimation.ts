@@ -12,7 +12,7 @@ import { renderAnimatedSvg, renderSvgLine, type SvgFrame } from './animatedSvg.t
 const require = createRequire(import.meta.url);
 const lab = 'sn-nodeport-named-port';
 
-/** The keys to send, the screen to wait for, and how long the animation shows it. */
+/** The keys to send, the screen to wait for, and how long the animation shows it, if at all. */
 type Step = readonly [keys: string, expected: RegExp, seconds: number];
 
 const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
@@ -33,6 +33,10 @@ const labSteps: readonly Step[] = [
   ['\r', /:~\$ *\n/, 4],
   [`${addPort}\r`, /hatter patched[^$]*:~\$ *\n/, 1.5],
   ...typeCommand('k -n arcade create svc nodeport hatter-svc --tcp=80:web --node-port=30180', 'created', 1),
+  ...typeCommand('curl node01:30180', 'connect to server', 1.5),
+  ['\x1b[20~', /5 Connection.*Menu *$/s, 0],
+  ['5', /no ready endpoints.*Menu *$/s, 4],
+  ['\x1b[17~', /:~\$ *\n.*Menu *$/s, 0],
   ['\x1bOQ', /Check ─.*● .*Menu *$/s, 5],
   ['\x1bOR', /Hint: what differs ─.*Menu *$/s, 3],
   ['\x1bOR', /Hint: the repair ─.*Menu *$/s, 5],
@@ -104,6 +108,7 @@ export async function recordPicture(program: string, { columns, rows, setup, ste
     for (const [keys, expected, seconds] of steps) {
       child.write(keys);
       await waitForScreen(screen, expected);
+      if (seconds === 0) continue;
       frames.push({ lines: Array.from({ length: rows }, (_, y) => renderSvgLine(screen, y)), seconds });
     }
     return renderAnimatedSvg(frames, columns, rows);
