@@ -14,11 +14,16 @@ import { valueAt } from './values.ts';
 
 /** A solution may tolerate every taint, which does not make the user's toleration of one taint wrong. */
 function describeTolerations(state: ClusterState, group: readonly Difference[]): Phrase | undefined {
-  const widened = group.find(
-    ({ path, reference }) => path.at(-3) === 'tolerations' && path.at(-1) === 'key' && !reference,
+  const widened = group.find(({ path, reference }) =>
+    path.at(-2) === 'tolerations'
+      ? reference && !reference.key
+      : path.at(-3) === 'tolerations' && path.at(-1) === 'key' && !reference,
   );
   if (!widened) return undefined;
-  const tolerations = valueAt(readObject(state, widened), widened.path.slice(0, -2));
+  const tolerations = valueAt(
+    readObject(state, widened),
+    widened.path.slice(0, widened.path.indexOf('tolerations') + 1),
+  );
   for (const node of objectsOf(state).values())
     for (const taint of node.kind === 'Node' ? toWritten(node).spec.taints : [])
       if (taint.effect !== 'PreferNoSchedule' && !toleratesAll(tolerations, [taint]))
@@ -49,11 +54,13 @@ export function describeSpecialCase(
   const [first] = group;
   const { type, host, subject, mine, reference, origin } = first;
   if (type === 'join') return [phrase('workerJoin', { host: host ?? '' })];
+  const untolerated = ['wrote', 'omitted'].includes(origin.kind) && describeTolerations(work.state, group);
+  if (untolerated) return [untolerated];
   if (origin.kind !== 'wrote') return undefined;
   if (type === 'file' && mine && reference && isAnswerFile(task, host, subject)) {
     const reason = explainAnswer(work, comparison.reference, first);
     return reason && [describeDifference(task, work.state, first), reason];
   }
-  const found = describeTolerations(work.state, group) ?? describeDefaultClass(work.state, first);
+  const found = describeDefaultClass(work.state, first);
   return found && [found];
 }

@@ -105,6 +105,32 @@ one toleration of two:
       containers: [{name: lantern, image: "busybox:1.37", command: [sleep, 1d], resources: {requests: {cpu: 20m, memory: 32Mi}}}]}}}}
     EOF
 
+a toleration with the wrong effect:
+  lab: wl-daemonset-everywhere
+  values: {ns: rampart, app: watchman, duty: patrol, cpu: 20m, part: fan}
+  script: |
+    kubectl apply -f - <<EOF
+    ---
+    {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: watchman, namespace: rampart},
+      spec: {selector: {matchLabels: {duty: patrol}},
+      template: {metadata: {labels: {duty: patrol}},
+      spec: {tolerations: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}, {key: fan, value: broken, effect: NoSchedule}],
+      containers: [{name: lantern, image: "busybox:1.37", command: [sleep, 1d], resources: {requests: {cpu: 20m, memory: 32Mi}}}]}}}}
+    EOF
+
+a toleration with the wrong value:
+  lab: wl-daemonset-everywhere
+  values: {ns: rampart, app: watchman, duty: patrol, cpu: 20m, part: fan}
+  script: |
+    kubectl apply -f - <<EOF
+    ---
+    {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: watchman, namespace: rampart},
+      spec: {selector: {matchLabels: {duty: patrol}},
+      template: {metadata: {labels: {duty: patrol}},
+      spec: {tolerations: [{key: node-role.kubernetes.io/control-plane, operator: Exists}, {key: fan, value: faulty}],
+      containers: [{name: lantern, image: "busybox:1.37", command: [sleep, 1d], resources: {requests: {cpu: 20m, memory: 32Mi}}}]}}}}
+    EOF
+
 a PVC with the default class:
   lab: st-static-pv-pod
   values: {space: silo, volume: oats, claim: sack-claim, size: 600Mi, mount: /data, word: weighed}
