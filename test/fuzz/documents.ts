@@ -15,7 +15,7 @@ function manifests(): Json[] {
   for (const folder of readdirSync(recorded, { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
     for (const file of readdirSync(join(recorded, folder.name)).filter((name) => name.endsWith('.session'))) {
       for (const text of Object.values(loadSession(join(recorded, folder.name, file)).files) as string[]) {
-        for (const document of parseAllDocuments(text)) {
+        for (const document of parseAllDocuments(text, { logLevel: 'error' })) {
           const value: Json = document.errors.length === 0 ? document.toJS() : undefined;
           if (
             value?.kind &&

@@ -29,12 +29,20 @@ export function warn(text: string): void {
   else writeError(`warning: ${text}\n`);
 }
 
+/** Collects warnings instead of printing them. The returned function ends this, and returns them. */
+export function deferWarnings(): () => string[] {
+  const texts: string[] = [];
+  deferredWarnings = texts;
+  return () => {
+    deferredWarnings = undefined;
+    return texts;
+  };
+}
+
 /** Defers warnings until the process exits. For full-screen programs. */
 export function deferWarningsUntilExit(): void {
-  deferredWarnings = [];
-  process.once('exit', () => {
-    for (const text of deferredWarnings ?? []) writeError(`warning: ${text}\n`);
-  });
+  const stop = deferWarnings();
+  process.once('exit', () => stop().forEach(warn));
 }
 
 /** Tells the user which process holds a lock. Returns a function to call when the wait is over. */

@@ -6,6 +6,9 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Cluster } from '#cluster/index.ts';
 import { closeOrphanedCluster, createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { openLab } from '#app/cluster/index.ts';
+import { hideWarningsOfPassingTests } from '../../warnings.ts';
+
+hideWarningsOfPassingTests();
 
 let root: string;
 let home: string;

@@ -11,6 +11,9 @@ import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { currentSaveFormat } from '#app/store/format.ts';
 import { openLab } from '#app/cluster/index.ts';
 import { migrationSteps } from '#app/store/migrations.ts';
+import { hideWarningsOfPassingTests } from '../../warnings.ts';
+
+hideWarningsOfPassingTests();
 
 const saved = join(import.meta.dirname, 'saved');
 const root = mkdtempSync(join(tmpdir(), 'saved-'));
