@@ -68,7 +68,10 @@ for (let group = 0; group < shareCount; group++)
   });
 
 afterAll(() => {
-  if (groups.length === shareCount) expectProven(groups.flat(), 0.9);
+  const results = groups.flat();
+  if (process.env.CKA_LAB_PRINT_FIGURES)
+    console.log(`Repaired ${results.filter(({ isProven }) => isProven).length} of ${results.length} wrong scripts.`);
+  if (groups.length === shareCount) expectProven(results, 0.9);
 });
 
 for (const [i, { name, load }] of tasks.entries())
