@@ -55,14 +55,5 @@ export function computeScore(results: readonly CheckResult[], left: NonNullable<
     earned,
     ...results.flatMap(({ findings }) => findings.flatMap((each) => each.maxPoints ?? [])),
   );
-  // A limit is mentioned only if it costs points.
-  const explained = results.map((result) => ({
-    ...result,
-    findings: result.findings.map((each) =>
-      points < earned && each.maxPoints === points
-        ? { ...each, found: `${each.found} (this limits the score to ${points})` }
-        : each,
-    ),
-  }));
-  return { points, passed: points === maxPointsOf({ left }), results: explained, ...(left.length > 0 ? { left } : {}) };
+  return { points, passed: points === maxPointsOf({ left }), results, ...(left.length > 0 ? { left } : {}) };
 }

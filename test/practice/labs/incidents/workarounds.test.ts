@@ -404,7 +404,7 @@ it("a new default class scores 0 while the ticket's Pod is still Pending", fullT
       "metadata": {"name": "local", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}' | kubectl create -f -`;
   expect(gradeRepair('tracker', 'provisioner-name', script)).toEqual({
     points: 0,
-    findings: ['pods: Pod analytics/notebook is running: it is Pending'],
+    findings: ['pods: Pod analytics/notebook is running: it is Pending (this limits the score to 60)'],
   });
 });
 
