@@ -10,9 +10,10 @@ kubectl rollout status deployment __APP__ -n __NS__
 # Read the history again
 # The restored revision gets the next number, and its old number disappears.
 kubectl rollout history deployment __APP__ -n __NS__
+current=$(kubectl rollout history deployment __APP__ -n __NS__ | awk '$3 == "__WANTED__" {print $1}')
 
 # Write the new number
-echo 6 > revision.txt
+echo $current > revision.txt
 
 # Verify that the file matches the Deployment's revision
 kubectl describe deployment __APP__ -n __NS__

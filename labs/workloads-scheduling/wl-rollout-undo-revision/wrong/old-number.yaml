@@ -1,4 +1,4 @@
 description: You wrote the old revision number, which no longer exists after the rollback.
 replace:
-  - from: echo 6
+  - from: echo $current
     to: echo $number
