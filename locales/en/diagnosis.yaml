@@ -31,7 +31,12 @@ lostVolume: '{subject} was deleted together with its data, because its reclaim p
 lostHistory: '{subject} was uninstalled without `--keep-history`, but the task needs its history.'
 permanent: 'This cannot be undone.'
 untolerated: '{subject} does not tolerate the taint {taint} of node {node}.'
-workerJoin: '{host} joined the cluster as a worker node, because `kubeadm join` ran without `--control-plane`.'
+otherRevision: '{subject} was rolled back to another revision than the one that the task needs.'
+staleJob: '{subject} must be created again, because a Job keeps the template that its CronJob had at the time.'
+bootstrap:
+  separate: '{host} has a cluster of its own, because `kubeadm init` ran instead of `kubeadm join`.'
+  flag: The cluster on {host} was initialized without the {flag} that the task needs.
+  worker: '{host} joined the cluster as a worker node, because `kubeadm join` ran without `--control-plane`.'
 unset: '{subject} is not set.'
 field:
   changed: In {subject}, {field} was changed from {old} to {value}, but it must stay as it was.
@@ -102,6 +107,7 @@ missingTool: A {tool} command is still needed.
 missingStep: A step is still needed.
 lastFailed: Your last change, {command}, failed.
 failedStep: The task needs the effect of {command}, which failed.
+violated: The check "{title}" has failed since {command}.
 irreversible: The check "{title}" has failed since {command}. This cannot be undone.
 command:
   typed: command {number}, {line}
@@ -122,6 +128,8 @@ repair:
   restart: 'Restart {name}, which reads the file only when it starts, and wait until it is ready.'
   move: It belongs in {place}.
   wait: Wait about {seconds} seconds.
+  rescale: The old Pods leave no room for new ones, so scale to zero, wait until they are gone, and scale back.
+  unproven: If the task still fails, continue from the state before command {number}.
   retry: Continue from the state before that command.
 hint:
   where: where to look

@@ -29,7 +29,12 @@ lostVolume: '회수 정책이 아직 `Delete`였기 때문에 {subject}이(가) 
 lostHistory: '{subject}이(가) `--keep-history` 없이 제거되었지만, 과제에는 그 이력이 필요합니다.'
 permanent: '이 작업은 되돌릴 수 없습니다.'
 untolerated: '{subject}에 {node} 노드의 {taint} 테인트에 대한 톨러레이션이 없습니다.'
-workerJoin: '`kubeadm join`을 `--control-plane` 없이 실행하여 {host}이(가) 워커 노드로 조인되었습니다.'
+otherRevision: '{subject}이(가) 과제에 필요한 리비전이 아닌 다른 리비전으로 롤백되었습니다.'
+staleJob: 'Job은 생성 당시 CronJob의 템플릿을 유지하므로 {subject}을(를) 다시 생성해야 합니다.'
+bootstrap:
+  separate: '`kubeadm join` 대신 `kubeadm init`을 실행하여 {host}에 별도의 클러스터가 만들어졌습니다.'
+  flag: '{host}의 클러스터가 과제에 필요한 {flag} 값 없이 초기화되었습니다.'
+  worker: '`kubeadm join`을 `--control-plane` 없이 실행하여 {host}이(가) 워커 노드로 조인되었습니다.'
 unset: '{subject} 값이 설정되어 있지 않습니다.'
 field:
   changed: '{subject}의 {field} 값이 {old}에서 {value}(으)로 바뀌었지만, 그대로 두어야 합니다.'
@@ -94,6 +99,7 @@ missingTool: '{tool} 명령을 더 실행해야 합니다.'
 missingStep: 아직 필요한 단계가 있습니다.
 lastFailed: '마지막으로 변경을 시도한 {command}이(가) 실패했습니다.'
 failedStep: '과제에 필요한 {command}이(가) 실패했습니다.'
+violated: '{command} 이후로 "{title}" 검사가 실패합니다.'
 irreversible: '{command} 이후로 "{title}" 검사가 실패합니다. 이 작업은 되돌릴 수 없습니다.'
 command:
   typed: '{number}번 명령({line})'
@@ -114,6 +120,8 @@ repair:
   restart: '{name}은(는) 시작할 때만 이 파일을 읽으므로, 재시작한 뒤 준비될 때까지 기다리세요.'
   move: 올바른 위치는 {place}입니다.
   wait: 약 {seconds}초 동안 기다리세요.
+  rescale: 이전 Pod 때문에 새 Pod가 들어갈 자리가 없으므로, 0으로 스케일하고 Pod가 사라진 뒤 다시 스케일하세요.
+  unproven: 그래도 과제가 실패하면 {number}번 명령 이전의 상태에서 계속하세요.
   retry: 그 명령 이전의 상태에서 계속하세요.
 hint:
   where: 살펴볼 곳

@@ -236,7 +236,7 @@ function listFieldPatterns(state: ClusterState, difference: Difference): string[
 /** Undefined if no line of any output shows the mistake, as for a missing object. */
 export function findEvidence(state: ClusterState, difference: TracedDifference): Evidence | undefined {
   const { origin } = difference;
-  if (!isMistake(origin) || difference.type === 'join') return undefined;
+  if (!isMistake(origin) || difference.type === 'bootstrap') return undefined;
   const shown = 'actual' in origin ? origin.actual : difference;
   const { type, host, subject, line, mine } = shown;
   const { name, namespace = '' } = host === undefined ? parseObjectId(subject) : { name: baseNameOf(subject) };

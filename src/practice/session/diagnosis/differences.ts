@@ -5,6 +5,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { deepEqual, isObject, type Json, mapValues, withoutField } from '#lib/json.ts';
 import { fileAt, type HostState } from '#linux/host/index.ts';
+import { compareBootstrap } from './bootstrap.ts';
 import { hadFile, isAnswerFile, isScratchFile, parseDocument } from './files.ts';
 import {
   identifyRelease,
@@ -89,6 +90,15 @@ function pairObjects(task: DiagnosedTask, mine: ObjectIndex, reference: ObjectIn
   return pairs;
 }
 
+/** A provisioned volume that the task has given changes its ID when it is released or bound again. */
+function pairVolumes(given: ReadonlySet<string>, mine: ObjectIndex, reference: ObjectIndex): [string, string][] {
+  return [...mine].flatMap(([id, { metadata }]): [string, string][] => {
+    if (!id.includes(`/${provisionedPrefix}`) || !given.has(metadata.name)) return [];
+    const [other = id] = [...reference].find(([, object]) => object.metadata.uid === metadata.uid) ?? [];
+    return other === id ? [] : [[id, other]];
+  });
+}
+
 function compareObjects(task: DiagnosedTask, mine: ObjectIndex, reference: ObjectIndex): Difference[] {
   const pairs = pairObjects(task, mine, reference);
   const given = new Set([...objectsOf(task.start).values()].map(({ metadata }) => metadata.name));
@@ -98,6 +108,7 @@ function compareObjects(task: DiagnosedTask, mine: ObjectIndex, reference: Objec
       .map(([own, other]): [string, string] => [parseObjectId(other).name, parseObjectId(own).name])
       .filter(([name]) => !given.has(name)),
   );
+  for (const [own, other] of pairVolumes(given, mine, reference)) pairs.set(own, other);
   const paired = new Set(pairs.values());
   const releases = new Set<string>();
   const differences = [...new Set([...reference.keys(), ...mine.keys()])].flatMap((subject): Difference[] => {
@@ -110,11 +121,13 @@ function compareObjects(task: DiagnosedTask, mine: ObjectIndex, reference: Objec
     const [own, wanted] = stored.map(toWritten);
     const other = wanted && names.size > 0 ? { ...rename(wanted, names), metadata: wanted.metadata } : wanted;
     const isProvisioned = subject.includes(`/${provisionedPrefix}`);
-    if (!own || !other)
-      return isProvisioned ? [] : [{ type: 'object', subject, path: [], mine: own, reference: other }];
+    const isAutomatic = isProvisioned || /^ServiceAccount\/.*\/default$/.test(subject);
+    if (!own || !other) return isAutomatic ? [] : [{ type: 'object', subject, path: [], mine: own, reference: other }];
     return compareValues(own, adoptVolumeNames(task, own, other))
       .filter(({ path }) =>
-        isProvisioned ? path[1] === 'persistentVolumeReclaimPolicy' : path.join() !== 'metadata,name',
+        isProvisioned && !(given.has(own.metadata.name) && own.metadata.name === other.metadata.name)
+          ? path[1] === 'persistentVolumeReclaimPolicy'
+          : path.join() !== 'metadata,name',
       )
       .map((field) => ({ type: 'field', subject, ...field, ...(counterpart && { counterpart }) }));
   });
@@ -191,10 +204,8 @@ function compareUnits(start: HostState | undefined, mine: HostState, reference: 
 
 function compareHosts(task: DiagnosedTask, mine: HostState, reference: HostState): Difference[] {
   const host = mine.name;
-  const [kubeconfig, manifest] = ['/etc/kubernetes/kubelet.conf', '/etc/kubernetes/manifests/kube-apiserver.yaml'];
-  const hasJoined = fileAt(mine, kubeconfig) && !hadFile(task, host, kubeconfig);
-  if (hasJoined && fileAt(reference, manifest) && !fileAt(mine, '/etc/kubernetes/admin.conf'))
-    return [{ type: 'join', host, subject: kubeconfig, path: [], mine: 'worker', reference: undefined }];
+  const bootstrap = compareBootstrap(task, mine, reference);
+  if (bootstrap) return [bootstrap];
   const packages = Object.keys({ ...mine.packages, ...reference.packages }).flatMap((subject): Difference[] => {
     const [own, other] = [mine, reference].map(({ packages }) => packages?.[subject]);
     return deepEqual(own, other) ? [] : [{ type: 'package', host, subject, path: [], mine: own, reference: other }];
@@ -247,6 +258,23 @@ export function listPodRenewals({ start }: DiagnosedTask, mine: ClusterState, re
     .filter((id) => own?.has(id) && (own.get(id) !== first?.get(id) || other?.get(id) !== first?.get(id)))
     .map((subject) => ({ type: 'pods', subject, path: [], mine: undefined, reference: undefined }));
 }
+
+/** If the old Pods leave no room for new ones, a rollout is stuck until the Deployment is scaled to zero and back. */
+export function listRescales(differences: readonly Difference[]): Difference[] {
+  const placed = differences.filter(
+    ({ subject, path }) =>
+      subject.startsWith('Deployment/') && /resources|affinity|topologySpread|hostPort/.test(path.join()),
+  );
+  return [...new Set(placed.map(({ subject }) => subject))].map((subject) => ({
+    type: 'pods',
+    subject,
+    path: ['spec', 'replicas'],
+    mine: undefined,
+    reference: undefined,
+  }));
+}
+
+export const isRescale = ({ type, path }: Difference): boolean => type === 'pods' && path.length > 0;
 
 export const isRestart = ({ type, mine, reference }: Difference): boolean =>
   type === 'pods' || (type === 'unit' && mine === reference);

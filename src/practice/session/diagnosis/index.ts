@@ -3,18 +3,19 @@
 import { groupBy } from '#lib/groupBy.ts';
 import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
 import { printable } from '#lib/formats/printable.ts';
+import { isManualJob } from './redo.ts';
 import { type CheckResult, checkStatusOf } from '../../labs/index.ts';
 import { narrowAnswer } from './answers.ts';
 import { findConcept, findConceptOfCommand } from './concepts.ts';
 import { describeDifference, describeOrigin, findEvidence, nameCommand } from './describe.ts';
 import { isRestart, listStateDifferences, signatureOf } from './differences.ts';
 import { hidesFault } from './hidden.ts';
-import { listInstructions } from './instructions.ts';
+import { addFallback, adviseRetry, listInstructions } from './instructions.ts';
 import { listStoredObjects } from './objects.ts';
 import { findFailedAttempt, findLastFailure, isMistake, traceOrigin } from './origins.ts';
 import { asCode, phrase } from './phrases.ts';
 import { isSameSection, namePlace, sectionOf } from './places.ts';
-import { findBreakingStep, findLostData, listLostChecks } from './losses.ts';
+import { findBreakingStep, findLostData, findViolatedCheck, listLostChecks } from './losses.ts';
 import { findRepair, type Repair } from './repair.ts';
 import { recordReference, type ScriptRun } from './scripts.ts';
 import { describeSpecialCase } from './specialCases.ts';
@@ -75,6 +76,8 @@ function describeGroup(
   [first, ...rest]: readonly TracedDifference[],
 ): Phrase[] {
   const tool = /\b(kubeadm|helm|etcd[uc]tl|openssl)\b/.exec(repair.steps.map(({ line }) => line).join('\n'))?.[1];
+  const job = repair.undone.find(({ mine }) => mine?.kind === 'Job' && isManualJob(mine));
+  if (!first && job) return [phrase('staleJob', { subject: namePlace(work.state, job) })];
   if (!first) return [tool ? phrase('missingTool', { tool: asCode(tool) }) : phrase('missingStep')];
   if (tool && first.type === 'lines' && first.origin.kind === 'untouched')
     return [phrase('toolFile', { subject: namePlace(work.state, first), tool: asCode(tool) })];
@@ -123,17 +126,19 @@ function explainRepair(goal: SearchGoal, work: Work, repair: Repair): Diagnosis 
   ];
   const place = first?.origin.kind === 'substituted' ? first.origin.actual : first;
   const [compared = group] = listGroups(repair.replaced ?? []);
+  const command = failure ?? first?.origin.command;
+  const instructions = listInstructions(task, work.state, repair, shown);
   return {
-    kind: !isWrong ? 'unfinished' : repair.proof === 'none' ? 'probable' : 'mistake',
+    kind: !isWrong ? 'unfinished' : repair.isGuess ? 'probable' : 'mistake',
     key: String(fnv32(`${first ? signatureOf(first) : repair.steps.map(({ line }) => line).join()} ${isWrong}`)),
     checks: results.map(({ id }) => id),
     isHidden,
     where: place ? namePlace(work.state, place, sectionOf(place)) : phrase('subject.requirement', { title }),
     what: failure === undefined ? what : [phrase('failedStep', { command: nameCommand(work, failure) })],
-    command: failure ?? first?.origin.command,
+    command,
     others: others.filter(([each]) => each && isMistake(each.origin)).length,
-    concept: special || repair.proof === 'none' ? undefined : findConcept(goal, work, repair, compared),
-    repair: listInstructions(task, work.state, repair, shown),
+    concept: special || repair.isGuess ? undefined : findConcept(goal, work, repair, compared),
+    repair: isWrong && command ? addFallback(repair, instructions, command) : instructions,
     evidence: first && findEvidence(work.state, first),
   };
 }
@@ -161,11 +166,22 @@ function explainLoss(
     command,
     others: 0,
     concept: line === undefined || data ? undefined : findConceptOfCommand(task, line, lost.id),
-    repair: [
-      { text: phrase('repair.retry'), command: command ? `cka-lab review --retry ${command}` : 'cka-lab reset' },
-    ],
+    repair: [adviseRetry(command)],
     evidence: undefined,
   };
+}
+
+/** Without a repair, the command that broke a check which the solution never breaks is still worth knowing. */
+function explainViolation(
+  { task, results, budget }: SearchGoal,
+  work: Work,
+  solution: ScriptRun,
+): Diagnosis | undefined {
+  const broken = findViolatedCheck(task, solution, results);
+  const command = broken && findBreakingStep(task, work, broken, budget);
+  if (!broken || command === undefined) return undefined;
+  const what = [phrase('violated', { title: printable(broken.title), command: nameCommand(work, command) })];
+  return { ...explainLoss(task, work, broken, results, command), kind: 'probable', what };
 }
 
 function diagnoseFailures(
@@ -192,7 +208,8 @@ function diagnoseFailures(
     trials: new Map(),
   };
   const repair = findRepair(goal, solution);
-  if (!repair || repair.differences.length + repair.steps.length === 0) return undefined;
+  if (!repair) return explainViolation(goal, work, solution);
+  if (repair.differences.length + repair.steps.length === 0) return undefined;
   options.onRepair?.(repair);
   return explainRepair(goal, work, repair);
 }

@@ -7,16 +7,17 @@ import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { fileAt } from '#linux/host/index.ts';
+import { listResetCommands } from './bootstrap.ts';
 import { namespaceFlag, resourceArgument } from '../../why/steps.ts';
 import { diffEdit } from '../walkthrough/editDiff.ts';
-import { findHost, isRestart, objectsOf, readObject, signatureOf } from './differences.ts';
+import { findHost, isRescale, isRestart, objectsOf, readObject, signatureOf } from './differences.ts';
 import { parseObjectId, toManifest } from './objects.ts';
 import { listWriters } from './origins.ts';
 import { phrase } from './phrases.ts';
 import { namePlace, nameSubject, shortenPath } from './places.ts';
 import type { Repair } from './repair.ts';
 import type { ScriptStep } from './scripts.ts';
-import { applyDifferences, formatUninstall, listStaticReaders, listUsers } from './trial.ts';
+import { applyDifferences, formatUninstall, isScalable, listStaticReaders, listUsers } from './trial.ts';
 import { listTypedSteps } from './typed.ts';
 import type { DiagnosedTask, Difference, RepairStep, TracedDifference } from './types.ts';
 import { applyLines, applyValues } from './values.ts';
@@ -37,21 +38,27 @@ const formatManifest = (object: Json): string =>
 
 /** `kubectl replace --force` would wait for the users of a volume, and a saved manifest would keep its binding. */
 function recreateStorage(state: ClusterState, stored: KubeObject, fixed: Json): RepairStep[] {
-  const users = listUsers(state, stored);
+  const all = listUsers(state, stored);
+  const [scaled, users] = [all.filter(isScalable), all.filter((each) => !isScalable(each))];
   const nameOf = ({ kind, metadata }: KubeObject): string => `${resourceArgument(kind)}/${quoteWord(metadata.name)}`;
   const names = `${users.map(nameOf).join(' ')}${namespaceFlag(users[0]?.metadata.namespace)}`;
   const ifUsed = (...commands: string[]): RepairStep[] =>
     users.length > 0 ? commands.map((command) => ({ command })) : [];
+  const scale = (workload: KubeObject, replicas: number): RepairStep => ({
+    command: `kubectl scale ${nameOf(workload)}${namespaceFlag(workload.metadata.namespace)} --replicas=${replicas}`,
+  });
   const volume =
     stored.status?.phase === 'Bound' && objectsOf(state).get(`PersistentVolume//${stored.spec.volumeName}`);
   return [
     { text: phrase('repair.immutable') },
+    ...scaled.map((each) => scale(each, 0)),
     ...ifUsed(`kubectl get ${names} -o yaml > users.yaml`, `kubectl delete ${names}`),
     { command: `kubectl delete ${nameOf(stored)}${namespaceFlag(stored.metadata.namespace)}` },
     ...(volume ? [{ command: `kubectl patch ${nameOf(volume)} -p '{"spec":{"claimRef":null}}'` }] : []),
     { command: 'vim fixed.yaml', edit: diffEdit('', formatManifest(fixed)) },
     { command: 'kubectl create -f fixed.yaml' },
     ...ifUsed('kubectl create -f users.yaml'),
+    ...scaled.map((each) => scale(each, each.spec.replicas)),
   ];
 }
 
@@ -88,11 +95,28 @@ function createObject({ type, reference }: Difference): RepairStep[] {
   ];
 }
 
+function renewPods(state: ClusterState, renewal: Difference, differences: readonly Difference[]): RepairStep[] {
+  const { subject } = renewal;
+  const target = formatTarget(state, subject);
+  if (isRescale(renewal)) {
+    const edits = differences.filter((each) => each.subject === subject && each.type === 'field');
+    const { replicas } = applyValues(readObject(state, renewal), edits).spec;
+    return [
+      { text: phrase('repair.rescale'), command: `kubectl scale ${target} --replicas=0` },
+      { command: `kubectl scale ${target} --replicas=${replicas}` },
+    ];
+  }
+  if (subject.startsWith('Deployment/')) return [{ command: `kubectl rollout restart ${target}` }];
+  return /^(Pod|Job)\//.test(subject)
+    ? [{ command: `kubectl get ${target} -o yaml | kubectl replace --force -f -` }]
+    : [{ text: phrase('repair.deletePods', { subject: nameSubject(state, renewal) }) }];
+}
+
 /** Returns undefined if the solution's command is the way to make the change. */
 function instruct(
   state: ClusterState,
   group: readonly Difference[],
-  recreated: readonly string[],
+  { differences, recreated, steps }: Repair,
 ): RepairStep[] | undefined {
   const [first] = group;
   if (!first) return [];
@@ -116,25 +140,18 @@ function instruct(
       })),
     ];
   }
-  if (type === 'join') return [{ command: onHost(state, host, 'sudo kubeadm reset -f') }];
+  if (type === 'bootstrap') return listResetCommands(state, first).map((command) => ({ command }));
   if (type === 'unit') {
     const action = `sudo systemctl ${reference === 'active' ? 'restart' : 'stop'} ${subject}`;
     return [{ command: onHost(state, host, 'sudo systemctl daemon-reload') }, { command: onHost(state, host, action) }];
   }
-  if (type === 'pods') {
-    const target = formatTarget(state, subject);
-    const isBare = /^(Pod|Job)\//.test(subject);
-    if (subject.startsWith('Deployment/')) return [{ command: `kubectl rollout restart ${target}` }];
-    return [
-      isBare
-        ? { command: `kubectl get ${target} -o yaml | kubectl replace --force -f -` }
-        : { text: phrase('repair.deletePods', { subject: nameSubject(state, first) }) },
-    ];
-  }
+  if (type === 'pods') return renewPods(state, first, differences);
   if (reference !== undefined) return undefined;
   if (type === 'release') return [{ command: formatUninstall(subject) }];
   if (type === 'file') return [{ command: onHost(state, host, `${sudo}mv ${path} /tmp/`) }];
-  return type === 'object' ? [{ command: `kubectl delete ${formatTarget(state, subject)}` }] : undefined;
+  // A volume remains until a later step has stopped its users.
+  const flag = subject.startsWith('PersistentVolume') && steps.length > 0 ? ' --wait=false' : '';
+  return type === 'object' ? [{ command: `kubectl delete ${formatTarget(state, subject)}${flag}` }] : undefined;
 }
 
 /** `shown` are the differences of the first mistake. The others are left for later hints. */
@@ -154,11 +171,11 @@ export function listInstructions(
   const restarts = repair.differences.filter(
     (each) => isRestart(each) && !shown.some(({ subject, type }) => subject === each.subject && type === each.type),
   );
-  // Removing the user's attempt is no repair without what replaces it.
+  // Removing the user's attempt is no repair without what replaces it, and an object is recreated only once.
   const isRemoval = shown.every((each) => each.reference === undefined || each.reference.length === 0);
   const replacements = repair.differences.filter(
     (each) =>
-      isRemoval &&
+      (isRemoval || repair.recreated.includes(each.subject)) &&
       each.subject === shown[0]?.subject &&
       !isRestart(each) &&
       !shown.some((other) => signatureOf(other) === signatureOf(each)),
@@ -176,7 +193,7 @@ export function listInstructions(
     );
     if (isOwnSecret && creation.length === 1)
       return [{ command: `kubectl delete ${formatTarget(state, subject)}` }, ...listCommands(creation, [])];
-    const own = instruct(state, group, repair.recreated);
+    const own = instruct(state, group, repair);
     const numbers = own
       ? []
       : group.flatMap((each) => listWriters(reference, each)).filter((number) => !writers.has(number));
@@ -194,4 +211,16 @@ export function listInstructions(
       ? [{ text: phrase('repair.move', { place: namePlace(state, first) }) }]
       : [];
   return [...move, ...instructions, ...listCommands(repair.steps, repair.undone)];
+}
+
+export const adviseRetry = (command: number | undefined, text = phrase('repair.retry')): RepairStep => ({
+  text,
+  command: command ? `cka-lab review --retry ${command}` : 'cka-lab reset',
+});
+
+/** A repair that has not passed all checks may not be enough. If it deletes something, it may also cost points. */
+export function addFallback({ proof, recreated }: Repair, instructions: RepairStep[], command: number): RepairStep[] {
+  if (proof === 'edit' || proof === 'steps') return instructions;
+  if (recreated.length > 0 || instructions.length === 0) return [adviseRetry(command)];
+  return [...instructions, adviseRetry(command, phrase('repair.unproven', { number: command }))];
 }

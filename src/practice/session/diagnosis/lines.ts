@@ -12,7 +12,7 @@ export const isWait = (line: string): boolean =>
 
 /** Whether later commands may depend on a command that changes nothing. */
 export const isShellSetup = (line: string): boolean =>
-  /^(cd|export|alias|set|exit|helm repo)\b|^\w+=(\S*|"?\$\(.*\)"?|".*"|'.*')(;|$)|^\w+ ?\(\)|^ssh \S+$|^sudo -i$/s.test(
+  /^(cd|export|alias|set|exit|helm repo)\b|^\w+=(\S*|"?\$\(.*\)"?|".*"|'.*')(;| +#|$)|^\w+ ?\(\)|^ssh \S+$|^sudo -i$/s.test(
     line,
   );
 

@@ -1,13 +1,13 @@
 // Finds what no repair can restore, and the command that lost it.
 import type { ClusterState } from '#cluster/index.ts';
 import type { WorkBudget } from '#lib/sim/index.ts';
-import type { CheckResult } from '../../labs/index.ts';
+import { type CheckResult, isQuickCheck } from '../../labs/index.ts';
 import { listStateDifferences, objectsOf } from './differences.ts';
 import { identifyRelease, isReleaseRecord, listStoredObjects, provisionedPrefix, summarizeRelease } from './objects.ts';
 import { findActingStep, findLastChange } from './origins.ts';
 import { phrase } from './phrases.ts';
 import { nameSubject } from './places.ts';
-import { forkCluster } from './scripts.ts';
+import { forkCluster, type ScriptRun } from './scripts.ts';
 import { BudgetSpent } from './search.ts';
 import { applyDifferences, passesChecks } from './trial.ts';
 import type { DiagnosedTask, Phrase, Work } from './types.ts';
@@ -27,6 +27,19 @@ export function listLostChecks(
     );
     const checks = task.lab.checks.filter((spec) => spec.id === id);
     return !passesChecks(task, applyDifferences(state, task.start, deleted).cluster, checks);
+  });
+}
+
+/** Finds a failed check that passes at the start and after each command of the solution. */
+export function findViolatedCheck(
+  task: DiagnosedTask,
+  solution: ScriptRun,
+  results: readonly CheckResult[],
+): CheckResult | undefined {
+  const states = [...new Set([task.start, ...solution.steps.map(({ after }) => after)])];
+  return results.find(({ id }) => {
+    const checks = task.lab.checks.filter((spec) => spec.id === id);
+    return checks.every(isQuickCheck) && states.every((state) => passesChecks(task, forkCluster(state), checks));
   });
 }
 

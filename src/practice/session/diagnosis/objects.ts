@@ -27,7 +27,7 @@ export const isReleaseRecord = (object: Json): boolean => object.type === 'helm.
 /** A provisioned volume has a generated name, so it is identified by its PVC. */
 export const provisionedPrefix = 'claim:';
 
-function identify({ kind, metadata: { name, namespace, annotations }, spec }: KubeObject): string {
+export function identifyObject({ kind, metadata: { name, namespace, annotations }, spec }: KubeObject): string {
   const isProvisioned = kind === 'PersistentVolume' && annotations?.['pv.kubernetes.io/provisioned-by'];
   return formatObjectId({ kind, namespace, name: isProvisioned ? `${provisionedPrefix}${spec.claimRef?.name}` : name });
 }
@@ -36,8 +36,7 @@ const isWrittenByUsers = ({ kind, metadata }: KubeObject): boolean =>
   !derivedKinds.test(kind) &&
   !derivedNames.test(metadata.name) &&
   !metadata.ownerReferences?.length &&
-  !metadata.deletionTimestamp &&
-  !(kind === 'ServiceAccount' && metadata.name === 'default');
+  !metadata.deletionTimestamp;
 
 export const listStoredObjects = ({ etcd }: ClusterState): KubeObject[] =>
   Object.values(etcd.keys).flatMap(({ value }: Json) => (value?.kind && value.metadata?.name ? [value] : []));
@@ -47,7 +46,7 @@ export const indexObjects = (state: ClusterState): Map<string, KubeObject> =>
   new Map(
     listStoredObjects(state)
       .filter(isWrittenByUsers)
-      .map((object) => [identify(object), object]),
+      .map((object) => [identifyObject(object), object]),
   );
 
 const omitKeys = (record: Json, pattern: RegExp): Json =>

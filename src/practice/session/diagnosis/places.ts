@@ -20,7 +20,7 @@ export const shortenPath = (state: ClusterState, { host, subject }: Difference):
 
 export function nameSubject(state: ClusterState, difference: Difference): Phrase {
   const { type, host, subject } = difference;
-  if (type === 'join') return phrase('subject.object', { kind: 'Node', name: host ?? '' });
+  if (type === 'bootstrap') return phrase('subject.object', { kind: 'Node', name: host ?? '' });
   if (host !== undefined) {
     const name = shortenPath(state, difference);
     if (name !== subject) return phrase('subject.ownFile', { name: asCode(name) });

@@ -1,5 +1,6 @@
 // Chooses the experiments that find a repair: differences first, and the solution's commands where those fail.
 import { isObject } from '#lib/json.ts';
+import { createAgain } from './redo.ts';
 import { listCorrections } from './corrections.ts';
 import { isRestart, listStateDifferences, objectsOf, readObject, signatureOf } from './differences.ts';
 import { isAnswerFile, isFileCheck } from './files.ts';
@@ -22,6 +23,8 @@ import type { DiagnosedTask, Difference } from './types.ts';
 export interface Repair {
   /** `partial` repairs only the first failed check, and `none` has only a difference that the checks read. */
   proof: 'edit' | 'steps' | 'partial' | 'none';
+  /** No trial has shown that `differences` are what the checks reject. */
+  isGuess?: boolean | undefined;
   comparison: Comparison;
   differences: readonly Difference[];
   recreated: readonly string[];
@@ -34,7 +37,7 @@ export interface Repair {
 
 /** What these programs write must not be edited by hand, even if that passes the checks. */
 const tools =
-  /\b(helm (install|upgrade|rollback|uninstall|template)|kubeadm|apt(-get|-mark)?|dpkg|etcd[uc]tl|openssl|apply -k|kustomize|rollout undo)\b/;
+  /\b(helm (install|upgrade|rollback|uninstall|template)|kubeadm(?!-)|apt(-get|-mark)?|dpkg|etcd[uc]tl|openssl|apply -k|kustomize|rollout undo)\b/;
 
 function isWrittenByTool(task: DiagnosedTask, reference: ScriptRun, difference: Difference): boolean {
   const { type, host, subject } = difference;
@@ -187,18 +190,33 @@ function repairPartly(goal: SearchGoal, comparison: Comparison): Repair | undefi
   // The solution of a user's own lab may be wrong.
   if (!passesChecks(goal.task, applyDifferences(comparison.reference.state, goal.state, []).cluster, goal.failed, true))
     return undefined;
-  return { proof: 'none', ...base, differences: [first], recreated: [] };
+  return { proof: 'none', isGuess: true, ...base, differences: [first], recreated: [] };
+}
+
+/** A partial repair names the mistake better than the deletion of a whole object does. */
+function repairWithoutEdits(goal: SearchGoal, comparison: Comparison): Repair | undefined {
+  const partial = repairPartly(goal, comparison);
+  const redone = tryWithinBudget(() => createAgain(goal, comparison));
+  if (!redone) return partial;
+  const { steps, undone } = redone;
+  return { comparison, differences: [], ...partial, proof: 'steps', recreated: [], steps, undone };
+}
+
+/** A join or a rollback cannot be repeated, and keeps no record of the fields that it wrote, so an edit is as good. */
+function mayEdit({ reference }: Comparison, difference: Difference): boolean {
+  const { line = '' } = reference.steps[(findWriter(reference, difference) ?? 0) - 1] ?? {};
+  return difference.type === 'field' && (difference.subject.startsWith('Node/') || /\brollout undo\b/.test(line));
 }
 
 /** Throws `BudgetSpent`. The repair has no differences and no steps if the checks pass after a short wait. */
 export function findRepair(goal: SearchGoal, solution: ScriptRun): Repair | undefined {
   const first = compareWith(goal, solution);
-  const rejoined = redoAfter(
+  const reset = redoAfter(
     goal,
     first,
-    first.differences.filter(({ type }) => type === 'join'),
+    first.differences.filter(({ type }) => type === 'bootstrap'),
   );
-  if (rejoined) return rejoined;
+  if (reset) return reset;
   // Trials with the many files and objects of a release or a package are slow, and no repair for the user.
   const isToolWork = first.differences.some(
     (each) => each.type === 'release' || (each.type === 'package' && first.isPending(each)),
@@ -219,8 +237,11 @@ export function findRepair(goal: SearchGoal, solution: ScriptRun): Repair | unde
     : !isToolWork && repairWithSteps(goal, first, direct);
   if (withSteps) return withSteps;
   const [other, found] = direct ? [first, direct] : searchOtherRoutes(goal, first, undefined);
-  if (!found) return repairPartly(goal, first);
+  if (!found) return repairWithoutEdits(goal, first);
+  const base = { comparison: other, ...found, steps: [], undone: [] };
+  if (!needsTool(other, found) || (!goal.budget.isSpent && found.differences.every((each) => mayEdit(other, each))))
+    return { proof: 'edit', ...base };
   const writers = new Set(found.differences.map((each) => findWriter(other.reference, each)));
-  const steps = needsTool(other, found) ? other.reference.steps.filter((_, i) => writers.has(i + 1)) : [];
-  return { proof: steps.length > 0 ? 'partial' : 'edit', comparison: other, ...found, steps, undone: [] };
+  const steps = other.reference.steps.filter((_, i) => writers.has(i + 1));
+  return { proof: steps.length > 0 ? 'partial' : 'edit', ...base, steps };
 }

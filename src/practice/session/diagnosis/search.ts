@@ -2,9 +2,17 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { WorkBudget } from '#lib/sim/index.ts';
+import { isRescale } from './differences.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import type { CheckResult } from '../../labs/index.ts';
-import { isRestart, listPodRenewals, listStateDifferences, objectsOf, signatureOf } from './differences.ts';
+import {
+  isRestart,
+  listPodRenewals,
+  listRescales,
+  listStateDifferences,
+  objectsOf,
+  signatureOf,
+} from './differences.ts';
 import { isAnswerFile, isFileCheck } from './files.ts';
 import { parseObjectId } from './objects.ts';
 import { baseNameOf, findWriter } from './origins.ts';
@@ -235,9 +243,25 @@ function dropDependent(found: Difference[], repairs: (subset: readonly Differenc
   const edits = found.filter((each) => !isRestart(each));
   const subsets = [
     ...edits.map((each) => [each]),
-    ...edits.map((each) => found.filter((other) => isSameChange(each, other))),
+    ...edits.map((each) => found.filter((other) => isSameChange(each, other) || isRescale(other))),
   ];
   return tryWithinBudget(() => subsets.find(repairs)) ?? found;
+}
+
+/** Adds to a repair what keeps the other checks passing, from the first of the larger repairs that does so. */
+function completeRepair(
+  found: readonly Difference[],
+  larger: readonly (readonly Difference[])[],
+  solves: (subset: readonly Difference[]) => boolean,
+): Difference[] | undefined {
+  const harmless = larger.find(solves);
+  if (!harmless) return undefined;
+  const kept = found.filter((each) => harmless.includes(each));
+  return minimize(
+    harmless.filter((each) => !kept.includes(each)),
+    solves,
+    kept,
+  );
 }
 
 function findEdits(
@@ -247,22 +271,23 @@ function findEdits(
 ): EditRepair | undefined {
   const { task, state } = goal;
   const all = [...differences, ...listPodRenewals(task, state, reference.state)];
-  const experiment = new Experiment(goal, all, (subset) => applyOnce(goal, reference.state, subset));
+  const rescaled = [...differences, ...listRescales(differences)];
+  const experiment = new Experiment(goal, [...all, ...rescaled], (subset) => applyOnce(goal, reference.state, subset));
   const { repairs, solves } = experiment;
   // Removing the user's own additions can do harm that a smaller repair would not.
   const additions = all.filter((each) => each.reference !== undefined || isPending(each));
   const section = read.filter((each) => isSameSection(each, read[0] ?? each));
   const twins = read.filter((each) => isSameChange(each, read[0] ?? each));
-  const base = [twins, section, read, differences, all, additions, read.filter(isPending)]
+  const base = [twins, section, read, differences, all, additions, read.filter(isPending), rescaled]
     .slice(0, maxCandidates)
     .find((each) => each.length > 0 && repairs(each));
   if (!base) return undefined;
   const needed: Difference[] = [];
-  let found = tryWithinBudget(() => minimize(base, repairs, needed));
+  const minimal = tryWithinBudget(() => minimize(base, repairs, needed));
   // Part of a repair still shows a mistake.
-  if (!found && needed.some((each) => !isPending(each))) return { differences: needed, recreated: [] };
-  if (!found) throw new BudgetSpent();
-  found = dropDependent(found, repairs);
+  if (!minimal && needed.some((each) => !isPending(each))) return { differences: needed, recreated: [] };
+  if (!minimal) throw new BudgetSpent();
+  let found = dropDependent(minimal, repairs);
   // No program reads an answer, so it can affect only the checks of files.
   if (
     goal.failed.every(isFileCheck) &&
@@ -273,20 +298,19 @@ function findEdits(
   // The other checks have already waited.
   const mayNeedTime = goal.failed.every(({ kind }) => ['absent', 'file', 'object', 'unchanged', 'host'].includes(kind));
   if (found.length === 1 && mayNeedTime && repairs([])) return { differences: [], recreated: [] };
-  const smallest = found;
-  // Objects that become exactly the solution's do not stop anything from working.
-  const isWhole = differences.every(
-    (each) => smallest.includes(each) || smallest.every(({ subject }) => subject !== each.subject),
-  );
-  const isPlainEdit = found.every(({ type, host }) => type === 'field' && host === undefined);
+  // The solution's own state keeps everything working, unless it takes a rollout to get there.
+  const isSolution =
+    found.length === differences.length &&
+    found.every(({ type, host, path }) => type === 'field' && host === undefined && path[1] !== 'template');
   const { cluster, recreated } = experiment.run(found);
   const others = goal.passing.filter(({ kind }) => !Object.hasOwn(shortWaits, kind));
-  if (isWhole && isPlainEdit && recreated.length === 0 && passesChecks(task, cluster, others, true))
+  if (isSolution && recreated.length === 0 && passesChecks(task, cluster, others, true))
     return { differences: found, recreated };
   if (!solves(found)) {
-    const harmless = [base, differences, all].find(solves);
-    if (!harmless) return undefined;
-    found = minimize(harmless, solves);
+    const completed = tryWithinBudget(() => completeRepair(found, [base, differences, all, rescaled], solves));
+    // The first mistake is already known if the budget runs out.
+    if (!completed && !goal.budget.isSpent) return undefined;
+    found = completed ?? found;
   }
   return { differences: found, recreated: experiment.run(found).recreated };
 }

@@ -1,6 +1,7 @@
 // Describes mistakes for which the fields that differ from the solution would mislead, or say too little.
 import type { ClusterState } from '#cluster/index.ts';
 import { toleratesAll } from '#kubernetes/scheduler/selectors.ts';
+import { describeBootstrap } from './bootstrap.ts';
 import { explainAnswer } from './answers.ts';
 import { describeDifference } from './describe.ts';
 import { objectsOf, readObject } from './differences.ts';
@@ -9,7 +10,7 @@ import { hasWritten, toWritten } from './objects.ts';
 import { asCode, phrase } from './phrases.ts';
 import { nameSubject } from './places.ts';
 import type { Repair } from './repair.ts';
-import type { DiagnosedTask, Difference, Phrase, TracedDifference, Work } from './types.ts';
+import type { DiagnosedTask, Difference, Phrase, TracedDifference, Work, WorkStep } from './types.ts';
 import { valueAt } from './values.ts';
 
 /** A solution may tolerate every taint, which does not make the user's toleration of one taint wrong. */
@@ -53,10 +54,17 @@ export function describeSpecialCase(
 ): Phrase[] | undefined {
   const [first] = group;
   const { type, host, subject, mine, reference, origin } = first;
-  if (type === 'join') return [phrase('workerJoin', { host: host ?? '' })];
+  if (type === 'bootstrap') return [describeBootstrap(first)];
   const untolerated = ['wrote', 'omitted'].includes(origin.kind) && describeTolerations(work.state, group);
   if (untolerated) return [untolerated];
   if (origin.kind !== 'wrote') return undefined;
+  const isRollback = (step: WorkStep | undefined): boolean => /\brollout\b.* undo\b/.test(step?.line ?? '');
+  if (
+    type === 'field' &&
+    isRollback(work.steps[(origin.command ?? 0) - 1]) &&
+    comparison.reference.steps.some(isRollback)
+  )
+    return [phrase('otherRevision', { subject: nameSubject(work.state, first) })];
   if (type === 'file' && mine && reference && isAnswerFile(task, host, subject)) {
     const reason = explainAnswer(work, comparison.reference, first);
     return reason && [describeDifference(task, work.state, first), reason];

@@ -6,12 +6,13 @@ import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { fileAt, removeFile } from '#linux/host/index.ts';
+import { listResetCommands } from './bootstrap.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import { type CheckResult, givenFilesOf, isQuickCheck, type LabCluster } from '../../labs/index.ts';
 import { namespaceFlag } from '../../why/steps.ts';
 import { scoreLab } from '../labs/score.ts';
 import { createLabWorld } from '../world.ts';
-import { findHost, objectsOf } from './differences.ts';
+import { findHost, isRescale, objectsOf } from './differences.ts';
 import { parseDocument } from './files.ts';
 import {
   indexObjects,
@@ -66,7 +67,8 @@ function changeHost(cluster: Cluster, name: string, differences: readonly Differ
   }
   if (host.kernel) host.kernel = applyValues(host.kernel, ofType(differences, 'kernel'));
   cluster.touch(name);
-  if (ofType(differences, 'join').length > 0) createLabWorld(cluster).shell(name, 'kubeadm reset -f');
+  for (const command of ofType(differences, 'bootstrap').flatMap((each) => listResetCommands(cluster.state, each)))
+    openShell(cluster)(command);
   for (const reader of new Set(differences.flatMap((each) => listStaticReaders(cluster.state, each))))
     createLabWorld(cluster).shell(name, `crictl stop $(crictl ps -q --name ${reader})`);
   for (const { subject, reference } of ofType(differences, 'unit'))
@@ -97,10 +99,15 @@ export function listUsers(state: ClusterState, { kind, metadata, spec }: KubeObj
   );
 }
 
-/** Recreates the users of the object too, and frees the volume of a PVC. */
+/** Tasks often forbid recreating a workload, so one that uses a volume is scaled to zero instead. */
+export const isScalable = ({ kind }: KubeObject): boolean => kind === 'Deployment' || kind === 'StatefulSet';
+
+/** Stops or recreates the users of the object too, and frees the volume of a PVC. */
 function recreate(cluster: Cluster, stored: KubeObject, manifest: Json): void {
   const world = createLabWorld(cluster);
-  const users = listUsers(cluster.state, stored);
+  const all = listUsers(cluster.state, stored);
+  const [scaled, users] = [all.filter(isScalable), all.filter((each) => !isScalable(each))];
+  for (const workload of scaled) runKubectl(world, 'scale --replicas=0', workload);
   for (const object of [...users, stored]) runKubectl(world, 'delete --grace-period=1 --wait=false', object);
   const uids = [...users, stored].map(({ metadata }) => metadata.uid);
   const remains = (): boolean => listStoredObjects(cluster.state).some(({ metadata }) => uids.includes(metadata.uid));
@@ -111,6 +118,7 @@ function recreate(cluster: Cluster, stored: KubeObject, manifest: Json): void {
   ))
     world.kubectl(['patch', 'pv', spec.volumeName, '-p', '{"spec":{"claimRef":null}}'], {});
   for (const object of [manifest, ...users.toReversed().map(toWritten)]) runKubectl(world, 'create', object);
+  for (const workload of scaled) runKubectl(world, `scale --replicas=${workload.spec.replicas}`, workload);
 }
 
 /** Returns whether the object had to be recreated. */
@@ -141,10 +149,19 @@ function renewPods(cluster: Cluster, stored: KubeObject): void {
   const { kind, metadata, spec } = stored;
   const world = createLabWorld(cluster);
   const selector = Object.entries(spec.selector?.matchLabels ?? {}).map((label) => label.join('='));
+  // kubectl refuses a second restart within the same second.
+  cluster.advance(cluster.now + 1000);
   if (kind === 'Pod' || kind === 'Job') recreate(cluster, stored, toWritten(stored));
   else if (kind === 'Deployment') runKubectl(world, 'rollout restart', stored);
   else if (selector.length > 0)
     world.kubectl(['delete', 'pods', '-n', metadata.namespace ?? '', '-l', selector.join(), '--wait=false'], {});
+}
+
+function rescale(cluster: Cluster, stored: KubeObject): void {
+  const world = createLabWorld(cluster);
+  runKubectl(world, 'scale --replicas=0', stored);
+  cluster.advance(cluster.now + settleTimes.deletion);
+  runKubectl(world, `scale --replicas=${stored.spec.replicas}`, stored);
 }
 
 export function formatUninstall(release: string): string {
@@ -190,8 +207,10 @@ function changeObjects(
     )
       recreated.push(id);
   }
-  for (const stored of ofType(all, 'pods').flatMap(({ subject }) => findStored(subject) ?? []))
-    renewPods(cluster, stored);
+  for (const renewal of ofType(all, 'pods')) {
+    const stored = findStored(renewal.subject);
+    if (stored) (isRescale(renewal) ? rescale : renewPods)(cluster, stored);
+  }
   return recreated;
 }
 
@@ -204,7 +223,9 @@ export function applyDifferences(
   const onHosts = differences.filter(({ host }) => host !== undefined);
   for (const [host = '', group] of groupBy(onHosts, ({ host }) => host)) changeHost(cluster, host, group);
   if (onHosts.some(({ subject }) => !/^\/home\/|\.(txt|log)$/.test(subject))) {
-    const isStaticPod = onHosts.some(({ type, subject }) => type !== 'join' && subject.startsWith('/etc/kubernetes/'));
+    const isStaticPod = onHosts.some(
+      ({ type, subject }) => type !== 'bootstrap' && subject.startsWith('/etc/kubernetes/'),
+    );
     cluster.advance(cluster.now + settleTimes[isStaticPod ? 'staticPod' : 'host']);
   }
   const inObjects = differences.filter(({ host }) => host === undefined);

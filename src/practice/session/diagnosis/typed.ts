@@ -19,7 +19,7 @@ function addPreparation(task: DiagnosedTask, { steps }: ScriptRun, chosen: reado
     const variable = /^(?:export )?(\w+)=/.exec(step.line)?.[1];
     const names = variable
       ? [`$${variable}`, `\${${variable}}`, `(${variable}`, ` ${variable} `, ` ${variable})`]
-      : (step.line.match(/[\w-]+\.(ya?ml|json|sh|conf|txt)\b/g) ?? []);
+      : (step.line.match(/[\w-]+\.(ya?ml|json|sh|conf|txt|crt)\b/g) ?? []);
     const isUsed = isWait(step.line)
       ? index > start
       : /^(cd|helm repo) /.test(step.line) || names.some((name) => later.some((line) => line.includes(name)));

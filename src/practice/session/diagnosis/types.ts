@@ -33,8 +33,8 @@ export type FieldPath = readonly (string | number)[];
 
 /** One place in which the user's state differs from a reference, or a restart that may be needed. */
 export interface Difference {
-  /** `join` is a host that has joined as a worker node instead of a control plane node. */
-  type: 'field' | 'object' | 'release' | 'lines' | 'file' | 'package' | 'kernel' | 'unit' | 'pods' | 'join';
+  /** `bootstrap` is a host on which the wrong `kubeadm init` or `kubeadm join` has run. */
+  type: 'field' | 'object' | 'release' | 'lines' | 'file' | 'package' | 'kernel' | 'unit' | 'pods' | 'bootstrap';
   /** The ID of an object, a path, or the name of a package, a kernel setting or a unit. */
   subject: string;
   host?: string;

@@ -9,6 +9,8 @@ import {
   listTaskFamilies,
   withValues,
 } from '#practice/labs/index.ts';
+import { forkCluster, recordScript } from '#practice/session/diagnosis/scripts.ts';
+import { listFailures } from '#practice/session/diagnosis/trial.ts';
 import { shareCount } from '../../../../build/tiers.mjs';
 import { ciTier, fullTier } from '../../../sampling.ts';
 import { taskOfGoal } from '../../labs/generated/seeds.ts';
@@ -82,4 +84,7 @@ for (const [i, { name, load }] of tasks.entries())
       return diagnosis && diagnosis.kind !== 'unfinished' ? [`after command ${work.steps.length}: ${text}`] : [];
     });
     expect(accusations).toEqual([]);
+    // The diagnosis leaves out the lines of a solution that only inspect, which must not change its result.
+    const { state } = recordScript(task.task, task.task.lab.solution);
+    expect(listFailures(task.task, forkCluster(state))).toEqual([]);
   });

@@ -15,6 +15,7 @@ interface MistakeCase {
   lab: string;
   values?: Record<string, string | number>;
   repairs?: boolean;
+  /** The commands, or the name of a `wrong` script. */
   script: string;
 }
 
@@ -32,7 +33,7 @@ for (const [name, { lab, values, repairs, script }] of Object.entries(cases))
     const template = options ? generateTask(options) : readLabs().find(({ id }) => id === lab);
     if (!template) throw new Error(`no lab ${lab}`);
     const scripted = new ScriptedTask(withValues(template, { ...drawValues(template, 0), ...values }));
-    const work = `${script}sleep 60\n`;
+    const work = `${scripted.task.lab.wrong[script] ?? script}\nsleep 60\n`;
     const { diagnosis, text } = scripted.diagnoseScript(work);
     const label = `${diagnosis?.isHidden ? 'hidden ' : ''}${diagnosis?.kind}, ${diagnosis?.others} others`;
     expectMasked(`${label}: ${text}`).toMatchSnapshot();

@@ -186,3 +186,43 @@ an answer from the wrong column:
   lab: gen-queries-2-12530
   script: |
     kubectl top po -A -l team=data --sort-by memory --no-headers | head -1 | awk '{print $1}' > memory.txt
+
+an init instead of a join:
+  lab: ca-ha-join-control-plane
+  script: separate-cluster.sh
+
+an init with another Pod CIDR:
+  lab: ca-kubeadm-init
+  script: default-networks.sh
+
+the wrong draft:
+  lab: sn-netpol-choose-file
+  repairs: true
+  script: allow-all.sh
+
+a headless Service:
+  lab: sn-clusterip-endpoints-file
+  repairs: true
+  script: headless.sh
+
+a Job from an earlier template:
+  lab: wl-cronjob-controls
+  repairs: true
+  script: before-the-limits.sh
+
+a rollback to another revision:
+  lab: wl-rollout-undo-revision
+  repairs: true
+  script: one-step.sh
+
+a change of the default ServiceAccount:
+  lab: wl-image-pull-secret
+  script: default-account.sh
+
+a resized volume of another class:
+  lab: st-class-retain-existing
+  script: other-volume-modified.sh
+
+a violation without a repair:
+  lab: sn-clusterip-endpoints-file
+  script: gate-removed.sh
