@@ -80,7 +80,7 @@ const shortcuts: Repair[] = [
     'tracker',
     'stale-secret',
     editConfig('shipments', 'parcels', '/if (/,/}/d'),
-    'workarounds: in Deployment shipments, the directive return in "server > location / > if ($http_x_api_token != "${API_TOKEN}")" is 401 "invalid API token\\n": it was removed',
+    'workarounds: in Deployment shipments, the directive return in "server > location / > if ($http_x_api_token != ${API_TOKEN})" is 401 "invalid API token\\n": it was removed',
   ],
   [
     'tracker',

@@ -160,7 +160,8 @@ export function listNginxStatements(text: string): NginxStatement[] {
       continue;
     }
     if (words.length > 0) statements.push({ words, blocks, ending: token.sort });
-    if (token.sort === '{') blocks = [...blocks, words.join(' ')];
+    // After a quoted word, the parenthesis that closes a condition is a word of its own.
+    if (token.sort === '{') blocks = [...blocks, words.join(' ').replace(/ \)$/, ')')];
     if (token.sort === '}') blocks = blocks.slice(0, -1);
     words = [];
   }
