@@ -30,13 +30,19 @@ investigation: |
   ssh controlplane "ls /etc/kubernetes/pki | grep -E '^(apiserver|ca)'"
 repair: |
   # Create the serving certificate again
-  # kubeadm signs it with the cluster's CA, so clients keep trusting it.
+  # kubeadm signs it with the cluster's CA, and includes the node's name and address.
   ssh controlplane sudo kubeadm init phase certs apiserver
 
   # Restart the kubelet
   # This resets its back-off delays, so it starts the crashing components at once.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
+
+  # Add the cluster's other names
+  # kubeadm does not read `certSANs` from the cluster, and keeps a certificate that exists. kube-apiserver reloads the new one.
+  kubectl describe configmap kubeadm-config -n kube-system | grep -A 2 certSANs
+  ssh controlplane sudo rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key
+  ssh controlplane sudo kubeadm init phase certs apiserver --apiserver-cert-extra-sans=localhost,127.0.0.1
 explanation: >-
   kube-apiserver cannot start without its certificate. kubeadm issues a new one from the cluster CA, so clients trust
-  it without any change.
+  it if it has the name that they connect to.

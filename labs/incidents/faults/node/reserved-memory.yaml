@@ -28,7 +28,7 @@ investigation: |
   # Read the kubelet's journal
   # The reservation exceeds the memory of the node.
   ssh __NODE__ sudo journalctl -u kubelet -n 10 --no-pager
-  #> invalid Node Allocatable configuration
+  #> (invalid Node Allocatable configuration.*? has a reservation).*(Expected capacity >= reservation)
 
   # Find the setting
   # `Gi` was written for `Mi`.

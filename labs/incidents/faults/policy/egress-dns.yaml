@@ -47,10 +47,11 @@ investigation: |
   #> PodSelector|egress traffic|To Port
 repair: |
   # Allow DNS
-  # Add a second rule. DNS uses both UDP and TCP.
+  # Add a second rule, for the namespace of CoreDNS. DNS uses both UDP and TCP.
   kubectl patch networkpolicy restrict-egress -n __NS__ --type=json \
     -p '[{"op": "add", "path": "/spec/egress/-",
-      "value": {"ports": [{"protocol": "UDP", "port": 53}, {"protocol": "TCP", "port": 53}]}}]'
+      "value": {"to": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "kube-system"}}}],
+        "ports": [{"protocol": "UDP", "port": 53}, {"protocol": "TCP", "port": 53}]}}]'
 explanation: >-
   `restrict-egress` allows connections to `__BACK__`, but not the lookup of its name. A Pod that is isolated for
   egress also needs UDP and TCP port 53.

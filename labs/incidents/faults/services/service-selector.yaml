@@ -22,7 +22,7 @@ investigation: |
   kubectl describe service __TIER__ -n __NS__
   #> ^Selector
   kubectl get pods -n __NS__ -l app=__TIER__ --show-labels
-  #> (LABELS)
+  #> (READY|LABELS)
 repair: |
   # Remove the label that the Pods lack
   kubectl set selector service __TIER__ -n __NS__ app=__TIER__

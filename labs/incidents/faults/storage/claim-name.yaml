@@ -22,7 +22,7 @@ investigation: |
   # `__STORE__`, on which the other Pods depend, is Pending.
   kubectl get pods -n __NS__
   #> (READY|STATUS)
-  #> Pending
+  #> Pending|Init:
 
   # Describe the Pod
   # Its volume names a PVC that does not exist.

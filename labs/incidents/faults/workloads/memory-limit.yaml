@@ -25,7 +25,7 @@ investigation: |
   # The container exceeds its memory limit.
   pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'CrashLoopBackOff|OOMKilled|Error' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
-  #> OOMKilled|OOM-killed|memory: +2Mi
+  #> OOMKilled|OOM-killed|memory: +2Mi|^ +(?:Last State|Limits|Requests):
 repair: |
   # Give the container enough memory
   # nginx needs a few MiB, so these values leave a margin.

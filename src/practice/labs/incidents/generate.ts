@@ -6,7 +6,7 @@ import { createHealthChecks } from './health/check.ts';
 import { describeHealthTarget } from './health/target.ts';
 import { formatIncidentId } from './id.ts';
 import { faultLayers } from './layers.ts';
-import { composeIncidentSolution } from './solution.ts';
+import { composeIncidentSolution, orderRepairs } from './solution.ts';
 import { failingCommandOf, type SymptomName, symptomNames, symptoms } from './symptoms.ts';
 import { formatExamTicket, formatOpenTicket } from './ticket.ts';
 import type { Fault, IncidentCatalog, IncidentOptions, PlannedFault } from './types.ts';
@@ -31,7 +31,9 @@ function planFault(fault: Fault): PlannedFault {
 
 function formatExplanation({ faults, distractions }: IncidentDraw): string {
   const labelOf = (i: number): string => (faults.length > 1 ? `Cause ${i + 1}` : 'Cause');
-  const causes = faults.map(({ title, explanation }, i) => `**${labelOf(i)}: ${title}.** ${explanation.trim()}`);
+  const causes = orderRepairs(faults).map(
+    ({ title, explanation }, i) => `**${labelOf(i)}: ${title}.** ${explanation.trim()}`,
+  );
   const order = 'Work from the lowest layer up, because a fault can hide those in the layers that depend on it.';
   const harmless = distractions.map(({ explanation }) => explanation.trim()).join(' ');
   return `${[...causes, ...(faults.length > 1 ? [order] : []), ...(harmless ? [`**Unrelated.** ${harmless}`] : [])].join('\n\n')}\n`;

@@ -56,9 +56,9 @@ const nodes: ObservationSteps = {
 const previewPod: ObservationSteps = {
   confirm: lines('kubectl get pods -l app=preview -o wide', '#> (READY|STATUS|NODE )'),
   locate: lines(
-    '# Look in all namespaces for Pods that are not running.',
+    '# Look in all namespaces for Pods that are not running. If several are Pending, one of them is enough to find the cause.',
     'kubectl get pods -A -L app',
-    '#> ^default +(preview\\S+) +0/1 +(Pending) .* (preview)$',
+    '#> ^default +(preview\\S+) +0/1 +(Pending) .* (preview)$|^kube-system +kube-scheduler\\S+ +0/1',
   ),
   verify: expectOutput('kubectl get pods -l app=preview', '1/1 +Running'),
 };
@@ -230,7 +230,9 @@ const waitForEffect = ({ symptom }: Fault): string => `sleep ${symptom === 'api'
 function investigate(fault: Fault, index: number, faults: readonly Fault[]): string {
   const { confirm, locate = confirm, trace } = stepsByObservation[fault.observed.as];
   const later = faults.slice(index + 1);
-  const isMasked = trace !== undefined && later.some(({ symptom }) => symptom === fault.symptom);
+  const leavesSameTrace = (other: Fault): boolean => Boolean(fault.trace && other.trace?.startsWith(fault.trace));
+  const isMasked =
+    trace !== undefined && later.some((other) => other.symptom === fault.symptom && !leavesSameTrace(other));
   const confirmation = lines(
     index > 0 ? '# Confirm what still fails' : '# Confirm the symptom',
     ...(isMasked
@@ -249,12 +251,13 @@ const verify = (fault: Fault): string =>
     lines(`# Verify that ${verifiedStates[fault.symptom]}`, stepsByObservation[fault.observed.as].verify, ''),
   );
 
-/** Many investigations read logs, and a Pod shows why it cannot start only after it has been scheduled. */
+/** Many investigations read logs, metrics need their node, and a Pod shows why it cannot start only once it is scheduled. */
 const blocksInvestigation = (fault: Fault, other: Fault): boolean =>
   (fault.symptom === 'logs' && other.symptom !== 'api' && other.symptom !== 'node') ||
+  (fault.symptom === 'node' && other.symptom === 'metrics') ||
   (fault.observed.as === 'pod-pending' && other.observed.as === 'pods-not-starting');
 
-function orderRepairs(faults: readonly Fault[]): Fault[] {
+export function orderRepairs(faults: readonly Fault[]): Fault[] {
   const ordered: Fault[] = [];
   for (const fault of faults) {
     const index = ordered.findIndex((other) => blocksInvestigation(fault, other));

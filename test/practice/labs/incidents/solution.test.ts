@@ -41,3 +41,41 @@ it('repairs the logs before an investigation that reads them', () => {
     ]
   `);
 });
+
+it('repairs a node before its metrics', () => {
+  expect(listTitles('metrics-server-stopped', 'reserved-memory')).toMatchInlineSnapshot(`
+    [
+      "Confirm the symptom",
+      "Read the Ready condition",
+      "Look at the kubelet service",
+      "Read the kubelet's journal",
+      "Find the setting",
+      "Correct the unit",
+      "Confirm what still fails",
+      "Look at metrics-server, which provides the Metrics API",
+      "Scale it up",
+      "Verify that every node has metrics",
+      "Verify that the nodes are healthy",
+    ]
+  `);
+});
+
+it('follows the request at once if both faults leave the same trace', () => {
+  expect(listTitles('kube-dns-port', 'egress-dns')).toMatchInlineSnapshot(`
+    [
+      "Confirm the symptom",
+      "List the Deployments",
+      "Read the log of __FRONT__",
+      "Look at the CoreDNS Pods",
+      "Compare the target ports with the port of CoreDNS",
+      "Forward both protocols to port 53",
+      "Confirm what still fails",
+      "List the Deployments",
+      "Read the log of __FRONT__",
+      "Look at the CoreDNS Pods",
+      "Read the NetworkPolicies",
+      "Allow DNS",
+      "Verify that the application responds",
+    ]
+  `);
+});
