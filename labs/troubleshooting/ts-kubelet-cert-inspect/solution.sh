@@ -10,7 +10,7 @@ ssh __NODE__ sudo openssl x509 -noout -issuer -ext extendedKeyUsage -in /var/lib
 
 # Write the four values
 issuer=$(ssh __NODE__ sudo openssl x509 -noout -issuer -in /var/lib/kubelet/pki/kubelet.crt | sed 's/.*CN *= *//')
-cat > kubelet-certs.txt <<EOF
+ssh __NODE__ 'cat > kubelet-certs.txt' <<EOF
 client-issuer=kubernetes
 client-usage=TLS Web Client Authentication
 server-issuer=$issuer
@@ -18,4 +18,4 @@ server-usage=TLS Web Server Authentication
 EOF
 
 # Verify the file
-cat kubelet-certs.txt
+ssh __NODE__ cat kubelet-certs.txt

@@ -15,6 +15,8 @@ interface Connection {
   to: PodName;
   port: number;
   isAllowed: boolean;
+  /** The Service in front of the Pod, if the task names it. */
+  service?: string | undefined;
 }
 
 export const findTargetPorts = (...policies: readonly Policy[]): string =>
@@ -63,7 +65,10 @@ const podOf = ({ namespace, labels }: PodPeer): PodName => ({ namespace, app: la
 /** One connection for each peer in the cluster. */
 export const listConnections = (policy: Policy, isAllowed = true): Connection[] =>
   policy.rules.flatMap((rule) =>
-    podPeersOf(rule).map((peer) => connectPeer(policy, podOf(peer), firstPortOf(rule), isAllowed)),
+    podPeersOf(rule).map((peer) => ({
+      ...connectPeer(policy, podOf(peer), firstPortOf(rule), isAllowed),
+      service: rule.service,
+    })),
   );
 
 /** A connection with a Pod in the policy's namespace that no rule matches. The setup has one for each peer. */
@@ -90,11 +95,11 @@ const execInPod = ({ namespace, app }: PodName, command: string): string =>
   `kubectl exec ${app} -n ${namespace} -c shell -- ${command}`;
 
 function testConnections(connections: readonly Connection[]): string {
-  const tests = connections.map(({ from, to, port, isAllowed }, i) => {
-    const previous = connections[i - 1]?.to;
-    const request = execInPod(from, `wget -qO- -T 2 $ip:${port}`);
+  const tests = connections.map(({ from, to, port, isAllowed, service }, i) => {
+    const previous = connections.slice(0, i).findLast((each) => !each.service)?.to;
+    const request = execInPod(from, `wget -qO- -T 2 ${service ? `${service}.${to.namespace}` : `$ip:${port}`}`);
     return script(
-      (previous?.app !== to.app || previous.namespace !== to.namespace) && findAddress(to),
+      !service && (previous?.app !== to.app || previous.namespace !== to.namespace) && findAddress(to),
       isAllowed ? withOutput(request, '^http-') : withOutput(`${request} 2>&1 || true`, 'timed out'),
     );
   });
@@ -112,6 +117,7 @@ export function verifyTraffic(
   denied = [findDeniedConnection(policy)],
 ): string {
   const connections = [...listConnections(policy), ...denied];
+  const hasTeam = policy.rules.some(({ peers }) => peers.some(({ scope }) => scope === 'team'));
   const hasRange = policy.rules.some(({ peers }) => peers.some(({ scope }) => scope === 'cidr'));
   return script(
     stepComment(
@@ -123,6 +129,7 @@ export function verifyTraffic(
       ),
     ),
     hasRange && showPolicy(policy, portLines, '^ +(?:CIDR|Except):'),
+    hasTeam && withOutput('kubectl get namespaces -l team -L team', tableColumns('TEAM')),
     showPods(connections.flatMap(({ from, to }) => [from, to])),
     ...presentItems([policy, ...others].map(testDns)),
     testConnections(connections),

@@ -194,8 +194,9 @@ function setFlags(spec: ServiceCidrSpec): Subtask {
     run: script(
       stepComment(
         'Change the flag in both static Pods',
-        'The kubelet restarts them, and the API is unavailable for a moment.',
+        'First save copies outside the directory. The kubelet restarts both, and the API is unavailable for a moment.',
       ),
+      onHost('controlplane', 'sudo cp -r /etc/kubernetes/manifests /root/'),
       edit(components),
     ),
     verify: withOutput(
@@ -207,7 +208,7 @@ function setFlags(spec: ServiceCidrSpec): Subtask {
     ],
     hint: 'Both manifests in `/etc/kubernetes/manifests` have the flag `--service-cluster-ip-range`.',
     explanation:
-      'The API server uses its flag only to create the ServiceCIDR `kubernetes` if that is missing. Changing the flag alone therefore adds no addresses, and moves no Service.',
+      'The API server uses its flag only to create the ServiceCIDR `kubernetes` if that is missing. Changing the flag alone therefore adds no addresses, and moves no Service. A full migration also changes the certificate of the API server, `kubeadm-config` and `clusterDNS`.',
   };
 }
 
