@@ -50,6 +50,7 @@ field:
   extra: In {subject}, {field} is {value}, which does not belong there.
   remains: '{subject} still has {field}, which is {value}.'
   unwanted: '{subject} has {field}, which must be removed.'
+  mismatch: '{other} refers to {name}, but {place} is {value}.'
   defaulted: '{subject} was created without {field}, so it got the default, {value}.'
   unit: 'In {subject}, {field} is {value}, which has the wrong unit.'
   order: 'In {subject}, the entries of {field} are in the wrong order.'
@@ -72,6 +73,7 @@ lines:
 answer:
   empty: '{subject} is empty.'
   wrong: '{subject} contains {line}, which is not what the task asks for.'
+  otherPem: '{subject} contains another certificate or key than the one that the task asks for.'
   stderr: 'Without `2>&1`, a pipe or `>` does not capture standard error.'
   column: 'That value is in the right row, but in the column {column}.'
   allWrong: The lines of {subject}, such as {line}, are not what the task asks for.

@@ -48,6 +48,7 @@ field:
   extra: '{subject}의 {field} 값은 {value}이며, 여기에 있어서는 안 됩니다.'
   remains: '{subject}에 {field} 필드가 아직 있으며, 값은 {value}입니다.'
   unwanted: '{subject}의 {field} 필드를 제거해야 합니다.'
+  mismatch: '{other}은(는) {name}을(를) 참조하지만, {place} 값은 {value}입니다.'
   defaulted: '{subject}을(를) {field} 없이 생성하여 기본값 {value}이(가) 적용되었습니다.'
   unit: '{subject}의 {field} 값은 {value}이며, 단위가 잘못되었습니다.'
   order: '{subject}의 {field} 항목 순서가 잘못되었습니다.'
@@ -68,6 +69,7 @@ lines:
 answer:
   empty: '{subject} 파일이 비어 있습니다.'
   wrong: '{subject} 파일의 내용은 {line}이며, 과제가 요구하는 답이 아닙니다.'
+  otherPem: '{subject}에 과제가 요구하는 것과 다른 인증서나 키가 들어 있습니다.'
   stderr: '`2>&1`이 없으면 파이프나 `>`는 표준 오류를 전달하지 않습니다.'
   column: '행은 맞지만, 이 값은 {column} 열의 값입니다.'
   allWrong: '{subject} 파일의 줄은 과제가 요구하는 답이 아닙니다. 예: {line}.'

@@ -1,5 +1,6 @@
 // Explains a wrong answer file: which of its lines fail the checks, and where a wrong value came from.
 import { spendWork } from '#lib/sim/index.ts';
+import { isRestart, listStateDifferences } from './differences.ts';
 import { normalizeLines } from '../../labs/checks/file.ts';
 import { getCheckKind } from '../../labs/checks/index.ts';
 import { catchApiErrors } from '../../labs/checks/apiErrors.ts';
@@ -9,8 +10,10 @@ import { summarizeCommand } from './lines.ts';
 import { baseNameOf, findWriter } from './origins.ts';
 import { asCode, phrase } from './phrases.ts';
 import { forkCluster, openShell, type ScriptRun } from './scripts.ts';
-import type { DiagnosedTask, Phrase, TracedDifference, Work } from './types.ts';
+import type { DiagnosedTask, Difference, Phrase, TracedDifference, Work } from './types.ts';
 import { applyLines, compareLines, subtract } from './values.ts';
+
+const isPem = (text: string): boolean => text.startsWith('-----BEGIN ');
 
 export function describeAnswer(text: string, expected: string, subject: Phrase): Phrase {
   const [mine, reference] = [normalizeLines(text), normalizeLines(expected)];
@@ -18,6 +21,7 @@ export function describeAnswer(text: string, expected: string, subject: Phrase):
   const say = (key: string, count = 0): Phrase =>
     phrase(`answer.${key}`, { subject, count, line: asCode(extra[0] ?? '') });
   if (mine.length === 0) return say('empty');
+  if (isPem(text) && mine[0] === reference[0] && extra.length > 1) return say('otherPem');
   if (extra.length === mine.length) return say(mine.length === 1 ? 'wrong' : 'allWrong');
   if (extra.length === 1 && missing.length > 0)
     return phrase('lines.wrong', { place: subject, line: asCode(extra[0] ?? '') });
@@ -36,7 +40,8 @@ export function narrowAnswer(task: DiagnosedTask, work: Work, difference: Traced
   const { lab, before } = task;
   const checks = lab.checks.filter((spec) => isFileCheck(spec) && baseNameOf(spec.path) === baseNameOf(subject));
   const extra = subtract(normalizeLines(mine.text), normalizeLines(reference.text));
-  if (checks.length === 0 || extra.length < 2) return difference;
+  const isOneValue = normalizeLines(mine.text).length === 1 || isPem(mine.text);
+  if (checks.length === 0 || extra.length === 0 || isOneValue) return difference;
   const world = createLabWorld(forkCluster(work.state));
   const passes = (text: string): boolean => {
     spendWork(workOfGrading);
@@ -88,8 +93,9 @@ export function explainAnswer(work: Work, solution: ScriptRun, difference: Trace
       work.steps[(difference.origin.command ?? 0) - 1]?.line,
       solution.steps[writer - 1]?.line,
     ];
-    const [own, other] = [typed, intended].map((line) => summarizeCommand(line).split(',', 2).join());
-    return own === other && intended.includes('2>&1') && !/2>|&>|\|&/.test(typed) ? phrase('answer.stderr') : undefined;
+    const programOf = (line: string): string => summarizeCommand(line.trim()).split(',', 2).join();
+    const isSameProgram = typed.split(/;|&&/).map(programOf).includes(programOf(intended));
+    return isSameProgram && intended.includes('2>&1') && !/2>|&>|\|&/.test(typed) ? phrase('answer.stderr') : undefined;
   }
   const tables = solution.steps.slice(0, writer).filter((step) => !step.loadBefore() && printsTable.test(step.line));
   const table = tables.at(-1);
@@ -98,4 +104,12 @@ export function explainAnswer(work: Work, solution: ScriptRun, difference: Trace
   openShell(forkCluster(work.state), undefined, (text) => chunks.push(text))(table.line);
   const column = findColumn(chunks.join(''), value, expected);
   return column === undefined ? undefined : phrase('answer.column', { column: asCode(column) });
+}
+
+/** Whether the solution saves this answer and then changes the cluster, after which its command may print something else. */
+export function isEarlyAnswer(task: DiagnosedTask, solution: ScriptRun, difference: Difference): boolean {
+  const isAnswer = ({ host, subject }: Difference): boolean => isAnswerFile(task, host, subject);
+  const writer = isAnswer(difference) ? solution.steps[(findWriter(solution, difference) ?? 0) - 1] : undefined;
+  const later = writer ? listStateDifferences(task, writer.after, solution.state) : [];
+  return later.some((each) => !isAnswer(each) && !isRestart(each));
 }

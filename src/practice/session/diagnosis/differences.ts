@@ -41,8 +41,9 @@ export function readObject(state: ClusterState, { host, subject }: Difference): 
   return parseDocument(subject, (machine && fileAt(machine, subject)?.text) ?? '');
 }
 
-/** Whether the task prescribes a name. Otherwise, the user may choose it. */
+/** Whether the task or a check prescribes a name. Otherwise, the user may choose it. */
 const isNamedInTask = ({ lab }: DiagnosedTask, name: string): boolean =>
+  lab.checks.some((spec) => 'name' in spec && spec.name === name) ||
   lab.task.split(/[^\w.:-]+/).some((word) => word.replace(/[.:]$/, '') === name);
 
 /** Replaces the values of the fields that refer to something by name. */

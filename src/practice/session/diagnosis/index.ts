@@ -138,7 +138,7 @@ function explainRepair(goal: SearchGoal, work: Work, repair: Repair): Diagnosis 
     command,
     others: others.filter(([each]) => each && isMistake(each.origin)).length,
     concept: special || repair.isGuess ? undefined : findConcept(goal, work, repair, compared),
-    repair: isWrong && command ? addFallback(repair, instructions, command) : instructions,
+    repair: isWrong && command ? addFallback(task, repair, instructions, command) : instructions,
     evidence: first && findEvidence(work.state, first),
   };
 }

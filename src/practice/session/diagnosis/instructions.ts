@@ -7,6 +7,7 @@ import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { fileAt } from '#linux/host/index.ts';
+import { isEarlyAnswer } from './answers.ts';
 import { listResetCommands } from './bootstrap.ts';
 import { namespaceFlag, resourceArgument } from '../../why/steps.ts';
 import { diffEdit } from '../walkthrough/editDiff.ts';
@@ -219,8 +220,14 @@ export const adviseRetry = (command: number | undefined, text = phrase('repair.r
 });
 
 /** A repair that has not passed all checks may not be enough. If it deletes something, it may also cost points. */
-export function addFallback({ proof, recreated }: Repair, instructions: RepairStep[], command: number): RepairStep[] {
-  if (proof === 'edit' || proof === 'steps') return instructions;
-  if (recreated.length > 0 || instructions.length === 0) return [adviseRetry(command)];
+export function addFallback(
+  task: DiagnosedTask,
+  { proof, recreated, differences, comparison }: Repair,
+  instructions: RepairStep[],
+  command: number,
+): RepairStep[] {
+  const isEarly = (each: Difference): boolean => isEarlyAnswer(task, comparison.reference, each);
+  if (proof === 'steps' || (proof === 'edit' && !differences.some(isEarly))) return instructions;
+  if ((proof !== 'edit' && recreated.length > 0) || instructions.length === 0) return [adviseRetry(command)];
   return [...instructions, adviseRetry(command, phrase('repair.unproven', { number: command }))];
 }

@@ -36,8 +36,10 @@ function readPlace(state: ClusterState, difference: Difference): Json {
 }
 
 /** A plain `ssh HOST` runs its standard input. */
-const mayChangeState = ({ kind, line, input }: WorkStep): boolean =>
-  kind === 'save' || (/^ssh \S+$/.test(line) && input ? !isReadOnly(input) : !(isReadOnly(line) || isWait(line)));
+const mayChangeState = ({ kind, line, input, writesFile }: WorkStep): boolean =>
+  kind === 'save' ||
+  writesFile ||
+  (/^ssh \S+$/.test(line) && input ? !isReadOnly(input) : !(isReadOnly(line) || isWait(line)));
 
 /** A change that takes effect during a wait belongs to the step before it. Returns the number of that step. */
 export const findActingStep = (steps: readonly WorkStep[], index: number): number | undefined =>
@@ -68,8 +70,9 @@ export const findWriter = (work: Work, difference: Difference): number | undefin
 export function listWriters(script: ScriptRun, difference: Difference): (number | undefined)[] {
   const last = findWriter(script, difference);
   if (difference.type !== 'file') return [last];
+  const lastAbsence = script.steps.findLastIndex(({ after }) => !readPlace(after, difference));
   const earlier = script.steps.flatMap(({ line, loadBefore, after }, i) => {
-    const before = line.includes(baseNameOf(difference.subject)) && loadBefore();
+    const before = i > lastAbsence && line.includes(baseNameOf(difference.subject)) && loadBefore();
     return before && !deepEqual(readPlace(before, difference), readPlace(after, difference)) ? [i + 1] : [];
   });
   return [...earlier, last];
@@ -267,7 +270,7 @@ export function traceOrigin(context: TracingContext, difference: Difference): Or
     const isLeftover =
       actual.type === 'file' &&
       actual.subject.startsWith(difference.subject) &&
-      work.steps[(command ?? 0) - 1]?.hasFailed;
+      (actual.subject.endsWith('.part') || work.steps[(command ?? 0) - 1]?.hasFailed);
     return isLeftover ? { kind: 'refused', command } : { kind: 'misplaced', command, actual };
   }
   const substitute = repaired.find((other) => !isPending(other) && isSubstitute(difference, other));

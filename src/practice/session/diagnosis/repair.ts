@@ -1,5 +1,5 @@
 // Chooses the experiments that find a repair: differences first, and the solution's commands where those fail.
-import { isObject } from '#lib/json.ts';
+import { deepEqual, isObject } from '#lib/json.ts';
 import { createAgain } from './redo.ts';
 import { listCorrections } from './corrections.ts';
 import { isRestart, listStateDifferences, objectsOf, readObject, signatureOf } from './differences.ts';
@@ -42,6 +42,7 @@ const tools =
 function isWrittenByTool(task: DiagnosedTask, reference: ScriptRun, difference: Difference): boolean {
   const { type, host, subject } = difference;
   if (type === 'release' || type === 'package') return true;
+  if (type === 'lines' && /client-(certificate|key)-data: /.test(difference.reference.join())) return true;
   if (type === 'pods') return reference.steps.some((step) => step.loadBefore() && /\bkubectl drain\b/.test(step.line));
   if (isRestart(difference) || isAnswerFile(task, host, subject)) return false;
   const { line = '' } = reference.steps[(findWriter(reference, difference) ?? 0) - 1] ?? {};
@@ -63,6 +64,16 @@ function isCoarse({ differences }: EditRepair, { isPending }: Comparison): boole
     differences.filter((each) => !isRestart(each)).length > 1 && (own.length > 2 || isPaired || own.some(removesPart))
   );
 }
+
+/** Whether a repair adds to an entry of a list what the user wrote as an entry of its own. */
+const repeatsEntry = ({ differences }: EditRepair, { read }: Comparison): boolean =>
+  differences.some(({ subject, path, reference }) =>
+    read.some(
+      (extra) =>
+        extra.subject === subject &&
+        deepEqual([extra.path.slice(0, -1), extra.mine], [path.slice(0, -2), { [String(path.at(-1))]: reference }]),
+    ),
+  );
 
 const measureRepair = ({ differences }: EditRepair): number =>
   differences.reduce((size, each) => size + JSON.stringify([each.mine, each.reference]).length, 0);
@@ -228,7 +239,7 @@ export function findRepair(goal: SearchGoal, solution: ScriptRun): Repair | unde
   const needsTool = (comparison: Comparison, edits: EditRepair | undefined): boolean =>
     edits?.differences.some((each) => isWrittenByTool(goal.task, comparison.reference, each)) ?? true;
   const mayBeSmaller = direct !== undefined && !needsTool(first, direct) && isCoarse(direct, first);
-  const corrected = (mayBeSmaller || !direct) && correctOwnWork(goal, first, direct);
+  const corrected = (mayBeSmaller || !direct || repeatsEntry(direct, first)) && correctOwnWork(goal, first, direct);
   if (corrected) return corrected;
   const [comparison, edits] = mayBeSmaller ? searchOtherRoutes(goal, first, direct) : [first, direct];
   if (edits && !needsTool(comparison, edits)) return { proof: 'edit', comparison, ...edits, steps: [], undone: [] };

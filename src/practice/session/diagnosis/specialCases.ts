@@ -8,7 +8,7 @@ import { objectsOf, readObject } from './differences.ts';
 import { isAnswerFile } from './files.ts';
 import { hasWritten, toWritten } from './objects.ts';
 import { asCode, phrase } from './phrases.ts';
-import { nameSubject } from './places.ts';
+import { namePlace, nameSubject } from './places.ts';
 import type { Repair } from './repair.ts';
 import type { DiagnosedTask, Difference, Phrase, TracedDifference, Work, WorkStep } from './types.ts';
 import { valueAt } from './values.ts';
@@ -45,6 +45,21 @@ function describeDefaultClass(state: ClusterState, difference: Difference): Phra
   return hasWritten(object, String(path[1])) ? undefined : phrase('field.defaulted', params);
 }
 
+/** The user may choose the name of a listener or a port, as long as the references to it agree. */
+function describeNameMismatch(
+  { lab }: DiagnosedTask,
+  state: ClusterState,
+  { differences, isPending }: Repair['comparison'],
+  difference: Difference,
+): Phrase | undefined {
+  const { path, mine, reference } = difference;
+  if (path.at(-1) !== 'name' || !mine || !reference || lab.task.includes(`\`${reference}\``)) return undefined;
+  const user = differences.find((each) => each.mine === reference && each.path.at(-1) !== 'name' && !isPending(each));
+  if (!user) return undefined;
+  const [place, other] = [namePlace(state, difference), namePlace(state, user)];
+  return phrase('field.mismatch', { place, value: asCode(mine), other, name: asCode(reference) });
+}
+
 /** `group` has the differences of one mistake. */
 export function describeSpecialCase(
   task: DiagnosedTask,
@@ -69,6 +84,6 @@ export function describeSpecialCase(
     const reason = explainAnswer(work, comparison.reference, first);
     return reason && [describeDifference(task, work.state, first), reason];
   }
-  const found = describeDefaultClass(work.state, first);
+  const found = describeDefaultClass(work.state, first) ?? describeNameMismatch(task, work.state, comparison, first);
   return found && [found];
 }

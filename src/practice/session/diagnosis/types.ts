@@ -18,6 +18,8 @@ export interface WorkStep {
   /** The files and the standard input that it read on the user's own computer. */
   input?: string;
   hasFailed: boolean;
+  /** In the user's own shell, the line does not show that its output was redirected. */
+  writesFile?: boolean;
   /** Returns undefined if the step changed nothing, or if the state was not saved. */
   loadBefore(): ClusterState | undefined;
 }

@@ -33,11 +33,16 @@ function loadWithFiles(attempt: RecordedAttempt, index: number): ClusterState | 
 function listWorkSteps(attempt: RecordedAttempt): WorkStep[] {
   const { timeline, checkpoints } = attempt;
   const states = new Map<number, ClusterState | undefined>();
+  const changesGradedFile = (i: number): boolean =>
+    Object.entries(checkpoints[i + 1]?.files ?? {}).some(
+      ([name, version]) => attempt.isGraded(name) && !deepEqual(version, checkpoints[i]?.files[name]),
+    );
   return timeline.steps.map(({ kind, line, inputs, end, change }, i) => ({
     kind: kind === 'save' || kind === 'files' ? 'save' : 'command',
     line,
     input: inputs.map(({ text }) => text).join('\n'),
     hasFailed: isFailureStatus(end?.status ?? null),
+    writesFile: changesGradedFile(i),
     loadBefore() {
       const hasChanged = change !== undefined || !deepEqual(checkpoints[i]?.files, checkpoints[i + 1]?.files);
       if (hasChanged && !states.has(i)) states.set(i, loadWithFiles(attempt, i));

@@ -97,7 +97,7 @@ export class RecordedAttempt {
     return this.timeline.steps.some(({ kind, change }) => change !== undefined || kind === 'files');
   }
 
-  private isGraded(name: string): boolean {
+  isGraded(name: string): boolean {
     // A kustomization can refer to any file.
     return this.checksText.includes(`${name}"`) || this.checksText.includes('"as":"kustomization"');
   }

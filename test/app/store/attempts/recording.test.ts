@@ -159,6 +159,7 @@ it("records the user's own kubectl with its files, and no path of the computer",
   ]);
   expect(user.review().commands[0]?.inputs).toEqual([{ name: '…/elsewhere.yaml', text: manifest }]);
   expect(readFileSync(join(user.home, 'attempts/1/journal'), 'utf8')).not.toContain(user.terminal.folder);
+  expect(user.session.reviews.addDiagnosis(user.session.check()).diagnosis?.command).toBe(4);
   user.session.reviews.retry(1, 4);
   expect(readdirSync(directory).map((name) => readFileSync(join(directory, name), 'utf8'))).toEqual([
     'done\n',

@@ -226,3 +226,79 @@ a resized volume of another class:
 a violation without a repair:
   lab: sn-clusterip-endpoints-file
   script: gate-removed.sh
+
+the certificate of another user:
+  lab: ca-kubeconfig-inspect
+  script: |
+    kubectl --kubeconfig vineyard.conf config get-contexts -o name > contexts.txt
+    kubectl --kubeconfig vineyard.conf config current-context > current.txt
+    kubectl --kubeconfig vineyard.conf config view --raw -o jsonpath='{.users[0].user.client-certificate-data}' | base64 -d > user.crt
+    openssl x509 -in user.crt -noout -subject -nameopt multiline | awk '/commonName/{print $3}' > username.txt
+
+one wrong line of a file that several commands wrote:
+  lab: ca-csr-new-admin
+  script: |
+    cat > csr.yaml <<'E'
+    {apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: new-mason}, spec: {request: REQ, signerName: kubernetes.io/kube-apiserver-client, expirationSeconds: 1209600, usages: [client auth]}}
+    E
+    sed -i "s|REQ|$(base64 -w0 ines.csr)|" csr.yaml
+    kubectl apply -f csr.yaml
+    kubectl certificate approve new-mason
+    sleep 60
+    kubectl get csr new-mason -o jsonpath='{.status.certificate}' | base64 -d > ines.crt
+    kubectl get cm kube-root-ca.crt -o jsonpath='{.data.ca\.crt}' > ca.crt
+    kubectl --kubeconfig ines.conf config set-cluster kubernetes --server https://172.30.1.2:6443 --certificate-authority ca.crt --embed-certs
+    kubectl --kubeconfig ines.conf config set-credentials ines --client-certificate ines.crt --client-key ines.key
+    kubectl --kubeconfig ines.conf config set-context ines --cluster kubernetes --user ines
+    kubectl --kubeconfig ines.conf config use-context ines
+    kubectl -n quarry create role cm --verb get,list,watch,create,update,patch,delete --resource configmaps
+    kubectl -n quarry create rolebinding cm --role cm --user ines
+
+a lost log line:
+  lab: ts-apiserver-bad-plugin
+  script: |
+    ssh controlplane 'sudo mkdir -p /opt/report; sudo crictl logs $(sudo crictl ps -a -q --name kube-apiserver | head -1) | grep unknown | sudo tee /opt/report/apiserver-error.txt'
+    ssh controlplane 'sudo sed -i s/NodeRestrictor/NodeRestriction/ /etc/kubernetes/manifests/kube-apiserver.yaml'
+
+a certificate with the wrong name:
+  lab: ts-kubelet-cert-expired
+  script: |
+    ssh controlplane 'sudo kubeadm kubeconfig user --org system:nodes --client-name node02' > kubelet.conf
+    ssh node02 'sudo tee /etc/kubernetes/kubelet.conf >/dev/null' < kubelet.conf
+    ssh node02 'sudo sh -c "rm /var/lib/kubelet/pki/kubelet-client*"; sudo systemctl restart kubelet'
+
+a split peer whose second half is harmless:
+  lab: ts-egress-policy-dns
+  script: |
+    kubectl apply -f - <<'E'
+    {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns, namespace: foundry}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}, {podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}]}}
+    E
+
+a reference to another listener name:
+  lab: sn-ingress-to-gateway
+  script: |
+    kubectl apply -f - <<'E'
+    {apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: parcel-gw, namespace: post}, spec: {gatewayClassName: edge, listeners: [{name: secure, port: 443, protocol: HTTPS, hostname: post.lab, tls: {certificateRefs: [{name: post-tls}]}}]}}
+    E
+    kubectl apply -f - <<'E'
+    {apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: parcel-route, namespace: post}, spec: {parentRefs: [{name: parcel-gw, sectionName: https}], hostnames: [post.lab], rules: [{matches: [{path: {value: /parcels}}], backendRefs: [{name: parcels, port: 8080}]}, {matches: [{path: {value: /letters}}], backendRefs: [{name: letters, port: 8080}]}]}}
+    E
+    kubectl -n post delete ing parcel
+
+a manifest that was not moved back:
+  lab: wl-manual-scheduling
+  script: |
+    ssh controlplane 'sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/'
+    sleep 60
+    kubectl -n fire-drill run pinned --image nginx:1.29
+    kubectl create -f - <<'E'
+    {apiVersion: v1, kind: Binding, metadata: {name: pinned, namespace: fire-drill}, target: {kind: Node, name: node02}}
+    E
+    sleep 60
+    ssh controlplane 'sudo mv /root/kube-scheduler.yaml /etc/kubernetes/'
+    kubectl -n fire-drill run scheduled --image nginx:1.29
+
+a Service name that another object prescribes:
+  lab: gen-services-2-3713
+  script: |
+    kubectl -n prairie create service clusterip accounts --clusterip None --tcp 8000
