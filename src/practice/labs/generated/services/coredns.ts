@@ -33,8 +33,9 @@ const from = { namespace: 'default' };
 /** The upstream server also has this name, which shows whether more than the required zone is forwarded. */
 const foreignHost = 'db.partner.internal';
 const upstreamOf = ({ octet }: CorednsSpec): string => `10.96.8.${octet}`;
+/** The pattern has no `$`, because an earlier expression may have appended lines. */
 const addToMainBlock = (...lines: string[]): string =>
-  `s/^        ready$/&${lines.map((line) => `\\n        ${line}`).join('')}/`;
+  `s/^        ready/&${lines.map((line) => `\\n        ${line}`).join('')}/`;
 
 function describeChange(spec: CorednsSpec, feature: Feature): CorefileChange {
   const { name, namespace, zone, octet } = spec;
