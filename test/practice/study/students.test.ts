@@ -55,7 +55,8 @@ describe.each([
       reason === 'exam' ? examTasks.some(({ lab, opened }) => lab === id && opened) : /^(due|retry)$/.test(reason);
     // The new labs may run out during the last of these days.
     const repeated = days.slice(0, -1).map((items) => items.filter(isRepeat));
-    expect(Math.max(...repeated.map(sumMinutes))).toBeGreaterThan(0);
+    // The built-in content is so large that a student who makes no mistakes may repeat nothing for a month.
+    if (getStudent() !== withBuiltInContent) expect(Math.max(...repeated.map(sumMinutes))).toBeGreaterThan(0);
     expect(Math.max(...repeated.map(sumMinutes))).toBeLessThanOrEqual(15);
   });
 
