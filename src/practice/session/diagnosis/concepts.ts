@@ -5,7 +5,7 @@ import { describeScripts } from '../review/knownMistakes.ts';
 import { isRestart, signatureOf } from './differences.ts';
 import { isAnswerFile } from './files.ts';
 import { summarizeCommand } from './lines.ts';
-import { findWriter } from './origins.ts';
+import { findWritingLine } from './origins.ts';
 import type { Repair } from './repair.ts';
 import { forkCluster, recordReference, recordScript, splitScript } from './scripts.ts';
 import { compareWith, type SearchGoal } from './search.ts';
@@ -56,7 +56,7 @@ export function findConcept(
   // An omission or a failed command leaves the same state as many other actions.
   if (!first || !['wrote', 'misplaced', 'substituted'].includes(first.origin.kind)) return undefined;
   const traces = listTraces(shown);
-  const [typed, intended] = [lineOf(work, first.origin.command), lineOf(reference, findWriter(reference, first))];
+  const [typed, intended] = [lineOf(work, first.origin.command), findWritingLine(reference, first)];
   const isAnswer = isAnswerFile(task, first.host, first.subject);
   const wordsOf = (side: 'mine' | 'reference'): string[] =>
     traces.flatMap((each) =>
@@ -80,7 +80,7 @@ export function findConcept(
     if (mistakes.some((each) => !signatures.includes(signatureOf(each)))) return false;
     // Many commands write the same answer, such as an empty one.
     if (isAnswer && first.mine) {
-      const options = listOptions(lineOf(run, findWriter(run, first)));
+      const options = listOptions(findWritingLine(run, first));
       if (listOptions(intended).some((option) => options.includes(option) !== listOptions(typed).includes(option)))
         return false;
     }

@@ -66,6 +66,9 @@ export const findWriter = (work: Work, difference: Difference): number | undefin
   findLastChange(work, (state) => readPlace(state, difference)) ??
   findLastChange(work, (state) => readSubject(state, difference));
 
+export const findWritingLine = (work: Work, difference: Difference): string =>
+  work.steps[(findWriter(work, difference) ?? 0) - 1]?.line ?? '';
+
 /** Several commands can build one file, such as a kubeconfig. */
 export function listWriters(script: ScriptRun, difference: Difference): (number | undefined)[] {
   const last = findWriter(script, difference);

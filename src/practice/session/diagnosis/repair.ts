@@ -5,7 +5,7 @@ import { listCorrections } from './corrections.ts';
 import { isRestart, listStateDifferences, objectsOf, readObject, signatureOf } from './differences.ts';
 import { isAnswerFile, isFileCheck } from './files.ts';
 import { summarizeRelease } from './objects.ts';
-import { baseNameOf, findWriter, isSubstitute } from './origins.ts';
+import { baseNameOf, findWriter, findWritingLine, isSubstitute } from './origins.ts';
 import { recordReference, type ScriptRun, type ScriptStep } from './scripts.ts';
 import {
   type Comparison,
@@ -45,7 +45,7 @@ function isWrittenByTool(task: DiagnosedTask, reference: ScriptRun, difference: 
   if (type === 'lines' && /client-(certificate|key)-data: /.test(difference.reference.join())) return true;
   if (type === 'pods') return reference.steps.some((step) => step.loadBefore() && /\bkubectl drain\b/.test(step.line));
   if (isRestart(difference) || isAnswerFile(task, host, subject)) return false;
-  const { line = '' } = reference.steps[(findWriter(reference, difference) ?? 0) - 1] ?? {};
+  const line = findWritingLine(reference, difference);
   return tools.test(line.split('\n')[0] ?? '') && !(type !== 'file' && line.includes(subject));
 }
 
@@ -215,7 +215,7 @@ function repairWithoutEdits(goal: SearchGoal, comparison: Comparison): Repair | 
 
 /** A join or a rollback cannot be repeated, and keeps no record of the fields that it wrote, so an edit is as good. */
 function mayEdit({ reference }: Comparison, difference: Difference): boolean {
-  const { line = '' } = reference.steps[(findWriter(reference, difference) ?? 0) - 1] ?? {};
+  const line = findWritingLine(reference, difference);
   return difference.type === 'field' && (difference.subject.startsWith('Node/') || /\brollout undo\b/.test(line));
 }
 

@@ -2,10 +2,10 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { WorkBudget } from '#lib/sim/index.ts';
-import { isRescale } from './differences.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import {
+  isRescale,
   isRestart,
   listPodRenewals,
   listRescales,
@@ -15,7 +15,7 @@ import {
 } from './differences.ts';
 import { isAnswerFile, isFileCheck } from './files.ts';
 import { parseObjectId } from './objects.ts';
-import { baseNameOf, findWriter } from './origins.ts';
+import { baseNameOf, findWritingLine } from './origins.ts';
 import { isSameSection } from './places.ts';
 import type { ScriptRun } from './scripts.ts';
 import { applyDifferences, passesChecks, type Trial } from './trial.ts';
@@ -88,8 +88,8 @@ function listOwnDifferences(task: DiagnosedTask, state: ClusterState, reference:
   return listStateDifferences(task, state, reference.state).filter((difference) => {
     if (difference.host !== undefined) return true;
     if (lost.length >= minLostObjects) return false;
-    const writer = reference.steps[(findWriter(reference, difference) ?? 0) - 1];
-    return !writer?.line.startsWith('ssh ') || /\b(kubectl|helm|kubeadm)\b/.test(writer.line);
+    const line = findWritingLine(reference, difference);
+    return !line.startsWith('ssh ') || /\b(kubectl|helm|kubeadm)\b/.test(line);
   });
 }
 
