@@ -207,6 +207,8 @@ function minimize<Item>(
 export interface EditRepair {
   differences: readonly Difference[];
   recreated: readonly string[];
+  /** Set if the budget ran out before the rest of the repair was found. */
+  proof?: 'partial';
 }
 
 const maxSingleTrials = 8;
@@ -285,9 +287,10 @@ function findEdits(
   const needed: Difference[] = [];
   const minimal = tryWithinBudget(() => minimize(base, repairs, needed));
   // Part of a repair still shows a mistake.
-  if (!minimal && needed.some((each) => !isPending(each))) return { differences: needed, recreated: [] };
+  if (!minimal && needed.some((each) => !isPending(each)))
+    return { proof: 'partial', differences: needed, recreated: [] };
   if (!minimal) throw new BudgetSpent();
-  let found = dropDependent(minimal, repairs);
+  const found = dropDependent(minimal, repairs);
   // No program reads an answer, so it can affect only the checks of files.
   if (
     goal.failed.every(isFileCheck) &&
@@ -306,13 +309,11 @@ function findEdits(
   const others = goal.passing.filter(({ kind }) => !Object.hasOwn(shortWaits, kind));
   if (isSolution && recreated.length === 0 && passesChecks(task, cluster, others, true))
     return { differences: found, recreated };
-  if (!solves(found)) {
-    const completed = tryWithinBudget(() => completeRepair(found, [base, differences, all, rescaled], solves));
-    // The first mistake is already known if the budget runs out.
-    if (!completed && !goal.budget.isSpent) return undefined;
-    found = completed ?? found;
-  }
-  return { differences: found, recreated: experiment.run(found).recreated };
+  if (solves(found)) return { differences: found, recreated };
+  const completed = tryWithinBudget(() => completeRepair(found, [base, differences, all, rescaled], solves));
+  if (completed) return { differences: completed, recreated: experiment.run(completed).recreated };
+  // The first mistake is already known if the budget runs out.
+  return goal.budget.isSpent ? { proof: 'partial', differences: found, recreated } : undefined;
 }
 
 /** Returns the first of these alternative edits that solves the task, alone or together with `others`. */
