@@ -302,3 +302,9 @@ a Service name that another object prescribes:
   lab: gen-services-2-3713
   script: |
     kubectl -n prairie create service clusterip accounts --clusterip None --tcp 8000
+
+a snapshot without certificates:
+  lab: ca-etcd-snapshot-save
+  values: {name: friday}
+  script: |
+    ssh controlplane 'sudo etcdctl --command-timeout=5s snapshot save /srv/backup/friday.db; ls /srv/backup'
