@@ -10,6 +10,7 @@ import { runScript } from '#practice/session/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { drawValues, type GeneratedOptions, generateTask, type Lab, withValues } from '#practice/labs/index.ts';
+import { splitScript } from '#practice/session/diagnosis/scripts.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
 import { copyClusterState, createLabWorld } from '#practice/session/world.ts';
 import { settledClusterState } from '../initialClusters.ts';
@@ -38,6 +39,12 @@ function readArguments(): { families: string[]; first: number; last: number } {
 const createState = () => settledClusterState('standard', '2026-03-02T10:00:00Z');
 const apiOf = (cluster: Cluster): ClusterApi => simulatedApi(createLabWorld(cluster));
 
+/** Solutions verify their result in containers, which only a kubelet could run. */
+const omitContainerCommands = (script: string): string =>
+  splitScript(script)
+    .filter((command) => !/^kubectl (exec|logs) /.test(command))
+    .join('\n');
+
 /** Runs the setup or the solution on the real control plane, in a temporary home directory. */
 function createRealRunner({ files, prepare, solution }: Lab) {
   const cwd = mkdtempSync(join(readSetting('DIRECTORY'), 'task-'));
@@ -51,7 +58,7 @@ function createRealRunner({ files, prepare, solution }: Lab) {
         else if (program !== 'ssh') await awaitQuiet(500);
       }
     },
-    solution: () => run('bash', ['-e', '-c', solution]),
+    solution: () => run('bash', ['-e', '-c', omitContainerCommands(solution)]),
   };
 }
 
