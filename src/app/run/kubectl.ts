@@ -6,7 +6,7 @@ import { fromOutside } from '#cluster/externalTraffic.ts';
 import { type KubectlEnvironment, run as runKubectl } from '#clients/kubectl/index.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
 import type { Program, Wait } from '#lib/sim/index.ts';
-import { formatLocalCommand, recordEnvironment, recordWaits } from '../store/attempts/localCommand.ts';
+import { endLocalCommand, formatLocalCommand, recordEnvironment, recordWaits } from '../store/attempts/localCommand.ts';
 import { recordStep } from '../store/attempts/stepRecorder.ts';
 import { driveProgram } from './drive.ts';
 import { createLabPathRedirect, createRealFileSystem } from './files.ts';
@@ -139,7 +139,7 @@ export function runUserCommand(
     : recordStep(lease, () => ({ kind: 'command', line: formatLocalCommand(name, argv) }));
   const statusOf = (own: number | undefined): number => {
     const status = brokenPipeExitStatus() ?? own ?? 0;
-    recorder?.end(status);
+    if (recorder) endLocalCommand(recorder, [name, ...argv], status);
     return status;
   };
   try {

@@ -69,9 +69,27 @@ function* trackProgram<Result>(
 const recordBackgroundStep = (lease: RecordedLease, { machine }: UserTerminal): StepRecorder | undefined =>
   recordStep(lease, () => ({ kind: 'background', line: '', host: machine.hostname }));
 
+/** Ends the step with the program, and saves its effects also if the program is stopped. */
+function* finishStep<Result>(
+  program: DriverProgram<Result>,
+  { observer }: UserTerminal,
+  recorder: StepRecorder | undefined,
+): DriverProgram<Result> {
+  if (!recorder) return yield* program;
+  let result: Result | undefined;
+  try {
+    result = yield* observer.log(recorder.effects, program);
+    return result;
+  } finally {
+    recorder.end(typeof result === 'number' ? result : undefined);
+  }
+}
+
 /** Records the changes that background jobs make while the prompt is idle. */
-export const recordBackgroundJobs = (lease: RecordedLease, terminal: UserTerminal): DriverProgram<void> =>
-  trackProgram(terminal.rest(), recordBackgroundStep(lease, terminal));
+export function recordBackgroundJobs(lease: RecordedLease, terminal: UserTerminal): DriverProgram<void> {
+  const recorder = recordBackgroundStep(lease, terminal);
+  return finishStep(trackProgram(terminal.rest(), recorder), terminal, recorder);
+}
 
 /** `begin` creates the line's program, which passes its output to `show`. The lease is held whenever the program runs. */
 export function* recordLine(
@@ -93,7 +111,7 @@ export function* recordLine(
     output = (output + text).slice(-maxFailureOutput);
     recorder?.addOutput(text);
   });
-  const status = yield* trackProgram(program, mayChange ? recorder : background, (wait) => {
+  const tracked = trackProgram(program, mayChange ? recorder : background, (wait) => {
     if (recorder && lease.cluster.state.attempt?.evidence) recorder.addOutput(textShownBy(wait));
     recorder?.outputShown();
     const from = Date.now();
@@ -105,7 +123,7 @@ export function* recordLine(
       }
     };
   });
-  recorder?.end(status);
+  const status = yield* finishStep(tracked, terminal, recorder);
   const line = recorded.isLocal ? recorded.simulatedLine : recorded.line;
   // A pipeline or a script can succeed although one of its commands is not simulated. In a task, that is rarely what
   // the user wants explained.

@@ -1,4 +1,5 @@
 // The environment that the caller provides to kubectl: output streams, file system and server connections.
+import type { EffectLog, ObjectTarget } from '#lib/effects.ts';
 import type { Download } from '#lib/wire/index.ts';
 import type { Transport } from '#kubernetes/client/index.ts';
 import { baselineRelease, type Release, releaseOf } from '#releases/index.ts';
@@ -78,6 +79,10 @@ export interface KubectlEnvironment {
   fetch?(url: string): Download | undefined;
   /** Queues a `cka-lab:` line, which is printed when the command exits. Provided by `withLimitNotices`. */
   noteLimit?(notice: string | undefined): void;
+  /** If set, kubectl reports what it was asked to do. */
+  effects?: EffectLog | undefined;
+  /** Called for each object of a manifest. Provided by kubectl itself if `effects` is set. */
+  noteManifest?(target: ObjectTarget): void;
   /**
    * Enables the discovery cache in `~/.kube/cache`. `list` caches only the group list to save space; the other
    * documents are fetched each time.

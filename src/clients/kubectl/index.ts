@@ -1,4 +1,5 @@
 // The entry point of kubectl: parses the command line, runs the command and reports errors.
+import type { ObjectTarget } from '#lib/effects.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { explainMissingKubectlPlugin } from '#lib/unsimulated/index.ts';
 import { toJson } from '#lib/go/json.ts';
@@ -13,6 +14,7 @@ import { invalidArgument, type ParsedKubectlArguments, parseFlags } from './gram
 import { checkRequiredFlags, requiredFlags } from './grammar/required.ts';
 import { runGroup } from './help/groups.ts';
 import { helpText } from './help/index.ts';
+import { describeInvocation } from './invocation.ts';
 import { checkKubeconfigSelection } from './kubeconfig/checkSelection.ts';
 import { withLimitNotices } from './limitNotices.ts';
 import { logLine } from './log.ts';
@@ -33,15 +35,32 @@ export { runRemoteSession } from './verbs/exec/remote.ts';
  * Runs `kubectl` with the given arguments and returns the exit status. The caller must drive the returned generator.
  */
 export const run = (argv: readonly string[], environment: KubectlEnvironment): Program<number> =>
-  withLimitNotices(environment, (withNotices) => runAndReportErrors(argv, withNotices));
+  withLimitNotices(environment, (withNotices) => runAndLog(argv, withNotices));
 
-function* runAndReportErrors(argv: readonly string[], environment: KubectlEnvironment): Program<number> {
+function* runAndLog(argv: readonly string[], environment: KubectlEnvironment): Program<number> {
+  const { effects } = environment;
+  const manifests: ObjectTarget[] = [];
+  let command: ResolvedKubectlCommand | undefined;
+  if (effects) environment.noteManifest = (target) => void manifests.push(target);
+  const status = yield* runAndReportErrors(argv, environment, (found) => {
+    command = found;
+  });
+  if (command) effects?.addKubectl(describeInvocation(command, manifests, status, environment));
+  return status;
+}
+
+function* runAndReportErrors(
+  argv: readonly string[],
+  environment: KubectlEnvironment,
+  onFound: (found: ResolvedKubectlCommand) => void,
+): Program<number> {
   let failureStatus = 1;
   try {
     const preferred = findUnlessPlugin(argv, environment);
     if ('for' in preferred) return yield* runPlugin(preferred);
     const plugin = findSubcommandPlugin(argv, preferred.found, environment);
     if (plugin) return yield* runPlugin(plugin);
+    onFound(preferred.found);
     failureStatus = verbOf(preferred.found.command.command)?.failureStatus ?? 1;
     return yield* runCommand(preferred, environment);
   } catch (thrown) {

@@ -34,6 +34,8 @@ export interface WriteRecord {
   by: string;
   /** The client program, taken from the User-Agent header. */
   with: string;
+  /** The line that the user typed, if it sent the request. */
+  commandLine?: string;
   method: ApiRequest['method'];
   subresource?: string;
   /** Set if the request was rejected without writing. `revisions` then holds the latest revision before the request. */

@@ -26,6 +26,7 @@ const describeRequest = ({ info, user, now, request }: RequestContext): Omit<Wri
     with: request.headers?.userAgent?.split('/')[0] ?? '',
     method: request.method,
     ...(subresource ? { subresource } : {}),
+    ...(request.commandLine ? { commandLine: request.commandLine } : {}),
   };
 };
 

@@ -38,6 +38,8 @@ export interface ApiRequest {
   /** The decoded JSON body. */
   body?: Json;
   credential: Credential;
+  /** The line that the user typed, if it sent this request. Only observers read it. */
+  commandLine?: string;
 }
 
 export interface ApiResponse {

@@ -5,6 +5,7 @@ import { type Command as CommandNode, parse, type Word } from 'unbash';
 import { expandPrefixAssignments, parseAssignmentWord, expandAssignment } from './assign.ts';
 import type { ExpandedAssignment, ShellFunctionDefinition, ShellIo, Shell } from './types.ts';
 import { reportCrash } from './crash.ts';
+import { logProgram } from './effects.ts';
 import { expandText, expandToString, expandWord } from './expand.ts';
 import { ExpansionError, KilledBySignal, ShellReturn, Signaled } from './flow.ts';
 import { beforeCommand, handlePendingSignals, runInFrame, reportKilledProgram } from './frames.ts';
@@ -215,12 +216,15 @@ export class SimpleCommandRunner {
     try {
       if (shell.functions.has(name)) return yield* this.function(name, args, io);
       const builtin = shell.builtin(name);
-      const command = builtin ?? findProgram(shell, name);
-      if (typeof command === 'function')
-        return yield* this.program(command, callOf(shell, name, args, io, declared), builtin === undefined);
-      io.err.push(shell.formatError(command.problem));
-      if (command.notice) io.err.push(command.notice);
-      return command.status;
+      if (builtin) return yield* this.program(builtin, callOf(shell, name, args, io, declared), false);
+      return yield* logProgram(shell.machine, argv, io.err, (err) => {
+        const command = findProgram(shell, name);
+        if (typeof command === 'function')
+          return this.program(command, callOf(shell, name, args, { ...io, err }, declared), true);
+        err.push(shell.formatError(command.problem));
+        if (command.notice) err.push(command.notice);
+        return returnStatus(command.status);
+      });
     } finally {
       restore();
     }

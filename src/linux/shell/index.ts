@@ -90,3 +90,4 @@ export {
 export { encodeIPv6Address, formatIPv6Bytes } from './tools/tcpdump/bytes.ts';
 export { runChildProgram as runProgram } from './tools/runner.ts';
 export { checkStorageLimit } from './storageLimit.ts';
+export { logFileAccess } from './effects.ts';

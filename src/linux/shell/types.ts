@@ -1,5 +1,6 @@
 // The interfaces of a shell, its commands and the machine that it runs on. They refer to each other, so they share a
 // file, which imports none of their implementations.
+import type { EffectLog } from '#lib/effects.ts';
 import type { ParsedScript, ProcessSubstitutionPart, Function as FunctionNode } from 'unbash';
 import type { OutputSink, InputSource } from './streams.ts';
 import type { DriverProgram, ShellProgram } from './program.ts';
@@ -265,6 +266,8 @@ export interface ShellMachine extends ShellWindowSize {
   readonly networkEnvironment?: NetworkEnvironment | undefined;
   /** The flavor of the installed utilities, which affects file listings. Defaults to GNU. */
   readonly tools?: 'busybox' | 'gnu';
+  /** Set while the machine runs a command line whose effects are recorded. */
+  readonly effects?: EffectLog | undefined;
   /** The PID of the shell. */
   readonly pid?: number;
   /** Returns the error formatter for a shell invoked under this name. Defaults to bash's. */

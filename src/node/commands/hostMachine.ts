@@ -1,4 +1,5 @@
 // The machine behind a shell on a host: its files, programs, processes and network.
+import type { EffectLog } from '#lib/effects.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Transport } from '#kubernetes/client/index.ts';
 import { withTrafficCapture } from '#kubernetes/network/index.ts';
@@ -17,6 +18,7 @@ import {
   type ShellFileSystem,
   firstShellPid,
   HostFiles,
+  logFileAccess,
   type NetworkEnvironment,
   type SystemView,
   tools,
@@ -104,16 +106,21 @@ export class SimulatedHostMachine implements HostMachine {
     return createHostSystem(this);
   }
 
+  /** The paths of the user's own computer are not recorded. */
+  get effects(): EffectLog | undefined {
+    return this.localFiles ? undefined : this.environment.effects?.();
+  }
+
   get files(): ShellFileSystem {
-    return (
-      this.localFiles ??
-      new HostFiles(this.host, getUserAccount(this.user, this.host), () => this.environment.now(), {
-        programs: { has: (name) => this.program(name) !== undefined, keys: () => this.programs() },
-        flushPath: (path) => this.environment.flushPath(this.hostname, path),
-        proc: () => this.proc(),
-        hosts: () => this.environment.hosts(),
-      })
-    );
+    if (this.localFiles) return this.localFiles;
+    const { effects } = this;
+    const files = new HostFiles(this.host, getUserAccount(this.user, this.host), () => this.environment.now(), {
+      programs: { has: (name) => this.program(name) !== undefined, keys: () => this.programs() },
+      flushPath: (path) => this.environment.flushPath(this.hostname, path),
+      proc: () => this.proc(),
+      hosts: () => this.environment.hosts(),
+    });
+    return effects ? logFileAccess(files, this.hostname, effects) : files;
   }
 
   /** Returns a cached snapshot of /proc, so that the process list stays stable while a program reads it. */

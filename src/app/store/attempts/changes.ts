@@ -1,10 +1,8 @@
 // Detects whether synchronous work changed a cluster. No simulated time passes in such work, so any change is its own.
 import type { ClusterState } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
+import { isIncidentalFile } from '#lib/effects.ts';
 import { deepEqual } from '#lib/json.ts';
-
-/** Files that are written as a side effect of commands that change nothing else. */
-const incidentalFile = /\/\.bash_history$|\/\.kube\/cache\b|\/\.ssh\/known_hosts$|^\/tmp\/kubectl-edit-/;
 
 const describeWithoutFiles = (state: ClusterState): string =>
   JSON.stringify([
@@ -25,7 +23,7 @@ export function watchClusterState(state: ClusterState): () => boolean {
     allMachines(state).some(({ files }, i) => {
       const before = filesBefore[i] ?? {};
       return Object.keys({ ...before, ...files }).some(
-        (path) => before[path] !== files[path] && !incidentalFile.test(path) && !deepEqual(before[path], files[path]),
+        (path) => before[path] !== files[path] && !isIncidentalFile(path) && !deepEqual(before[path], files[path]),
       );
     }) || describeWithoutFiles(state) !== description;
 }

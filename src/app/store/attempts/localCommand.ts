@@ -26,12 +26,25 @@ function hideLocalPath(text: string): string {
 /** The marks of `hideLocalPath` need no quotes. */
 const formatArgument = (word: string): string => (needsQuotes(word.replace(/[~…]/g, '.')) ? singleQuoted(word) : word);
 
-/** The arguments from `remoteFrom` on are a command for a host or a container, so their paths are not local. */
-export function formatLocalCommand(program: string, args: readonly string[], remoteFrom = args.indexOf('--')): string {
+function hideLocalPaths(args: readonly string[], remoteFrom = args.indexOf('--')): string[] {
   const hide = (arg: string): string =>
     arg.replace(/^-[a-z](?=\/)|[^=,]+/g, (part) => hideLocalPath(part.replace(/^file:\/\//, '')));
   const isLocal = (arg: string, i: number): boolean => (remoteFrom < 0 || i < remoteFrom) && !/^\s*[[{]/.test(arg);
-  return [program, ...args.map((arg, i) => formatArgument(isLocal(arg, i) ? hide(arg) : arg))].join(' ');
+  return args.map((arg, i) => (isLocal(arg, i) ? hide(arg) : arg));
+}
+
+/** The arguments from `remoteFrom` on are a command for a host or a container, so their paths are not local. */
+export const formatLocalCommand = (program: string, args: readonly string[], remoteFrom?: number): string =>
+  [program, ...hideLocalPaths(args, remoteFrom).map(formatArgument)].join(' ');
+
+/** The home directory may contain spaces, so it is replaced before the message is split into words. */
+const hidePathsInMessage = (text: string): string =>
+  text.replaceAll(userHomeDirectory() + sep, '~/').replace(/(?<=")[^"\n]+(?=")|[^\s"']+/g, hideLocalPath);
+
+export function endLocalCommand(recorder: StepRecorder, argv: readonly string[], status: number): void {
+  const { effects } = recorder;
+  ignoreErrors(() => effects.endProgram({ argv: hideLocalPaths(argv), status }, effects.errorOutput));
+  recorder.end(status);
 }
 
 /** Credentials and binary data are not recorded. */
@@ -56,6 +69,7 @@ export function createFileRecorder(
         isWithin(resolve(name), full) && !/(^|[/\\])\./.test(relative(resolve(name), full));
       if (seen.has(full) || !named.some(isNamed)) return;
       seen.add(full);
+      recorder.effects.addFile('filesRead', { path: hideLocalPath(full) });
       recordLocalInput(recorder, full, Buffer.from(content).toString());
     });
 }
@@ -81,7 +95,11 @@ export function recordEnvironment(
   };
   Object.assign(environment, {
     stdout: observe(stdout),
-    stderr: observe(stderr),
+    stderr: observe((text) => {
+      ignoreErrors(() => recorder.effects.errorOutput.add(hidePathsInMessage(text)));
+      stderr(text);
+    }),
+    effects: recorder.effects,
     connect(server) {
       const transport = connect(server);
       return (

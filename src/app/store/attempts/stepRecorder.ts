@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import type { AttemptTag } from '#cluster/state.ts';
 import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
+import { EffectLog } from '#lib/effects.ts';
+import { logRequest } from '#practice/session/terminal/requestEffects.ts';
 import type { AttemptEventBody, StepEvent, StepOrigin } from '#practice/session/review/record.ts';
 import { packCluster } from '../pack.ts';
 import { watchClusterState } from './changes.ts';
@@ -26,6 +28,7 @@ const truncate = (text: string, length: number): string => (text.length > length
 let stepCount = 0;
 
 export class StepRecorder {
+  readonly effects = new EffectLog();
   private readonly id = `${process.pid}.${stepCount++}`;
   private readonly directory: string;
   private isStarted = false;
@@ -87,8 +90,15 @@ export class StepRecorder {
     }
   }
 
-  /** Like `track` for an API request. A read costs nothing. A command in a container may change its files. */
-  trackRequest({ method, path, query }: ApiRequest, send: () => ApiResponse): ApiResponse {
+  /** Like `track` for an API request. */
+  trackRequest(request: ApiRequest, send: () => ApiResponse): ApiResponse {
+    const response = this.trackWrite(request, send);
+    logRequest(this.effects, request, response);
+    return response;
+  }
+
+  /** A read costs nothing. A command in a container may change its files. */
+  private trackWrite({ method, path, query }: ApiRequest, send: () => ApiResponse): ApiResponse {
     const runsCommand = /\/pods\/[^/]+\/(exec|attach)$/.test(path);
     if ((method === 'GET' && !runsCommand) || query?.dryRun) return send();
     // The work that an earlier write left for later must not count as this request's change.
@@ -138,10 +148,11 @@ export class StepRecorder {
     this.output = this.output.slice(-maxOutputLength);
   }
 
-  end(status: number): void {
+  /** Only a command that ran to its end has a status. */
+  end(status?: number): void {
     this.outputShown();
-    const written = /^(\S+\/\S+) (?:created|configured|edited|patched|replaced)\n$/.exec(this.output)?.[1];
-    this.add({ type: 'end', status, written });
+    this.add({ type: 'effects', effects: this.effects.summarize(status) });
+    if (status !== undefined) this.add({ type: 'end', status });
   }
 }
 
@@ -157,7 +168,9 @@ export const recordClientWrites = (lease: RecordedLease, transport: Transport): 
   request(request) {
     const send = (): ApiResponse => transport.request(request);
     const recorder = recordStep(lease, () => ({ kind: 'client', line: `${request.method} ${request.path}` }));
-    return recorder ? recorder.trackRequest(request, send) : send();
+    const response = recorder ? recorder.trackRequest(request, send) : send();
+    recorder?.end();
+    return response;
   },
 });
 
@@ -170,5 +183,9 @@ export function recordEditorSave<Result>(
 ): Result {
   const line = paths.join(' ');
   const recorder = line ? recordStep(lease, () => ({ kind: 'save', line, host })) : undefined;
-  return recorder ? recorder.track(write) : write();
+  if (!recorder) return write();
+  const result = recorder.track(write);
+  for (const path of paths) recorder.effects.addFile('filesWritten', { host, path });
+  recorder.end();
+  return result;
 }

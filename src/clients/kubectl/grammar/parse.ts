@@ -101,6 +101,7 @@ export function invalidArgument({ short, name }: FlagDefinition, text: string, e
 class FlagParser {
   readonly out: ParsedKubectlArguments;
   private rest: string[];
+  private mayHaveUnreadValue = false;
 
   constructor(
     args: readonly string[],
@@ -117,11 +118,23 @@ class FlagParser {
         this.out.args.push(...this.rest);
         break;
       }
+      this.mayHaveUnreadValue = !word.includes('=');
       if (word.startsWith('--')) this.long(word);
       else if (word.startsWith('-') && word.length > 1) this.shorts(word.slice(1));
       else this.out.args.push(word);
     }
     return this.out;
+  }
+
+  runSkippingErrors(): ParsedKubectlArguments {
+    for (;;) {
+      try {
+        return this.run();
+      } catch {
+        // The word after an unknown flag is probably its value, as pflag assumes when it ignores such flags.
+        if (this.mayHaveUnreadValue && !this.rest[0]?.startsWith('-')) this.rest.shift();
+      }
+    }
   }
 
   private long(word: string): void {
@@ -167,6 +180,7 @@ class FlagParser {
   }
 
   private assign(flag: FlagDefinition, text: string): void {
+    this.mayHaveUnreadValue = false;
     try {
       this.out.flags.type(flag, text);
     } catch (error) {
@@ -180,3 +194,7 @@ class FlagParser {
 /** Throws pflag's errors for an unknown flag, a missing argument or an invalid argument. */
 export const parseFlags = (args: readonly string[], set: KnownFlags): ParsedKubectlArguments =>
   new FlagParser(args, set).run();
+
+/** Like `parseFlags`, but leaves out the flags that are unknown or invalid. */
+export const parseValidFlags = (args: readonly string[], set: KnownFlags): ParsedKubectlArguments =>
+  new FlagParser(args, set).runSkippingErrors();

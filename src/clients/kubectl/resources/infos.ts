@@ -80,6 +80,7 @@ export function buildResourceInfo(
   object: Json,
   source: string,
 ): ResourceInfo {
+  context.environment.noteManifest?.({ kind: String(object.kind), ...nameAndNamespaceOf(object) });
   const info: ResourceInfo = {
     mapping: mappingOf(context, options, object, source),
     ...nameAndNamespaceOf(object),

@@ -1,4 +1,5 @@
 // Lets a command run another program. The child inherits the streams and exported variables, but no other shell state.
+import { logProgram } from '../effects.ts';
 import { findProgram } from '../lookup.ts';
 import type { CommandCall } from '../machine.ts';
 import { ShellExit, Signaled } from '../flow.ts';
@@ -38,7 +39,9 @@ export function* runChildProgram(
   if (wait) yield wait;
   child.standard = { input, out: call.out, err: call.err, more: call.shell.standard.more };
   try {
-    return yield* program({ name, args, shell: child, input, out: call.out, err: call.err, env: all, declared: [] });
+    return yield* logProgram(child.machine, argv, call.err, (err) =>
+      program({ name, args, shell: child, input, out: call.out, err, env: all, declared: [] }),
+    );
   } catch (error) {
     if (error instanceof BrokenPipe) return sigpipe;
     // A signal to the process group terminates the calling tool as well.

@@ -36,22 +36,6 @@ export function isReadOnlyLine(line: string): boolean {
   return splitCommands(text).every((command) => inspecting.test(command) || neutral.test(command));
 }
 
-/** Whether the line only moves between hosts and directories, or waits. */
-export const isNavigation = (line: string): boolean =>
-  splitCommands(line).every((command) => /^((cd|clear|exit|logout|sleep)( |$)|ssh \S+$|$)/.test(command));
-
 /** Whether the line has a command that may show the result of another one. */
 export const mayInspect = (line: string): boolean =>
   splitCommands(line).some((command) => inspecting.test(command) || /\b(curl|wget|exec|nslookup|dig)\b/.test(command));
-
-const namespaceFlag = /\s+(?:-n[ =]?|--namespace[ =])\s*([a-z0-9][a-z0-9-]*)(?=\s|$)/;
-
-/** Separates a single kubectl or helm command from its namespace flag. Returns undefined for any other line. */
-export function splitNamespace(line: string): { rest: string; namespace: string | undefined } | undefined {
-  const text = line.trim();
-  if (!/^(k|kubectl|helm) /.test(text) || /[|;&\n]| -- /.test(text)) return undefined;
-  return {
-    rest: text.replace(namespaceFlag, '').replace(/^k /, 'kubectl ').replace(/\s+/g, ' '),
-    namespace: namespaceFlag.exec(text)?.[1],
-  };
-}

@@ -155,7 +155,11 @@ export class Disputes {
     return {
       ...target,
       task: { title: lab.title, text: lab.task, kubernetes: lab.kubernetes },
-      commands: steps.map(({ host, line, end }) => ({ host, line: mask.maskCommand(line), status: end?.status })),
+      commands: steps.map(({ host, line, end, effects }) => ({
+        host,
+        line: mask.maskCommand(line, effects),
+        status: end?.status,
+      })),
       checks: results.map((check) => ({
         ...check,
         findings: check.findings.map(({ expected, found }) => ({

@@ -1,4 +1,5 @@
 // The record of an attempt at a lab, an incident or an exam task, and the interface to its storage.
+import type { CommandEffects } from '#lib/effects.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -62,8 +63,9 @@ export type StepEvent =
   /** The output matched the evidence of an incident's fault. `length` is the length of the match. */
   | { type: 'evidence'; fault: number; length: number }
   | { type: 'editor'; from: Instant }
-  /** `written` is the object that kubectl reported as written, such as `deployment.apps/web`, if there was only one. */
-  | { type: 'end'; status: number; written?: string | undefined };
+  /** Releases before 1.2 did not record the effects. */
+  | { type: 'effects'; effects: CommandEffects }
+  | { type: 'end'; status: number };
 
 export interface RecordedScore {
   /** Set if the check graded a test. */

@@ -1,4 +1,5 @@
 // Removes the values of Secrets from the objects and the text of a bug report.
+import type { CommandEffects } from '#lib/effects.ts';
 import { isObject, type Json } from '#lib/json.ts';
 
 const omitted = '<omitted>';
@@ -41,7 +42,9 @@ function maskManifest(document: string): string {
   return document.split('\n').flatMap(maskLine).join('\n');
 }
 
-const literalFlag = /(--from-literal[= ]+['"\\]*[\w.-]+=|--docker-password[= ])(.*)/;
+/** What precedes a value: a password flag, a patch, or the key of a literal, whose flag may be misspelled or missing. */
+const literalFlag =
+  /(--docker-pa\w*[= ]|\s(?:-p|--patch(?!-))[= ]*|(?:--(?!from-file)[\w-]+=|(?<!--from-file)\s)['"\\]*\w[\w.-]*=)(.*)/s;
 
 /** A command that failed has stored no value. If quotes may be nested, the value's end is unknown, so the line is cut. */
 function maskLiterals(line: string): string {
@@ -83,9 +86,13 @@ export class SecretMask {
       .replaceAll('\0', omitted);
   }
 
-  maskCommand(line: string): string {
-    const createsSecret = /\bcreate\b.*\bsecret\b/s.test(line);
-    return this.maskText(createsSecret ? line.split('\n').map(maskLiterals).join('\n') : line);
+  /** Also reads the text, because an older record has no effects, and kubectl does not parse a misspelled command. */
+  maskCommand(line: string, effects?: CommandEffects): string {
+    const writesSecret = effects?.kubectl.some(
+      ({ verb, targets }) => verb === 'patch' && targets.some(({ kind }) => kind === 'Secret'),
+    );
+    const mayWriteSecret = /\b(create|patch)\b.*\bsecrets?\b|\b(generic|docker-registry) /is.test(line);
+    return this.maskText(writesSecret || mayWriteSecret ? maskLiterals(line) : line);
   }
 
   /** A value may have been copied to another object, such as into a Pod's environment. */

@@ -1,4 +1,5 @@
 // Suggests shorter commands that have the same effect as the user's, and the drills that teach them.
+import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
@@ -57,10 +58,21 @@ function suggestForConfigMap(created: KubeObject): Suggestion | undefined {
 
 const workloadShortNames: Readonly<Record<string, string>> = { deployments: 'deploy', statefulsets: 'sts' };
 
-/** Finds an imperative command for a change that was made with a manifest, a patch or `kubectl edit`. */
-function suggestImperative(written: string, states: () => readonly ClusterState[]): Suggestion | undefined {
-  const [, singular, name] = /^(deployment|statefulset|configmap)(?:\.apps)?\/(.+)$/.exec(written) ?? [];
-  if (singular === undefined) return undefined;
+const declarativeVerbs = ['edit', 'patch', 'apply', 'replace', 'create'];
+
+/** Returns the only write of a line that ran one kubectl command with a manifest, a patch or an editor. */
+function findDeclarativeWrite({ kubectl, writes }: CommandEffects): WriteRequest | undefined {
+  const isDeclarative = kubectl.length === 1 && declarativeVerbs.includes(kubectl[0]?.verb ?? '');
+  return isDeclarative && writes.length === 1 ? writes[0] : undefined;
+}
+
+/** Finds an imperative command for a declarative change. */
+function suggestImperative(
+  { kind, name }: WriteRequest,
+  states: () => readonly ClusterState[],
+): Suggestion | undefined {
+  if (!['Deployment', 'StatefulSet', 'ConfigMap'].includes(kind)) return undefined;
+  const singular = kind.toLowerCase();
   const [before, after] = states().map(({ etcd }) => etcd.keys);
   if (!before || !after) return undefined;
   const [key, ambiguous] = Object.keys(after).filter(
@@ -100,12 +112,12 @@ export function suggestShorterCommands(
 ): ShorterCommand[] {
   const found: ShorterCommand[] = [];
   const abbreviated = new Set<string>();
-  for (const [i, { kind, line, end, change }] of steps.entries()) {
+  for (const [i, { kind, line, end, change, effects }] of steps.entries()) {
     // A manifest on a pipe may already come from an imperative command.
     if (kind !== 'command' || end?.status !== 0 || (line.endsWith(' -') && steps[i - 1]?.line.includes('--dry-run')))
       continue;
-    const isDeclarative = change && /^(k|kubectl) (edit|patch|apply|replace|create -f) [^|;&\n]*(\n|$)/.test(line);
-    const imperative = isDeclarative && end.written ? suggestImperative(end.written, () => statesAround(i)) : undefined;
+    const write = change && effects && findDeclarativeWrite(effects);
+    const imperative = write && suggestImperative(write, () => statesAround(i));
     const suggestion = imperative ?? abbreviate(line.trim());
     const drill = drills.find(({ solution }) =>
       solution.some((one) => one.startsWith(`kubectl ${suggestion?.taught} `)),

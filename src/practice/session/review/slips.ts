@@ -1,6 +1,6 @@
 // Finds slips: work with the right intent that went to the wrong place or was not verified. A wrong report costs the
 // user's trust, so every rule needs proof from a check or from the user's own correction.
-import { isNavigation, mayInspect, splitNamespace } from './commandText.ts';
+import { deepEqual } from '#lib/json.ts';
 import type { StateGrade } from './record.ts';
 import type { TimelineStep } from './timeline.ts';
 import type { Slip } from './types.ts';
@@ -53,15 +53,32 @@ function findGradedSlips(steps: readonly TimelineStep[], grades: GradeSeries, ta
   );
 }
 
+const navigationPrograms = ['ssh', 'sudo', 'clear', 'sleep'];
+
+/** Whether a step only moved between hosts and directories, or waited. */
+const isNavigation = ({ change, effects }: TimelineStep): boolean =>
+  !change && effects?.programs.every(({ argv: [name = ''] }) => navigationPrograms.includes(name)) === true;
+
+/** Returns the namespace in which the next step repeated a kubectl command that had failed in another one. */
+function findCorrectedNamespace(failed: TimelineStep, next: TimelineStep): string | undefined {
+  const [first, second] = [failed, next].map(({ effects }) => {
+    const [call, ...others] = effects?.kubectl ?? [];
+    const objects = call?.targets.map(({ kind, name }) => [kind, name]);
+    return (
+      others.length === 0 &&
+      call && { request: [call.verb, objects, call.options], namespace: call.targets[0]?.namespace }
+    );
+  });
+  const isRepeated = first && second && failed.host === next.host && deepEqual(first.request, second.request);
+  return isRepeated && first.namespace !== second.namespace ? second.namespace : undefined;
+}
+
 /** Compares a failed command with the successful one that followed it. */
 function explainCorrection(failed: TimelineStep, next: TimelineStep): Omit<Slip, 'command'> | undefined {
-  const [first, second] = [splitNamespace(failed.line), splitNamespace(next.line)];
-  if (failed.host === next.host && second?.namespace && first?.rest === second.rest)
-    return first.namespace === second.namespace
-      ? undefined
-      : { kind: 'namespace', message: `It failed, and then worked in namespace ${second.namespace}.` };
+  const namespace = findCorrectedNamespace(failed, next);
+  if (namespace) return { kind: 'namespace', message: `It failed, and then worked in namespace ${namespace}.` };
   // Running one test on several hosts is diagnosis, unless the first host does not even have the program.
-  const isMisplaced = failed.end?.status === 127 || (next.change && !mayInspect(next.line));
+  const isMisplaced = failed.end?.status === 127 || (next.change && next.effects?.endsWithChange);
   const isSameUser = failed.shell?.user === next.shell?.user;
   if (failed.line === next.line && failed.host && next.host && failed.host !== next.host && isMisplaced && isSameUser)
     return { kind: 'host', message: `It failed on ${failed.host}, and then worked on ${next.host}.` };
@@ -70,8 +87,8 @@ function explainCorrection(failed: TimelineStep, next: TimelineStep): Omit<Slip,
 
 function findCorrectedSlips(steps: readonly TimelineStep[]): Slip[] {
   return steps.flatMap((step, i) => {
-    if (!isFailureStatus(step.end?.status) || /\b(can-i|diff|wait)\b/.test(step.line)) return [];
-    const next = steps.slice(i + 1).find(({ line }) => !isNavigation(line));
+    if (!isFailureStatus(step.end?.status) || !step.effects?.error) return [];
+    const next = steps.slice(i + 1).find((later) => !isNavigation(later));
     const slip = next?.end?.status === 0 && explainCorrection(step, next);
     return slip ? [{ ...slip, command: i + 1 }] : [];
   });
@@ -79,10 +96,10 @@ function findCorrectedSlips(steps: readonly TimelineStep[]): Slip[] {
 
 /** Skipping the verification is a slip only if it cost points. */
 function findUnverifiedChange(steps: readonly TimelineStep[], grades: GradeSeries): Slip[] {
-  const index = steps.findLastIndex(({ line }) => !isNavigation(line));
+  const index = steps.findLastIndex((step) => !isNavigation(step));
   const [last, points] = [steps[index], grades.at(-1)?.points];
   if (last?.kind !== 'command' || !last.change || last.end?.status !== 0 || last.hasBackgroundJobs) return [];
-  if (points === undefined || points === 100 || mayInspect(last.line)) return [];
+  if (points === undefined || points === 100 || !last.effects?.endsWithChange) return [];
   const message = 'No command checked the result of this last change, and the task was not complete.';
   return [{ kind: 'unverified', command: index + 1, message }];
 }

@@ -1,5 +1,6 @@
 // Turns the events of a record into a list of steps, in the order in which they took effect. A cluster state is saved
 // before each change, so the state before the next change shows what a step achieved, including its delayed effects.
+import type { CommandEffects } from '#lib/effects.ts';
 import { deepEqual, getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type ClockReading, nextReading, steadyTime } from '#lib/steadyClock.ts';
@@ -12,7 +13,9 @@ export interface TimelineStep extends Omit<StepOrigin, 'kind'> {
   /** When the step took its place in the list: its start, or its change if another step came in between. */
   at: Instant;
   /** Undefined if the command is still running or was killed. */
-  end?: { at: Instant; status: number; written?: string | undefined };
+  end?: { at: Instant; status: number };
+  /** Undefined in an older record, and until the command ends. The last part of a continued step has all its effects. */
+  effects?: CommandEffects;
   change?: { before: StateKey | undefined };
   /** The step continues an earlier one, after another step came in between. */
   isContinued?: true;
@@ -51,7 +54,8 @@ class TimelineBuilder {
     if (event.type === 'change') this.byId.set(event.step, this.addChange(step, event.before, at));
     else if (event.type === 'input') step.inputs.push({ name: event.name, text: event.text });
     else if (event.type === 'evidence') step.evidence.push({ fault: event.fault, length: event.length, at });
-    else if (event.type === 'end') step.end = { at, status: event.status, written: event.written };
+    else if (event.type === 'end') step.end = { at, status: event.status };
+    else if (event.type === 'effects') step.effects = event.effects;
   }
 
   private push(origin: Omit<StepOrigin, 'kind'> & Pick<TimelineStep, 'kind'>, at: Instant): TimelineStep {

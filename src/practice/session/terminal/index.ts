@@ -36,6 +36,7 @@ import { type HistoryExpansionResult, expandHistory } from './historyExpansion.t
 import { expandPrompt } from './prompt.ts';
 import { createCommandEnvironment, withHostPrograms } from './commandEnvironment.ts';
 import { withFileWatch, runWithFileWatch } from './hostFileWatcher.ts';
+import { LineObserver } from './lineObserver.ts';
 import { applyShellChanges, loginOf } from './login.ts';
 import { runInstantly } from '../scripts/unattended.ts';
 import { readHistoryFile, HistoryTracker } from './shellHistory.ts';
@@ -92,6 +93,7 @@ const sigtermStatus = 143;
 
 export class UserTerminal {
   readonly state: TerminalState;
+  readonly observer = new LineObserver();
   private readonly shells: Shell[] = [];
   /** The initial snapshot of each shell. */
   private readonly fresh = new WeakMap<Shell, ReturnType<typeof snapshotShell>>();
@@ -201,8 +203,10 @@ export class UserTerminal {
     if (text.trim() !== '' && !text.startsWith(' ')) this.typed.add(this.shell, text);
     const { shell } = this;
     const out = new CallbackSink(write, true);
-    const io: ShellIo = { input: new TerminalSource(), out, err: out, more: new Map() };
-    const status = yield* runWithFileWatch(this.cluster, shell.run(text, io));
+    const io: ShellIo = { input: new TerminalSource(), out, err: this.errorSink(write, true), more: new Map() };
+    // The requests of an earlier background job must not get this line's label.
+    const label = this.hasBackground ? '' : text;
+    const status = yield* this.observer.label(label, runWithFileWatch(this.cluster, shell.run(text, io)));
     if (shell.ended) this.end(shell, write);
     this.closeDisconnectedShells(write);
     this.notices(write);
@@ -255,7 +259,7 @@ export class UserTerminal {
     write: { out(text: string): void; err(text: string): void },
     input: InputSource = new TextSource(),
   ): DriverProgram<number> {
-    const io: ShellIo = { input, out: new CallbackSink(write.out), err: new CallbackSink(write.err), more: new Map() };
+    const io: ShellIo = { input, out: new CallbackSink(write.out), err: this.errorSink(write.err), more: new Map() };
     return yield* runWithFileWatch(this.cluster, this.shell.run(text, io));
   }
 
@@ -265,8 +269,16 @@ export class UserTerminal {
     return completeLine(this.shell, line, createCompletionRunner(this.shell, cluster(), connect));
   }
 
+  private errorSink(write: (text: string) => void, isTerminal = false): CallbackSink {
+    const { effects } = this.machine;
+    return new CallbackSink((text) => {
+      effects?.errorOutput.add(text);
+      write(text);
+    }, isTerminal);
+  }
+
   private environment(): CommandEnvironment {
-    const { surroundings, cluster } = this;
+    const { surroundings, cluster, observer } = this;
     const hosts = (): HostState[] => allMachines(cluster().state);
     return {
       ...createCommandEnvironment(cluster),
@@ -274,7 +286,13 @@ export class UserTerminal {
       taskOf: (host) => getOwn(cluster().state.examTask?.otherTasks ?? cluster().state.bastion?.tasks ?? {}, host),
       connect(server) {
         withHostPrograms(cluster());
-        return surroundings.connect(server);
+        const transport = surroundings.connect(server);
+        return transport && observer.observeTransport(transport);
+      },
+      effects: () => observer.effects,
+      touch(host) {
+        observer.effects?.noteChange();
+        cluster().touch(host);
       },
     };
   }

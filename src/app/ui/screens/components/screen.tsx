@@ -1,5 +1,5 @@
 // Live, the screen that shows the cluster at work: the task's objects, the control plane, connections, and the nodes.
-import { Activity, useMemo, useState } from 'react';
+import { Activity, useState } from 'react';
 import { tutorialStepAt, viewedPageOf } from '#practice/session/labs/steps.ts';
 import {
   getComponentCommands,
@@ -21,15 +21,6 @@ import { objectPage } from './objectPage.ts';
 import { Requests } from './requests.tsx';
 import { selectLastCommand, type TraceSelection, type TraceView, viewTrace } from './state.ts';
 import { type ClusterTab, createTabFrame, type TabFrame } from './tabs.ts';
-
-/** Matches kubectl, its alias and helm, the commands that usually change a cluster. */
-const clusterCommandPattern = /(?:^|[\s;|&])(?:k|kubectl|helm)\s/;
-
-/** Returns the most recent kubectl or helm command in the shell history that mentions `name`. */
-function findCommandMentioning({ session }: App, name: string): string | undefined {
-  const lines = session.terminal()?.shells.flatMap(({ history = [] }) => history) ?? [];
-  return lines.findLast((line) => clusterCommandPattern.test(line) && line.includes(name));
-}
 
 interface TraceProps {
   poller: AppClusterObserver;
@@ -91,13 +82,7 @@ function Components({ poller, mayStop, frame }: TraceProps) {
   const update = (change: Partial<TraceSelection>): void => setSelection((before) => ({ ...before, ...change }));
   const view = viewTrace(poller.cluster, cache, selection, translations);
   const { scene, step, startedBy } = view;
-  const command = useMemo(
-    () =>
-      startedBy?.actor.component === 'you'
-        ? findCommandMentioning(app, startedBy.change.object.metadata.name)
-        : undefined,
-    [app, startedBy],
-  );
+  const command = startedBy?.write.commandLine;
   useStepKeys((by) => {
     const index = Math.max(0, scene.index + by);
     const isLive = by > 0 && index >= scene.rows.length - 1;
