@@ -15,6 +15,7 @@ namespace: lantern
 values:
   ns: [wick, tallow, ember]
   mark: [trimmed, checked, swept]
+hidesFault: true
 task: |
   **Context**
 

@@ -16,6 +16,7 @@ namespace: bar
 values:
   class: [nginx, front]
   port: [80, 8000]
+hidesFault: true
 task: |
   **Context**
 

@@ -21,6 +21,7 @@ values:
   port: [8081, 8090, 9080]
   env: [LISTEN_PORT, SERVE_ON, HTTP_PORT]
   second: [stoker, navigator, mate]
+hidesFault: true
 task: |
   **Context**
 

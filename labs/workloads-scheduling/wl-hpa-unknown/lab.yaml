@@ -17,6 +17,7 @@ values:
   typo: [board, server]
   sidecar: [exporter, shadow, courier]
   request: [50m, 40m, 60m]
+hidesFault: true
 task: |
   **Context**
 

@@ -18,6 +18,7 @@ values:
   app: [cinema, projector, foyer]
   version: ['1.28', '1.29']
   lamp: [xenon-42, argon-17, neon-63]
+hidesFault: true
 task: |
   **Context**
 

@@ -71,6 +71,8 @@ export interface Lab extends VersionedContent {
   hosts?: readonly string[];
   /** The lab also works on a real cluster: neither the setup nor the solution modifies existing objects. */
   anywhere?: boolean;
+  /** Whether finding a fault is the task. Read it with `hidesFault`, which has the default. */
+  hidesFault?: boolean;
   /** Ordered from a nudge to nearly the answer. */
   hints: readonly string[];
   /** The setup steps that bring a new cluster into the lab's initial state. */

@@ -108,6 +108,10 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
   namespace: stringField('The namespace of the task'),
   host: stringField('The host on which the task is solved; defaults to the base host'),
   hosts: stringListField('Further hosts that the user may need to connect to'),
+  hidesFault: {
+    type: 'boolean',
+    description: 'Finding a fault is the task, so checks and Live do not reveal it. The default depends on the domain.',
+  },
   anywhere: {
     type: 'boolean',
     description:

@@ -35,7 +35,7 @@ export interface TaskScript {
 type OptionalLabFields = 'profile' | 'namespace' | 'host' | 'hosts' | 'login' | 'hostFiles' | 'pages' | 'exemptions';
 
 /** The fields mean the same as in lab.yaml. Any text can use the placeholders for versions, such as `__K8S_MINOR__`. */
-export interface TaskContent extends Partial<Pick<Lab, OptionalLabFields | 'files' | 'given'>> {
+export interface TaskContent extends Partial<Pick<Lab, OptionalLabFields | 'hidesFault' | 'files' | 'given'>> {
   task: TaskText;
   docs: OptionalItems<DocsLink>;
   hints: OptionalItems<string>;

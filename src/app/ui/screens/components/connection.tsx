@@ -1,4 +1,5 @@
 // The tab of Live that shows the path of the user's last request.
+import { hidesFault } from '#practice/session/diagnosis/hidden.ts';
 import type { RequestTrace } from '#practice/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Screen } from '../../frame/screen.tsx';
@@ -13,8 +14,8 @@ export function Connection({ request, frame }: { request: RequestTrace | undefin
   const app = useApp();
   const style = app.textStyle(app.size.columns - 2);
   const [open] = useSession(undefined, (session) => session.current(), 1000);
-  const hidesFault = open && !open.solved && (open.lab.incident || open.lab.domain === 'troubleshooting');
-  const isHidden = open?.mode === 'test' || (hidesFault && open.hintsUsed === 0 && !open.helped);
+  const hasHiddenFault = open && !open.solved && hidesFault(open.lab);
+  const isHidden = open?.mode === 'test' || (hasHiddenFault && open.hintsUsed === 0 && !open.helped);
   const note = app.translate(isHidden ? 'live.hidden' : 'live.noRequest');
   return (
     <Screen {...frame}>

@@ -238,6 +238,7 @@ function buildCniTask(spec: CniSpec): TaskContent {
   const [first, second] = hosts;
   const [flannelFiles, calicoFiles] = [listFiles(spec, 'Flannel'), listFiles(spec, 'Calico')];
   return composeTask([installPlugin(spec), lacksModule && loadModule], {
+    hidesFault: lacksModule,
     profile: 'bare',
     verify: verifyNetwork(spec),
     host: first,

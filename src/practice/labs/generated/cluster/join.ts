@@ -204,6 +204,7 @@ function buildWorkerTask(spec: JoinSpec): TaskContent {
   const present = spec.obstacles.map((id) => obstacles[id]);
   const subtask = joinWorker(spec);
   return composeTask([subtask, mark && markNode(spec)], {
+    hidesFault: present.length > 0,
     host: node,
     verify: stepComment('Verify the node'),
     hosts: ['controlplane'],

@@ -199,6 +199,7 @@ export const repairGoal = defineGoal<RepairSpec>({
     );
     return {
       ...describeEnvironment([broken], [policy]),
+      hidesFault: true,
       task: {
         context: [`The NetworkPolicy ${code(name)} for ${describeSelection(policy)} does not work as intended.`],
         lead: 'Fix the policy so that it meets these requirements:',

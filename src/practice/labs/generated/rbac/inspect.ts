@@ -177,6 +177,7 @@ export const repairGoal = defineGoal<RepairSpec>({
         roleManifest(role, rules),
         bindingManifest(breakBinding(binding, spec)),
       ],
+      hidesFault: true,
       task: describeRepairTask(spec, role),
       hints: [
         hintCanI(subject, namespace),

@@ -269,7 +269,7 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
       const { name, namespace, host, secret, rules } = site;
       const url = code(`http${secret ? 's' : ''}://${host}`);
       const entry = kind === 'Ingress' ? "the cluster's Ingress controller" : describeGateway(site);
-      return buildSiteTask({
+      const task = buildSiteTask({
         site,
         initial: faults.reduce((broken, fault) => fault.apply(broken), site),
         text: {
@@ -283,5 +283,6 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
         ruleChecks: createRuleChecks(site, (rule) => !faults.some(({ broken }) => broken.includes(rule))),
         solution: solveRepair(site, faults),
       });
+      return { ...task, hidesFault: true };
     },
   });

@@ -143,6 +143,7 @@ export const pendingGoal = defineGoal<PendingSpec>({
       setup: [namespaceManifest(namespace)],
       files: { 'app.yaml': toYaml(recreatedApp(spec, broken.pod, broken.container)) },
       prepare: preparePending(spec),
+      hidesFault: true,
       task: describePendingTask(spec),
       hints: [
         'Read the events in `kubectl describe pod`. They show only the first reason for each node, so read them again after each change.',

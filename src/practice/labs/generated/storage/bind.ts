@@ -179,6 +179,7 @@ export const selectGoal = defineGoal<SelectionSpec>({
     const { own, volumes } = planSelection(spec);
     const notes = paragraph(selectionNotes[criterion], !claim.className && emptyClassNote);
     return {
+      hidesFault: true,
       namespace,
       docs: [volumeDocs('PersistentVolumeClaims')],
       setup: [namespaceManifest(namespace), ...volumes.map(volumeManifest)],
