@@ -32,7 +32,7 @@ task: |
 hints:
   - You cannot load a snapshot into a running etcd. `etcdutl snapshot restore` creates a new data directory, and etcd must then be started with it.
   - etcd is a static Pod. The `volumes` section of `/etc/kubernetes/manifests/etcd.yaml` determines which host directory is mounted at `/var/lib/etcd` in the container.
-  - Run `sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/__FOLDER__`, and set the `hostPath` of the volume `etcd-data` to that directory. Watch `sudo crictl ps` until the new etcd container is running.
+  - Move the `kube-*.yaml` manifests away to stop those components. Run `sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/__FOLDER__`, and set the `hostPath` of the volume `etcd-data` to that directory. When `sudo crictl ps` shows the new etcd container, move the manifests back.
 prepare:
   - kubectl create -f archive.yaml
   - sleep 60
@@ -116,5 +116,5 @@ checks:
         found: 'charter == null ? "the namespace archive was not restored" : "a new Deployment does not become available"'
 explanation: |
   A restore rolls back the whole cluster, not just one namespace. Objects created after the snapshot disappear, so keep
-  the original directory until you have verified the result. In production, also restart kube-apiserver, kube-scheduler
-  and kube-controller-manager, so that they do not rely on stale caches.
+  the original directory until you have verified the result. Always stop or restart the API server and the other
+  components. Otherwise, their caches can keep the old data, and the restored objects are not listed.

@@ -1,3 +1,8 @@
+# Stop the API server, the controller manager and the scheduler
+# They cache objects, so an API server that keeps running can list the old data for minutes after the restore.
+ssh controlplane "sudo mv /etc/kubernetes/manifests/kube-*.yaml /etc/kubernetes/"
+sleep 20
+
 # Restore the snapshot to the new directory
 # `etcdutl` works on files, so it needs no certificates and does not affect the running etcd.
 #docs Restoring an etcd cluster
@@ -8,8 +13,14 @@ ssh controlplane "sudo etcdutl snapshot restore /srv/backup/nightly.db --data-di
 ssh controlplane sudo grep /var/lib/etcd /etc/kubernetes/manifests/etcd.yaml
 
 # Point the hostPath to the restored data
-# The kubelet restarts etcd when the file changes. kubectl fails in the meantime.
+# The kubelet restarts etcd when the file changes.
 ssh controlplane "sudo sed -i 's,path: /var/lib/etcd$,path: /var/lib/__FOLDER__,' /etc/kubernetes/manifests/etcd.yaml"
+sleep 20
+
+# Start the components again, and restart the kubelet
+# Do this when `sudo crictl ps` shows the new etcd container. The kubelet has a cache too.
+ssh controlplane "sudo mv /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/"
+ssh controlplane sudo systemctl restart kubelet
 
 # Verify that the control plane runs, and that the namespace is back
 sleep 60

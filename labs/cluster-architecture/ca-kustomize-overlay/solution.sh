@@ -4,7 +4,7 @@ cat base/deployment.yaml
 #> kind:|^metadata:|name: press$|containers:|image:|resources:|limits|requests
 
 # Write the prod overlay
-# `includeTemplates` adds the label to the Pods too. The memory limit has no field of its own, so it needs a patch.
+# `includeTemplates` adds the label to the Pods too. Memorize it, because kubernetes.io does not mention it. The memory limit has no field of its own, so it needs a patch.
 #docs Customizing
 mkdir overlays/prod
 cat > overlays/prod/kustomization.yaml <<'EOF'

@@ -55,7 +55,7 @@ checks:
   - id: ranges
     kind: file
     title: cidrs.txt lists the Pod CIDR of each node
-    why: Routes and firewall rules between nodes are based on these ranges, so a wrong one affects every Pod on a node.
+    why: With Flannel, the routes between nodes are based on these ranges, so a wrong one affects every Pod on a node.
     weight: 30
     path: cidrs.txt
     as: lines
@@ -79,6 +79,7 @@ checks:
 exemptions:
   - {proof: findings, scripts: [without-gate.sh], reason: The missing lines are the answer.}
 explanation: |
-  Each Pod gets an IP address from the Pod CIDR of its node, unless it has `hostNetwork: true`, as `__APP__-gate`
+  Plugins such as Flannel assign addresses from the Pod CIDR of the node, whereas Calico has its own pools by default.
+  Each Pod gets such an address, unless it has `hostNetwork: true`, as `__APP__-gate`
   does. Readiness does not tell you whether a Pod is listening. A refused connection means that nothing listens on the
   port, whereas a timeout points to a NetworkPolicy or an unused IP address.

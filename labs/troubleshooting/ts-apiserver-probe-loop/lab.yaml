@@ -27,7 +27,7 @@ task: |
   Do not remove any probe or increase its thresholds, delays, periods or timeouts. Do not change the port that the API
   server listens on.
 hints:
-  - The kube-apiserver log shows no error. `sudo journalctl -u kubelet` shows why the container is stopped, and so does `kubectl describe pod` while the API server is up.
+  - The kube-apiserver log shows no error. While the API server is up, the Events in `kubectl describe pod` show why its container is stopped.
   - Compare the three probes in the kube-apiserver manifest.
   - In `/etc/kubernetes/manifests/kube-apiserver.yaml`, set the port of the `livenessProbe` to `probe-port`, as in the other two probes.
 prepare:

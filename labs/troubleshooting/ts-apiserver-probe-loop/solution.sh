@@ -4,9 +4,10 @@ ssh controlplane sudo crictl ps -a --name kube-apiserver
 #> (STATE|NAME|ATTEMPT)\b
 
 # Find out whether the kubelet kills it
-# An invalid flag would make it exit at once. It works for a minute or two, so suspect a probe. The liveness probe cannot connect to port __PORT__.
-ssh controlplane "sudo journalctl -u kubelet | grep Liveness | tail -1"
-#> (probeType="Liveness").*(dial tcp.*refused)
+# It works for a minute or two, so suspect a probe. By default, the kubelet reports failed probes only as Events, so wait until kubectl responds.
+until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
+ssh controlplane "kubectl describe pod kube-apiserver-controlplane -n kube-system | grep 'Liveness probe'"
+#> (Liveness probe failed).*(dial tcp.*refused)
 
 # Compare the ports in the manifest
 # The API server listens on 6443, which the other two probes refer to as `probe-port`.

@@ -186,10 +186,11 @@ steps:
       you need your snapshot.
   - id: restore
     title: Restore the snapshot
-    text: Log in to controlplane, and restore the snapshot to a new data directory.
+    text: On controlplane, stop the other components, and restore the snapshot.
     host: any
     solution: |-
       ssh controlplane
+      sudo mv /etc/kubernetes/manifests/kube-*.yaml /etc/kubernetes/
       sudo etcdutl snapshot restore /srv/backup.db --data-dir /var/lib/etcd-restored
     checks:
       - kind: host
@@ -206,19 +207,23 @@ steps:
   - id: switch
     title: Start etcd with the restored data
     text: >-
-      In etcd's manifest, change `hostPath.path` of the volume `etcd-data` to `/var/lib/etcd-restored`. Then wait for
-      the API server to recover.
+      In etcd's manifest, change `hostPath.path` of the volume `etcd-data` to `/var/lib/etcd-restored`. Then move the
+      three `kube-*.yaml` manifests back, and wait for the API server.
     host: controlplane
     hints:
       - >-
         Run `sudo vim /etc/kubernetes/manifests/etcd.yaml`. The volumes are at the end. Do not change `--data-dir` or
         `mountPath`.
-    solution: sudo vim /etc/kubernetes/manifests/etcd.yaml
+    solution: |-
+      sudo vim /etc/kubernetes/manifests/etcd.yaml
+      sudo mv /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/
     edit: |2-
       -      path: /var/lib/etcd
       +      path: /var/lib/etcd-restored
     also:
-      all-paths: sudo sed -i 's|/var/lib/etcd|/var/lib/etcd-restored|' /etc/kubernetes/manifests/etcd.yaml
+      all-paths: |-
+        sudo sed -i 's|/var/lib/etcd|/var/lib/etcd-restored|' /etc/kubernetes/manifests/etcd.yaml
+        sudo mv /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/
     wrong:
       flag-only: >-
         sudo sed -i 's|data-dir=/var/lib/etcd|data-dir=/var/lib/etcd-restored|' /etc/kubernetes/manifests/etcd.yaml
@@ -233,14 +238,18 @@ steps:
               .?/var/lib/etcd-restored"))
             expect: volume
           - that: >-
+              ["apiserver", "controller-manager", "scheduler"].all(name,
+              "/etc/kubernetes/manifests/kube-" + name + ".yaml" in host.files)
+            expect: returned
+          - that: >-
               "etcd" in host.processes &&
               host.processes["etcd"].hostPaths["data-dir"].startsWith("/var/lib/etcd-restored") && "kube-apiserver" in
               host.processes
             expect: recovered
     explanation: >-
-      The kubelet recreated the etcd Pod with the restored data. The same two steps restore a cluster with one control
-      plane node, as in the exam. In production, also stop all API servers during a restore, and restart the other
-      components afterward, because they cache objects.
+      The kubelet recreated the etcd Pod with the restored data. The other components had to stop because they cache
+      objects: a real API server that keeps running can list the old data for minutes. The same steps restore a cluster
+      with one control plane node. On a real node, restart the kubelet too.
   - id: verify
     title: Check the restored data
     text: List the ConfigMaps in the namespace `default`.
@@ -266,8 +275,10 @@ steps:
     host: any
     challenge: true
     solution: |-
+      sudo mv /etc/kubernetes/manifests/kube-*.yaml /etc/kubernetes/
       sudo etcdutl snapshot restore /srv/nightly.db --data-dir /var/lib/etcd-nightly
       sudo vim /etc/kubernetes/manifests/etcd.yaml
+      sudo mv /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/
     edit: |2-
       -      path: /var/lib/etcd-restored
       +      path: /var/lib/etcd-nightly
@@ -292,7 +303,7 @@ steps:
           - {that: 'object.metadata.labels.source == "shop"', expect: orders}
     explanation: >-
       `orders` is back. Use `etcdctl` with certificates to save a snapshot, and `etcdutl` to restore it to a new
-      directory. Then point the hostPath volume to that directory.
+      directory. Point the hostPath volume to that directory while the other components are stopped.
 expectations:
   saved: a snapshot at /srv/backup.db on controlplane
   moved: etcd's manifest is moved out of /etc/kubernetes/manifests on that node
@@ -300,5 +311,6 @@ expectations:
   late: a ConfigMap named late
   restored: the restored data in /var/lib/etcd-restored
   volume: a hostPath volume with the path /var/lib/etcd-restored
+  returned: the three kube-*.yaml files are back in /etc/kubernetes/manifests
   recovered: etcd runs with the restored data (this takes up to a minute)
   orders: the original ConfigMap orders (after a restore, this takes up to a minute)

@@ -30,12 +30,12 @@ task: |
   2. Ensure that the ConfigMap is immutable when you finish.
   3. Ensure that all 3 replicas of `__APP__` are available and use the new configuration.
 
-  Do not rename the ConfigMap or change anything else in it. Do not change the Deployment's container or volumes. You may restart the
-  Deployment.
+  Do not rename the ConfigMap or change anything else in it. Do not change the Deployment's container or volumes. A short outage
+  is acceptable.
 hints:
   - The data of an immutable ConfigMap cannot be edited, and `immutable` cannot be unset. You have to recreate the ConfigMap.
   - Save the manifest to a file and edit it. `kubectl replace --force -f FILE` deletes and recreates the object.
-  - Running Pods keep the old file, which you can confirm with `kubectl exec`. Run `kubectl rollout restart` after you replace the ConfigMap.
+  - A kubelet keeps its copy of an immutable ConfigMap while any Pod on its node uses it. Scale the Deployment to 0, wait until the Pods are gone, and scale it back to 3.
 prepare:
   - kubectl create namespace __NS__
   - kubectl create secret tls gate-tls -n __NS__ --cert=tls.crt --key=tls.key
@@ -96,17 +96,18 @@ checks:
   - id: used
     kind: converge
     title: All Pods use the new configuration
-    why: A file that is mounted with subPath is never updated, so existing Pods keep accepting the old TLS versions.
+    why: A kubelet caches an immutable ConfigMap while any Pod on its node uses it, so even a new Pod can get the old file.
     weight: 30
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
     with:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
-    # kubectl exec picks the Pod that has been ready longest. If that Pod has the new configuration, all Pods do.
     first:
       - sleep 45
-      - run: kubectl exec -n __NS__ deployment/__APP__ -- grep -E "^\s*ssl_protocols\s+TLSv1.3\s*;" /etc/nginx/conf.d/default.conf
+      - run: >-
+          ssh controlplane 'export KUBECONFIG=/etc/kubernetes/admin.conf; for pod in $(kubectl get pods -n __NS__ -l app=__APP__ -o name); do
+          kubectl exec -n __NS__ $pod -- grep -E "^\s*ssl_protocols\s+TLSv1.3\s*;" /etc/nginx/conf.d/default.conf || exit 1; done'
         expect: ssl_protocols TLSv1.3 in the configuration file of every Pod
         found: a Pod has a different configuration or is not running
     within: 60
@@ -125,13 +126,11 @@ checks:
   - id: deployment-kept
     kind: unchanged
     title: The Deployment's container and volumes are unchanged
-    why: A restart is enough to load the new configuration, and any other change adds risk to the rollout.
+    why: New Pods are enough to load the new configuration, and any other change adds risk to the rollout.
     weight: 10
     objects:
       - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true, fields: [spec.template.spec.containers, spec.template.spec.volumes]}
-exemptions:
-  - {proof: findings, scripts: [restarted-too-early.sh], reason: Only the age of the Pods differs.}
 explanation: |
   `immutable: true` protects a ConfigMap or Secret from changes, and kubelets stop watching the object. It cannot be
-  unset. In production, it is common to give each version of a ConfigMap a new name, so that updating the reference
-  triggers a rollout.
+  unset. A kubelet drops its copy only when no Pod on its node uses the name. In production, give each version of a
+  ConfigMap a new name instead, so that updating the reference triggers a rollout without an outage.

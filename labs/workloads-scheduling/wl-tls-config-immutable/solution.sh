@@ -4,9 +4,11 @@ kubectl get configmap __CONF__ -n __NS__ -o yaml > conf.yaml
 sed -i 's/ssl_protocols .*;/ssl_protocols TLSv1.3;/' conf.yaml
 kubectl replace --force -f conf.yaml
 
-# Restart the Deployment
-# Running Pods keep the old file.
-kubectl rollout restart deployment __APP__ -n __NS__
+# Stop all Pods, and then start new ones
+# A kubelet caches an immutable ConfigMap while any Pod on its node uses it, so `rollout restart` would give the new Pods the old file.
+kubectl scale deployment __APP__ -n __NS__ --replicas=0
+kubectl wait pods -n __NS__ -l app=__APP__ --for=delete --timeout=1m
+kubectl scale deployment __APP__ -n __NS__ --replicas=3
 kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m
 #> successfully rolled out
 

@@ -25,4 +25,6 @@ noProfile: 'The security context names a profile that is not installed on {node}
 secretType: The Pod's imagePullSecrets have no registry credentials for {image}. Such a Secret needs the type kubernetes.io/dockerconfigjson.
 variableSource: "The variable {variable} of container {container} comes from the key {key} of {object}."
 oldVariable: "Pod {pod} does not have the present value in {variable}."
+recreatedSource: "{object} was recreated with other data, but Pod {pod} has the data of the earlier, immutable one."
+cachedSource: The kubelet on {node} keeps its copy of an immutable object while any Pod there uses that name, so a rolling restart does not help. Stop all Pods that use {object}, for example by scaling to 0, and start new ones after they are gone.
 notRestarted: "{object} has changed since container {container} started. A container reads its variables only at startup, so it gets the new {variable} only after a restart."

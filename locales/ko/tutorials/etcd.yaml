@@ -100,7 +100,7 @@ steps:
       가정합니다.
   restore:
     title: 스냅샷 복원하기
-    text: controlplane에 로그인하여 스냅샷을 새 데이터 디렉터리에 복원하세요.
+    text: controlplane에서 다른 컴포넌트를 중지하고 스냅샷을 복원하세요.
     explanation: >-
       `--data-dir` 디렉터리에는 멤버가 하나인 새 etcd 클러스터가 들어 있으며, 혼자서 쿼럼을 이룹니다. 실행 중인 etcd는
       아직 이를 사용하지 않습니다. 컨테이너가 `etcd-data`라는 hostPath 볼륨으로 이전 디렉터리 `/var/lib/etcd`를
@@ -108,15 +108,15 @@ steps:
   switch:
     title: 복원한 데이터로 etcd 시작하기
     text: >-
-      etcd 매니페스트에서 `etcd-data` 볼륨의 `hostPath.path`를 `/var/lib/etcd-restored`로 바꾸고, API 서버가 복구될
-      때까지 기다리세요.
+      etcd 매니페스트에서 `etcd-data` 볼륨의 `hostPath.path`를 `/var/lib/etcd-restored`로 바꾸세요. 그런 다음
+      `kube-*.yaml` 매니페스트 세 개를 되돌려 놓고 API 서버를 기다리세요.
     hints: >-
       `sudo vim /etc/kubernetes/manifests/etcd.yaml`을 실행하세요. 볼륨은 파일 끝에 있습니다. `--data-dir`과
       `mountPath`는 바꾸지 마세요.
     explanation: >-
-      kubelet이 복원된 데이터로 etcd 파드를 다시 생성했습니다. 시험처럼 컨트롤 플레인 노드가 하나인 클러스터도 같은 두
-      단계로 복원합니다. 컴포넌트는 오브젝트를 캐시하므로, 운영 환경에서는 복원하는 동안 API 서버를 모두 중지하고 복원
-      후 다른 컴포넌트도 재시작합니다.
+      kubelet이 복원된 데이터로 etcd 파드를 다시 생성했습니다. 다른 컴포넌트는 오브젝트를 캐시하므로 중지해야 합니다. 실제 API
+      서버는 계속 실행하면 몇 분간 이전 데이터를 보여 줄 수 있습니다. 컨트롤 플레인 노드가 하나여도 절차는 같습니다.
+      실제 노드에서는 kubelet도 재시작하세요.
   verify:
     title: 복원된 데이터 확인하기
     text: >-
@@ -138,8 +138,8 @@ steps:
       `orders` 컨피그맵은 스냅샷을 저장하기 전에 삭제되었습니다. controlplane 노드에 있는 더 오래된 스냅샷
       `/srv/nightly.db`로 클러스터를 복원하여 되살리세요.
     explanation: >-
-      `orders`가 복구되었습니다. 스냅샷은 `etcdctl`과 인증서로 저장하고, `etcdutl`로 새 디렉터리에 복원합니다. 그런 다음
-      hostPath 볼륨이 그 디렉터리를 가리키게 합니다.
+      `orders`가 복구되었습니다. 스냅샷은 `etcdctl`과 인증서로 저장하고, `etcdutl`로 새 디렉터리에 복원합니다. 다른 컴포넌트를
+      중지한 상태에서 hostPath 볼륨이 그 디렉터리를 가리키게 합니다.
 expectations:
   saved: controlplane 노드의 /srv/backup.db에 저장된 스냅샷
   moved: 그 노드의 etcd 매니페스트를 /etc/kubernetes/manifests 밖으로 이동
@@ -147,5 +147,6 @@ expectations:
   late: 이름이 late인 컨피그맵
   restored: /var/lib/etcd-restored에 복원된 데이터
   volume: 경로가 /var/lib/etcd-restored인 hostPath 볼륨
+  returned: kube-*.yaml 파일 세 개를 /etc/kubernetes/manifests로 이동
   recovered: 복원된 데이터로 etcd 실행(최대 1분 걸립니다)
   orders: 원래의 orders 컨피그맵(복원 후 최대 1분 걸립니다)

@@ -24,4 +24,6 @@ noProfile: '보안 컨텍스트가 {node} 노드에 설치되지 않은 프로�
 secretType: 파드의 imagePullSecrets에 {image} 이미지용 레지스트리 자격 증명이 없습니다. 이 시크릿은 kubernetes.io/dockerconfigjson 타입이어야 합니다.
 variableSource: "컨테이너 {container}의 변수 {variable}은(는) {object}의 키 {key}에서 가져옵니다."
 oldVariable: "{pod} 파드의 {variable}에는 현재 값이 들어 있지 않습니다."
+recreatedSource: "{object}이(가) 다른 데이터로 다시 생성되었지만, {pod} 파드에는 이전 불변(immutable) 오브젝트의 데이터가 있습니다."
+cachedSource: "{node} 노드의 kubelet은 같은 이름을 사용하는 파드가 노드에 남아 있는 동안 불변 오브젝트의 사본을 유지하므로, 롤링 재시작으로는 해결되지 않습니다. 레플리카를 0으로 줄이는 등의 방법으로 {object}을(를) 사용하는 파드를 모두 중지하고, 파드가 사라진 뒤에 새로 시작하세요."
 notRestarted: "컨테이너 {container}이(가) 시작된 뒤에 {object}이(가) 변경되었습니다. 컨테이너는 시작할 때만 변수를 읽으므로 재시작해야 새 {variable} 값을 받습니다."

@@ -1,5 +1,6 @@
 // The lifecycle of etcd members. Each opens its data directory on start. Once members of one cluster reach a quorum,
 // they share a single database, ClusterState.etcd. Until then, each waits with its local data.
+import { reportRestoreUnderApiServer } from './restoreNotice.ts';
 import { type ActiveEtcdMember, allMachines, type ClusterState, type EtcdDataDirectories } from '../state.ts';
 import { encodeStoredValue } from '#kubernetes/apiserver/storedBytes.ts';
 import { emptyEtcd, type EtcdState } from '#kubernetes/etcd/index.ts';
@@ -311,6 +312,7 @@ export function reconcileEtcdQuorum(state: ClusterState, enqueue: EnqueueReconci
 export function syncEtcdMembers(state: ClusterState, enqueue: EnqueueReconcile): boolean {
   const { hosts, sim } = state;
   const running = runningIn(hosts);
+  const previousRevision = state.etcd.revision;
   const isNew = state.data?.members === undefined;
   const known = state.data?.openedAt;
   const members = new Members(state, enqueue);
@@ -322,6 +324,7 @@ export function syncEtcdMembers(state: ClusterState, enqueue: EnqueueReconcile):
       members.close(name);
   for (const each of running) if (!open[each.host.name]) members.start(each);
   if (!reconcileEtcdQuorum(state, enqueue)) return false;
+  reportRestoreUnderApiServer(state, previousRevision);
   const { revision } = state.etcd;
   Object.assign(state, {
     dispatched: revision,

@@ -306,7 +306,7 @@ export interface HostPod {
   claims?: Record<string, string>;
   /** The pull state of image volumes, keyed by volume name. */
   imageVolumes?: Record<string, ContainerSlot>;
-  /** Mounted immutable ConfigMaps and Secrets, keyed by resource and name. The kubelet never rereads them. */
+  /** The immutable ConfigMaps and Secrets that the Pod uses, as the kubelet has cached them, by resource and name. */
   immutable?: Record<string, ConfigVolumeData>;
   /**
    * The stale contents of changed ConfigMaps and Secrets, which the volumes keep until `until` or until the Pod itself
@@ -373,6 +373,8 @@ export interface HostState extends HostControlPlaneState, HostKubeletState {
   runtimeProxy?: { url: string; exceptions: string[] };
   /** The contents of the kubelet's configuration file at startup. */
   kubeletConfig?: string;
+  /** The UIDs of the Pods whose `immutable` objects are in the kubelet's cache. */
+  immutableHolders?: string[];
   /** The kubelet's version at startup. Equals the API server's version if the host has no package information. */
   kubeletVersion?: string;
   /** The Node name, if it differs from the host name (--hostname-override). */

@@ -3,25 +3,24 @@ import { decodeBase64 } from '#lib/formats/base64.ts';
 import { nodeNameOf } from '#linux/host/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type {
-  ConfigMap,
   ConfigMapKeySelector,
   Container,
   EnvVarSource,
   ResourceFieldSelector,
-  Secret,
   SecretKeySelector,
 } from '#kubernetes/apis/types.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { type ConfigContent, readConfigSource } from './configCache.ts';
 import { resolveFileKeyRef } from './envFile.ts';
 import { allContainers, tryApiRequest, ContainerConfigError, type PodSyncContext } from './podSyncContext.ts';
 
 function configOf(
-  { context, pod }: PodSyncContext,
+  sync: PodSyncContext,
   resource: 'configmaps' | 'secrets',
   name: string,
   optional: boolean | undefined,
-): ConfigMap | Secret | undefined {
-  const found = tryApiRequest(() => context.client.find(resource, name, pod.metadata.namespace));
+): ConfigContent | undefined {
+  const found = readConfigSource(sync, { resource, name });
   if (found === 'away')
     throw new ContainerConfigError(
       `failed to sync ${resource === 'secrets' ? 'secret' : 'configmap'} cache: timed out waiting for the condition`,

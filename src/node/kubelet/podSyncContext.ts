@@ -9,6 +9,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { HostProgramRunner } from '../containers/index.ts';
 import { createKubeletRuntimeService, type KubeletRuntimeService } from '../runtime/kubeletService.ts';
 import { logFailedAttempt, logOngoingFault } from './journal.ts';
+import { kubeletVerbosityOf } from './settings.ts';
 
 /** Returns the network client for a Pod on a node. */
 export type PodNetworkFactory = (pod: Pod | undefined, ip: string, node: string) => NetworkClient;
@@ -137,7 +138,8 @@ function logPodWarning(
 ): void {
   const about = { pod: `${metadata.namespace}/${metadata.name}`, podUID: record.uid };
   const [, probeType, output] = /^(\w+) probe failed: (.*)$/s.exec(message) ?? [];
-  if (reason === 'Unhealthy' && probeType !== undefined)
+  if (reason === 'Unhealthy' && probeType !== undefined) {
+    if (kubeletVerbosityOf(host) < 1) return;
     logFailedAttempt(host, now, 'I', 'prober.go:120', 'Probe failed', {
       probeType,
       ...about,
@@ -145,7 +147,7 @@ function logPodWarning(
       probeResult: 'failure',
       output: output ?? '',
     });
-  else if (!container || !logWaitingContainer(host, now, record, container.name))
+  } else if (!container || !logWaitingContainer(host, now, record, container.name))
     logFailedAttempt(host, now, 'E', ...syncErrorMessage, { err: message, ...about });
 }
 

@@ -1,4 +1,5 @@
 // Drives a Pod's lifecycle on the node up to the current time: volumes, sandbox, containers, probes and termination.
+import { releaseImmutableSources } from './configCache.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { shouldRestartContainer, findRestartAction } from '#kubernetes/apis/core/pod/restartPolicy.ts';
@@ -46,8 +47,10 @@ export function advancePod(sync: PodSyncContext): void {
   backfillRuntimeConfigs(sync);
   for (const container of allContainers(sync.spec)) finalizeExitedRun(sync, container);
   if (record.stopping) schedulePendingExits(sync);
-  else if (isPodFinished(sync)) stopSidecars(sync);
-  else if (networkReady(sync) && mountVolumes(sync) && ensureSandbox(sync)) {
+  else if (isPodFinished(sync)) {
+    stopSidecars(sync);
+    releaseImmutableSources(sync);
+  } else if (networkReady(sync) && mountVolumes(sync) && ensureSandbox(sync)) {
     resizePod(sync);
     applyRestartAllRule(sync);
     advanceContainers(sync);

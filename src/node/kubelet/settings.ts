@@ -50,6 +50,9 @@ export const kubeletConfigOf = (host: HostState): KubeletConfig =>
 export const getKubeletSetting = (host: HostState, flag: DeclaredFlag<'kubelet'>, field: keyof KubeletConfig): Json =>
   kubeletFlagsOf(host).get(flag) ?? kubeletConfigOf(host)[field];
 
+export const kubeletVerbosityOf = (host: HostState): number =>
+  Number(kubeletFlagsOf(host).get('v') ?? kubeletConfigOf(host).logging?.verbosity ?? 0);
+
 /** The address on which the kubelet serves its API. */
 export const kubeletBindAddressOf = (host: HostState): string =>
   getKubeletSetting(host, 'address', 'address') || '0.0.0.0';

@@ -4,6 +4,7 @@ import type { ConfigMap, Pod, Secret } from '#kubernetes/apis/types.ts';
 import type { ObjectChange, ComponentContext } from '#kubernetes/client/index.ts';
 import type { HostPod, HostState } from '#linux/host/index.ts';
 import { afterAwakeTime, awakeBetween, type Instant } from '#lib/sim/index.ts';
+import { holdImmutableSource } from './configCache.ts';
 import { pickDuration } from './timing.ts';
 import { configSourcesOf } from './volumes.ts';
 import { ifReachable } from './podSyncContext.ts';
@@ -52,6 +53,9 @@ export function retainStaleVolumeData(
     if (before) {
       const pod = ifReachable(() => context.client.find('pods', record.name, namespace));
       if (!pod || !isUsed(pod, resource, name)) return [];
+      // The object may have become immutable after the Pod mounted it.
+      if (before.immutable && pod.status?.phase === 'Running')
+        holdImmutableSource(host, record, { resource, name }, before);
       const { data, binaryData }: VolumeContent = before;
       record.outdated ??= { pod: podSyncFingerprint(pod), objects: {} };
       record.outdated.objects[source] ??= { ...(data ? { data } : {}), ...(binaryData ? { binaryData } : {}) };

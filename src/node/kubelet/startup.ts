@@ -1,5 +1,6 @@
 // Kubelet startup checks: the command line, the configuration, the files that they reference, and the runtime. If one
 // fails, the kubelet exits immediately.
+import { clearConfigCache } from './configCache.ts';
 import { textBefore } from '#lib/strings.ts';
 import { readHostKubeconfig } from './kubeconfig.ts';
 import { parseTime } from '#lib/json.ts';
@@ -257,6 +258,7 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
     return { code: 1, logLines: [] };
   }
   host.kubeletConfig = readKubeletConfigFile(host);
+  clearConfigCache(host);
   const hostnameOverride = kubeletFlagsOf(host).get('hostname-override');
   if (hostnameOverride && hostnameOverride !== host.name) host.nodeName = hostnameOverride;
   else delete host.nodeName;

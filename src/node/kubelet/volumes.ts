@@ -3,24 +3,19 @@ import { getOwn } from '#lib/json.ts';
 import { claimNameOf, checkEphemeralClaimOwner } from '#kubernetes/apis/core/pod/claims.ts';
 import { makeDirectory } from '#linux/host/index.ts';
 import { matchesNodeSelector } from '#kubernetes/scheduler/index.ts';
+import {
+  type ConfigReference,
+  holdImmutableSources,
+  listEnvironmentReferences,
+  readConfigSource,
+} from './configCache.ts';
 import type { FileSource } from './configFiles.ts';
 import { csiVolumeDirectory } from './csiDrivers.ts';
 import { getNodeAnyWay } from './node.ts';
 import { volumeSourceOf, type MountBlocker, findPluginMountBlocker, unprocessedVolumeError } from './volumePlugins.ts';
 import { allContainers, tryApiRequest, ifReachable, recordPodEvent, type PodSyncContext } from './podSyncContext.ts';
-import type {
-  ConfigMap,
-  KeyToPath,
-  PersistentVolume,
-  PersistentVolumeClaim,
-  PodSpec,
-  Secret,
-  Volume,
-} from '#kubernetes/apis/types.ts';
+import type { KeyToPath, PersistentVolume, PersistentVolumeClaim, PodSpec, Volume } from '#kubernetes/apis/types.ts';
 import { findCertificateSourceError } from './trustBundles.ts';
-
-const binaryDataOf = (source: ConfigMap | Secret): ConfigMap['binaryData'] =>
-  'binaryData' in source ? source.binaryData : undefined;
 
 /** Mount retry back-off, in milliseconds: starts at half a second and doubles up to about two minutes. */
 const firstRetry = 500;
@@ -34,11 +29,14 @@ export function mountVolumes(sync: PodSyncContext): boolean {
     sync.requeueTimes.push(record.mount.at);
     return false;
   }
+  holdImmutableSources(sync, [
+    ...(sync.spec.volumes ?? []).flatMap(configSourcesOf),
+    ...listEnvironmentReferences(sync.spec),
+  ]);
   const blocker = (sync.spec.volumes ?? []).map((volume) => findMountBlocker(sync, volume)).find(Boolean);
   if (!blocker) {
     record.mounted = true;
     recordClaimDirectories(sync);
-    cacheImmutableSources(sync);
     delete record.mount;
     return true;
   }
@@ -88,20 +86,6 @@ function recordClaimDirectories(sync: PodSyncContext): void {
     if (path === undefined) continue;
     sync.record.claims = { ...sync.record.claims, [volume.name]: path.replace(/\/$/, '') };
     makeDirectory(sync.host, path);
-  }
-}
-
-function cacheImmutableSources({ context, pod, spec, record, host }: PodSyncContext): void {
-  if (host.runtime === 'hollow') return;
-  for (const { resource, name } of (spec.volumes ?? []).flatMap(configSourcesOf)) {
-    const found = tryApiRequest(() => context.client.find(resource, name, pod.metadata.namespace));
-    if (!found || found === 'away' || !found.immutable) continue;
-    const { data } = found;
-    const binaryData = binaryDataOf(found);
-    record.immutable = {
-      ...record.immutable,
-      [`${resource}/${name}`]: { ...(data ? { data } : {}), ...(binaryData ? { binaryData } : {}) },
-    };
   }
 }
 
@@ -160,9 +144,7 @@ function validateVolumeMode(spec: PodSpec, volume: string, mode: string): string
   return isWrong ? `volume ${volume} has volumeMode ${mode}, but is specified in ${wrong}` : undefined;
 }
 
-interface Source {
-  resource: 'configmaps' | 'secrets';
-  name: string;
+interface Source extends ConfigReference {
   optional: boolean;
   items?: KeyToPath[];
 }
@@ -195,17 +177,17 @@ export function configSourcesOf(volume: Volume): Source[] {
 }
 
 export function missingSourceError(
-  { context, pod, record }: PodSyncContext,
+  sync: PodSyncContext,
   { resource, name, optional, items }: Source,
 ): string | undefined {
-  if (record.manifest) return undefined;
-  const found = tryApiRequest(() => context.client.find(resource, name, pod.metadata.namespace));
+  if (sync.record.manifest) return undefined;
+  const found = readConfigSource(sync, { resource, name });
   const sort = resource === 'configmaps' ? 'configmap' : 'secret';
   if (found === 'away') return `failed to sync ${sort} cache: timed out waiting for the condition`;
   if (optional) return undefined;
   if (!found) return `${sort} "${name}" not found`;
   const absent = (items ?? []).find(
-    ({ key }) => getOwn(found.data, key) === undefined && getOwn(binaryDataOf(found), key) === undefined,
+    ({ key }) => getOwn(found.data, key) === undefined && getOwn(found.binaryData, key) === undefined,
   );
   return absent
     ? `${sort} references non-existent ${sort === 'secret' ? 'secret' : 'config'} key: ${absent.key}`

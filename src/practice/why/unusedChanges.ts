@@ -3,7 +3,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import { isActive } from '#kubernetes/controllers/shared/pods.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
-import { getOwn } from '#lib/json.ts';
+import { deepEqual, getOwn } from '#lib/json.ts';
 import { buildContainerEnv } from '#node/kubelet/environment.ts';
 import { isRunning, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
 import { explainDuplicateManifest } from './hosts/duplicateManifests.ts';
@@ -60,10 +60,29 @@ function explainOldVariable(sync: PodSyncContext, container: Container, context:
   return undefined;
 }
 
+/** A new Pod gets the kubelet's copy of an immutable object, even if the object has been recreated since. */
+function explainCachedObject({ pod, record }: PodSyncContext, { client }: WhyContext): Answer | undefined {
+  for (const [source, cached] of Object.entries(record.immutable ?? {})) {
+    const [resource = '', name = ''] = source.split('/');
+    const object = client.find(resource, name, pod.metadata.namespace);
+    if (!object || deepEqual([object.data, object.binaryData], [cached.data, cached.binaryData])) continue;
+    const params = { pod: pod.metadata.name, object: nameOf(object), node: pod.spec.nodeName ?? '' };
+    return {
+      steps: [yamlStep(sentence('pods.recreatedSource', params), object, 'creationTimestamp')],
+      cause: { text: sentence('pods.cachedSource', params), where: [locate(findTopOwner(pod, client))] },
+    };
+  }
+  return undefined;
+}
+
 function explainPod(pod: Pod, context: WhyContext): Answer | undefined {
   const sync = findSyncContext(pod, context);
   if (sync?.record.manifest) return explainDuplicateManifest(sync.host, sync.record.manifest);
-  return sync && pod.spec.containers.map((container) => explainOldVariable(sync, container, context)).find(Boolean);
+  if (!sync) return undefined;
+  return (
+    explainCachedObject(sync, context) ??
+    pod.spec.containers.map((container) => explainOldVariable(sync, container, context)).find(Boolean)
+  );
 }
 
 /** Only for an object that the user asks about, because such a Pod is not unhealthy. */

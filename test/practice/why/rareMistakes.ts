@@ -88,6 +88,13 @@ export const rareMistakes: Readonly<Record<string, readonly [setup: string, args
     `${settings}kubectl set env deployment web --from=configmap/settings\n${changeSettings}`,
     'deploy/web',
   ],
+  'a recreated immutable ConfigMap': [
+    `${settings}kubectl patch configmap settings -p '{"immutable":true}'
+${pod('envFrom: [{configMapRef: {name: settings}}]')}sleep 20
+kubectl delete configmap settings
+kubectl create configmap settings --from-literal=MODE=other`,
+    'pod/app',
+  ],
   'envFrom with a changed ConfigMap': [
     settings + pod('envFrom: [{prefix: APP_, configMapRef: {name: settings}}]') + changeSettings,
     'pod/app',

@@ -37,7 +37,7 @@ repair: |
   ssh controlplane sudo etcdutl snapshot restore /var/backups/etcd-snapshot.db --data-dir /var/lib/etcd 2>&1
 
   # Restart the kubelet
-  # This resets its back-off delays, so it starts the crashing components at once.
+  # This resets its back-off delays, so it starts the crashing components at once. A restore needs new processes, because they cache objects.
   ssh controlplane sudo systemctl restart kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 wrong:

@@ -57,6 +57,10 @@ export const kubeletEffects: Record<string, EffectRow> = {
     probe: resolver,
     shows: 'svc.lab.test',
   }),
+  ...flagAndField(['--v', '1'], ['logging.verbosity', 1], {
+    probe: `${runPod({ nodeName: 'node01', containers: [{ name: 'web', image: 'nginx', readinessProbe: { tcpSocket: { port: 81 } } }] })}; ${journal}`,
+    shows: '"Probe failed"',
+  }),
   '--config': { value: '/missing.yaml', probe: journal, shows: 'failed to load kubelet config file' },
   ...flagAndField(['--container-runtime-endpoint', 'unix:///none'], ['containerRuntimeEndpoint', 'unix:///none'], {
     probe: journal,

@@ -89,7 +89,7 @@ function listRestoreChecks(spec: RestoreSpec): TaskCheck[] {
   ];
 }
 
-function formatRestore({ dataDirectory }: RestoreSpec, snapshot: string, omitted?: 'switch' | 'keep'): string {
+function formatDataRestore({ dataDirectory }: RestoreSpec, snapshot: string, omitted?: 'switch' | 'keep'): string {
   const restore = `sudo etcdutl snapshot restore ${directory}/${snapshot}.db --data-dir ${dataDirectory ?? originalDirectory} 2>&1`;
   const [docs, switches] = [etcdLink('Restoring an etcd cluster'), omitted !== 'switch'];
   return dataDirectory
@@ -106,7 +106,6 @@ function formatRestore({ dataDirectory }: RestoreSpec, snapshot: string, omitted
         ),
         switches && onHost(host, `sudo sed -i "s,path: ${originalDirectory}$,path: ${dataDirectory}," ${manifest}`),
         omitted === 'keep' && onHost(host, `sleep 30; sudo rm -r ${originalDirectory}`),
-        'sleep 60',
       )
     : script(
         stepComment('Stop etcd', 'The kubelet stops a static Pod when its manifest is removed.'),
@@ -123,9 +122,28 @@ function formatRestore({ dataDirectory }: RestoreSpec, snapshot: string, omitted
         ),
         stepComment('Start etcd again'),
         switches && onHost(host, `sudo mv /root/etcd.yaml ${manifest}`),
-        'sleep 60',
       );
 }
+
+const withComponentsStopped = (...commands: string[]): string =>
+  script(
+    stepComment(
+      'Stop the API server, the controller manager and the scheduler',
+      'They cache objects, so an API server that keeps running can list the old data for minutes after the restore.',
+    ),
+    onHost(host, 'sudo mv /etc/kubernetes/manifests/kube-*.yaml /etc/kubernetes/'),
+    'sleep 20',
+    ...commands,
+    'sleep 20',
+    stepComment(
+      'Start the components again, and restart the kubelet',
+      'Do this when `sudo crictl ps` shows the new etcd container. The kubelet has a cache too.',
+    ),
+    onHost(host, 'sudo mv /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/', 'sudo systemctl restart kubelet'),
+    'sleep 60',
+  );
+
+const formatRestore: typeof formatDataRestore = (...args) => withComponentsStopped(formatDataRestore(...args));
 
 function listRestoreMistakes(spec: RestoreSpec): Subtask['wrong'] {
   const {
@@ -183,11 +201,10 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
         taskScript(
           'all-paths',
           'Also changes `--data-dir` and the mount path.',
-          formatRestore(spec, newer, 'switch').replace(
-            'sleep 60',
+          withComponentsStopped(
+            formatDataRestore(spec, newer, 'switch'),
             onHost(host, `sudo sed -i s,${originalDirectory},${dataDirectory}, ${manifest}`),
           ),
-          'sleep 60',
         ),
     ],
     wrong: listRestoreMistakes(spec),
@@ -222,7 +239,9 @@ function buildRestoreTask(spec: RestoreSpec): TaskContent {
         : 'Do not delete the previous data.',
     ],
     docs: [etcdLink('Restoring an etcd cluster')],
-    hints: ['`etcdutl snapshot restore FILE --data-dir DIRECTORY` creates a data directory from a snapshot.'],
+    hints: [
+      '`etcdutl snapshot restore FILE --data-dir DIRECTORY` creates a data directory from a snapshot. Stop the API server and the other components during the restore.',
+    ],
     setup: [namespaceManifest(namespace), coreManifest('ConfigMap', configMap, namespace, { data: { edition: '1' } })],
     prepare: [
       mustChoose && save(older),

@@ -88,7 +88,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
       actual: `${readAll('d, d.spec.template, s', 'labels', 'team')} + ("team" in s.spec.selector || requirements(d.spec.selector).exists(e, e.key == "team") ? ["also in a selector"] : [])`,
       expected: [team, team, team],
       expect: `the label team=${team} on the Deployment, its Pods and the Service, but in no selector`,
-      note: '`labels` with `includeTemplates: true` also labels the Pods. `commonLabels` would change the selectors too.',
+      note: '`labels` with `includeTemplates: true` also labels the Pods. Memorize it, because kubernetes.io does not mention it. `commonLabels` would change the selectors too.',
     },
     limit: {
       step: `Set the container's memory limit to ${code(limit)}, and keep its requests.`,

@@ -1,15 +1,6 @@
 // The goal `config-file`: change the NGINX configuration in a ConfigMap, so that the running Pods behave differently.
-import type { CheckCondition } from '../../checks/condition.ts';
-import { expectNone, expectValue, objectCheck, protectObjects, type TaskCheck } from '../checks.ts';
-import {
-  appArguments,
-  awaitApp,
-  deploymentTarget,
-  describeApp,
-  drawTaskApp,
-  showRollout,
-  type TaskApp,
-} from '../deployment.ts';
+import { expectValue, objectCheck } from '../checks.ts';
+import { appArguments, awaitApp, describeApp, drawTaskApp, showRollout, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
@@ -26,64 +17,16 @@ import {
 } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
+import { createBehaviorCheck, listProtectiveChecks, listScaleCommands } from './configFileChecks.ts';
 import {
   type ConfigFileSpec,
   createBackendChange,
   type DirectiveChange,
   drawCacheChange,
   drawTlsChange,
-  fileName,
-  httpsPort,
   listChanges,
   listObjects,
 } from './nginxSite.ts';
-
-/** Tests each Pod behind the Service. With `restarts`, it first replaces the Pods, which then read the ConfigMap. */
-function createBehaviorCheck(spec: ConfigFileSpec, restarts: boolean): TaskCheck {
-  const { app, namespace } = spec;
-  const kubectl = `${adminKubectl} -n ${namespace}`;
-  const slices = `${kubectl} get endpointslices -l kubernetes.io/service-name=${app} -o json`;
-  const addresses = `${slices} | jq -r ".items[].endpoints[]? | select(.conditions.ready) | .addresses[0]"`;
-  const changes = listChanges(spec);
-  const conditions = changes.map(({ id, result }): CheckCondition => {
-    const lines = `${id}.stdout.split("\\n").filter(line, line != "").distinct()`;
-    return {
-      that: `${lines} == ["${result}"] || error.stdout != ""`,
-      expect: `every Pod ${result}`,
-      found: `size(${lines}) == 0 ? "the Service has no ready Pod" : ${lines}.filter(line, line != "${result}").map(line, "a Pod " + line).join("; ")`,
-      main: true,
-    };
-  });
-  return {
-    id: restarts ? 'configured' : 'running',
-    kind: 'host',
-    title: restarts ? 'New Pods get the required configuration' : 'The running Pods use the required configuration',
-    why: restarts
-      ? 'Every new Pod reads the ConfigMap, so only a change to the ConfigMap lasts.'
-      : 'Each running NGINX keeps the configuration that it read when it last started or reloaded.',
-    weight: restarts ? 40 : 35,
-    host: 'controlplane',
-    run: {
-      rollout: `${restarts ? `${kubectl} delete pods -l app=${app}; ` : ''}sleep 5; ${kubectl} rollout status deployment ${app} --timeout=40s; sleep 5`,
-      error: `${kubectl} logs -l app=${app} 2>&1 | grep -o -m 1 "\\[emerg\\].*" || true`,
-      ...Object.fromEntries(
-        changes.map(({ id, test }) => [
-          id,
-          `for ip in $(${addresses}); do url=https://$ip:${httpsPort}; ${test}; done`,
-        ]),
-      ),
-    },
-    conditions: [
-      {
-        that: 'error.stdout == ""',
-        expect: 'a configuration with which NGINX starts',
-        found: 'error.stdout.trim()',
-        why: 'NGINX exits if its configuration is invalid.',
-      },
-      ...conditions,
-    ],
-  };
-}
 
 /** An immutable ConfigMap is recreated from a saved copy. */
 function editConfigMap(spec: ConfigFileSpec, changes: readonly DirectiveChange[], ...edits: string[]): string {
@@ -98,15 +41,23 @@ function editConfigMap(spec: ConfigFileSpec, changes: readonly DirectiveChange[]
     : `${get} | sed ${options} | kubectl replace -f -`;
 }
 
-const restartApp = (spec: TaskApp): string => script(`kubectl rollout restart ${appArguments(spec)}`, awaitApp(spec));
+const restartApp = (spec: TaskApp): string => `kubectl rollout restart ${appArguments(spec)}`;
+
+const replacePods = (spec: ConfigFileSpec): string =>
+  spec.immutable === 'already' ? script(...listScaleCommands(spec)) : restartApp(spec);
+
+const cacheNote =
+  'A kubelet caches an immutable ConfigMap while any Pod on its node uses it, so `rollout restart` would give the new Pods the old file.';
 
 const formatCurl = ({ nodePort }: ConfigFileSpec, [options, path]: DirectiveChange['verify']): string =>
   `curl -k ${options}https://controlplane:${nodePort}${path}`;
 
-const explainRefresh = ({ usesSubPath }: ConfigFileSpec, isRefreshed: boolean): string =>
-  isRefreshed
-    ? 'The kubelet updates the files of a ConfigMap volume within about a minute, but NGINX does not watch them. It needs a reload in every Pod, or new Pods.'
-    : `The kubelet never updates ${usesSubPath ? 'a file that is mounted with `subPath`' : 'the files of an immutable ConfigMap'}, so only new Pods get the new configuration.`;
+function explainRefresh({ usesSubPath, immutable }: ConfigFileSpec): string {
+  if (immutable === 'already') return `${cacheNote} In production, a new name for the ConfigMap avoids the outage.`;
+  return usesSubPath
+    ? 'The kubelet never updates a file that is mounted with `subPath`, so only new Pods get the new configuration.'
+    : 'The kubelet updates the files of a ConfigMap volume within about a minute, but NGINX does not watch them. It needs a reload in every Pod, or new Pods.';
+}
 
 function testChange(spec: ConfigFileSpec, { id, value, verify: [options, path] }: DirectiveChange): string {
   const curl = (flags: string): string => formatCurl(spec, [flags, path]).replace('-k', '-sSk');
@@ -136,11 +87,13 @@ function solveConfigFile(spec: ConfigFileSpec, edit: string): Pick<Subtask, 'ins
         note || undefined,
       ),
       edit,
-      stepComment(
-        'Restart the Deployment',
-        'NGINX reads the file when it starts, and a change to a ConfigMap does not start a rollout.',
-      ),
-      `kubectl rollout restart ${appArguments(spec)}`,
+      isKept
+        ? stepComment('Stop all Pods, and then start new ones', cacheNote)
+        : stepComment(
+            'Restart the Deployment',
+            'NGINX reads the file when it starts, and a change to a ConfigMap does not start a rollout.',
+          ),
+      replacePods(spec),
       showRollout(spec),
       'sleep 10',
     ),
@@ -153,16 +106,16 @@ function describeEdit(spec: ConfigFileSpec): string {
   const changes = listChanges(spec);
   return paragraph(
     `Change ${changes.map(({ directive, value }) => `the line with ${code(directive)} to ${code(`${directive} ${value};`)}`).join(', and ')}.`,
-    immutable === 'already' &&
-      `Save ${code(configMap)} to a file, and recreate it with \`kubectl replace --force -f\`.`,
-    'Then run `kubectl rollout restart`.',
+    immutable === 'already'
+      ? `Save ${code(configMap)} to a file, and recreate it with \`kubectl replace --force -f\`. Then scale the Deployment to 0, and back when its Pods are gone.`
+      : 'Then run `kubectl rollout restart`.',
   );
 }
 
 function changeConfiguration(spec: ConfigFileSpec): Subtask {
   const { app, namespace, usesSubPath, immutable } = spec;
   const changes = listChanges(spec);
-  const [edit, restart] = [editConfigMap(spec, changes), restartApp(spec)];
+  const [edit, restart] = [editConfigMap(spec, changes), script(replacePods(spec), awaitApp(spec))];
   const isRefreshed = !usesSubPath && immutable !== 'already';
   const reload = `for pod in $(kubectl get pods -n ${namespace} -l app=${app} -o name); do kubectl exec -n ${namespace} $pod -- nginx -s reload 2>&1; done`;
   return {
@@ -173,12 +126,22 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
     checks: [createBehaviorCheck(spec, true), createBehaviorCheck(spec, false)],
     ...solveConfigFile(spec, edit),
     also: [
-      taskScript(
-        'delete-pods',
-        'Deletes the Pods, which the Deployment recreates.',
-        edit,
-        `kubectl delete pods -n ${namespace} -l app=${app}`,
-      ),
+      immutable === 'already'
+        ? taskScript(
+            'restart-kubelet',
+            'Restarts the kubelet, which empties its cache, before a rolling restart.',
+            edit,
+            onHost('controlplane', 'sudo systemctl restart kubelet'),
+            'sleep 10',
+            restartApp(spec),
+            awaitApp(spec),
+          )
+        : taskScript(
+            'delete-pods',
+            'Deletes the Pods, which the Deployment recreates.',
+            edit,
+            `kubectl delete pods -n ${namespace} -l app=${app}`,
+          ),
       isRefreshed &&
         taskScript(
           'reload',
@@ -194,6 +157,14 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
         'You changed the ConfigMap, but the running Pods still use the configuration that they started with.',
         edit,
       ),
+      immutable === 'already' &&
+        taskScript(
+          'rolling-restart',
+          "You used a rolling restart, so the new Pods got the kubelet's cached copy of the old ConfigMap.",
+          edit,
+          restartApp(spec),
+          awaitApp(spec),
+        ),
       !isRefreshed &&
         taskScript(
           'reload',
@@ -214,7 +185,7 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
       ),
     ],
     hint: describeEdit(spec),
-    explanation: explainRefresh(spec, isRefreshed),
+    explanation: explainRefresh(spec),
   };
 }
 
@@ -264,36 +235,6 @@ function requireImmutable({ configMap, namespace, immutable }: ConfigFileSpec): 
   };
 }
 
-function listProtectiveChecks(spec: ConfigFileSpec): TaskCheck[] {
-  const { app, namespace, configMap } = spec;
-  const target = { resource: 'configmaps', namespace, name: configMap };
-  const names = JSON.stringify(listChanges(spec).map(({ directive }) => directive));
-  const [old, current] = ['original', 'object'].map(
-    (each) => `nginxDirectives(${each}.?data[?"${fileName}"].orValue("")).filter(d, !(d.split(" ")[0] in ${names}))`,
-  );
-  const differences = `(${old}.filter(d, !(d in ${current})).map(d, "removed: " + d) + ${current}.filter(d, !(d in ${old})).map(d, "added: " + d))`;
-  return [
-    {
-      id: 'other-directives',
-      kind: 'object',
-      title: 'The rest of the configuration is unchanged',
-      why: 'Clients rely on the existing behavior of the server, so an unrelated change can break them.',
-      weight: 8,
-      kept: true,
-      ...target,
-      with: { original: { ...target, when: 'start' } },
-      conditions: [expectNone(differences, `no other changes to ${fileName}`)],
-    },
-    protectObjects(
-      'The Deployment and the Services are unchanged',
-      'The configuration belongs in the ConfigMap, and a restart is enough to load it.',
-      8,
-      { ...deploymentTarget(app, namespace), allowRecreate: true },
-      { resource: 'services', namespace },
-    ),
-  ];
-}
-
 function buildConfigFileTask(spec: ConfigFileSpec): TaskContent {
   const { app, namespace, configMap, immutable } = spec;
   const createSecret = [
@@ -320,7 +261,7 @@ function buildConfigFileTask(spec: ConfigFileSpec): TaskContent {
     lead: `Update its configuration in the ${immutable === 'already' ? 'immutable ' : ''}ConfigMap ${code(configMap)}:`,
     constraints: [
       'Do not change other directives or the Services.',
-      'Do not modify the Deployment, except to restart it.',
+      `Do not modify the Deployment, except to restart it${immutable ? ' or to scale it temporarily' : ''}.`,
     ],
     docs: [
       kubernetesDocs(
