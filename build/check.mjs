@@ -1,14 +1,14 @@
-// The test runner behind `npm test` and `npm run proofs`: runs the static checks and the selected tiers (see
+// The test runner behind `npm test` and `npm run proofs`: runs the selected tiers, then the static checks (see
 // checkOptions.mjs). The last line of output is `N passed, N failed`, followed by `, N skipped` if any selected tests
 // were skipped.
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { createVitest } from 'vitest/node';
 import { parseCheckOptions, usage } from './checkOptions.mjs';
-import { formatError, formatSlowestFiles, summarize } from './outcome.mjs';
+import { formatError, formatSlowestFiles, listMissingSnapshots, summarize } from './outcome.mjs';
+import { runWithProgress } from './progress.mjs';
 import { ProgressReporter } from './reporter.mjs';
 import { selectTests } from './selectTests.mjs';
 import { formatTagsFilter, includesTags, shareCount } from './tiers.mjs';
@@ -25,11 +25,12 @@ setFlagsFromString('--max-semi-space-size=64');
 if (process.version.startsWith('v20.')) setFlagsFromString('--interrupt-budget=1000000');
 
 /** Runs a package's binary directly with Node, without a shell, so that it works the same on every platform. */
-function runStaticCheck(name, bin, ...args) {
+async function runStaticCheck(name, bin, ...args) {
   console.log(`Running ${bin}`);
   const manifest = join(root, 'node_modules', name, 'package.json');
   const program = join(dirname(manifest), JSON.parse(readFileSync(manifest, 'utf8')).bin[bin]);
-  const hasPassed = spawnSync(process.execPath, [program, ...args], { cwd: root, stdio: 'inherit' }).status === 0;
+  const hasPassed =
+    (await runWithProgress(`running ${bin}`, process.execPath, [program, ...args], { cwd: root })) === 0;
   return hasPassed ? { passed: 1, failed: [] } : { passed: 0, failed: [`${bin} ${args.join(' ')}`] };
 }
 
@@ -78,7 +79,8 @@ async function runTests(vitest, { specifications, isSelected, isLeftOut }, watch
   if (testModules.length > 1) console.log(formatSlowestFiles(testModules));
   const outcome = summarize(testModules, isSelected);
   const leftOut = testModules.flatMap(({ children }) => [...children.allTests()]).filter(isLeftOut).length;
-  return { ...outcome, leftOut, failed: [...outcome.failed, ...unhandledErrors.map(formatError)] };
+  const missingSnapshots = process.env.CI ? listMissingSnapshots(vitest.snapshot.summary) : [];
+  return { ...outcome, leftOut, failed: [...outcome.failed, ...missingSnapshots, ...unhandledErrors.map(formatError)] };
 }
 
 async function startVitest(options) {
@@ -91,6 +93,7 @@ async function startVitest(options) {
     reporters: options.isListing ? [watchdog] : [new ProgressReporter(), watchdog],
     tagsFilter: [filter],
     // In CI, Vitest fails on unused snapshots, which would include those of the tests in other tiers.
+    // `runTests` fails on the missing ones instead.
     update: 'new',
   });
   let outcome;
@@ -120,15 +123,15 @@ function readOptions() {
 
 const options = readOptions();
 const { shares } = options.selection;
+const outcome = await startVitest(options);
 const staticOutcomes =
   options.hasStaticChecks && !options.isListing
     ? [
-        runStaticCheck('typescript', 'tsc', '-p', '.'),
-        runStaticCheck('@biomejs/biome', 'biome', 'check'),
-        runStaticCheck('knip', 'knip', '--no-progress'),
+        await runStaticCheck('typescript', 'tsc', '-p', '.'),
+        await runStaticCheck('@biomejs/biome', 'biome', 'check'),
+        await runStaticCheck('knip', 'knip', '--no-progress'),
       ]
     : [];
-const outcome = await startVitest(options);
 const outcomes = [...staticOutcomes, outcome];
 
 const passed = outcomes.reduce((sum, one) => sum + one.passed, 0);

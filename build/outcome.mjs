@@ -24,6 +24,10 @@ export function summarize(modules, isSelected) {
   };
 }
 
+/** A test that has just written its snapshot has compared nothing. */
+export const listMissingSnapshots = ({ added }) =>
+  added > 0 ? [`missing snapshots: ${added}. Run these tests outside CI, then review and commit what they write.`] : [];
+
 /** Lists the five slowest files. Loading is left out, because the first file in a thread loads the shared modules. */
 export function formatSlowestFiles(modules) {
   const times = modules.map((module) => ({

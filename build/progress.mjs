@@ -1,4 +1,6 @@
-// Progress messages of the setup and the build.
+// Progress messages of the setup, the build and the tests.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { appendFileSync } from 'node:fs';
 
 /**
@@ -18,5 +20,21 @@ export function reportProgress(message) {
     appendFileSync('/dev/tty', `\rcka-lab: ${message}\n`);
   } catch {
     // There is no terminal.
+  }
+}
+
+/** The longest time without a progress message, in milliseconds. */
+export const progressInterval = 20_000;
+
+/** Runs a program that may print nothing for a long time, and resolves to its exit status. */
+export async function runWithProgress(activity, program, args, options) {
+  const startedAt = Date.now();
+  const report = () => reportProgress(`still ${activity} (${Math.round((Date.now() - startedAt) / 1000)} s)`);
+  const timer = setInterval(report, progressInterval);
+  try {
+    const [status] = await once(spawn(program, args, { stdio: 'inherit', ...options }), 'exit');
+    return status;
+  } finally {
+    clearInterval(timer);
   }
 }

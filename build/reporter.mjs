@@ -1,11 +1,10 @@
 // A Vitest reporter that shows the progress, and each failure as it happens. Vitest's own reporters list every file, and
 // count the tests of other tiers as skipped.
-
-/** Without a terminal, the progress is printed this many times. */
-const logLineCount = 5;
+import { progressInterval } from './progress.mjs';
 
 export class ProgressReporter {
   #vitest;
+  #timer;
   #startedAt = 0;
   #total = 0;
   #finished = 0;
@@ -18,6 +17,7 @@ export class ProgressReporter {
   onTestRunStart(specifications) {
     this.#startedAt = Date.now();
     this.#total = specifications.length;
+    this.#timer = setInterval(() => this.#printProgress(), process.stdout.isTTY ? 1000 : progressInterval).unref();
   }
 
   onUserConsoleLog({ content }) {
@@ -36,17 +36,21 @@ export class ProgressReporter {
   onTestModuleEnd(module) {
     for (const suite of [module, ...module.children.allSuites()])
       this.#printErrors(module.relativeModuleId, suite.errors(), module.project);
-    const stageOf = (finished) => Math.floor((finished * logLineCount) / this.#total);
     this.#finished += 1;
-    if (process.stdout.isTTY) this.#replaceLine(this.#formatProgress());
-    else if (stageOf(this.#finished) > stageOf(this.#finished - 1)) console.log(this.#formatProgress());
   }
 
   onTestRunEnd(_modules, unhandledErrors) {
+    clearInterval(this.#timer);
     this.#printErrors('outside a test', unhandledErrors);
-    this.#replaceLine(`${this.#formatProgress()}\n`);
+    this.#replaceLine('');
+    console.log(this.#formatProgress());
     const { added } = this.#vitest.snapshot.summary;
     if (added > 0) console.log(`New snapshots to review: ${added}`);
+  }
+
+  #printProgress() {
+    if (process.stdout.isTTY) this.#replaceLine(this.#formatProgress());
+    else console.log(this.#formatProgress());
   }
 
   #formatProgress() {
