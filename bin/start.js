@@ -2,12 +2,13 @@
 // commands.
 const { isAscii } = require('node:buffer');
 const {
-  closeSync,
+  accessSync,
+  constants,
   existsSync,
   mkdirSync,
-  openSync,
   readFileSync,
   renameSync,
+  unlinkSync,
   statSync,
   writeFileSync,
 } = require('node:fs');
@@ -23,16 +24,43 @@ const dist = join(__dirname, '..', 'dist');
  */
 const enough = 3;
 
-/** Writes the V8 code cache, followed by one byte with the number of runs it covers, if the directory is writable. */
-function keep(path, { script, commands }) {
+/** The cache of a read-only installation, as after `sudo npm install -g`, is in the lab home. */
+function locateCache() {
+  const directory = join(dist, 'compiled');
   try {
-    mkdirSync(dirname(path), { recursive: true });
-    const draft = openSync(`${path}.${process.pid}`, 'w');
-    writeFileSync(draft, Buffer.concat([script.createCachedData(), Buffer.of(commands)]));
-    closeSync(draft);
-    renameSync(`${path}.${process.pid}`, path);
+    if (!existsSync(directory)) mkdirSync(directory, { recursive: true });
+    accessSync(directory, constants.W_OK);
+    return { directory };
   } catch {
-    // The next start compiles the script again.
+    const { buildCacheDirectory, createBuildCache } = require(join(dist, 'buildCache.cjs'));
+    return { directory: join(buildCacheDirectory(), 'compiled'), create: createBuildCache };
+  }
+}
+
+/** Writes the V8 code cache, followed by one byte with the number of runs it covers. */
+function writeCache(path, { script, commands }) {
+  const draft = `${path}.${process.pid}`;
+  mkdirSync(dirname(path), { recursive: true });
+  try {
+    writeFileSync(draft, Buffer.concat([script.createCachedData(), Buffer.of(commands)]));
+    renameSync(draft, path);
+  } catch (error) {
+    unlinkSync(draft);
+    throw error;
+  }
+}
+
+/** Counts a run for each of the incomplete caches, and writes them. */
+function saveCaches(location, incomplete) {
+  try {
+    if (incomplete.size > 0) location.create?.();
+    for (const [path, cache] of incomplete) {
+      cache.commands += 1;
+      if (cache.commands >= enough) incomplete.delete(path);
+      writeCache(path, cache);
+    }
+  } catch {
+    // The next start compiles the scripts again.
   }
 }
 
@@ -70,11 +98,16 @@ const classLater = (load) =>
 
 /** `use` selects a separate code cache for each use of a script that needs different functions compiled. */
 exports.start = function start(name, use = '') {
+  if (!existsSync(join(dist, name))) endUnbuilt();
+  const location = locateCache();
   const loaded = new Map();
   /** Scripts from the files read so far, by name. */
   const scripts = new Map();
-  /** Code caches to write on exit, by path. */
-  const compiled = new Map();
+  /** Code caches to write, by path. */
+  const incomplete = new Map();
+  // On exit, V8 has compiled every function that the command needed. The background process is killed instead, so it
+  // emits the other event after a job.
+  for (const event of ['exit', 'cka-lab:saveCodeCache']) process.on(event, () => saveCaches(location, incomplete));
   /** Returns the scripts in a file: either one, or several that are needed together. */
   const read = (path) => {
     const file = join(dist, path);
@@ -83,15 +116,11 @@ exports.start = function start(name, use = '') {
     const modifiedAt = statSync(file, { throwIfNoEntry: false })?.mtimeMs;
     // A script's name has a hash of its content, so another version does not have it.
     if (modifiedAt === undefined) throw new Error('cka-lab was updated and must be restarted. Your work is saved.');
-    const cache = join(dist, 'compiled', `${path}-${use}${process.version}-${process.arch}-${modifiedAt}`);
+    const cache = join(location.directory, `${path}-${use}${process.version}-${process.arch}-${modifiedAt}`);
     const kept = existsSync(cache) ? readFileSync(cache) : undefined;
     const script = new Script(readSource(file), { filename: file, cachedData: kept?.subarray(0, -1) });
     const commands = kept && !script.cachedDataRejected ? kept.at(-1) : 0;
-    // Write the cache on exit, when V8 has compiled every function that the command needed.
-    if (commands < enough) {
-      if (compiled.size === 0) process.once('exit', () => compiled.forEach((one, place) => keep(place, one)));
-      compiled.set(cache, { script, commands: commands + 1 });
-    }
+    if (commands < enough) incomplete.set(cache, { script, commands });
     const found = script.runInThisContext();
     return typeof found === 'function' ? { [path]: found } : found;
   };
@@ -124,6 +153,5 @@ exports.start = function start(name, use = '') {
     module.loaded = true;
     return module.exports;
   };
-  if (!existsSync(join(dist, name))) endUnbuilt();
   load(`./${name}`);
 };

@@ -1,5 +1,4 @@
-// Builds the distribution: a bundle for each program, their lazily loaded data, an initial cluster for each profile,
-// and the labs.
+// Builds the distribution: a bundle for each program, their lazily loaded data, the labs, and optionally the clusters.
 import {
   existsSync,
   mkdirSync,
@@ -11,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { appChunks, sharedChunks } from './chunks.mjs';
 import { factsApart } from './facts.mjs';
@@ -19,13 +18,20 @@ import { inkAtOnce } from './ink.mjs';
 import { notices } from './notices.mjs';
 import { optional, packagesApart } from './packages.mjs';
 import { writePrebuiltData } from './prebuilt.mjs';
-import { reportProgress } from './progress.mjs';
-import { buildInChunks, loadChunkExports } from './splitBundle.mjs';
+import { reportProgress, runWithProgress } from './progress.mjs';
+import { buildInChunks, formatChunkExports, loadChunkExports } from './splitBundle.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = join(root, 'dist');
 // Build in a temporary directory and swap it in when complete, because the old build may be running.
 const out = join(root, `dist.${process.pid}`);
+
+// esbuild keeps nearly all that it allocates, so it collects garbage only near this limit.
+process.env.GOGC ??= 'off';
+process.env.GOMEMLIMIT ??= '768MiB';
+
+const startedAt = new Date();
+const buildId = `${startedAt.getTime()}-${Math.random()}`;
 
 /** Packages that few kubectl commands need. */
 const lazyPackages = [
@@ -62,7 +68,8 @@ const common = {
     'import.meta.dirname': '__folder',
     'process.env.NODE_ENV': '"production"',
     'process.env.DEV': '"false"',
-    __BUILD_ID__: JSON.stringify(`${Date.now()}-${Math.random()}`),
+    __BUILD_ID__: JSON.stringify(buildId),
+    __BUILT_AT__: String(startedAt.getTime()),
     __VERSION__: JSON.stringify(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version),
   },
   alias: { 'react-devtools-core': join(root, 'build/devtools.mjs') },
@@ -81,27 +88,53 @@ const modules = {
   },
 };
 
-async function bundlePrograms() {
-  const allChunks = { ...sharedChunks, ...appChunks };
-  const exportsByPath = await loadChunkExports({ root, out, chunks: allChunks, options, ...modules });
-  const bundle = (name, later) =>
-    buildInChunks({ root, out, name, entry: `src/app/cli/${name}.ts`, later, exportsByPath, options });
-  await Promise.all([bundle('kubectl', sharedChunks), bundle('cka-lab', allChunks)]);
-}
+const allChunks = { ...sharedChunks, ...appChunks };
+const generatorSource = 'src/app/cli/prebuild.ts';
+/** The code that runs during the build: the generator, and the modules whose exports the chunks need. */
+const buildBundle = join(out, 'build.js');
 
-/** Bundles the program that generates the prebuilt data, and returns the files that determine its behavior. */
-async function bundleGenerator(outfile) {
+/** Writes `buildBundle`, and returns the files that determine the generator's behavior. */
+async function bundleGenerator() {
+  const contents = `${formatChunkExports(root, allChunks)}\nexport { prebuild } from './${generatorSource}';`;
   const { metafile } = await build({
     ...common,
     ...modules,
     plugins,
+    minify: false,
     metafile: true,
     external: optional,
-    entryPoints: ['src/app/cli/prebuild.ts'],
-    outfile,
+    stdin: { contents, resolveDir: root, loader: 'ts' },
+    outfile: buildBundle,
   });
-  const sources = Object.keys(metafile.inputs).filter((path) => path.startsWith('src/'));
+  const sources = new Set([generatorSource]);
+  for (const source of sources)
+    for (const { path } of metafile.inputs[source].imports) if (path.startsWith('src/')) sources.add(path);
   return [...sources, 'package-lock.json', 'build/build.mjs', 'build/facts.mjs', 'build/entries.mjs'];
+}
+
+/** The generator has its own process, so that it runs while the programs are bundled. */
+async function generate(parts) {
+  const script = 'import(process.argv[1]).then(({ prebuild }) => prebuild(process.argv[2], process.argv.slice(3)))';
+  const args = ['-e', script, pathToFileURL(buildBundle).href, out, ...parts];
+  if ((await runWithProgress('building', process.execPath, args)) !== 0)
+    throw new Error(`cannot generate the prebuilt data: ${parts.join(', ')}`);
+}
+
+async function bundlePrograms() {
+  const exportsByPath = await loadChunkExports(root, allChunks, buildBundle);
+  const bundle = (name, later) =>
+    buildInChunks({ root, out, name, entry: `src/app/cli/${name}.ts`, later, exportsByPath, options });
+  await Promise.all([
+    bundle('kubectl', sharedChunks),
+    bundle('cka-lab', allChunks),
+    // bin/start.js needs this module before it can load a program.
+    build({
+      ...common,
+      format: 'cjs',
+      entryPoints: ['src/app/system/buildCache.ts'],
+      outfile: join(out, 'buildCache.cjs'),
+    }),
+  ]);
 }
 
 /** Removes directories left by interrupted builds. */
@@ -120,16 +153,22 @@ function isAlive(pid) {
   }
 }
 
-/** `reuse` selects the prebuilt data to copy from the previous build (see prebuilt.mjs). */
-export async function buildDistribution(reuse) {
-  const startedAt = new Date();
+/** prebuilt.mjs describes the options. */
+export async function buildDistribution({ reuse, hasAllClusters }) {
   try {
     removeLeftovers();
     mkdirSync(out);
-    reportProgress('building, step 1 of 2: bundling the programs');
-    await bundlePrograms();
-    reportProgress('building, step 2 of 2: preparing the clusters and labs');
-    const record = await writePrebuiltData({ root, dist, out, reuse, bundleGenerator });
+    reportProgress(`building the programs and the labs${hasAllClusters ? ', with all clusters' : ''}`);
+    writeFileSync(join(out, 'id'), buildId);
+    const programFiles = await bundleGenerator();
+    const steps = [
+      writePrebuiltData({ root, dist, out, reuse, hasAllClusters, programFiles, generate }),
+      bundlePrograms(),
+    ];
+    // After a failure, the other step must finish before its directory is removed.
+    await Promise.allSettled(steps);
+    const [record] = await Promise.all(steps);
+    rmSync(buildBundle);
     licenses.write(join(out, 'LICENSES.txt'));
     writeFileSync(join(out, 'built'), JSON.stringify(record));
     // A source file that was saved during the build must count as newer than the build.

@@ -1,23 +1,24 @@
-// Installs dependencies and rebuilds if they are missing or out of date. Requires only Node and npm. The argument is one of:
-//   packages   only install
-//   fast       keep the prebuilt clusters, even if the simulator has changed
-//   clean      rebuild everything
+// Installs dependencies and rebuilds if they are missing or out of date. Requires only Node and npm. The programs create
+// their clusters on first use. The optional argument is one of:
+//   packages   only install, including the test tools
+//   fast       keep the clusters of the previous build, even if the simulator has changed
+//   complete   also create all clusters, as for a tarball
+//   clean      reuse nothing of the previous build
 import '../bin/version.js';
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { recordCommit } from './commit.mjs';
 import { restoreGlobalDirectory } from './globalGitInstall.mjs';
 import { readBuildRecord } from './prebuilt.mjs';
-import { reportProgress } from './progress.mjs';
+import { reportProgress, runWithProgress } from './progress.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const at = (path) => join(root, path);
 
 const [, , mode] = process.argv;
-if (![undefined, 'packages', 'fast', 'clean'].includes(mode)) {
-  console.error('Usage: node build/ensure.mjs [packages|fast|clean]');
+if (![undefined, 'packages', 'fast', 'complete', 'clean'].includes(mode)) {
+  console.error('Usage: node build/ensure.mjs [packages|fast|complete|clean]');
   process.exit(2);
 }
 
@@ -31,41 +32,44 @@ function latestMtime(path) {
 
 const packagesIn = (lock) => (existsSync(at(lock)) ? JSON.parse(readFileSync(at(lock), 'utf8')).packages : {});
 
-/**
- * Whether every package is installed at its locked version. Optional packages may be missing, except binaries for the
- * current platform.
- */
-function isInstalled() {
-  const installed = packagesIn('node_modules/.package-lock.json');
-  const isForThisPlatform = ({ os, cpu, libc }) =>
-    os?.includes(process.platform) && cpu?.includes(process.arch) && !libc;
-  return Object.entries(packagesIn('package-lock.json')).every(
-    ([path, wanted]) =>
-      path === '' || installed[path]?.version === wanted.version || (wanted.optional && !isForThisPlatform(wanted)),
-  );
+const locked = Object.entries(packagesIn('package-lock.json')).filter(([path]) => path !== '');
+const installed = packagesIn('node_modules/.package-lock.json');
+// `npm ci` starts from scratch, so an update would otherwise remove a contributor's test tools.
+const includesTools = mode === 'packages' || locked.some(([path, { dev }]) => dev && path in installed);
+
+/** Optional packages may be missing, except binaries for the current platform. */
+function isRequired({ dev, devOptional, optional, os, cpu, libc }) {
+  if ((dev || devOptional) && !includesTools) return false;
+  return !optional || (os?.includes(process.platform) && cpu?.includes(process.arch) && !libc);
 }
 
-// No dependency needs its install script, and the build tools are required even with NODE_ENV=production.
-const install = 'npm ci --ignore-scripts --include=dev --include=optional --no-audit --no-fund';
-if (!isInstalled()) {
-  reportProgress('installing the build tools (about 300 MB, only needed once)');
+if (locked.some(([path, wanted]) => isRequired(wanted) && installed[path]?.version !== wanted.version)) {
+  const [tools, megabytes, scope] = includesTools ? ['test', 300, '--include=dev'] : ['build', 50, '--omit=dev'];
+  // No dependency needs its install script. npm warns about the `engines` of packages even if it omits them.
+  const install = `npm ci ${scope} --include=optional --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=error`;
+  reportProgress(`installing the ${tools} tools (about ${megabytes} MB, only needed once)`);
   // During `npm install -g`, npm passes its own target to scripts. The build tools belong in this directory.
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^npm_config_(global|location|prefix)$/i.test(name)),
   );
   // Use the system shell: on Windows, npm is a script that only a shell can start.
-  const { status } = spawnSync(install, { cwd: root, env, stdio: ['inherit', 2, 'inherit'], shell: true });
+  const options = { cwd: root, env, stdio: ['inherit', 2, 'inherit'], shell: true };
+  const status = await runWithProgress('installing', install, [], options);
   if (status !== 0) process.exit(status ?? 1);
 }
 
 const sources = ['src', 'build', 'labs', 'locales', 'package.json', 'package-lock.json'];
 const isOutdated = () =>
   latestMtime(at('dist/built')) < Math.max(...sources.map((path) => latestMtime(at(path)))) ||
+  (mode === 'complete' && !readBuildRecord(at('dist'))?.hasAllClusters) ||
   (mode !== 'fast' && readBuildRecord(at('dist'))?.isStale);
 
 if (mode === 'clean' || (mode !== 'packages' && isOutdated())) {
   const { buildDistribution } = await import('./build.mjs');
-  await buildDistribution({ clean: 'none', fast: 'stale' }[mode] ?? 'current');
+  await buildDistribution({
+    reuse: { clean: 'none', fast: 'stale' }[mode] ?? 'current',
+    hasAllClusters: mode === 'complete',
+  });
 }
 if (mode !== 'packages') recordCommit(root);
 

@@ -44,24 +44,29 @@ const placeOf = (root, path) =>
 export const factsApart = (root, outdir) => {
   /** Maps output paths to source files, to detect collisions. */
   const laid = new Map();
+  const convert = (path) => {
+    const data = JSON.parse(readFileSync(path, 'utf8'));
+    if (statSync(path).size < large) return { contents: JSON.stringify(data), loader: 'json' };
+    const place = placeOf(root, path);
+    if ((laid.get(place) ?? path) !== path) throw new Error(`${path} and ${laid.get(place)} would both be ${place}`);
+    laid.set(place, path);
+    mkdirSync(dirname(join(outdir, place)), { recursive: true });
+    const isByEntry = !Array.isArray(data) && Object.keys(data).length > many;
+    writeFileSync(join(outdir, place), isByEntry ? linesOf(data) : JSON.stringify(data));
+    return {
+      contents: isByEntry ? standInByEntry(place) : standIn(place, Array.isArray(data)),
+      loader: 'js',
+      resolveDir: dirname(path),
+    };
+  };
+  /** Each file is written once, because the generator reads it while the programs are bundled. */
+  const converted = new Map();
   return {
     name: 'facts-apart',
     setup(build) {
       build.onLoad({ filter: /\.json$/ }, ({ path }) => {
-        const data = JSON.parse(readFileSync(path, 'utf8'));
-        if (statSync(path).size < large) return { contents: JSON.stringify(data), loader: 'json' };
-        const place = placeOf(root, path);
-        if ((laid.get(place) ?? path) !== path)
-          throw new Error(`${path} and ${laid.get(place)} would both be ${place}`);
-        laid.set(place, path);
-        mkdirSync(dirname(join(outdir, place)), { recursive: true });
-        const isByEntry = !Array.isArray(data) && Object.keys(data).length > many;
-        writeFileSync(join(outdir, place), isByEntry ? linesOf(data) : JSON.stringify(data));
-        return {
-          contents: isByEntry ? standInByEntry(place) : standIn(place, Array.isArray(data)),
-          loader: 'js',
-          resolveDir: dirname(path),
-        };
+        if (!converted.has(path)) converted.set(path, convert(path));
+        return converted.get(path);
       });
     },
   };

@@ -1,6 +1,6 @@
 // Usage: node build/packManifest.mjs strip|restore
-// Leaves `prepare` out of package.json while npm packs it. Only an installation from Git needs that script. In a tarball,
-// which is already built and has no build/, npm would ask the user to allow it.
+// Leaves `prepare` and `dependencies` out of package.json while npm packs it. Only a build needs them, and a tarball is
+// already built. npm would ask the user to allow the script, and would download packages that are in the bundle.
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 
 const [manifest, original] = ['../package.json', '../package.original.json'].map(
@@ -12,6 +12,7 @@ if (existsSync(original)) renameSync(original, manifest);
 if (process.argv[2] === 'strip') {
   const content = JSON.parse(readFileSync(manifest, 'utf8'));
   delete content.scripts.prepare;
+  delete content.dependencies;
   renameSync(manifest, original);
   writeFileSync(manifest, `${JSON.stringify(content, null, 2)}\n`);
 }

@@ -1,14 +1,13 @@
-// The prebuilt data in dist/: clusters and parsed content. Generating it is most of a build, so each part is copied from
+// The prebuilt data in dist/: clusters and parsed content. Generating it is slow, so each part is copied from
 // the previous build unless its inputs have changed.
-import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The parts that src/app/cli/prebuild.ts generates, with their files and their inputs other than the program. */
 const parts = {
-  profiles: { files: /^profiles\/(?!application-)/, inputs: ['src/releases', 'src/cluster/profiles/names.ts'] },
-  applications: { files: /^profiles\/application-/, inputs: ['src/releases', 'labs/incidents/applications'] },
+  profiles: { files: /^profiles\/(?!application-).*\.br$/, inputs: ['src/releases', 'src/cluster/profiles/names.ts'] },
+  applications: { files: /^profiles\/application-.*\.br$/, inputs: ['src/releases', 'labs/incidents/applications'] },
   content: { files: /^[^/]+\.json$/, inputs: ['labs', 'locales', 'src/practice/labs', 'src/app/content'] },
 };
 
@@ -41,36 +40,29 @@ export function readBuildRecord(dist) {
   return text === '' ? undefined : JSON.parse(text);
 }
 
-/** An unchanged list of files cannot have gained an import, so the previous build's list is enough to detect a change. */
-const isProgramUnchanged = (root, { programFiles, programHash }) =>
-  programFiles.every((file) => existsSync(join(root, file))) && hashFiles(root, programFiles) === programHash;
-
 /**
  * Fills `out` and returns the record to save with the build. `reuse` selects the parts to copy from `dist`: 'none',
  * 'current' for those whose inputs and generator are unchanged, or 'stale' to disregard changes to the generator.
+ * Without `hasAllClusters`, the programs create the missing clusters on first use.
  */
-export async function writePrebuiltData({ root, dist, out, reuse, bundleGenerator }) {
+export async function writePrebuiltData({ root, dist, out, reuse, hasAllClusters, programFiles, generate }) {
   const previous = reuse === 'none' ? undefined : readBuildRecord(dist);
-  const isCurrent =
-    previous?.isStale === false && previous.programFiles !== undefined && isProgramUnchanged(root, previous);
+  const programHash = hashFiles(root, programFiles);
+  const isCurrent = previous?.isStale === false && previous.programHash === programHash;
   const reusableFiles = previous && (isCurrent || reuse === 'stale') ? listFiles(dist, '') : [];
   const inputHashes = {};
   const missing = [];
+  let isStale = false;
   mkdirSync(join(out, 'profiles'));
   for (const [name, part] of Object.entries(parts)) {
     inputHashes[name] = hashFiles(root, part.inputs);
     const isUnchanged = inputHashes[name] === previous?.inputHashes?.[name];
     const files = isUnchanged ? reusableFiles.filter((file) => part.files.test(file)) : [];
     for (const file of files) copyFileSync(join(dist, file), join(out, file));
-    if (files.length === 0) missing.push(name);
+    isStale ||= !isCurrent && files.length > 0;
+    // The previous build may have only some of the clusters. The generator skips those.
+    if (name === 'content' ? files.length === 0 : hasAllClusters) missing.push(name);
   }
-  const isStale = !isCurrent && missing.length < Object.keys(parts).length;
-  if (missing.length === 0) return { ...previous, isStale };
-  const script = join(out, 'prebuild.js');
-  const programFiles = await bundleGenerator(script);
-  const programHash = hashFiles(root, programFiles);
-  if (spawnSync(process.execPath, [script, out, ...missing], { stdio: 'inherit' }).status !== 0)
-    throw new Error('cannot generate the prebuilt clusters');
-  rmSync(script);
-  return { isStale, inputHashes, programFiles, programHash };
+  if (missing.length > 0) await generate(missing);
+  return { isStale, hasAllClusters, inputHashes, programHash };
 }

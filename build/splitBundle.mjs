@@ -1,7 +1,7 @@
 // Builds a program as several scripts: one that every start needs, and others that are loaded when one of their
 // functions is first called. esbuild splits out the shared code. Lazy scripts are loaded with require because the core
 // is synchronous.
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { basename, join, posix, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, transform } from 'esbuild';
@@ -50,20 +50,13 @@ const isClass = (value) => typeof value === 'function' && /^class\b/.test(Functi
 
 const isPlain = (value) => ['string', 'number', 'boolean'].includes(typeof value);
 
-/** Returns the exports of every module in `chunks`, by path. One call serves all programs, because bundling is slow. */
-export async function loadChunkExports({ root, out, chunks, options, banner }) {
+/** Returns the source of a module that exports every module in `chunks`. */
+export const formatChunkExports = (root, chunks) => namespaces(modulesIn(root, chunks));
+
+/** Runs a bundle of `formatChunkExports`, and returns the exports of each module, by path. */
+export async function loadChunkExports(root, chunks, bundle) {
   const modules = modulesIn(root, chunks);
-  const outfile = join(out, 'exports.js');
-  await build({
-    ...options,
-    banner,
-    format: 'esm',
-    minify: false,
-    stdin: { contents: namespaces(modules), resolveDir: root, loader: 'ts' },
-    outfile,
-  });
-  const loaded = await import(pathToFileURL(outfile).href);
-  rmSync(outfile);
+  const loaded = await import(pathToFileURL(bundle).href);
   return new Map(modules.map(({ path, number }) => [path, loaded[`m${number}`]]));
 }
 
@@ -93,7 +86,10 @@ const standIns = (root, modules, fileOf) => ({
   setup({ onResolve, onLoad }) {
     const known = new Map(modules.map((module) => [join(root, module.path), module]));
     const required = ({ script, number }) => `module.require('./${fileOf(script)}').m${number}`;
-    onResolve({ filter: /^(?:\.\.?\/|#)/ }, ({ path, resolveDir, importer, kind, namespace }) => {
+    // Each match is a round trip from esbuild's process, so the filter lists the file names.
+    const fileNames = new Set(modules.map(({ path }) => basename(path, '.ts')));
+    const filter = new RegExp(`^[.#].*/(?:${[...fileNames].sort().join('|')})\\.ts$`);
+    onResolve({ filter }, ({ path, resolveDir, importer, kind, namespace }) => {
       const found = path.startsWith('#') ? join(root, 'src', path.slice(1)) : resolve(resolveDir, path);
       const module = known.get(found);
       if (!module) return undefined;

@@ -24,6 +24,7 @@ app:
   canceled: Canceled.
   copied: Copied to the clipboard, if your terminal supports it.
   selectionCopied: Copied. If pasting fails, turn off the mouse (Ctrl-G m) and select again.
+  creatingCluster: Creating the cluster (first use only)...
   waitingForLock: 'Waiting for process {pid} on {host}, which is using the lab''s data...'
   mouseOn: 'The mouse is on: click, scroll, and drag to copy.'
   mouseOff: The mouse is off. Your terminal now handles selecting and pasting.

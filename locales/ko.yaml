@@ -17,6 +17,7 @@ app:
   canceled: 취소했습니다.
   copied: 터미널이 지원하면 클립보드에 복사됩니다.
   selectionCopied: 복사했습니다. 안 되면 마우스를 끄고(Ctrl-G m) 다시 선택하세요.
+  creatingCluster: 클러스터를 만드는 중입니다(처음 한 번만)...
   waitingForLock: '실습 데이터를 사용 중인 {host}의 프로세스 {pid}을(를) 기다리는 중...'
   mouseOn: 마우스를 켰습니다. 클릭, 스크롤, 드래그하여 복사할 수 있습니다.
   mouseOff: 마우스를 껐습니다. 이제 터미널이 선택과 붙여넣기를 처리합니다.

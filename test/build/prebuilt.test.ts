@@ -1,11 +1,11 @@
 // Tests which prebuilt data a build generates again, with a stand-in for the generator.
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readBuildRecord, type Reuse, writePrebuiltData } from '../../build/prebuilt.mjs';
 
-const outputs = { profiles: 'profiles/plain.gz', applications: 'profiles/application-a.gz', content: 'labs.json' };
+const outputs = { profiles: 'profiles/plain.br', applications: 'profiles/application-a.br', content: 'labs.json' };
 const allParts = Object.keys(outputs);
 const program = 'src/simulator.ts';
 const lab = 'labs/storage/a/lab.yaml';
@@ -27,22 +27,23 @@ function change(path: string, text = String(counter++)): void {
 }
 
 /** Returns the parts that were generated, as opposed to copied. */
-async function build(reuse: Reuse): Promise<string[]> {
+async function build(reuse: Reuse, hasAllClusters = true): Promise<string[]> {
   const [dist, out, id] = [join(root, 'dist'), join(root, 'out'), String(counter++)];
-  const bundleGenerator = async (outfile: string): Promise<string[]> => {
-    writeFileSync(
-      outfile,
-      `for (const part of process.argv.slice(3))
-        require('node:fs').writeFileSync(process.argv[2] + '/' + ${JSON.stringify(outputs)}[part], '${id}');`,
-    );
-    return [program];
+  const generate = async (parts: string[]): Promise<void> => {
+    for (const [part, file] of Object.entries(outputs))
+      if (parts.includes(part) && !existsSync(join(out, file))) writeFileSync(join(out, file), id);
   };
   mkdirSync(out);
-  change('out/built', JSON.stringify(await writePrebuiltData({ root, dist, out, reuse, bundleGenerator })));
+  change(
+    'out/built',
+    JSON.stringify(
+      await writePrebuiltData({ root, dist, out, reuse, hasAllClusters, programFiles: [program], generate }),
+    ),
+  );
   rmSync(dist, { recursive: true, force: true });
   renameSync(out, dist);
   return Object.entries(outputs).flatMap(([part, file]) =>
-    readFileSync(join(dist, file), 'utf8') === id ? [part] : [],
+    existsSync(join(dist, file)) && readFileSync(join(dist, file), 'utf8') === id ? [part] : [],
   );
 }
 
@@ -69,6 +70,13 @@ it.each([
 });
 
 it('a clean build copies nothing', async () => expect(await build('none')).toEqual(allParts));
+
+it('an ordinary build creates no cluster, and keeps those that were created on first use', async () => {
+  expect(await build('none', false)).toEqual(['content']);
+  change(`dist/${outputs.profiles}`);
+  expect(await build('current', false)).toEqual([]);
+  expect(await build('current')).toEqual(['applications']);
+});
 
 it('the next ordinary build replaces what a fast build kept or derived from it', async () => {
   change(program);

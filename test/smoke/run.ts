@@ -1,6 +1,5 @@
 // The smoke test of the installed package. Usage: npm run smoke -- [TARBALL] [--wine NODE_DIRECTORY]
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -79,8 +78,7 @@ async function explainMissingVim(user: Installation): Promise<void> {
 }
 
 function pack(root: string): string {
-  execFileSync(process.execPath, ['build/ensure.mjs'], { stdio: 'inherit' });
-  runNpm(['pack', '--ignore-scripts', '--offline', '--loglevel=error', '--pack-destination', root]);
+  runNpm(['pack', '--ignore-scripts=false', '--offline', '--loglevel=error', '--pack-destination', root]);
   return join(root, ...readdirSync(root));
 }
 

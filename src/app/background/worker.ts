@@ -1,5 +1,5 @@
 // The app's background process: runs the jobs that runner.ts sends. It takes no lock and writes only caches.
-import { withCancellation } from '#lib/sim/index.ts';
+import { withCancellation, WorkBudget } from '#lib/sim/index.ts';
 import { listOfferedLabs, type SessionStore } from '#practice/session/index.ts';
 import { runReviewJob } from '#practice/session/review/index.ts';
 import { prepareUpcomingItem } from '#practice/session/upcoming.ts';
@@ -20,9 +20,13 @@ const withSentProgress = (store: SessionStore, { progress, exam }: PreparationMe
 
 function runJob(store: SessionStore, message: JobMessage): JobReply {
   if (!('item' in message)) return { result: runReviewJob(store, decodeReviewJob(message)) };
+  store.prepareSandbox?.();
   const renewAfter = prepareUpcomingItem(withSentProgress(store, message), message.item);
   return { result: {}, ...(Number.isFinite(renewAfter) && { renewAfter }) };
 }
+
+/** bin/start.js updates the cache only a few times, so call this only after a job that has run the simulator. */
+const saveCodeCache = (emitter: NodeJS.EventEmitter): boolean => emitter.emit('cka-lab:saveCodeCache');
 
 /** `app` is the ID of the parent process. */
 export function serveBackgroundJobs(app: number): void {
@@ -49,5 +53,8 @@ export function serveBackgroundJobs(app: number): void {
   };
   // While an editor has the terminal, Ctrl-C reaches this process too.
   process.on('SIGINT', () => {}).on('disconnect', () => process.exit());
-  process.on('message', (message: JobMessage) => process.send?.(tryJob(message)));
+  process.on('message', (message: JobMessage) => {
+    const noWork = new WorkBudget(0);
+    process.send?.(tryJob(message), () => noWork.isSpent && saveCodeCache(process));
+  });
 }

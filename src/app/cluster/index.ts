@@ -9,7 +9,7 @@ import { hasSandboxBackup, switchMarkerPath } from '../store/sandboxBackup.ts';
 import { ClusterLease } from './lease.ts';
 import { upgradeCluster } from '../store/migrations.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
-import { formatProfileKey, loadPrebuiltCluster } from '../content/prebuiltClusters.ts';
+import { describeProfileCluster, loadPrebuiltCluster } from '../content/prebuiltClusters.ts';
 import { getSandboxRelease } from '../content/release.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
 import { adminKubeconfig, installKubeconfig, renewKubeconfig, restoreLostKubeconfig } from './kubeconfig.ts';
@@ -26,9 +26,10 @@ export function createClusterState(profile: LabProfile, now: number, release = b
     throw new Error(
       `unknown cluster profile ${JSON.stringify(profile)} in CKA_LAB_PROFILE. Available profiles: ${profileNames.join(', ')}`,
     );
-  return (
-    loadPrebuiltCluster(formatProfileKey(profile, release), () => now) ?? Cluster.settled({ profile, release, now })
-  );
+  const recipe = describeProfileCluster(profile, release);
+  // The first use takes seconds, by which the cluster must not fall behind.
+  const offset = now - Date.now();
+  return loadPrebuiltCluster(recipe, () => Date.now() + offset) ?? recipe.create(now);
 }
 
 /**

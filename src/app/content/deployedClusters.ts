@@ -1,22 +1,19 @@
 // Prebuilt clusters that already run the application of an incident, so that starting one only injects its faults.
 import type { ClusterState } from '#cluster/index.ts';
-import {
-  deployApplication,
-  deploymentKeyOf,
-  type IncidentCatalog,
-  listApplicationDeployments,
-  type SessionStore,
-} from '#practice/session/index.ts';
-import { loadPrebuiltCluster, writePrebuiltCluster } from './prebuiltClusters.ts';
+import { deployApplication, deploymentKeyOf, listApplicationDeployments } from '#practice/session/index.ts';
+import type { ApplicationDeployment } from '#practice/session/incidents/application.ts';
+import { readIncidentCatalog } from './labs.ts';
+import { type ClusterRecipe, describeProfileCluster, loadPrebuiltCluster } from './prebuiltClusters.ts';
 
 const minute = 60_000;
 
-export function writeDeployedClusters(catalog: IncidentCatalog, createCluster: SessionStore['createCluster']): void {
-  for (const deployment of listApplicationDeployments(catalog)) {
-    const state = deployApplication(createCluster(deployment.profile, deployment.release), deployment.manifest);
-    writePrebuiltCluster(`application-${deploymentKeyOf(deployment)}`, state);
-  }
-}
+export const describeDeployedCluster = (deployment: ApplicationDeployment): ClusterRecipe => ({
+  key: `application-${deploymentKeyOf(deployment)}`,
+  create(now) {
+    const empty = describeProfileCluster(deployment.profile, deployment.release);
+    return deployApplication(loadPrebuiltCluster(empty, () => now) ?? empty.create(now), deployment.manifest);
+  },
+});
 
 /**
  * The time to which a cluster from `builtAt` is shifted if it is loaded now. The setup of an incident takes 50 simulated
@@ -26,9 +23,8 @@ export function writeDeployedClusters(catalog: IncidentCatalog, createCluster: S
 export const chooseDeployedTime = (builtAt: number): number =>
   builtAt + (Math.floor((Date.now() - builtAt) / minute) - 40) * minute;
 
-/**
- * Returns undefined when running from source, for a release that the application does not declare, or if the
- * application has changed since the build.
- */
-export const loadDeployedCluster = (key: string): ClusterState | undefined =>
-  loadPrebuiltCluster(`application-${key}`, chooseDeployedTime);
+/** Returns undefined when running from source, and for an application or a release that the catalog does not have. */
+export function loadDeployedCluster(key: string): ClusterState | undefined {
+  const deployment = listApplicationDeployments(readIncidentCatalog()).find((one) => deploymentKeyOf(one) === key);
+  return deployment && loadPrebuiltCluster(describeDeployedCluster(deployment), chooseDeployedTime);
+}

@@ -14,6 +14,7 @@ import { syncEditors } from '../editor/recovery.ts';
 import { findSessions } from '../editor/session.ts';
 import { labHome } from '../system/home.ts';
 import { openUserLab } from '../run/kubectl.ts';
+import { describeProfileCluster, ensurePrebuiltCluster } from '../content/prebuiltClusters.ts';
 import { loadDeployedCluster } from '../content/deployedClusters.ts';
 import { createClusterState, createSandboxLike, type LabLease, openLab } from '../cluster/index.ts';
 import { enterGuestCluster, leaveGuestCluster, replaceCluster } from '../cluster/switch.ts';
@@ -143,6 +144,7 @@ export function createDiskSessionStore(
     forgetFailure: () => forgetLastFailure(lease),
     drillSlot: createDrillSlot(drills),
     createCluster: (profile, release) => createClusterState(profile, Date.now(), release),
+    prepareSandbox: () => ensurePrebuiltCluster(describeProfileCluster('standard', getChosenRelease())),
     loadDeployedCluster,
     // When running from source, nothing identifies the program.
     starts: typeof __BUILD_ID__ === 'undefined' ? undefined : createStartCache(home, __BUILD_ID__),

@@ -45,22 +45,48 @@ export function deferWarningsUntilExit(): void {
   process.once('exit', () => stop().forEach(warn));
 }
 
-/** Tells the user which process holds a lock. Returns a function to call when the wait is over. */
-type LockWaitReporter = (holder: { pid: string; host: string }) => () => void;
+/** Tells the user why the program is not responding. Each method returns a function to call when the wait is over. */
+interface WaitReporter {
+  lock(holder: { pid: string; host: string }): () => void;
+  newCluster(): () => void;
+}
 
-let lockWaitReporter: LockWaitReporter = ({ pid, host }) => {
-  writeError(`cka-lab: waiting for process ${pid} on ${host}, which is using the lab's data...\n`);
-  return () => {};
+let waitReporter: WaitReporter = {
+  lock({ pid, host }) {
+    writeError(`cka-lab: waiting for process ${pid} on ${host}, which is using the lab's data...\n`);
+    return () => {};
+  },
+  newCluster() {
+    // A script gets the same output from every installation.
+    if (!isStderrTerminal()) return () => {};
+    writeError('cka-lab: creating the cluster (first use only)...');
+    return () => writeError('\r\x1b[K');
+  },
 };
 
 /** For full-screen programs. */
-export function setLockWaitReporter(reporter: LockWaitReporter): void {
-  lockWaitReporter = reporter;
+export function setWaitReporter(reporter: WaitReporter): void {
+  waitReporter = reporter;
+}
+
+let isCreatingCluster = false;
+
+/** Shows one line while `create` runs, even if the cluster is derived from another new one. */
+export function reportClusterCreation<Result>(create: () => Result): Result {
+  if (isCreatingCluster) return create();
+  const endNotice = waitReporter.newCluster();
+  isCreatingCluster = true;
+  try {
+    return create();
+  } finally {
+    isCreatingCluster = false;
+    endNotice();
+  }
 }
 
 /** The holder comes from a file, which may have been synced from another computer. */
 export const reportLockWait = ({ pid, host }: { pid: number; host: string }): (() => void) =>
-  lockWaitReporter({ pid: printable(String(pid)), host: printable(String(host)) });
+  waitReporter.lock({ pid: printable(String(pid)), host: printable(String(host)) });
 
 /** Prints the internal errors that the simulation recovered from. */
 export function reportInternalErrors({ internalErrors }: { internalErrors: string[] }): void {

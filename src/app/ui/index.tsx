@@ -1,6 +1,6 @@
 // Runs the app in this terminal and restores the terminal on exit, including after a failure.
 import { watchForUpdate } from '../content/packageFolder.ts';
-import { setLockWaitReporter } from '../system/report.ts';
+import { setWaitReporter } from '../system/report.ts';
 import { AppController } from './app.ts';
 import type { AppDeps } from './appDeps.ts';
 import { mountApp } from './appView.tsx';
@@ -112,7 +112,10 @@ class AppWindow {
       process.on(signal, () => this.close(() => process.exit(status)));
     process.stdout.on('resize', this.resize);
     this.terminal.acquire();
-    setLockWaitReporter((holder) => this.showWait(this.app.translate('app.waitingForLock', holder)));
+    setWaitReporter({
+      lock: (holder) => this.showWait(this.app.translate('app.waitingForLock', holder)),
+      newCluster: () => this.showWait(this.app.translate('app.creatingCluster')),
+    });
     const ink = mountApp(this.app, (frame) => this.screen.show(frame));
     this.ink = ink;
     ink.waitUntilExit().catch(this.fail);

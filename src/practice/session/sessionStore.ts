@@ -73,6 +73,8 @@ export interface SessionStore {
   changeExam(change: (exam: RunningExam | undefined) => RunningExam | undefined): void;
   /** Creates a new, unsaved cluster from a profile, by default on the baseline release. */
   createCluster(profile: Lab['profile'], release?: Release): ClusterState;
+  /** Does the slow part of creating the first sandbox, which `enter` backs up. Changes only caches. */
+  prepareSandbox?(): void;
   /** Returns a new, unsaved cluster that already runs the application of an incident, if one was prebuilt. */
   loadDeployedCluster?(key: string): ClusterState | undefined;
   /** The starting states that were prepared before. Undefined if they are not kept. */

@@ -78,6 +78,7 @@ export class ExamTasks {
   /** Creates the cluster of a task that has not been opened yet. Saves nothing. */
   prepare(exam: RunningExam, task: RunningTask): PreparedTask {
     const startedAt = readExamClock(this.store);
+    this.store.prepareSandbox?.();
     return { ...loadOrPrepareStart(this.store, createTaskInput(this.labOf(task), task, exam.tasks)), startedAt };
   }
 
