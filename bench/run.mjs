@@ -21,7 +21,7 @@ import {
 } from './commands.mjs';
 import { idle, progress } from './idle.mjs';
 import { realKubectl, serve } from './serve.mjs';
-import { nextDrill, nextExamTask, nextItem, review } from './waits.mjs';
+import { nextDrill, nextExamTask, nextItem, nextSprintDrill, review } from './waits.mjs';
 
 /** A scenario of inside.ts, which runs the source code in one process. */
 const inProcess = (name) => (build) => {
@@ -46,6 +46,7 @@ const scenarios = {
   app,
   'next-item': nextItem,
   'next-drill': nextDrill,
+  'next-sprint-drill': nextSprintDrill,
   'next-exam-task': nextExamTask,
   review,
   idle,

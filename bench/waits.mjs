@@ -83,8 +83,12 @@ export function nextDrill(build) {
   skipFirstStart(build);
   return withApp(build, 'cka-lab', async (terminal) => {
     await terminal.waitFor('Sandbox');
-    await terminal.send('3', 'Mixed round');
-    await terminal.send(keys.down, /▌.*Pods/);
+    let list = '';
+    await terminal.send('3', (screen) => {
+      list = screen;
+      return screen.includes('Mixed round');
+    });
+    await terminal.send(keys.down.repeat(list.includes('Sprint') ? 2 : 1), /▌.*Pods/);
     await pause(readingTime);
     const first = await terminal.send('\r', (screen) => screen.startsWith(' DRILLS'));
     await terminal.send('\r', prompt);
@@ -95,6 +99,24 @@ export function nextDrill(build) {
       times.push(await terminal.send('\x07k', (screen) => screen.split('\n')[0].includes(` ${n}/`)));
     }
     return [row('the first drill of a round', first, aim), ...summarize('the next drill', times)];
+  });
+}
+
+/** Each drill lasts three seconds, as for a fast typist. */
+export function nextSprintDrill(build) {
+  skipFirstStart(build);
+  return withApp(build, 'cka-lab', async (terminal) => {
+    await terminal.waitFor('Sandbox');
+    await terminal.send('3', 'Sprint');
+    await pause(readingTime);
+    await terminal.send('\r', (screen) => screen.startsWith(' DRILLS'));
+    await terminal.send('\r', prompt);
+    const times = [];
+    for (let n = 2; n <= 10; n++) {
+      await pause(3000);
+      times.push(await terminal.send(keys.f4, (screen) => screen.split('\n')[0].includes(` ${n}/`)));
+    }
+    return summarize('the next drill of a sprint', times);
   });
 }
 

@@ -974,6 +974,11 @@ actions:
   drill:
     next:
       label: Next drill
+    sprint:
+      label: Again
+    giveUp:
+      label: Give up
+      help: Continue with the next drill. The result shows the solution
     solution:
       label: Solution
       help: Give up and type the solution once. The drill returns later
@@ -1290,7 +1295,7 @@ help:
   drill: |
     Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. Entering `?` at the prompt also shows the solution, and F6 ends the round.
 
-    If a shorter command exists, `^` marks the parts that you did not type, and the timer waits until you press Enter. A drill is missed if you give up or take more than twice the target time. Missed drills come first in the next round.
+    If a shorter command exists, `^` marks the parts that you did not type, and the timer waits until you press Enter. A drill is missed if you give up, have to correct an answer, or take more than twice the target time. Missed drills come first in the next round.
   prompt:
     complete: Complete the word. Press twice to list the options
     history: Browse the command history
@@ -1308,9 +1313,21 @@ help:
   labCommands: 'At the prompt, you can also run `cka-lab check`, `cka-lab hint`, `cka-lab task`, and `cka-lab next`.'
 
 # The drill screens.
+sprint:
+  speed: Speed, where 100 is the target pace
+  firstRecord: Your first record
+  newRecord: A new record, {gain} more than before
+  record: Your record is {record}
+  seeded: 'Seed {seed}: a chosen seed sets no record'
+  unsolved: '{done} of {attempted} solved: a record needs all'
+  count: '{count} sprints'
+  time: '{seconds} s of {target} s'
+  overview: Your sprint record is {record}, where 100 is the target pace.
+
 drills:
+  sprint: Ten kubectl commands from different groups, with a speed, an accuracy and a record. Advice comes at the end.
   mixed: Short, timed tasks on all topics. Missed drills come first. After them, drills that are due for review alternate with new ones.
-  missed: The drills that you gave up on, or that took more than twice the target time.
+  missed: The drills that you gave up on or had to correct, or that took more than twice the target time.
   noMatch: 'No drill matches "{query}".'
   preparing: Preparing the drill...
   busy: A command is still running. Press Ctrl-C to stop it.
@@ -1321,13 +1338,14 @@ drills:
     one: '{count} drill'
     other: '{count} drills'
   mixedDuration: 5 minutes
-  lookup: Find an example in your own browser, adapt it, and apply it. These drills need the internet, so they are never part of a mixed round or the daily plan.
+  lookup: Find an example in your own browser, adapt it, and apply it. These drills need the internet, so they are never part of a mixed round.
   status:
     new: new
     missed: missed
     due: due
     done: done
   groups:
+    sprint: Sprint
     mixed: Mixed round
     missed: Missed drills
     pods: Pods
@@ -1344,6 +1362,8 @@ drills:
     queries: Queries and output
     jsonpath: JSONPath
     explain: kubectl explain
+    verify: Inspect and verify
+    extensions: CRDs and Kustomize
     machines: Node tools
     cluster: Cluster maintenance
     helm: Helm
@@ -1364,6 +1384,9 @@ drill:
     best: '{time}, personal best'
     overTarget: '{time}, over target'
     tooSlow: '{time}, too slow'
+    corrected: '{time}, after a wrong answer'
+  accuracy: '{right} of {of} right the first time'
+  recentAccuracy: 'Recent drills: {right} of {of} right the first time.'
   target: (target {seconds} s)
   keystrokes:
     one: '{count} keystroke'

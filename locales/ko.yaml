@@ -919,6 +919,11 @@ actions:
   drill:
     next:
       label: 다음 드릴
+    sprint:
+      label: 한 번 더
+    giveUp:
+      label: 포기
+      help: 다음 드릴로 넘어갑니다. 풀이는 결과에 나옵니다
     solution:
       label: 풀이
       help: 포기하고 풀이를 한 번 입력합니다. 이 드릴은 나중에 다시 나옵니다
@@ -1228,7 +1233,7 @@ help:
   drill: |
     명령을 실행할 때마다 채점되며, 목표를 달성하면 바로 다음 목표가 나옵니다. 드릴마다 클러스터는 새로 만들어지지만 명령 기록, 별칭, 변수는 유지됩니다. 프롬프트에 `?`를 입력해도 풀이를 볼 수 있고 F6 키로 라운드를 종료할 수 있습니다.
 
-    더 짧은 명령이 있으면 입력하지 않은 부분을 `^` 기호로 표시하며, Enter 키를 누를 때까지 타이머가 멈춥니다. 포기하거나 목표 시간의 두 배를 넘기면 놓친 드릴이 됩니다. 놓친 드릴은 다음 라운드에서 먼저 나옵니다.
+    더 짧은 명령이 있으면 입력하지 않은 부분을 `^` 기호로 표시하며, Enter 키를 누를 때까지 타이머가 멈춥니다. 포기하거나, 답을 고치거나, 목표 시간의 두 배를 넘기면 놓친 드릴이 됩니다. 놓친 드릴은 다음 라운드에서 먼저 나옵니다.
   prompt:
     complete: 단어 자동 완성. 두 번 누르면 후보 표시
     history: 명령 기록 탐색
@@ -1245,9 +1250,21 @@ help:
     scroll: 터미널 스크롤. 마우스 휠도 사용할 수 있습니다
   labCommands: '프롬프트에서 `cka-lab check`, `cka-lab hint`, `cka-lab task`, `cka-lab next` 명령을 실행할 수도 있습니다.'
 
+sprint:
+  speed: 속도(목표 속도는 100)
+  firstRecord: 첫 기록
+  newRecord: 신기록, 이전보다 {gain} 향상
+  record: 최고 기록 {record}
+  seeded: '시드 {seed}: 직접 고른 시드는 기록에서 제외'
+  unsolved: '{attempted}개 중 {done}개 해결: 모두 풀어야 기록 인정'
+  count: 스프린트 {count}회
+  time: '{seconds}초 / 목표 {target}초'
+  overview: 스프린트 최고 기록은 {record}입니다(목표 속도는 100).
+
 drills:
+  sprint: 서로 다른 그룹의 kubectl 명령 10개로 속도와 정확도를 재고 기록에 도전합니다. 조언은 마지막에 나옵니다.
   mixed: 모든 주제의 짧은 시간제한 과제입니다. 놓친 드릴이 먼저 나오고, 그다음에는 복습할 드릴과 새 드릴이 번갈아 나옵니다.
-  missed: 포기했거나 목표 시간의 두 배를 넘긴 드릴입니다.
+  missed: 포기했거나, 답을 고쳤거나, 목표 시간의 두 배를 넘긴 드릴입니다.
   noMatch: '"{query}" 검색어와 일치하는 드릴이 없습니다.'
   preparing: 드릴을 준비하는 중...
   busy: 명령이 아직 실행 중입니다. Ctrl-C 키로 중단하세요.
@@ -1256,13 +1273,14 @@ drills:
   progress: '{done}/{total}'
   count: 드릴 {count}개
   mixedDuration: 5분
-  lookup: 브라우저에서 예제를 찾아 수정하고 적용합니다. 인터넷이 필요하므로 혼합 라운드나 일일 계획에는 포함되지 않습니다.
+  lookup: 브라우저에서 예제를 찾아 수정하고 적용합니다. 인터넷이 필요하므로 혼합 라운드에는 포함되지 않습니다.
   status:
     new: 신규
     missed: 놓침
     due: 복습
     done: 완료
   groups:
+    sprint: 스프린트
     mixed: 혼합 라운드
     missed: 놓친 드릴
     pods: 파드
@@ -1279,6 +1297,8 @@ drills:
     queries: 조회와 출력
     jsonpath: JSONPath
     explain: kubectl explain
+    verify: 조사와 검증
+    extensions: CRD와 Kustomize
     machines: 노드 도구
     cluster: 클러스터 유지보수
     helm: Helm
@@ -1298,6 +1318,9 @@ drill:
     best: '{time}, 개인 최고 기록'
     overTarget: '{time}, 목표 시간 초과'
     tooSlow: '{time}, 너무 느림'
+    corrected: '{time}, 오답 후 수정'
+  accuracy: '{of}개 중 {right}개를 한 번에 맞힘'
+  recentAccuracy: 최근 드릴 {of}개 중 {right}개를 한 번에 맞혔습니다.
   target: (목표 {seconds}초)
   keystrokes: 키 입력 {count}회
   extraKeystrokes: 키 입력 {count}회, 최소 {fewest}회

@@ -2,75 +2,82 @@ group: config
 kubernetes: current
 skills: [configmaps]
 values:
-  name: [knobs, settings, profile]
+  space: [coast, ridge, delta, harbor, meadow, canyon, tundra, lagoon, summit, valley, fjord, mesa]
+  name: [knobs, settings, profile, options, tuning, limits, flags, params, presets, themes, locale, toggles]
   page: [home, start, about]
   login:
     - {user: ada, user_base64: YWRh, password: l0vel@ce!, password_base64: bDB2ZWxAY2Uh}
     - {user: grace, user_base64: Z3JhY2U=, password: c0b@l!, password_base64: YzBiQGwh}
     - {user: alan, user_base64: YWxhbg==, password: en1gm@!, password_base64: ZW4xZ21AIQ==}
-  secret: [keyring, portal, vault]
+  secret: [keyring, portal, vault, locker, badge, cipher, permit, seal, strongbox, passkey, login, access]
 drills:
   - id: dr-cm-literal
     title: create cm --from-literal
-    par_seconds: 22
-    goal: Create a ConfigMap named `__NAME__` with `LEVEL=__LEVEL__` and `TONE=warm`.
+    par_seconds: 26
+    goal: In namespace `__SPACE__`, create a ConfigMap named `__NAME__` with `LEVEL=__LEVEL__` and `TONE=warm`.
     tip: Repeat `--from-literal` for each key. A comma would become part of the value.
     values:
-      level: [9, 11]
+      level: [9, 11, 3, 5, 14, 20]
+    prepare:
+      - kubectl create namespace __SPACE__
     checks:
       - kind: object
         resource: configmaps
-        namespace: default
+        namespace: __SPACE__
         name: __NAME__
         conditions:
           - {that: 'object.?data.orValue({}) == {"LEVEL": "__LEVEL__", "TONE": "warm"}', expect: exactly LEVEL=__LEVEL__ and TONE=warm, found: 'object.?data.orValue({}).map(k, k + ": " + object.data[k])'}
     solution:
-      - kubectl create cm __NAME__ --from-literal=LEVEL=__LEVEL__ --from-literal=TONE=warm
+      - kubectl create cm __NAME__ -n __SPACE__ --from-literal=LEVEL=__LEVEL__ --from-literal=TONE=warm
     wrong:
-      - ['kubectl create cm __NAME__ --from-literal=LEVEL=__LEVEL__,TONE=warm']
+      - ['kubectl create cm __NAME__ -n __SPACE__ --from-literal=LEVEL=__LEVEL__,TONE=warm']
   - id: dr-cm-file-key
     title: create cm --from-file
-    par_seconds: 20
-    goal: Create a ConfigMap named `__NAME__` that stores the file `~/index.html` under the key `__PAGE__.html`.
+    par_seconds: 24
+    goal: In namespace `__SPACE__`, create a ConfigMap named `__NAME__` that stores the file `~/index.html` under the key `__PAGE__.html`.
     tip: The key defaults to the file name. `--from-file=KEY=FILE` sets another one.
     files:
       index.html: |
         <h1>Open until nine</h1>
     given: [index.html]
+    prepare:
+      - kubectl create namespace __SPACE__
     checks:
       - kind: object
         resource: configmaps
-        namespace: default
+        namespace: __SPACE__
         name: __NAME__
         conditions:
           - {that: 'object.?data.orValue({}) == {"__PAGE__.html": "<h1>Open until nine</h1>\n"}', expect: 'one key, __PAGE__.html, with the contents of index.html', found: 'object.?data.orValue({}).map(k, k) == ["__PAGE__.html"] ? "different contents" : "keys: " + object.?data.orValue({}).map(k, k).join(", ")'}
     solution:
-      - kubectl create cm __NAME__ --from-file=__PAGE__.html=index.html
+      - kubectl create cm __NAME__ -n __SPACE__ --from-file=__PAGE__.html=index.html
     wrong:
-      - ['kubectl create cm __NAME__ --from-file=index.html']
+      - ['kubectl create cm __NAME__ -n __SPACE__ --from-file=index.html']
   - id: dr-secret-generic
     skills: [secrets]
     title: create secret generic
-    par_seconds: 27
-    goal: Create a generic Secret named `__SECRET__` with `user=__USER__` and `pass=__PASSWORD__`.
+    par_seconds: 31
+    goal: In namespace `__SPACE__`, create a generic Secret named `__SECRET__` with `user=__USER__` and `pass=__PASSWORD__`.
     tip: kubectl encodes the values for you. Single quotes keep the shell from interpreting `!` and `$`.
+    prepare:
+      - kubectl create namespace __SPACE__
     checks:
       - kind: object
         resource: secrets
-        namespace: default
+        namespace: __SPACE__
         name: __SECRET__
         conditions:
           - {that: 'object.?data.orValue({}) == {"user": "__USER_BASE64__", "pass": "__PASSWORD_BASE64__"}', expect: exactly user=__USER__ and pass=__PASSWORD__, found: 'object.?data.orValue({}).map(k, k + (object.data[k] == {"user": "__USER_BASE64__", "pass": "__PASSWORD_BASE64__"}[?k].orValue(object.data[k]) ? "" : " with the wrong value"))'}
           - {that: 'object.type == "Opaque"', expect: type Opaque}
     solution:
-      - kubectl create secret generic __SECRET__ --from-literal=user=__USER__ --from-literal='pass=__PASSWORD__'
+      - kubectl create secret generic __SECRET__ -n __SPACE__ --from-literal=user=__USER__ --from-literal='pass=__PASSWORD__'
     wrong:
-      - ['kubectl create secret generic __SECRET__ --from-literal=user=__USER__']
+      - ['kubectl create secret generic __SECRET__ -n __SPACE__ --from-literal=user=__USER__']
   - id: dr-secret-tls
     skills: [secrets]
     title: create secret tls
-    par_seconds: 21
-    goal: Create a TLS Secret named `__SECRET__-tls` from `~/tls.crt` and `~/tls.key`.
+    par_seconds: 25
+    goal: In namespace `__SPACE__`, create a TLS Secret named `__SECRET__-tls` from `~/tls.crt` and `~/tls.key`.
     tip: '`create secret tls` sets the type `kubernetes.io/tls`, and checks that the certificate and the key match.'
     files:
       tls.crt: |
@@ -123,28 +130,31 @@ drills:
         Uhc930z07eiSLPN+WLtWjI0=
         -----END PRIVATE KEY-----
     given: [tls.crt, tls.key]
+    prepare:
+      - kubectl create namespace __SPACE__
     checks:
       - kind: object
         resource: secrets
-        namespace: default
+        namespace: __SPACE__
         name: __SECRET__-tls
         conditions:
           - {that: 'object.type == "kubernetes.io/tls"', expect: type kubernetes.io/tls}
           - {that: '"tls.crt" in object.data && "tls.key" in object.data', expect: the keys tls.crt and tls.key, found: 'object.?data.orValue({}).map(k, k)'}
     solution:
-      - kubectl create secret tls __SECRET__-tls --cert=tls.crt --key=tls.key
+      - kubectl create secret tls __SECRET__-tls -n __SPACE__ --cert=tls.crt --key=tls.key
     wrong:
-      - ['kubectl create secret generic __SECRET__-tls --from-file=tls.crt --from-file=tls.key']
+      - ['kubectl create secret generic __SECRET__-tls -n __SPACE__ --from-file=tls.crt --from-file=tls.key']
   - id: dr-secret-decode
     skills: [secrets]
     title: base64 -d
-    par_seconds: 26
-    goal: Write the decoded value of the key `token` in the Secret `__SECRET__` to `/opt/drill/token`.
+    par_seconds: 30
+    goal: In namespace `__SPACE__`, write the decoded value of the key `token` in the Secret `__SECRET__` to `/opt/drill/token`.
     tip: The values under `data` are base64-encoded. `describe` shows only their sizes.
     values:
       token: [blue-heron-42, grey-owl-17]
     prepare:
-      - kubectl create secret generic __SECRET__ --from-literal=token=__TOKEN__ --from-literal=url=https://api.lab
+      - kubectl create namespace __SPACE__
+      - kubectl create secret generic __SECRET__ -n __SPACE__ --from-literal=token=__TOKEN__ --from-literal=url=https://api.lab
     checks:
       - kind: file
         path: /opt/drill/token
@@ -152,63 +162,67 @@ drills:
         conditions:
           - {that: 'value == "__TOKEN__"', expect: the decoded token, found: value}
     solution:
-      - kubectl get secret __SECRET__ -o jsonpath={.data.token} | base64 -d > /opt/drill/token
+      - kubectl get secret __SECRET__ -n __SPACE__ -o jsonpath={.data.token} | base64 -d > /opt/drill/token
     also:
-      - ['kubectl get secret __SECRET__ -o go-template=''{{.data.token | base64decode}}'' > /opt/drill/token']
+      - ['kubectl get secret __SECRET__ -n __SPACE__ -o go-template=''{{.data.token | base64decode}}'' > /opt/drill/token']
     wrong:
-      - ['kubectl get secret __SECRET__ -o jsonpath={.data.token} > /opt/drill/token']
+      - ['kubectl get secret __SECRET__ -n __SPACE__ -o jsonpath={.data.token} > /opt/drill/token']
   - id: dr-immutable-cm
     title: patch cm
-    par_seconds: 16
-    goal: Make the ConfigMap `__NAME__` immutable without changing its data.
+    par_seconds: 20
+    goal: In namespace `__SPACE__`, make the ConfigMap `__NAME__` immutable without changing its data.
     tip: '`immutable` is a top-level field, like `data`. To undo it, you must delete and recreate the ConfigMap.'
     prepare:
-      - kubectl create configmap __NAME__ --from-literal=LEVEL=9 --from-literal=TONE=warm
+      - kubectl create namespace __SPACE__
+      - kubectl create configmap __NAME__ -n __SPACE__ --from-literal=LEVEL=9 --from-literal=TONE=warm
     checks:
       - kind: object
         resource: configmaps
-        namespace: default
+        namespace: __SPACE__
         name: __NAME__
         conditions:
           - {that: 'object.?immutable.orValue(false)', expect: an immutable ConfigMap, found: '"the ConfigMap is mutable"'}
           - {that: 'object.data == {"LEVEL": "9", "TONE": "warm"}', expect: 'the original data, LEVEL=9 and TONE=warm', found: 'object.?data.orValue({})'}
     solution:
-      - 'kubectl patch cm __NAME__ -p ''{"immutable":true}'''
+      - 'kubectl patch cm __NAME__ -n __SPACE__ -p ''{"immutable":true}'''
     wrong:
-      - ['kubectl annotate cm __NAME__ immutable=true']
+      - ['kubectl annotate cm __NAME__ -n __SPACE__ immutable=true']
   - id: dr-cm-env-file
     title: create cm --from-env-file
-    par_seconds: 18
-    goal: Create a ConfigMap named `__NAME__` with one key for each variable in `~/app.env`.
+    par_seconds: 22
+    goal: In namespace `__SPACE__`, create a ConfigMap named `__NAME__` with one key for each variable in `~/app.env`.
     tip: '`--from-env-file` creates one key per line. `--from-file` would create one key for the whole file.'
     files:
       app.env: |
         PAGE=__PAGE__
         TONE=warm
     given: [app.env]
+    prepare:
+      - kubectl create namespace __SPACE__
     checks:
       - kind: object
         resource: configmaps
-        namespace: default
+        namespace: __SPACE__
         name: __NAME__
         conditions:
           - {that: 'object.?data.orValue({}) == {"PAGE": "__PAGE__", "TONE": "warm"}', expect: 'the keys PAGE and TONE, with their values', found: 'object.?data.orValue({}).map(k, k)'}
     solution:
-      - kubectl create cm __NAME__ --from-env-file=app.env
+      - kubectl create cm __NAME__ -n __SPACE__ --from-env-file=app.env
     wrong:
-      - [kubectl create cm __NAME__ --from-file=app.env]
+      - [kubectl create cm __NAME__ -n __SPACE__ --from-file=app.env]
   - id: dr-secret-update
     skills: [secrets]
     title: patch secret
-    par_seconds: 22
-    goal: Change the key `user` of the Secret `__SECRET__` to `__USER__`. Keep its other key.
+    par_seconds: 26
+    goal: In namespace `__SPACE__`, change the key `user` of the Secret `__SECRET__` to `__USER__`. Keep its other key.
     tip: '`stringData` takes plain text, so you do not need base64.'
     prepare:
-      - kubectl create secret generic __SECRET__ --from-literal=user=root --from-literal=pass=open
+      - kubectl create namespace __SPACE__
+      - kubectl create secret generic __SECRET__ -n __SPACE__ --from-literal=user=root --from-literal=pass=open
     checks:
       - kind: object
         resource: secrets
-        namespace: default
+        namespace: __SPACE__
         name: __SECRET__
         conditions:
           - that: object.data.user == "__USER_BASE64__"
@@ -218,8 +232,8 @@ drills:
               "data.user is " + object.data.user + " in base64"
           - {that: 'object.data.pass == "b3Blbg=="', expect: the original value of pass, found: '"the key is missing or changed"'}
     solution:
-      - kubectl patch secret __SECRET__ -p '{"stringData":{"user":"__USER__"}}'
+      - kubectl patch secret __SECRET__ -n __SPACE__ -p '{"stringData":{"user":"__USER__"}}'
     also:
-      - [kubectl create secret generic __SECRET__ --from-literal=user=__USER__ --from-literal=pass=open --dry-run=client -o yaml | kubectl replace -f -]
+      - [kubectl create secret generic __SECRET__ -n __SPACE__ --from-literal=user=__USER__ --from-literal=pass=open --dry-run=client -o yaml | kubectl replace -n __SPACE__ -f -]
     wrong:
-      - ['kubectl patch secret __SECRET__ -p "{\"data\":{\"user\":\"$(echo __USER__ | base64)\"}}"']
+      - ['kubectl patch secret __SECRET__ -n __SPACE__ -p "{\"data\":{\"user\":\"$(echo __USER__ | base64)\"}}"']

@@ -2,13 +2,13 @@ group: context
 kubernetes: current
 skills: [kubeconfig]
 values:
-  app: [arcade, lens, ledger]
-  pod: [beacon, lantern, buoy]
-  user: [ines, omar, mei]
+  app: [arcade, lens, ledger, catalog, billing, gallery, tickets, mailer, parcel, search, wallet, forum]
+  pod: [beacon, lantern, buoy, compass, anchor, sextant, rudder, mast, keel, signal, winch, galley]
+  user: [ines, omar, mei, sven, priya, tariq, lucia, kofi, hana, pablo, noor, emil]
   node: [node01, node02]
-  file: [report, answer, result]
+  file: [report, answer, result, output, summary, listing, notes, found, export, review, survey, audit]
   team: [optics, billing, search]
-  space: [coast, ridge, delta]
+  space: [coast, ridge, delta, harbor, meadow, canyon, tundra, lagoon, summit, valley, fjord, mesa]
 drills:
   - id: dr-context-namespace
     title: config set-context
@@ -109,8 +109,8 @@ drills:
   - id: dr-patch-json
     skills: [manifests]
     title: label KEY-
-    par_seconds: 26
-    goal: Remove the label `legacy` from the Deployment `__APP__` and add the annotation `owner=__TEAM__`. Do not recreate it or change its Pod template.
+    par_seconds: 33
+    goal: In namespace `__SPACE__`, remove the label `legacy` from the Deployment `__APP__` and add the annotation `owner=__TEAM__`. Do not recreate it or change its Pod template.
     tip: '`KEY-` removes a label. `label` and `annotate` change the Deployment''s own metadata, not its Pod template.'
     files:
       __APP__.yaml: |
@@ -125,32 +125,33 @@ drills:
             spec:
               containers: [{name: app, image: 'nginx:1.29'}]
     prepare:
-      - kubectl apply -f __APP__.yaml
+      - kubectl create namespace __SPACE__
+      - kubectl apply -n __SPACE__ -f __APP__.yaml
       - settle
     checks:
       - kind: object
         resource: deployments.apps
-        namespace: default
+        namespace: __SPACE__
         name: __APP__
         conditions:
           - {that: '!("legacy" in object.metadata.?labels.orValue({}))', expect: no label legacy, found: '"legacy=" + object.metadata.labels.legacy'}
           - {that: 'object.metadata.annotations.owner == "__TEAM__"', expect: the annotation owner=__TEAM__}
-      - {kind: unchanged, resource: deployments.apps, namespace: default, name: __APP__, fields: [metadata.uid, spec.template]}
+      - {kind: unchanged, resource: deployments.apps, namespace: __SPACE__, name: __APP__, fields: [metadata.uid, spec.template]}
     solution:
-      - kubectl label deploy __APP__ legacy-
-      - kubectl annotate deploy __APP__ owner=__TEAM__
+      - kubectl label deploy __APP__ -n __SPACE__ legacy-
+      - kubectl annotate deploy __APP__ -n __SPACE__ owner=__TEAM__
     also:
-      - ['kubectl patch deploy __APP__ -p ''{"metadata":{"labels":{"legacy":null},"annotations":{"owner":"__TEAM__"}}}''']
+      - ['kubectl patch deploy __APP__ -n __SPACE__ -p ''{"metadata":{"labels":{"legacy":null},"annotations":{"owner":"__TEAM__"}}}''']
     wrong:
-      - ['kubectl label deploy __APP__ legacy- owner=__TEAM__']
+      - ['kubectl label deploy __APP__ -n __SPACE__ legacy- owner=__TEAM__']
   - id: dr-resize-pod
     skills: [resources]
     title: patch --subresource
-    par_seconds: 39
-    goal: Increase the CPU request of the Pod `__POD__` to `__CPU__m` without restarting or recreating it.
+    par_seconds: 43
+    goal: In namespace `__SPACE__`, increase the CPU request of the Pod `__POD__` to `__CPU__m` without restarting or recreating it.
     tip: A running Pod's resources can be changed only through the `resize` subresource.
     values:
-      cpu: [300, 250]
+      cpu: [300, 250, 350, 400, 150, 450]
     files:
       __POD__.yaml: |
         apiVersion: v1
@@ -159,21 +160,22 @@ drills:
         spec:
           containers: [{name: __POD__, image: 'nginx:1.29', resources: {requests: {cpu: 100m}}}]
     prepare:
-      - kubectl apply -f __POD__.yaml
+      - kubectl create namespace __SPACE__
+      - kubectl apply -n __SPACE__ -f __POD__.yaml
       - settle
     checks:
       - kind: converge
         resource: pods
-        namespace: default
+        namespace: __SPACE__
         name: __POD__
         conditions:
           - {that: 'quantity(object.spec.containers[0].resources.requests.cpu) == quantity("__CPU__m")', expect: a CPU request of __CPU__m, found: 'object.spec.containers[0].resources.requests.cpu'}
           - {that: 'object.status.containerStatuses[0].restartCount == 0', expect: 0 restarts}
-      - {kind: unchanged, resource: pods, namespace: default, name: __POD__, fields: [metadata.uid]}
+      - {kind: unchanged, resource: pods, namespace: __SPACE__, name: __POD__, fields: [metadata.uid]}
     solution:
-      - 'kubectl patch po __POD__ --subresource resize -p ''{"spec":{"containers":[{"name":"__POD__","resources":{"requests":{"cpu":"__CPU__m"}}}]}}'''
+      - 'kubectl patch po __POD__ -n __SPACE__ --subresource resize -p ''{"spec":{"containers":[{"name":"__POD__","resources":{"requests":{"cpu":"__CPU__m"}}}]}}'''
     wrong:
-      - ['kubectl get pod __POD__ -o yaml | sed "s/cpu: 100m/cpu: __CPU__m/" | kubectl replace --force -f -']
+      - ['kubectl get pod __POD__ -n __SPACE__ -o yaml | sed "s/cpu: 100m/cpu: __CPU__m/" | kubectl replace -n __SPACE__ --force -f -']
   - id: dr-context-use
     title: config use-context
     par_seconds: 16

@@ -2,7 +2,7 @@ group: helm
 kubernetes: current
 skills: [helm]
 values:
-  release: [stall, card, booth]
+  release: [stall, card, booth, stand, cabin, depot, annex, lodge, patio, foyer, attic, porch]
 drills:
   - id: dr-helm-install
     title: helm install

@@ -2,59 +2,61 @@ group: jsonpath
 kubernetes: current
 skills: [output-formats]
 values:
-  space: [coast, ridge, delta]
-  pod: [beacon, lantern, buoy]
-  app: [arcade, lens, ledger]
+  space: [coast, ridge, delta, harbor, meadow, canyon, tundra, lagoon, summit, valley, fjord, mesa]
+  pod: [beacon, lantern, buoy, compass, anchor, sextant, rudder, mast, keel, signal, winch, galley]
+  app: [arcade, lens, ledger, catalog, billing, gallery, tickets, mailer, parcel, search, wallet, forum]
   node: [node01, node02, controlplane]
 drills:
   - id: dr-jsonpath-pod-ip
     title: one field
-    par_seconds: 22
-    goal: Write only the IP address of the Pod `__POD__` to `/opt/drill/out.txt`.
+    par_seconds: 26
+    goal: In namespace `__SPACE__`, write only the IP address of the Pod `__POD__` to `/opt/drill/out.txt`.
     tip: Find the path with `-o yaml` first. For a single named object, it does not start with `.items`.
     prepare:
-      - kubectl run __POD__ --image=nginx:1.29
+      - kubectl create namespace __SPACE__
+      - kubectl run __POD__ -n __SPACE__ --image=nginx:1.29
       - settle
     checks:
       - kind: file
         path: /opt/drill/out.txt
         as: word
         with:
-          pod: {resource: pods, namespace: default, name: __POD__}
+          pod: {resource: pods, namespace: __SPACE__, name: __POD__}
         conditions:
           - {that: value == pod.status.podIP, expect: the IP address of the Pod, found: value}
     solution:
-      - kubectl get po __POD__ -o jsonpath={.status.podIP} > /opt/drill/out.txt
+      - kubectl get po __POD__ -n __SPACE__ -o jsonpath={.status.podIP} > /opt/drill/out.txt
     also:
-      - ['kubectl get po __POD__ -o wide --no-headers | awk ''{print $6}'' > /opt/drill/out.txt']
-      - [kubectl get pod __POD__ -o json | jq -r .status.podIP > /opt/drill/out.txt]
+      - ['kubectl get po __POD__ -n __SPACE__ -o wide --no-headers | awk ''{print $6}'' > /opt/drill/out.txt']
+      - [kubectl get pod __POD__ -n __SPACE__ -o json | jq -r .status.podIP > /opt/drill/out.txt]
     wrong:
-      - ['kubectl get po __POD__ -o jsonpath={.status.hostIP} > /opt/drill/out.txt']
+      - ['kubectl get po __POD__ -n __SPACE__ -o jsonpath={.status.hostIP} > /opt/drill/out.txt']
   - id: dr-jsonpath-node-port
     title: list index
-    par_seconds: 25
-    goal: Write only the node port of the Service `__APP__` to `/opt/drill/out.txt`.
+    par_seconds: 29
+    goal: In namespace `__SPACE__`, write only the node port of the Service `__APP__` to `/opt/drill/out.txt`.
     tip: '`[0]` selects the first entry of a list.'
     prepare:
-      - kubectl create service nodeport __APP__ --tcp=80
+      - kubectl create namespace __SPACE__
+      - kubectl create service nodeport __APP__ -n __SPACE__ --tcp=80
     checks:
       - kind: file
         path: /opt/drill/out.txt
         as: word
         with:
-          service: {resource: services, namespace: default, name: __APP__}
+          service: {resource: services, namespace: __SPACE__, name: __APP__}
         conditions:
           - {that: 'value == string(service.spec.ports[0].nodePort)', expect: the node port of the Service, found: value}
     solution:
-      - kubectl get svc __APP__ -o jsonpath={.spec.ports[0].nodePort} > /opt/drill/out.txt
+      - kubectl get svc __APP__ -n __SPACE__ -o jsonpath={.spec.ports[0].nodePort} > /opt/drill/out.txt
     also:
-      - ['kubectl get svc __APP__ -o jsonpath=''{..nodePort}'' > /opt/drill/out.txt']
+      - ['kubectl get svc __APP__ -n __SPACE__ -o jsonpath=''{..nodePort}'' > /opt/drill/out.txt']
     wrong:
-      - ['kubectl get svc __APP__ -o jsonpath={.spec.ports[0].port} > /opt/drill/out.txt']
+      - ['kubectl get svc __APP__ -n __SPACE__ -o jsonpath={.spec.ports[0].port} > /opt/drill/out.txt']
   - id: dr-jsonpath-containers
     title: wildcard [*]
-    par_seconds: 27
-    goal: Write the names of the containers in the Pod `__POD__`, without its init containers, to `/opt/drill/out.txt`.
+    par_seconds: 31
+    goal: In namespace `__SPACE__`, write the names of the containers in the Pod `__POD__`, without its init containers, to `/opt/drill/out.txt`.
     tip: '`[*]` selects all entries of a list. The results are separated by spaces.'
     files:
       pod.yaml: |
@@ -68,7 +70,8 @@ drills:
             - {name: cache, image: 'redis:7'}
             - {name: log, image: 'busybox:1.36', command: [sleep, 1d]}
     prepare:
-      - kubectl apply -f pod.yaml
+      - kubectl create namespace __SPACE__
+      - kubectl apply -n __SPACE__ -f pod.yaml
     checks:
       - kind: file
         path: /opt/drill/out.txt
@@ -76,16 +79,16 @@ drills:
         conditions:
           - {that: 'value.sort() == ["cache", "log", "web"]', expect: the names of all regular containers, found: value}
     solution:
-      - kubectl get po __POD__ -o jsonpath={.spec.containers[*].name} > /opt/drill/out.txt
+      - kubectl get po __POD__ -n __SPACE__ -o jsonpath={.spec.containers[*].name} > /opt/drill/out.txt
     also:
-      - ['kubectl get po __POD__ -o json | jq -r ''.spec.containers[].name'' > /opt/drill/out.txt']
+      - ['kubectl get po __POD__ -n __SPACE__ -o json | jq -r ''.spec.containers[].name'' > /opt/drill/out.txt']
     wrong:
-      - ['kubectl get po __POD__ -o jsonpath={.spec.containers[0].name} > /opt/drill/out.txt']
-      - ['kubectl get po __POD__ -o jsonpath={.spec..name} > /opt/drill/out.txt']
+      - ['kubectl get po __POD__ -n __SPACE__ -o jsonpath={.spec.containers[0].name} > /opt/drill/out.txt']
+      - ['kubectl get po __POD__ -n __SPACE__ -o jsonpath={.spec..name} > /opt/drill/out.txt']
   - id: dr-jsonpath-filter
     title: filter by name
-    par_seconds: 31
-    goal: Write only the image of the container `__CONTAINER__` in the Pod `__POD__` to `/opt/drill/out.txt`.
+    par_seconds: 35
+    goal: In namespace `__SPACE__`, write only the image of the container `__CONTAINER__` in the Pod `__POD__` to `/opt/drill/out.txt`.
     tip: In a filter, `@` is the current list entry. Put the expression in single quotes and the value in double quotes.
     values:
       target: [{container: cache, image: 'redis:7'}, {container: log, image: 'busybox:1.36'}]
@@ -101,7 +104,8 @@ drills:
             - {name: cache, image: 'redis:7'}
             - {name: log, image: 'busybox:1.36', command: [sleep, 1d]}
     prepare:
-      - kubectl apply -f pod.yaml
+      - kubectl create namespace __SPACE__
+      - kubectl apply -n __SPACE__ -f pod.yaml
     checks:
       - kind: file
         path: /opt/drill/out.txt
@@ -109,11 +113,11 @@ drills:
         conditions:
           - {that: value == "__IMAGE__", expect: the image of the container __CONTAINER__, found: value}
     solution:
-      - kubectl get po __POD__ -o jsonpath='{.spec.containers[?(@.name=="__CONTAINER__")].image}' > /opt/drill/out.txt
+      - kubectl get po __POD__ -n __SPACE__ -o jsonpath='{.spec.containers[?(@.name=="__CONTAINER__")].image}' > /opt/drill/out.txt
     also:
-      - ['kubectl get po __POD__ -o json | jq -r ''.spec.containers[] | select(.name == "__CONTAINER__").image'' > /opt/drill/out.txt']
+      - ['kubectl get po __POD__ -n __SPACE__ -o json | jq -r ''.spec.containers[] | select(.name == "__CONTAINER__").image'' > /opt/drill/out.txt']
     wrong:
-      - ['kubectl get po __POD__ -o jsonpath={.spec.containers[0].image} > /opt/drill/out.txt']
+      - ['kubectl get po __POD__ -n __SPACE__ -o jsonpath={.spec.containers[0].image} > /opt/drill/out.txt']
   - id: dr-jsonpath-condition
     title: filter a condition
     par_seconds: 35
@@ -135,14 +139,15 @@ drills:
       - ['kubectl get no __NODE__ -o jsonpath=''{.status.conditions[?(@.type=="__TYPE__")].status}'' > /opt/drill/out.txt']
   - id: dr-jsonpath-dotted-key
     title: escape a dot
-    par_seconds: 31
-    goal: Write only the value of the annotation `example.com/owner` of the Deployment `__APP__` to `/opt/drill/out.txt`.
+    par_seconds: 35
+    goal: In namespace `__SPACE__`, write only the value of the annotation `example.com/owner` of the Deployment `__APP__` to `/opt/drill/out.txt`.
     tip: A backslash escapes a dot that is part of a key.
     values:
       team: [optics, billing, search]
     prepare:
-      - kubectl create deployment __APP__ --image=nginx:1.29
-      - kubectl annotate deployment __APP__ example.com/owner=__TEAM__
+      - kubectl create namespace __SPACE__
+      - kubectl create deployment __APP__ -n __SPACE__ --image=nginx:1.29
+      - kubectl annotate deployment __APP__ -n __SPACE__ example.com/owner=__TEAM__
     checks:
       - kind: file
         path: /opt/drill/out.txt
@@ -150,14 +155,14 @@ drills:
         conditions:
           - {that: value == "__TEAM__", expect: the value of the annotation, found: value}
     solution:
-      - kubectl get deploy __APP__ -o jsonpath='{.metadata.annotations.example\.com/owner}' > /opt/drill/out.txt
+      - kubectl get deploy __APP__ -n __SPACE__ -o jsonpath='{.metadata.annotations.example\.com/owner}' > /opt/drill/out.txt
     also:
-      - ['kubectl get deploy __APP__ -o json | jq -r ''.metadata.annotations["example.com/owner"]'' > /opt/drill/out.txt']
+      - ['kubectl get deploy __APP__ -n __SPACE__ -o json | jq -r ''.metadata.annotations["example.com/owner"]'' > /opt/drill/out.txt']
     wrong:
-      - ['kubectl get deploy __APP__ -o jsonpath=''{.metadata.annotations.example.com/owner}'' > /opt/drill/out.txt']
+      - ['kubectl get deploy __APP__ -n __SPACE__ -o jsonpath=''{.metadata.annotations.example.com/owner}'' > /opt/drill/out.txt']
   - id: dr-jsonpath-range
     title: range
-    par_seconds: 38
+    par_seconds: 39
     goal: For each Pod in namespace `__SPACE__`, write one line to `/opt/drill/out.txt` with its name, a space, and its node. Do not add a header.
     tip: Between `{range}` and `{end}`, paths start at the current item. `-o custom-columns` with `--no-headers` also works.
     prepare:
@@ -252,7 +257,7 @@ drills:
       - ['kubectl get no __NODE__ -o jsonpath={.spec.taints[0].key} > /opt/drill/out.txt']
   - id: dr-jsonpath-last-item
     title: last item
-    par_seconds: 35
+    par_seconds: 36
     goal: Write only the name of the newest ConfigMap in namespace `__SPACE__` to `/opt/drill/out.txt`.
     tip: Sorting happens before the output is formatted, and the index `-1` selects the last item.
     prepare:

@@ -525,6 +525,7 @@ drills:
       - [vim daemonset.yaml, sed -i 's/__SPACE__/kube-system/' daemonset.yaml, kubectl apply -f daemonset.yaml]
       - [vim daemonset.yaml, 'sed -i ''/tolerations/,$d'' daemonset.yaml', kubectl taint node controlplane node-role.kubernetes.io/control-plane-, kubectl apply -f daemonset.yaml]
   - id: dr-lookup-limitrange
+    onlyLesson: true
     skills: [resources]
     title: LimitRange
     par_seconds: 135
@@ -698,6 +699,7 @@ drills:
       - [vim sts.yaml, 'sed -i s,/data,/www, sts.yaml', kubectl apply -f sts.yaml]
       - [vim sts.yaml, sed -i s/Gi/G/ sts.yaml, kubectl apply -f sts.yaml]
   - id: dr-lookup-hpa-memory
+    onlyLesson: true
     skills: [autoscaling]
     title: autoscaler on memory
     par_seconds: 180
@@ -737,6 +739,7 @@ drills:
     wrong:
       - [vim hpa.yaml, sed -i s/memory/cpu/ hpa.yaml, kubectl apply -f hpa.yaml]
   - id: dr-lookup-token
+    onlyLesson: true
     skills: [service-accounts]
     title: projected token
     par_seconds: 180
@@ -782,6 +785,7 @@ drills:
       - [vim token.yaml, sed -i s/__NAME__/vault/ token.yaml, kubectl apply -f token.yaml]
       - [vim token.yaml, 'sed -i s,/var/run/tokens,/var/run/tokens/token, token.yaml', kubectl apply -f token.yaml]
   - id: dr-lookup-gatewayclass
+    onlyLesson: true
     skills: [gateways]
     title: GatewayClass
     par_seconds: 180
@@ -853,6 +857,7 @@ drills:
       - [vim kustomization.yaml, sed -i s/secretGenerator/configMapGenerator/ kustomization.yaml, kubectl apply -k .]
       - [vim kustomization.yaml, sed -i s/user=/username=/ kustomization.yaml, kubectl apply -k .]
   - id: dr-lookup-ephemeral
+    onlyLesson: true
     skills: [resources]
     title: ephemeral storage
     par_seconds: 180

@@ -219,3 +219,46 @@ drills:
     wrong:
       - ['ssh node02 ls /var/log/containers > /opt/drill/path.txt']
       - ['echo /var/log/__POD__.log > /opt/drill/path.txt']
+  - id: dr-sysctl-set
+    skills: [host-preparation]
+    title: sysctl -w
+    par_seconds: 23
+    goal: On `__NODE__`, set the kernel parameter `net.netfilter.nf_conntrack_max` to __LIMIT__ now. It does not have to persist.
+    tip: '`sysctl -w` changes only the running kernel. `sysctl NAME` prints the value.'
+    values:
+      limit: [196608, 327680, 393216, 524288, 655360, 786432]
+    checks:
+      - kind: host
+        host: __NODE__
+        run: {current: 'sysctl -n net.netfilter.nf_conntrack_max'}
+        conditions:
+          - {that: current.stdout.trim() == "__LIMIT__", expect: the current value __LIMIT__, found: current.stdout.trim()}
+    solution:
+      - ssh __NODE__ sudo sysctl -w net.netfilter.nf_conntrack_max=__LIMIT__
+    wrong:
+      - ['ssh __NODE__ sysctl -w net.netfilter.nf_conntrack_max=__LIMIT__']
+  - id: dr-sysctl-persist
+    skills: [host-preparation]
+    title: sysctl --system
+    par_seconds: 35
+    goal: On `__NODE__`, set the kernel parameter `net.netfilter.nf_conntrack_max` to __LIMIT__, both now and after a reboot.
+    tip: 'The files in `/etc/sysctl.d` must end with `.conf`. `sysctl --system` loads them as a boot does.'
+    values:
+      limit: [196608, 327680, 393216, 524288, 655360, 786432]
+    checks:
+      - kind: host
+        host: __NODE__
+        run: {current: 'sysctl -n net.netfilter.nf_conntrack_max'}
+        conditions:
+          - {that: current.stdout.trim() == "__LIMIT__", expect: the current value __LIMIT__, found: current.stdout.trim()}
+      - kind: host
+        host: __NODE__
+        run: {current: 'sysctl -w net.netfilter.nf_conntrack_max=131072 > /dev/null; sysctl --system > /dev/null; sysctl -n net.netfilter.nf_conntrack_max'}
+        conditions:
+          - {that: current.stdout.trim() == "__LIMIT__", expect: the value __LIMIT__ after a reboot, found: current.stdout.trim()}
+    solution:
+      - ssh __NODE__
+      - echo net.netfilter.nf_conntrack_max=__LIMIT__ | sudo tee /etc/sysctl.d/limit.conf
+      - sudo sysctl --system
+    wrong:
+      - ['ssh __NODE__ sudo sysctl -w net.netfilter.nf_conntrack_max=__LIMIT__']

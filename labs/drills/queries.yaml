@@ -2,10 +2,10 @@ group: queries
 kubernetes: current
 skills: [output-formats]
 values:
-  space: [coast, ridge, delta]
-  pod: [beacon, lantern, buoy]
+  space: [coast, ridge, delta, harbor, meadow, canyon, tundra, lagoon, summit, valley, fjord, mesa]
+  pod: [beacon, lantern, buoy, compass, anchor, sextant, rudder, mast, keel, signal, winch, galley]
   app: [dust, chaff, husk]
-  file: [report, answer, result]
+  file: [report, answer, result, output, summary, listing, notes, found, export, review, survey, audit]
   column: [{header: MEM, field: memory, noun: memory}, {header: CPU, field: cpu, noun: CPU}]
 drills:
   - id: dr-sort-by-age
@@ -192,7 +192,7 @@ drills:
   - id: dr-events-warn
     skills: [inspect-resources]
     title: events --types
-    par_seconds: 19
+    par_seconds: 20
     goal: Save only the Warning events in namespace `__SPACE__` to `/opt/drill/warn.txt`.
     tip: '`k events` sorts by time, unlike `k get events`. `--for pod/NAME` limits it to one object.'
     prepare:
@@ -272,8 +272,8 @@ drills:
   - id: dr-logs-previous
     skills: [container-logs, pod-failures]
     title: logs --previous
-    par_seconds: 22
-    goal: Write the last __COUNT__ log lines of the previous instance of the container `app` in the Pod `__POD__` to `/opt/drill/prev.log`.
+    par_seconds: 26
+    goal: In namespace `__SPACE__`, write the last __COUNT__ log lines of the previous instance of the container `app` in the Pod `__POD__` to `/opt/drill/prev.log`.
     tip: '`-p` is short for `--previous`. It shows the log from before the last restart, which usually explains a crash.'
     values:
       count: [3, 5]
@@ -291,7 +291,8 @@ drills:
               volumeMounts: [{name: mark, mountPath: /mark}]
           volumes: [{name: mark, emptyDir: {}}]
     prepare:
-      - kubectl apply -f __POD__.yaml
+      - kubectl create namespace __SPACE__
+      - kubectl apply -n __SPACE__ -f __POD__.yaml
       - sleep 50
     checks:
       - kind: file
@@ -300,8 +301,8 @@ drills:
         conditions:
           - {that: 'size(value) == __COUNT__ && value[size(value) - 1] == "last words"', expect: the last __COUNT__ lines from before the restart, found: value}
     solution:
-      - kubectl logs __POD__ -c app -p --tail=__COUNT__ > /opt/drill/prev.log
+      - kubectl logs __POD__ -n __SPACE__ -c app -p --tail=__COUNT__ > /opt/drill/prev.log
     wrong:
-      - ['kubectl logs __POD__ -c app -p > /opt/drill/prev.log']
-      - ['kubectl logs __POD__ -c app --tail=__COUNT__ > /opt/drill/prev.log']
-      - ['kubectl logs __POD__ -c side -p --tail=__COUNT__ > /opt/drill/prev.log']
+      - ['kubectl logs __POD__ -n __SPACE__ -c app -p > /opt/drill/prev.log']
+      - ['kubectl logs __POD__ -n __SPACE__ -c app --tail=__COUNT__ > /opt/drill/prev.log']
+      - ['kubectl logs __POD__ -n __SPACE__ -c side -p --tail=__COUNT__ > /opt/drill/prev.log']

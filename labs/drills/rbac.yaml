@@ -2,14 +2,14 @@ group: rbac
 kubernetes: current
 skills: [rbac]
 values:
-  space: [coast, ridge, delta]
-  role: [reader, viewer, watcher]
-  account: [gull, tern, heron]
+  space: [coast, ridge, delta, harbor, meadow, canyon, tundra, lagoon, summit, valley, fjord, mesa]
+  role: [reader, viewer, watcher, auditor, observer, lister, monitor, scout, checker, browser, tracker, spotter]
+  account: [gull, tern, heron, robin, finch, swift, crane, raven, stork, egret, wren, ibis]
   hours: [2, 3, 6]
 drills:
   - id: dr-role
     title: create role
-    par_seconds: 28
+    par_seconds: 29
     goal: Create a Role named `__ROLE__` in namespace `__SPACE__` that allows only `get`, `list` and `watch` on `pods` and `__MORE__`.
     tip: '`--verb` and `--resource` take lists. The Role allows every listed verb on every listed resource.'
     values:
@@ -89,26 +89,32 @@ drills:
   - id: dr-can-i
     skills: [rbac, service-accounts]
     title: auth can-i
-    par_seconds: 32
-    goal: Check whether the ServiceAccount `__ACCOUNT__` in namespace `__SPACE__` can `__VERB__` Pods in that namespace. Write `yes` or `no` to `/opt/drill/cani.txt`.
+    par_seconds: 59
+    goal: Check whether the ServiceAccount `__ACCOUNT__` in namespace `__SPACE__` can `__FIRST__` Pods there, and whether it can `__SECOND__` them. Write both answers, `yes` or `no`, to `/opt/drill/cani.txt`.
     tip: The user name of a ServiceAccount is `system:serviceaccount:NAMESPACE:NAME`. `--list` shows all of its permissions.
     values:
-      request: [{verb: delete, answer: 'no'}, {verb: watch, answer: 'yes'}]
+      request:
+        - {first: delete, second: list, granted: list, answers: no yes}
+        - {first: create, second: watch, granted: create, answers: yes no}
+        - {first: get, second: patch, granted: patch, answers: no yes}
+        - {first: watch, second: update, granted: watch, answers: yes no}
     prepare:
       - kubectl create namespace __SPACE__
       - kubectl create serviceaccount __ACCOUNT__ -n __SPACE__
-      - kubectl create role __ROLE__ -n __SPACE__ --verb=get,list,watch --resource=pods
+      - kubectl create role __ROLE__ -n __SPACE__ --verb=__GRANTED__ --resource=pods
       - kubectl create rolebinding __ACCOUNT__-__ROLE__ -n __SPACE__ --role=__ROLE__ --serviceaccount=__SPACE__:__ACCOUNT__
     checks:
       - kind: file
         path: /opt/drill/cani.txt
-        as: word
+        as: text
         conditions:
-          - {that: value == "__ANSWER__", expect: the result of the authorization check, found: value}
+          - {that: 'value.findAll("[a-z]+").join(" ") == "__ANSWERS__"', expect: 'the two results, in this order', found: 'value.findAll("[a-z]+").join(" ")'}
     solution:
-      - kubectl auth can-i __VERB__ pods -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__ > /opt/drill/cani.txt
+      - kubectl auth can-i __FIRST__ pods -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__ > /opt/drill/cani.txt
+      - kubectl auth can-i __SECOND__ pods -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__ >> /opt/drill/cani.txt
     wrong:
-      - ['kubectl auth can-i get secrets/x -n __SPACE__ --as=__ACCOUNT__ > /opt/drill/wrong.txt']
+      - ['for verb in __FIRST__ __SECOND__; do kubectl auth can-i $verb pods -n __SPACE__ --as=__ACCOUNT__; done > /opt/drill/cani.txt']
+      - ['for verb in __FIRST__ __SECOND__; do kubectl auth can-i $verb pods -n __SPACE__; done > /opt/drill/cani.txt']
   - id: dr-sa-token
     skills: [service-accounts]
     title: create token
@@ -165,7 +171,7 @@ drills:
     goal: Grant the ClusterRole `edit` to the user `__USER__` in namespace `__SPACE__` only.
     tip: A RoleBinding can refer to a ClusterRole. The permissions then apply only in the RoleBinding's namespace.
     values:
-      user: [ines, omar, mei]
+      user: [ines, omar, mei, sven, priya, tariq, lucia, kofi, hana, pablo, noor, emil]
     prepare:
       - kubectl create namespace __SPACE__
     checks:

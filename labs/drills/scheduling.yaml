@@ -2,12 +2,12 @@ group: scheduling
 kubernetes: current
 skills: [pod-placement]
 values:
-  space: [coast, ridge, delta]
-  pod: [beacon, lantern, buoy]
-  app: [arcade, lens, ledger]
+  space: [coast, ridge, delta, harbor, meadow, canyon, tundra, lagoon, summit, valley, fjord, mesa]
+  pod: [beacon, lantern, buoy, compass, anchor, sextant, rudder, mast, keel, signal, winch, galley]
+  app: [arcade, lens, ledger, catalog, billing, gallery, tickets, mailer, parcel, search, wallet, forum]
   node: [node01, node02]
-  key: [crew, shift, team]
-  name: [urgent, calm, steady]
+  key: [crew, shift, team, pool, duty, stage, tenant, usage, owner, batch, lane, squad]
+  name: [urgent, calm, steady, vital, routine, express, modest, prime, standby, brisk, normal, premium]
   disk: [ssd, nvme, flash]
   minimum: [2, 3]
 drills:
@@ -32,7 +32,7 @@ drills:
   - id: dr-taint-node
     skills: [taints]
     title: taint
-    par_seconds: 19
+    par_seconds: 20
     goal: Taint the node `__NODE__` with `__KEY__=night`, so that new Pods without a toleration cannot be scheduled there. Do not evict running Pods.
     tip: '`NoSchedule` affects only new Pods. `NoExecute` also evicts running Pods, and `PreferNoSchedule` is only a preference.'
     checks:
@@ -50,7 +50,7 @@ drills:
   - id: dr-untaint-node
     skills: [taints]
     title: taint KEY-
-    par_seconds: 11
+    par_seconds: 12
     goal: Remove only the taint `__KEY__` from the node `__NODE__`.
     tip: '`KEY-` removes every taint with that key. `KEY:EFFECT-` removes only the one with that effect.'
     prepare:
@@ -125,8 +125,8 @@ drills:
       - ['kubectl cordon __NODE__']
   - id: dr-manual-schedule
     title: nodeName
-    par_seconds: 34
-    goal: Run the Pending Pod `__POD__` on `__NODE__`, with the same name and image. Its manifest, `~/__POD__.yaml`, names a scheduler that does not exist.
+    par_seconds: 38
+    goal: In namespace `__SPACE__`, run the Pending Pod `__POD__` on `__NODE__`, with the same name and image. Its manifest, `~/__POD__.yaml`, names a scheduler that does not exist.
     tip: '`nodeName` bypasses the scheduler. You cannot add it to an existing Pod, so recreate the Pod with `replace --force`.'
     files:
       __POD__.yaml: |
@@ -138,18 +138,19 @@ drills:
           containers: [{name: __POD__, image: 'nginx:1.29'}]
     given: [__POD__.yaml]
     prepare:
-      - kubectl apply -f __POD__.yaml
+      - kubectl create namespace __SPACE__
+      - kubectl apply -n __SPACE__ -f __POD__.yaml
     checks:
       - kind: converge
         resource: pods
-        namespace: default
+        namespace: __SPACE__
         name: __POD__
         conditions:
           - {that: 'object.spec.nodeName == "__NODE__"', expect: Pod __POD__ on __NODE__, found: 'object.spec.?nodeName.orValue("the Pod is not scheduled")'}
           - {that: 'shortImage(object.spec.containers[0].image) == "nginx:1.29" && object.status.phase == "Running"', expect: a running Pod with the image nginx:1.29, found: 'object.status.phase + " with the image " + object.spec.containers[0].image'}
     solution:
       - vim __POD__.yaml
-      - kubectl replace --force -f __POD__.yaml
+      - kubectl replace -n __SPACE__ --force -f __POD__.yaml
     edited:
       __POD__.yaml: |
         apiVersion: v1
@@ -159,7 +160,7 @@ drills:
           nodeName: __NODE__
           containers: [{name: __POD__, image: 'nginx:1.29'}]
     also:
-      - ['kubectl delete pod __POD__ --now', 'kubectl run __POD__ --image=nginx:1.29 --overrides=''{"spec":{"nodeName":"__NODE__"}}''']
+      - ['kubectl delete pod __POD__ -n __SPACE__ --now', 'kubectl run __POD__ -n __SPACE__ --image=nginx:1.29 --overrides=''{"spec":{"nodeName":"__NODE__"}}''']
     wrong:
       - ['kubectl label node __NODE__ pod=__POD__']
   - id: dr-priorityclass
@@ -168,7 +169,7 @@ drills:
     goal: Create a PriorityClass named `__NAME__` with the value __VALUE__. Do not make it the global default.
     tip: A higher value means a higher priority. The maximum for your own PriorityClasses is 1000000000.
     values:
-      value: [70000, 81000]
+      value: [70000, 81000, 1500, 25000, 4200, 900000, 12500, 360, 55000, 7800, 64000, 310000]
     checks:
       - kind: object
         resource: priorityclasses.scheduling.k8s.io
@@ -183,7 +184,7 @@ drills:
   - id: dr-quota
     skills: [resources]
     title: create quota
-    par_seconds: 29
+    par_seconds: 30
     goal: Create a ResourceQuota named `__NAME__` that limits namespace `__SPACE__` to __PODS__ Pods and to total requests of 2 CPUs and `4Gi` memory.
     tip: '`--hard` takes a comma-separated list. In a quota, `cpu` and `memory` mean the same as `requests.cpu` and `requests.memory`.'
     values:
@@ -208,39 +209,41 @@ drills:
   - id: dr-pdb
     skills: [node-maintenance]
     title: create pdb
-    par_seconds: 23
-    goal: Create a PodDisruptionBudget named `__NAME__` that requires a minimum of __MINIMUM__ available Pods with the label `app=__APP__`.
+    par_seconds: 27
+    goal: In namespace `__SPACE__`, create a PodDisruptionBudget named `__NAME__` that requires a minimum of __MINIMUM__ available Pods with the label `app=__APP__`.
     tip: A PodDisruptionBudget has either `--min-available` or `--max-unavailable`. It limits evictions, but not `k delete`.
     prepare:
-      - kubectl create deployment __APP__ --image=nginx:1.29 --replicas=3
+      - kubectl create namespace __SPACE__
+      - kubectl create deployment __APP__ -n __SPACE__ --image=nginx:1.29 --replicas=3
     checks:
       - kind: object
         resource: poddisruptionbudgets.policy
-        namespace: default
+        namespace: __SPACE__
         name: __NAME__
         conditions:
           - {that: 'object.spec.minAvailable == __MINIMUM__', expect: a minimum of __MINIMUM__ available Pods, found: 'has(object.spec.minAvailable) ? "minAvailable: " + string(object.spec.minAvailable) : "minAvailable is not set"'}
           - {that: 'describeRequirements(object.spec.selector) == ["app In __APP__"]', expect: the selector app=__APP__, found: 'object.spec.?selector.?matchLabels.orValue({})'}
     solution:
-      - kubectl create pdb __NAME__ --selector=app=__APP__ --min-available=__MINIMUM__
+      - kubectl create pdb __NAME__ -n __SPACE__ --selector=app=__APP__ --min-available=__MINIMUM__
     wrong:
-      - ['kubectl create pdb __NAME__ --selector=app=__APP__ --max-unavailable=__MINIMUM__']
+      - ['kubectl create pdb __NAME__ -n __SPACE__ --selector=app=__APP__ --max-unavailable=__MINIMUM__']
   - id: dr-node-selector
     title: patch nodeSelector
-    par_seconds: 31
-    goal: Restrict the Pods of the Deployment `__APP__` to nodes with the label `disk=__DISK__`, using a node selector.
+    par_seconds: 35
+    goal: In namespace `__SPACE__`, restrict the Pods of the Deployment `__APP__` to nodes with the label `disk=__DISK__`, using a node selector.
     tip: '`nodeSelector` is a field of the Pod, so in a Deployment it is under `spec.template.spec`.'
     prepare:
+      - kubectl create namespace __SPACE__
       - kubectl label node __NODE__ disk=__DISK__
-      - kubectl create deployment __APP__ --image=nginx:1.29
+      - kubectl create deployment __APP__ -n __SPACE__ --image=nginx:1.29
     checks:
       - kind: object
         resource: deployments.apps
-        namespace: default
+        namespace: __SPACE__
         name: __APP__
         conditions:
           - {that: 'object.spec.template.spec.nodeSelector.disk == "__DISK__"', expect: the node selector disk=__DISK__}
     solution:
-      - kubectl patch deploy __APP__ -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"__DISK__"}}}}}'
+      - kubectl patch deploy __APP__ -n __SPACE__ -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"__DISK__"}}}}}'
     wrong:
-      - [kubectl label deploy __APP__ disk=__DISK__]
+      - [kubectl label deploy __APP__ -n __SPACE__ disk=__DISK__]

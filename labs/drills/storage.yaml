@@ -2,7 +2,8 @@ group: storage
 kubernetes: current
 skills: [persistent-volumes]
 values:
-  name: [archive, media, reports]
+  space: [coast, ridge, delta, harbor, meadow, canyon, tundra, lagoon, summit, valley, fjord, mesa]
+  name: [archive, media, reports, uploads, exports, records, assets, backups, photos, drafts, metrics, scans]
   size: [2, 3, 5]
   class: [fast, bulk, local]
 drills:
@@ -128,8 +129,8 @@ drills:
       - [kubectl apply -f pvc.yaml]
   - id: dr-pvc-expand
     title: patch pvc
-    par_seconds: 26
-    goal: Increase the storage request of the PersistentVolumeClaim `__NAME__` to `__LARGER__Gi` without recreating it.
+    par_seconds: 30
+    goal: In namespace `__SPACE__`, increase the storage request of the PersistentVolumeClaim `__NAME__` to `__LARGER__Gi` without recreating it.
     tip: 'Change the PVC, not the PV. Its StorageClass must have `allowVolumeExpansion: true`.'
     values:
       larger: [8, 10, 12]
@@ -162,18 +163,19 @@ drills:
             requests:
               storage: __SIZE__Gi
     prepare:
-      - kubectl apply -f storage.yaml
+      - kubectl create namespace __SPACE__
+      - kubectl apply -n __SPACE__ -f storage.yaml
       - settle
     checks:
       - kind: object
         resource: persistentvolumeclaims
-        namespace: default
+        namespace: __SPACE__
         name: __NAME__
         conditions:
           - {that: quantity(object.spec.resources.requests.storage) == quantity("__LARGER__Gi"), expect: a request of __LARGER__Gi, found: object.spec.resources.requests.storage}
-      - {kind: unchanged, resource: persistentvolumeclaims, namespace: default, name: __NAME__, fields: [metadata.uid]}
+      - {kind: unchanged, resource: persistentvolumeclaims, namespace: __SPACE__, name: __NAME__, fields: [metadata.uid]}
     solution:
-      - kubectl patch pvc __NAME__ -p '{"spec":{"resources":{"requests":{"storage":"__LARGER__Gi"}}}}'
+      - kubectl patch pvc __NAME__ -n __SPACE__ -p '{"spec":{"resources":{"requests":{"storage":"__LARGER__Gi"}}}}'
     wrong:
       - ['kubectl patch pv __NAME__ -p ''{"spec":{"capacity":{"storage":"__LARGER__Gi"}}}''']
   - id: dr-pv-release

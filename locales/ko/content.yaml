@@ -526,6 +526,21 @@ tips:
   dr-edit-missing-space: '`could not find expected '':''` 오류는 콜론이 없거나 콜론 뒤에 공백이 없는 줄 또는 그 뒤에서 보고됩니다.'
   dr-edit-unknown-field: '`unknown field` 뒤에 필드의 경로가 나옵니다. 이름은 대소문자를 구분하며, `kubectl explain`으로 올바른 이름을 확인합니다.'
   dr-edit-template-field: '디플로이먼트에는 `spec`이 두 개 있고, 파드 설정은 `spec.template.spec`에 속합니다. `2dd`로 잘라 내고, `Gp`로 붙여 넣고, `Vj2>`로 들여씁니다.'
+  dr-describe-pending: '`describe`의 끝에는 오브젝트의 이벤트가 나오므로 아래부터 읽으세요.'
+  dr-describe-node: '"Allocated resources"에는 스케줄러가 사용하는 요청량이 나옵니다. `top`은 실제 사용량을 보여 줍니다.'
+  dr-describe-service: '`Endpoints` 줄이 비어 있으면 셀렉터와 일치하는 준비된 파드가 없다는 뜻입니다.'
+  dr-describe-policy: '`From:` 하나가 피어 하나입니다. 같은 `From:` 아래의 셀렉터는 모두 일치해야 하고, 서로 다른 `From:`은 하나만 일치하면 됩니다.'
+  dr-can-i-list: '`--list`는 `can-i` 한 번으로는 알 수 없는, 실수로 부여한 권한도 보여 줍니다.'
+  dr-rollout-status: '`get`의 READY에는 이전 파드도 포함됩니다. `rollout status`는 모든 파드가 새 템플릿을 사용할 때만 성공합니다.'
+  dr-exec-env: '`exec deploy/NAME`은 파드를 자동으로 고릅니다. 컨피그맵이 바뀌어도 실행 중인 컨테이너의 변수는 그대로입니다.'
+  dr-pods-wide: '`-o wide`는 주소와 노드를 추가합니다. 스케줄링 과제를 검증할 때 사용하세요.'
+  dr-crd-list: 'CRD의 이름은 `PLURAL.GROUP`이므로 `grep`으로 오퍼레이터의 CRD를 모두 찾을 수 있습니다.'
+  dr-crd-explain: '`explain`은 CRD의 스키마를 읽으므로 커스텀 리소스에도 사용할 수 있습니다.'
+  dr-crd-patch: '커스텀 리소스는 전략적 병합 패치를 지원하지 않으므로 `patch`에 `--type=merge`가 필요합니다. `edit`도 사용할 수 있습니다.'
+  dr-kustomize-render: '`kubectl kustomize`에는 파일이 아니라 디렉터리를 지정합니다. 오버레이를 적용하기 전에 출력을 확인하세요.'
+  dr-kustomize-apply: '`-k`는 디렉터리를 먼저 렌더링합니다. `-f`는 파일을 그대로 적용합니다.'
+  dr-sysctl-set: '`sysctl -w`는 실행 중인 커널만 바꿉니다. `sysctl NAME`은 값을 출력합니다.'
+  dr-sysctl-persist: '`/etc/sysctl.d`의 파일 이름은 `.conf`로 끝나야 합니다. `sysctl --system`은 부팅할 때처럼 이 파일들을 읽습니다.'
 faults:
   apiserver-certificate-missing: kube-apiserver의 서버 인증서가 없음
   apiserver-etcd-ca: kube-apiserver가 잘못된 CA로 etcd를 검증함

@@ -68,9 +68,8 @@ export class UpcomingItems {
     const { exam, session } = this.app;
     // A candidate often skips a task at a glance.
     if (exam.view) return [1, 2].map((step) => ({ kind: 'examTask', n: (exam.view?.current ?? 0) + step }));
-    const request = session.drills.nextStart();
     return [
-      ...(request ? [{ kind: 'start', request } as const] : []),
+      ...session.drills.nextStarts().map((request): UpcomingItem => ({ kind: 'start', request })),
       ...[0, 1].map((position): UpcomingItem => ({ kind: 'today', position, drawnAt: this.drawnAt })),
     ];
   }

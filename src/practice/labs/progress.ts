@@ -40,8 +40,12 @@ export interface DrillRun {
   /** Milliseconds. */
   time: number;
   keys: number;
-  /** The name and start time of the run's round. Missing in saves from older versions. */
-  round?: { name: string; at: Instant };
+  /** Whether it was solved without taking an answer back. Missing in saves from before 1.2. */
+  firstTry?: boolean;
+  /** In a sprint, the target in seconds, so that a later change of the target leaves its speed unchanged. */
+  par?: number;
+  /** The run's round, and its seed if the user chose one. Missing in saves from older versions. */
+  round?: { name: string; at: Instant; seed?: number };
   /** The drill was repeated in the same round, shortly after its solution was shown. */
   repeat?: boolean;
 }

@@ -134,7 +134,7 @@ const schema = shape(
     drills: each(
       shape(
         { drill: text, at: count, done: bool, time: duration, keys: count },
-        { round: shape({ name: text, at: count }), repeat: bool },
+        { round: shape({ name: text, at: count }, { seed: count }), repeat: bool, firstTry: bool, par: count },
       ),
     ),
     exams: each(

@@ -65,7 +65,14 @@ export { type SessionStore, SessionError } from './sessionStore.ts';
 export { isGeneratedLabId } from './generatedLabs.ts';
 export { searchDrills } from './drills/rounds.ts';
 export { DrillRunner } from './drills/index.ts';
-export type { DrillResult, DrillRound, DrillRoundTotals, DrillSummary, DrillView } from './drills/types.ts';
+export type {
+  DrillResult,
+  DrillRound,
+  DrillRoundTotals,
+  DrillSummary,
+  DrillView,
+  SprintScore,
+} from './drills/types.ts';
 export { ExamRunner } from './exams/index.ts';
 export type { ExamSelection } from './exams/plan.ts';
 export type { ExamSummary, ExamOptions } from './exams/start.ts';

@@ -12,6 +12,8 @@ import {
 } from '../labs/index.ts';
 import {
   buildStudyCalendar,
+  computeDrillStatistics,
+  type DrillStatistics,
   buildStudyPlan,
   buildTomorrowsPlan,
   type ChangeSubject,
@@ -53,7 +55,7 @@ function validateGoal({ examDate = 'none', minutes }: StudyGoal, today: number):
 }
 
 /** What `cka-lab progress` prints. */
-export interface ProgressOverview {
+export interface ProgressOverview extends DrillStatistics {
   readiness: Readiness;
   plan: StudyCalendar;
   streak: Streak;
@@ -78,6 +80,7 @@ export class ProgressTracker {
       streak: computeStreak(snapshot.practiceDays, model.today),
       history: snapshot.listHistory(),
       exams: model.progress.exams.toReversed(),
+      ...computeDrillStatistics(model.progress.drills),
     };
   }
 

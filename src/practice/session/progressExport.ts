@@ -12,8 +12,8 @@ import {
 } from '../labs/index.ts';
 import { SessionError } from './sessionStore.ts';
 
-/** Formats 2 and 3 added optional fields. In format 4, results say what their task was and whether they are evidence. */
-const exportFormatVersion = 4;
+/** Formats 2, 3 and 5 added optional fields. In format 4, results say what their task was and whether they are evidence. */
+const exportFormatVersion = 5;
 
 const sortKeys = (value: unknown): UserProgress => JSON.parse(toCanonicalJson(value));
 

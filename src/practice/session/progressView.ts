@@ -15,7 +15,9 @@ import { examDomains } from '../labs/lab.ts';
 import {
   buildStudyPlan,
   computeDrillStanding,
+  computeDrillStatistics,
   type DrillStanding,
+  type DrillStatistics,
   groupRunsByDrill,
   isLabDue,
   type LabRecommendation,
@@ -68,7 +70,7 @@ interface DrillBest extends DrillStanding {
   par: number;
 }
 
-export interface ProgressView {
+export interface ProgressView extends DrillStatistics {
   total: ProgressTotals;
   domains: readonly DomainProgress[];
   streak: Streak;
@@ -177,6 +179,7 @@ export function buildProgressView(model: StudyModel): ProgressView {
       par,
       ...computeDrillStanding(runs.get(id) ?? [], par, now),
     })),
+    ...computeDrillStatistics(progress.drills),
     incidents: countIncidents(progress),
     due: labs.filter(({ id }) => isLabDue(model.labStandings.get(id), now)).map(({ id }) => id),
     ...(next ? { next } : {}),

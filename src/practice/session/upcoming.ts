@@ -52,8 +52,8 @@ export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): nu
   if (item.kind === 'lab') return prepareRequest(store, requests.ofLab(item.id));
   if (item.kind === 'examTask') return prepareRequest(store, requests.ofExamTask(item.n));
   if (item.kind === 'round') {
-    const [first] = new DrillRunner(store).plan(item.name, item.drawnAt).ids;
-    return first === undefined ? never : prepareRequest(store, requests.ofDrill(first));
+    const { ids, variant } = new DrillRunner(store).plan(item.name, item.drawnAt);
+    return ids[0] === undefined ? never : prepareRequest(store, requests.ofDrill(ids[0], variant));
   }
   if (item.kind === 'exam') {
     const exam = createRunningExam(store, item.id, item.options);

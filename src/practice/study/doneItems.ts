@@ -16,6 +16,7 @@ import { explain, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
 import { listDecidedTasks, type ScoredTask } from './scoring.ts';
 import type { TaskOutline } from './sources.ts';
+import { sprintRound } from './sprints.ts';
 
 export interface DoneItem {
   item: PlanItem;
@@ -47,6 +48,10 @@ function listDrillsOfRound({ sources }: StudyModel, name: string): Drill[] {
 
 /** A planned round is done when half of its drills have been solved today, in any round and also as a repeat. */
 function measureRound(model: StudyModel, name: string): { runs: DrillRun[]; solved: number; needed: number } {
+  if (name === sprintRound.name) {
+    const runs = model.progress.drills.filter((run) => run.round?.name === name && model.wasDoneToday(run));
+    return { runs, solved: runs.filter(({ done }) => done).length, needed: sprintRound.length / 2 };
+  }
   const drills = listDrillsOfRound(model, name);
   const ids = new Set(drills.map(({ id }) => id));
   // Skipping is enough for a drill that needs the internet.
@@ -64,7 +69,7 @@ export function checkPlannedRound(model: StudyModel, round: PlanItem): PlanItem 
 
 function findRoundTitle({ sources }: StudyModel, name: string): string {
   const titles = new Map([
-    ...Object.entries({ ...drillGroups, mixed: 'Mixed round', missed: 'Missed drills' }),
+    ...Object.entries({ ...drillGroups, mixed: 'Mixed round', missed: 'Missed drills', sprint: sprintRound.title }),
     ...sources.drills().map(({ id, title }) => [id, title] as const),
     ...sources.tutorials().map(({ id, title }) => [`tutorial-${id}`, title] as const),
     ...sources.skills().map(({ id, title }) => [`skill-${id}`, title] as const),

@@ -34,3 +34,11 @@ export { findEndOfDay, type GeneratedTaskSource } from './sources.ts';
 export { computeDrillStanding, type DrillStanding, dueLabs, groupRunsByDrill, isLabDue } from './standings.ts';
 export { findTestInDomain, findUnseenIncident, shuffleSkills } from './tests.ts';
 export { explainMissingVim, listAvailableDrills, listBlockedDrills, listBlockedTutorials } from './vimLessons.ts';
+export {
+  computeDrillStatistics,
+  type DrillStatistics,
+  findSprintRecord,
+  isSprintDrill,
+  listSprints,
+  sprintRound,
+} from './sprints.ts';

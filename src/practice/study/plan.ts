@@ -15,6 +15,7 @@ import {
   planIncident,
   type PlanItem,
   planSmallerSteps,
+  planSprint,
   planTutorial,
   planTutorialDrills,
 } from './planItems.ts';
@@ -209,7 +210,9 @@ class DayList {
     const chooseRound = (): PlanItem | undefined =>
       this.course
         ? planTutorialDrills(model, this.course)
-        : (planLookupDrill(model) ?? planDrillRound(model, Math.min(this.minutes / 3, this.minutesLeft)));
+        : (planLookupDrill(model) ??
+          planSprint(model) ??
+          planDrillRound(model, Math.min(this.minutes / 3, this.minutesLeft)));
     const round = earlierRound ? checkPlannedRound(model, earlierRound) : chooseRound();
     if (!round || (round.minutes > this.minutesLeft && round.cause.kind !== 'unfinished-drills')) return;
     this.items.push(round);

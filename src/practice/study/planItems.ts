@@ -17,6 +17,7 @@ import type { StudyModel } from './model.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
 import { rankBySkills, type StuckSkill } from './setbacks.ts';
+import { isSprintDrill, sprintRound } from './sprints.ts';
 import { computeDrillStanding, groupRunsByDrill } from './standings.ts';
 import { findUnseenIncident } from './tests.ts';
 import { sumOf } from './practiceLevel.ts';
@@ -99,26 +100,41 @@ export function planTutorialDrills(model: StudyModel, tutorials: readonly Tutori
   };
 }
 
-/** A user who skips a lookup drill may be offline, so the plan offers none for this many days. */
+/** A lookup drill that the user did not finish returns after this many days. */
 const lookupPause = 7;
 
 /** On every other day, one unsolved drill on kubernetes.io, for a skill that the user has met. */
 export function planLookupDrill(model: StudyModel): PlanItem | undefined {
   const lookups = model.sources.drills().filter((drill) => !worksOffline(drill));
   const runs = model.progress.drills.filter((run) => lookups.some(({ id }) => id === run.drill));
-  const last = runs.at(-1);
-  if (model.sources.day(model.now) % 2 === 1 || (last && !last.done && model.daysSince(last.at) < lookupPause))
-    return undefined;
+  if (model.sources.day(model.now) % 2 === 1) return undefined;
   const open = lookups.filter(
     ({ id, skills }) =>
-      !runs.some((run) => run.drill === id && run.done) &&
+      !runs.some((run) => run.drill === id && (run.done || model.daysSince(run.at) < lookupPause)) &&
       skills.some((skill) => model.skills.get(skill)?.results.length),
   );
-  const drill = maxBy(open, ({ id, skills }) => model.needOf(skills) - runs.filter((run) => run.drill === id).length);
+  const first = open.filter(({ id, onlyLesson }) => onlyLesson && !runs.some((run) => run.drill === id));
+  const drill = maxBy(
+    first.length > 0 ? first : open,
+    ({ id, skills }) => model.needOf(skills) - runs.filter((run) => run.drill === id).length,
+  );
   if (!drill) return undefined;
   const { id, title } = drill;
   const minutes = estimateDrillMinutes([drill]);
   return { kind: 'drill', id, title, minutes, reason: 'speed', ...explain({ kind: 'lookup-drill' }) };
+}
+
+/** The share of the drills for sprints whose main skill the user must have practiced. */
+const sprintCoverage = 0.8;
+
+/** A sprint takes the place of every other round of a group. */
+export function planSprint(model: StudyModel): PlanItem | undefined {
+  const drills = model.sources.drills().filter(isSprintDrill);
+  const practiced = drills.filter(({ skills: [main = ''] }) => model.skills.get(main)?.results.length);
+  const hasGroups = new Set(practiced.map(({ group }) => group)).size >= sprintRound.length;
+  if (model.today % 4 !== 1 || !hasGroups || practiced.length < sprintCoverage * drills.length) return undefined;
+  const { name: id, title, minutes } = sprintRound;
+  return { kind: 'drill', id, title, minutes, reason: 'speed', ...explain({ kind: 'new-drills' }) };
 }
 
 /** Picks the group whose new and due drills are needed most. Skills that the user has met count more than others. */

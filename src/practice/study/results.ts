@@ -36,9 +36,9 @@ export const undatedAge = 30 * dayLength;
 
 export const isFailure = ({ grade }: PracticeResult): boolean => grade === grades.again;
 
-/** A run is a miss if the user gave up or took more than twice the target time. */
-export const isMiss = ({ done, time }: Pick<DrillRun, 'done' | 'time'>, par: number): boolean =>
-  !done || time > par * 2000;
+/** A run is a miss if the user gave up, had to correct an answer, or took more than twice the target time. */
+export const isMiss = ({ done, time, firstTry }: Pick<DrillRun, 'done' | 'time' | 'firstTry'>, par: number): boolean =>
+  !done || firstTry === false || time > par * 2000;
 
 export const gradeDrillRun = (run: DrillRun, par: number): Grade =>
   isMiss(run, par) ? grades.again : run.time > par * 1000 ? grades.hard : grades.good;

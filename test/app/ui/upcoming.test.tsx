@@ -56,7 +56,7 @@ it('prepares the next drill of a round', async () => {
   const request = { kind: 'drill', id: 'dr-scale', run: 0 } as const;
   app.navigate('drills');
   await type('\r');
-  deps.session.drills.nextStart = () => request;
+  deps.session.drills.nextStarts = () => [request];
   await expectRequest([{ kind: 'start', request }, ...today]);
 });
 

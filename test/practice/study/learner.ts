@@ -1,5 +1,6 @@
 // A simulated learner with a hidden ability per skill. Nothing here uses the formulas of the model: results come from a
 // logistic curve, and the true score from playing many exams against the clock.
+import { planSprintRound } from '#practice/session/drills/rounds.ts';
 import {
   createEmptyProgress,
   domainWeights,
@@ -208,10 +209,20 @@ export class Learner {
   }
 
   private drill(name: string): void {
-    const ids = catalog.tutorials.find(({ id }) => name === `tutorial-${id}`)?.drills ?? [name];
+    const round = { name, at: this.now };
+    const ids =
+      catalog.tutorials.find(({ id }) => name === `tutorial-${id}`)?.drills ??
+      (name === 'sprint' ? planSprintRound(catalog.drills, this.now).ids : [name]);
     for (const drill of catalog.drills.filter(({ id, group }) => ids.includes(id) || group === name)) {
       const time = Math.round(drill.par * this.pace * 1000);
-      this.progress.drills.push({ drill: drill.id, at: this.now, done: this.random() < 0.9, time, keys: 30 });
+      this.progress.drills.push({
+        drill: drill.id,
+        at: this.now,
+        done: this.random() < 0.9,
+        time,
+        keys: 30,
+        ...(name === 'sprint' && { round }),
+      });
       this.now += time;
       this.learn(drill, 0.1);
     }

@@ -1,4 +1,5 @@
 // A simulated student who follows the plan over a catalog. Results are recorded directly, without a cluster.
+import { planSprintRound } from '#practice/session/drills/rounds.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import {
   ensureLabRecord,
@@ -125,7 +126,9 @@ export class Student {
   /** Solves the first `solved` drills of the round, and skips the others. */
   drill(name: string, solved = Number.POSITIVE_INFINITY): void {
     const round = { name, at: this.now };
-    const ids = this.catalog.tutorials.find(({ id }) => name === `tutorial-${id}`)?.drills ?? [name];
+    const ids =
+      this.catalog.tutorials.find(({ id }) => name === `tutorial-${id}`)?.drills ??
+      (name === 'sprint' ? planSprintRound(this.catalog.drills, this.now).ids : [name]);
     const drills = this.catalog.drills.filter((drill) => ids.includes(drill.id) || drill.group === name);
     for (const [i, { id, par }] of drills.entries()) {
       const run = {

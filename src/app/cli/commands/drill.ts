@@ -74,7 +74,7 @@ class RoundPrinter {
     const style = detectDrillStyle();
     const rows = (hasVerdict ? renderVerdict : renderNearMiss)(view, style);
     const isFinished = view.phase === 'finished';
-    const isPaused = isFinished && this.isInteractive && this.shell.pauseForReading(view);
+    const isPaused = isFinished && this.isInteractive && this.drills.hasNext() && this.shell.pauseForReading(view);
     if (isFinished && !isPaused && this.drills.hasNext()) output.clearScreen();
     if (rows.length > 0) output.printMessage(rows.join('\n'));
     if (isPaused) output.printMessage(style.theme.quiet(style.translations.format('drill.paused')));
@@ -141,7 +141,7 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
   };
   process.once('exit', () => lease && removeTree(lease.directory));
   const { drills } = new Session(createDiskSessionStore(undefined, openUserLab(), openLease));
-  const first = drills.start(name, seed);
+  const first = drills.start(name, seed, seed !== undefined);
   const shell = new DrillShell(drills, createDrillShellOpener(openLease));
   const isInteractive = isStdoutTerminal() && process.stdin.isTTY;
   const isWaiting = isInteractive && shell.pauseForStart();
@@ -167,11 +167,11 @@ export const drill: AddCommand = (program) => {
     .description('practice short, timed tasks that are checked after each command')
     .argument(
       '[name]',
-      'a drill ID, a group, "missed", or "mixed" for a 5-minute round of missed, due, and new drills',
+      'a drill ID, a group, "missed", "sprint" for ten kubectl commands, or "mixed" for a 5-minute round of missed, due, and new drills',
       'mixed',
     )
     .option('--list [words...]', 'list the drills and your best times, or only those that match all of these words')
-    .option('--seed <number>', 'random seed for the order of a mixed round', parseNumber)
+    .option('--seed <number>', 'random seed for a sprint, or for the order of a round', parseNumber)
     .action(async (name: string, { seed, list }: { seed?: number; list?: true | string[] }, { args }) => {
       if (list) listDrills([...args, ...(list === true ? [] : list)]);
       else process.exitCode = await runRound(name, seed);

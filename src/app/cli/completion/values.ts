@@ -25,7 +25,9 @@ const valueSources: Readonly<Record<string, () => readonly CompletionWord[]>> = 
   'docs words': () => describeItems(readPages()),
   'plan date': () => [{ word: 'none', text: 'remove the exam date' }],
   'drill name': () =>
-    ['mixed', 'missed', ...Object.keys(drillGroups), ...readDrills().map(({ id }) => id)].map((word) => ({ word })),
+    ['mixed', 'missed', 'sprint', ...Object.keys(drillGroups), ...readDrills().map(({ id }) => id)].map((word) => ({
+      word,
+    })),
 };
 
 export const listKnownValues = (commandPath: string, name: string): readonly CompletionWord[] =>

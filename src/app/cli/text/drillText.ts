@@ -2,6 +2,7 @@
 import Table from 'cli-table3';
 import { type DrillSummary, type DrillRound, type DrillView, drillGroups } from '#practice/session/index.ts';
 import { renderRoundTotals } from '../../ui/text/drillFeedback.ts';
+import { renderSprint } from '../../ui/text/sprint.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatClockDuration, formatShortDuration } from '../../ui/text/duration.ts';
 import { plainText } from '../../ui/text/inlineText.ts';
@@ -55,6 +56,10 @@ export function formatDrillGoal(view: DrillView, { theme, width }: OutputStyle):
 export function formatDrillRound(round: DrillRound, style: TextStyle): string {
   const { theme } = style;
   if (round.results.length === 0) return `\n${theme.title(`${round.title}:`)} no drills attempted.\n`;
+  if (round.sprint) {
+    const heading = `${theme.title(`${round.title}:`)} speed ${round.sprint.speed}`;
+    return ['', heading, '', ...renderSprint(round, round.sprint, style), ''].join('\n');
+  }
   const offer = [
     `Missed: ${round.missed.join(', ')}`,
     'These come first in the next round. To retry now, run `cka-lab drill missed`.',

@@ -48,6 +48,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   tutorial: { 'cka-lab tutorial': 'Continue where you left off', 'cka-lab tutorial pods': 'Open one tutorial' },
   drill: {
     'cka-lab drill': 'Start a mixed round',
+    'cka-lab drill sprint': 'Type ten kubectl commands against the clock',
     'cka-lab drill uncordon': 'Practice one drill',
     'cka-lab drill --list rbac': 'Find the drills about RBAC',
   },

@@ -41,8 +41,8 @@ export class DrillShell implements AppShell {
   }
 
   /** Call when a drill has ended. Pauses if its result shows a solution, so that reading it costs no time. */
-  pauseForReading({ result }: DrillView): boolean {
-    this.isPaused = result?.done === true && result.solution !== undefined && this.drills.hasNext();
+  pauseForReading({ result, isSprint }: DrillView): boolean {
+    this.isPaused = result?.done === true && result.solution !== undefined && !isSprint;
     return this.isPaused;
   }
 
@@ -73,9 +73,26 @@ export class DrillShell implements AppShell {
   }
 
   run(line: string, window: TerminalWindow): Running {
-    if (!isGiveUp(line) && !this.isPaused) return this.shell.run(line, window);
+    if (!isGiveUp(line) && !this.isPaused) return this.runWithTimerHeld(line, window);
     const done = Promise.resolve({ status: 0, unread: '' });
     return { input: ignore, endInput: ignore, interrupt: ignore, suspend: ignore, done };
+  }
+
+  /** The timer continues when the line ends, or as soon as the user types into the command or an editor. */
+  private runWithTimerHeld(line: string, window: TerminalWindow): Running {
+    const release = <Result>(action: () => Result): Result => {
+      this.drills.holdTimer(false);
+      return action();
+    };
+    const editing: Pick<TerminalWindow, 'handOver' | 'edit'> = {
+      handOver: (action) => release(() => window.handOver(action)),
+      edit: (...args) => release(() => window.edit(...args)),
+    };
+    this.drills.holdTimer(true);
+    // The size of the window can change while the command runs, so it is inherited and not copied.
+    const running = this.shell.run(line, Object.assign(Object.create(window), editing));
+    const done = running.done.finally(() => this.drills.holdTimer(false));
+    return { ...running, done, input: (text) => release(() => running.input(text)) };
   }
 
   get hasExited(): boolean {

@@ -53,17 +53,44 @@ export function renderSolution({ drill, solution = [], tip }: DrillResult, style
   return solution.some(({ diff }) => diff) ? [...advice, ...commands] : [...commands, ...advice];
 }
 
+export const markOfDrill = ({ done, slip }: DrillResult): 'passed' | 'partial' | 'failed' =>
+  done ? (slip ? 'partial' : 'passed') : 'failed';
+
+export const describeAccuracy = (results: readonly DrillResult[], translations: Translations): string =>
+  translations.format('drill.accuracy', {
+    right: results.filter((result) => markOfDrill(result) === 'passed').length,
+    of: results.length,
+  });
+
+export function describeUnmet(
+  { subject, expected, found }: DrillView['missing'][number],
+  translations: Translations,
+): string {
+  const finding = translations.format('drill.finding', { expected, found });
+  return subject === undefined ? finding : `${subject}: ${finding}`;
+}
+
+/** One bar for each of the latest values. */
+export function renderTrend(values: readonly number[]): string {
+  const best = Math.max(1, ...values);
+  return values
+    .slice(-trendLength)
+    .map((value) => '▁▂▃▄▅▆▇█'[Math.round((value / best) * 7)])
+    .join('');
+}
+
 function describeSuccess(result: DrillResult, { theme, translations }: TextStyle): TextSpan[] {
-  const { time, par, inPar, missed, isBest, keys, fewestKeys } = result;
-  const remark = missed ? 'tooSlow' : isBest ? 'best' : inPar ? 'inTarget' : 'overTarget';
+  const { time, par, inPar, missed, isBest, keys, fewestKeys, slip } = result;
+  const pace = missed ? 'tooSlow' : isBest ? 'best' : inPar ? 'inTarget' : 'overTarget';
+  const remark = slip ? 'corrected' : pace;
   const keystrokes = translations.format(`drill.${(fewestKeys ?? keys) < keys ? 'extraKeystrokes' : 'keystrokes'}`, {
     count: keys,
     fewest: fewestKeys ?? keys,
   });
   return [
     {
-      text: `✓ ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time, translations) })}`,
-      style: inPar ? theme.success : theme.warning,
+      text: `${slip ? '~' : '✓'} ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time, translations) })}`,
+      style: inPar && !slip ? theme.success : theme.warning,
     },
     { text: ` ${translations.format('drill.target', { seconds: par })}` },
     { text: fewestKeys === undefined ? '' : ` · ${keystrokes}` },
@@ -76,6 +103,7 @@ export function renderVerdict(view: DrillView, style: TextStyle): string[] {
   const { width, theme, translations } = style;
   if (!result) return [];
   const skipped: TextSpan = { text: translations.format('drill.skipped'), style: theme.strong };
+  if (view.isSprint) return wrapSpans(result.done ? describeSuccess(result, style).slice(0, 2) : [skipped], width);
   if (!result.done && phase === 'finished') {
     const practiced = { text: `✓ ${translations.format('drill.practiced')}`, style: theme.success };
     const outlook = {
@@ -95,10 +123,7 @@ export function renderNearMiss(
   { width, theme, translations }: TextStyle,
 ): string[] {
   if (missing.length === 0) return [];
-  const lines = missing.slice(0, maxMissing).map(({ subject, expected, found }) => {
-    const finding = translations.format('drill.finding', { expected, found });
-    return subject === undefined ? finding : `${subject}: ${finding}`;
-  });
+  const lines = missing.slice(0, maxMissing).map((unmet) => describeUnmet(unmet, translations));
   if (isRestored) lines.push(translations.format('drill.restored'));
   const heading = {
     text: `× ${translations.format(isRestored ? 'drill.wrong' : 'drill.notYet')}`,
@@ -113,9 +138,7 @@ const describeTotals = (totals: DrillRoundTotals, translations: Translations): s
 /** A bar chart of the drills that were solved within their target time, by round. */
 function describeTrend({ earlier, totals }: DrillRound, translations: Translations): string {
   const counts = [...earlier, totals].map(({ inPar }) => inPar);
-  const best = Math.max(...counts);
-  const bars = counts.slice(-trendLength).map((count) => '▁▂▃▄▅▆▇█'[Math.round((count / Math.max(1, best)) * 7)]);
-  return translations.format('drill.trend', { bars: bars.join(''), best });
+  return translations.format('drill.trend', { bars: renderTrend(counts), best: Math.max(...counts) });
 }
 
 function describeSlowest({ results }: DrillRound, translations: Translations): string[] {
@@ -153,6 +176,8 @@ export function renderRoundTotals(round: DrillRound, { width, theme, translation
   const title = { text: `${translateRoundTitle(round, translations)}:`, style: theme.title };
   return [
     ...wrapSpans([title, { text: ` ${describeTotals(round.totals, translations)}` }], width),
-    ...[...comparison, ...describeSlowest(round, translations)].flatMap((text) => wrapText(text, width)),
+    ...[describeAccuracy(round.results, translations), ...comparison, ...describeSlowest(round, translations)].flatMap(
+      (text) => wrapText(text, width),
+    ),
   ];
 }

@@ -76,6 +76,11 @@ function renderPastExams({ exams }: ProgressOverview, style: TextStyle): string[
   return renderSection(translations.format('report.previous'), rows, style);
 }
 
+const describeDrills = ({ accuracy, sprints: { record } }: ProgressOverview, { translations }: TextStyle): string[] => [
+  ...(accuracy.of > 0 ? [translations.format('drill.recentAccuracy', accuracy)] : []),
+  ...(record === null ? [] : [translations.format('sprint.overview', { record })]),
+];
+
 /** Everything but the skills. */
 export function renderOverview(overview: ProgressOverview, chartHeight: number, style: TextStyle): string[] {
   const { readiness, plan, streak } = overview;
@@ -88,6 +93,7 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
     ...renderExamDates(plan, style),
     ...renderTimeWarning(plan, style),
     ...wrapText(describeStreak(streak, style), width),
+    ...describeDrills(overview, style).flatMap((text) => wrapText(text, width)),
     ...renderEvidence(readiness, style),
     ...(readiness.expected === null
       ? []

@@ -21,6 +21,8 @@ export const drillGroups = {
   queries: 'Queries and output',
   jsonpath: 'JSONPath',
   explain: 'kubectl explain',
+  verify: 'Inspect and verify',
+  extensions: 'CRDs and Kustomize',
   machines: 'Node tools',
   cluster: 'Cluster maintenance',
   helm: 'Helm',
@@ -47,6 +49,8 @@ export interface Drill extends VersionedContent {
   goal: string;
   /** Markdown that is shown with the solution, such as why a flag is needed. */
   tip?: string;
+  /** No tutorial or lab teaches the subject of this lookup drill, so the plan offers it first. */
+  onlyLesson?: boolean;
   profile: ProfileName;
   /** The setup steps that bring a new cluster into the drill's initial state. */
   prepare: readonly string[];

@@ -50,6 +50,7 @@ const schema: JsonSchema = {
           },
           goal: stringField('The goal, in one or two sentences of Markdown'),
           tip: stringField('Markdown that is shown with the solution'),
+          onlyLesson: { type: 'boolean', description: 'Nothing else teaches the subject of this lookup drill' },
           profile: { type: 'string', enum: profileNames, description: 'The cluster profile; defaults to standard' },
           kubernetes: kubernetesField,
           prepare: stringListField('kubectl commands, `sleep SECONDS`, `settle`'),

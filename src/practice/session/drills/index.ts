@@ -16,19 +16,20 @@ import {
   withReleaseValues,
   worksOffline,
 } from '../../labs/index.ts';
-import { computeDrillStanding, explainMissingVim, isMiss, listBlockedDrills } from '../../study/index.ts';
+import { computeDrillStanding, explainMissingVim, isMiss, listBlockedDrills, sprintRound } from '../../study/index.ts';
+import { AnswerHistory } from './accuracy.ts';
+import { buildDrillResult, buildDrillRun, summarizeRound } from './results.ts';
 import {
-  computeRoundTotals,
   type DrillRoundPlan,
   listRoundTotals,
   planRetryRound,
   planRound,
+  planSprintRound,
   planTutorialRound,
   startWithEasiest,
 } from './rounds.ts';
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
 import { isUnsolvable } from './solvable.ts';
-import { compareWithSolution } from './solution.ts';
 import type { DrillRound, DrillSummary, DrillView } from './types.ts';
 import { createDrillInput, type StartRequest } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
@@ -38,6 +39,7 @@ import { SessionError, type SessionStore } from '../sessionStore.ts';
 
 /** The number of other drills between giving up on a drill and its repeat. */
 const repeatDistance = 3;
+const preparedSprintDrills = 3;
 
 /** Replaces the placeholders with the values of the drill's run with this 0-based number. */
 const fillDrill = <Content>(content: Content, drill: Drill, run: number): Content =>
@@ -62,12 +64,13 @@ export class DrillRunner {
     return drill ? this.summarize(drill, this.store.readProgress().drills).goal : '';
   }
 
-  /** `name` is a drill, a group, `mixed`, `missed`, or `tutorial-ID`. */
-  start(name: string, seed = this.store.now()): DrillView {
-    return this.startRound(this.plan(name, seed));
+  /** `name` is a drill, a group, `mixed`, `missed`, `sprint`, or `tutorial-ID`. A chosen seed can be rehearsed. */
+  start(name: string, seed = this.store.now(), isSeedChosen = false): DrillView {
+    return this.startRound(this.plan(name, seed), isSeedChosen ? seed : undefined);
   }
 
   plan(name: string, seed: number): DrillRoundPlan {
+    if (name === sprintRound.name) return planSprintRound(this.store.drills(), seed);
     const round = this.omitBlockedDrills(
       planTutorialRound(name, this.store.tutorials()) ??
         planSkillRound(name, this.store) ??
@@ -107,6 +110,7 @@ export class DrillRunner {
         ? { of: round.shown + round.queue.length }
         : { remaining: Math.max(0, round.until - now) }),
       ...(isWaiting && { isWaiting }),
+      ...(round.name === sprintRound.name && { isSprint: true }),
       elapsed: result?.time ?? (isWaiting ? 0 : this.timeOf(running)),
       missing: running.isNearMiss ? running.unmet : [],
       ...(result ? { result } : {}),
@@ -115,9 +119,7 @@ export class DrillRunner {
 
   /** Returns the results of the current round so far. */
   summary(): DrillRound {
-    const { name, title, results, earlier } = this.requireDrill().round;
-    const missed = new Set(results.filter((result) => result.missed).map(({ drill }) => drill));
-    return { name, title, results: [...results], totals: computeRoundTotals(results), earlier, missed: [...missed] };
+    return summarizeRound(this.requireDrill().round, () => this.store.readProgress().drills);
   }
 
   /**
@@ -127,15 +129,17 @@ export class DrillRunner {
     const { running } = this.requireDrill();
     if (running.phase === 'finished') return this.view();
     const time = this.timeOf(running);
-    const { passed, unmet } = this.grade(running);
-    running.isNearMiss =
-      !passed && (JSON.stringify(unmet) !== JSON.stringify(running.unmet) || usesCommandOf(running.lab.solution, line));
+    const { passed, unmet } = this.grade(running, line);
+    Object.assign(running, { timedFrom: this.readTimer() - time, heldAt: undefined });
+    const hasChanged = JSON.stringify(unmet) !== JSON.stringify(running.unmet);
+    running.isNearMiss = !passed && (hasChanged || usesCommandOf(running.lab.solution, line));
     running.unmet = unmet;
     if (running.phase === 'solving') {
       running.lines.push(line);
+      if (hasChanged) running.answerLines.push(line);
       running.keys += keys;
       if (passed) this.recordResult(true, time);
-      else this.saveRun(false, time);
+      else this.saveRun(time);
     }
     if (passed) this.finishDrill(running);
     if (passed && running.result && !running.result.done) running.result.isPracticed = true;
@@ -144,12 +148,13 @@ export class DrillRunner {
 
   /**
    * Counts the run as a miss, reveals the solution, and resets the cluster so that the solution works. Giving up again
-   * skips typing the solution.
+   * skips typing the solution, and so does a sprint.
    */
   giveUp(): DrillView {
     const { round, running } = this.requireDrill();
     running.isNearMiss = false;
-    if (running.phase !== 'solving') {
+    if (round.name === sprintRound.name && !running.result) this.recordResult(false, this.timeOf(running));
+    if (running.result) {
       this.finishDrill(running);
       return this.view();
     }
@@ -173,6 +178,7 @@ export class DrillRunner {
   restore(): void {
     const { running } = this.requireDrill();
     const from = this.readTimer();
+    running.damage ??= { line: running.lines.at(-1) ?? '', unmet: running.unmet };
     Object.assign(running, this.prepareCluster(running.lab), { isNearMiss: false });
     running.timedFrom += this.readTimer() - from;
   }
@@ -190,15 +196,30 @@ export class DrillRunner {
     return this.listUpcoming().length > 0;
   }
 
-  /** Returns the request for the drill that `next` opens once the current one is finished, if there is one. */
-  nextStart(): StartRequest | undefined {
-    const [next] = this.running ? this.listUpcoming() : [];
-    if (!next || !this.running) return undefined;
+  /** Returns the requests for the drills that follow. A sprint has several, because each may last only seconds. */
+  nextStarts(): StartRequest[] {
+    if (!this.running) return [];
     const { drill, lines, result } = this.running;
-    const saved = this.store.readProgress().drills.filter((run) => run.drill === next.id).length;
-    // The current run is saved with its first command line.
-    const isUnsaved = drill.id === next.id && !result && lines.length === 0;
-    return { kind: 'drill', id: next.id, run: saved + (isUnsaved ? 1 : 0) };
+    const variant = this.round?.variant;
+    return this.listUpcoming()
+      .slice(0, variant === undefined ? 1 : preparedSprintDrills)
+      .map(({ id }) => {
+        const saved = this.store.readProgress().drills.filter((run) => run.drill === id).length;
+        // The current run is saved with its first command line.
+        const isUnsaved = drill.id === id && !result && lines.length === 0;
+        return { kind: 'drill', id, run: variant ?? saved + (isUnsaved ? 1 : 0) };
+      });
+  }
+
+  /** In a sprint, stops the timer while a command runs. Call it with false when the command lets the user type. */
+  holdTimer(isHeld: boolean): void {
+    const { round, running } = this;
+    if (!running || round?.name !== sprintRound.name) return;
+    const now = this.readTimer();
+    Object.assign(running, {
+      timedFrom: running.timedFrom + now - (running.heldAt ?? now),
+      heldAt: isHeld ? now : undefined,
+    });
   }
 
   /** Call when the goal is on the screen: the drill's time counts from then. Only the first call has an effect. */
@@ -237,8 +258,8 @@ export class DrillRunner {
     return steadyTime(this.store.readClock());
   }
 
-  private timeOf({ timedFrom }: RunningDrill): number {
-    return Math.max(0, this.readTimer() - timedFrom);
+  private timeOf({ timedFrom, heldAt }: RunningDrill): number {
+    return Math.max(0, (heldAt ?? this.readTimer()) - timedFrom);
   }
 
   private requireDrill(): { round: RunningRound; running: RunningDrill } {
@@ -266,7 +287,7 @@ export class DrillRunner {
     };
   }
 
-  private startRound({ name, title, ids, duration }: DrillRoundPlan): DrillView {
+  private startRound({ name, title, ids, duration, variant }: DrillRoundPlan, seed?: number): DrillView {
     const { store } = this;
     const startedAt = store.now();
     this.lastRound = name;
@@ -274,6 +295,8 @@ export class DrillRunner {
       name,
       title,
       startedAt,
+      seed,
+      variant,
       ...(duration === undefined ? {} : { until: this.readTimer() + duration }),
       queue: ids.map((id) => ({ id, isRepeat: false })),
       shown: 0,
@@ -290,7 +313,8 @@ export class DrillRunner {
     const { id, isRepeat } = round.queue[0] as QueuedDrill;
     const drill = store.drills().find((one) => one.id === id) as Drill;
     const runs = store.readProgress().drills.filter((run) => run.drill === id);
-    const { lab } = createDrillInput(drill, runs.length);
+    const variant = round.variant ?? runs.length;
+    const { lab } = createDrillInput(drill, variant);
     const prepared = this.prepareCluster(lab);
     // Reading the last result and preparing the cluster count against neither the drill's time nor the round's.
     const timedFrom = this.readTimer();
@@ -299,7 +323,7 @@ export class DrillRunner {
     round.shown += 1;
     const { best } = computeDrillStanding(runs, drill.par, store.now());
     this.running = {
-      drill: fillDrill(drill, drill, runs.length),
+      drill: fillDrill(drill, drill, variant),
       lab,
       ...prepared,
       isRepeat,
@@ -309,54 +333,38 @@ export class DrillRunner {
       isShown: false,
       keys: 0,
       lines: [],
+      answerLines: [],
       isNearMiss: false,
       best,
     };
   }
 
-  private prepareCluster(lab: Lab): Pick<RunningDrill, 'before' | 'unmet'> {
+  private prepareCluster(lab: Lab): Pick<RunningDrill, 'before' | 'unmet' | 'answers'> {
     const { state, before, unmet = [] } = loadOrPrepareStart(this.store, { lab, isDrill: true });
+    const answers = new AnswerHistory(lab, state);
     this.store.drillSlot.enter(state);
-    return { before, unmet };
+    return { before, unmet, answers };
   }
 
-  private grade({ lab, before }: RunningDrill): { passed: boolean; unmet: UnmetRequirement[] } {
-    const score = this.store.drillSlot.withCluster((cluster) => scoreLab(lab, cluster, before, () => undefined));
-    return { passed: score.passed, unmet: listUnmetRequirements(lab.checks, score) };
+  private grade({ lab, before, answers }: RunningDrill, line: string): { passed: boolean; unmet: UnmetRequirement[] } {
+    return this.store.drillSlot.withCluster((cluster) => {
+      const score = scoreLab(lab, cluster, before, () => undefined);
+      const unmet = listUnmetRequirements(lab.checks, score);
+      answers.add(line, cluster.state, unmet);
+      return { passed: score.passed, unmet };
+    });
   }
 
   private recordResult(done: boolean, time: number): void {
     const { round, running } = this.requireDrill();
-    const { drill, keys, best } = running;
-    const inPar = done && time <= drill.par * 1000;
-    running.result = {
-      drill: drill.id,
-      title: drill.title,
-      done,
-      time,
-      par: drill.par,
-      keys,
-      inPar,
-      missed: isMiss({ done, time }, drill.par) && (done || worksOffline(drill)),
-      isBest: done && best !== undefined && time < best,
-      ...compareWithSolution(drill, running.lines, { done, inPar, keys }),
-    };
+    running.result = buildDrillResult(running, done, time);
     round.results.push(running.result);
-    this.saveRun(done, time);
+    this.saveRun(time);
   }
 
   /** Saves the run after every command line, so a drill abandoned in any way is recorded as not done. */
-  private saveRun(done: boolean, time: number): void {
+  private saveRun(time: number): void {
     const { round, running } = this.requireDrill();
-    const run: DrillRun = {
-      drill: running.drill.id,
-      at: running.shownAt,
-      done,
-      time,
-      keys: running.keys,
-      round: { name: round.name, at: round.startedAt },
-      ...(running.isRepeat ? { repeat: true } : {}),
-    };
-    this.store.changeProgress((draft) => recordDrillRun(draft, run));
+    this.store.changeProgress((draft) => recordDrillRun(draft, buildDrillRun(round, running, time)));
   }
 }

@@ -10,6 +10,7 @@ import {
   type Tutorial,
   worksOffline,
 } from '../../labs/index.ts';
+import { isSprintDrill, sprintRound } from '../../study/index.ts';
 import type { DrillRoundTotals, DrillSummary } from './types.ts';
 import { SessionError } from '../sessionStore.ts';
 
@@ -19,6 +20,8 @@ export interface DrillRoundPlan {
   ids: readonly string[];
   /** The time limit in milliseconds, if the round has one. */
   duration?: number;
+  /** Selects the values of all drills. Without it, they follow from how often the user has run each drill. */
+  variant?: number;
 }
 
 export const planRetryRound = (ids: readonly string[]): DrillRoundPlan => ({
@@ -38,6 +41,20 @@ export function startWithEasiest(round: DrillRoundPlan, drills: readonly Drill[]
   const lengthOf = (id: string): number => drills.find((drill) => drill.id === id)?.solution.join('\n').length ?? 0;
   const [easiest] = round.ids.toSorted((a, b) => lengthOf(a) - lengthOf(b));
   return easiest === undefined ? round : { ...round, ids: [...new Set([easiest, ...round.ids])] };
+}
+
+/** The hash is applied twice, because one round orders the IDs of one group alike for neighboring seeds. */
+function shuffle<Item>(items: readonly Item[], seed: number, keyOf: (item: Item) => string): Item[] {
+  const rank = (item: Item): number => fnv32(String(fnv32(`${keyOf(item)}/${seed}`)));
+  return items.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** One drill from each of ten groups. It depends only on the seed, so everyone gets the same sprint. */
+export function planSprintRound(drills: readonly Drill[], seed: number): DrillRoundPlan {
+  const shuffled = shuffle(drills.filter(isSprintDrill), seed, ({ id }) => id);
+  const firsts = shuffled.filter((drill) => shuffled.find(({ group }) => group === drill.group) === drill);
+  const { name, title, length } = sprintRound;
+  return { name, title, ids: firsts.slice(0, length).map(({ id }) => id), variant: fnv32(String(seed)) };
 }
 
 /** Alternates due and new drills, so that each kind gets half of a round. The rest follow. The seed shuffles each kind. */
@@ -67,10 +84,19 @@ export function planRound(name: string, offers: readonly DrillSummary[], seed: n
     return planRetryRound(ids);
   }
   const group = offers.filter((offer) => offer.group === name);
-  if (group.length > 0) return { name, title: drillGroups[name as DrillGroup], ids: listMissedFirst(group) };
+  // The first round of a group is in teaching order.
+  const isKnown = group.filter(({ runs }) => runs > 0).length > group.length / 2;
+  const ordered = isKnown ? shuffle(group, seed, ({ id }) => id) : group;
+  if (group.length > 0) return { name, title: drillGroups[name as DrillGroup], ids: listMissedFirst(ordered) };
   const drill = offers.find(({ id }) => id === name || id === `dr-${name}`);
   if (drill) return { name: drill.id, title: drill.id.replace('dr-', ''), ids: [drill.id] };
-  const names = [...Object.keys(drillGroups), 'mixed', 'missed', ...offers.map(({ id }) => id.replace('dr-', ''))];
+  const names = [
+    ...Object.keys(drillGroups),
+    'mixed',
+    'missed',
+    'sprint',
+    ...offers.map(({ id }) => id.replace('dr-', '')),
+  ];
   throw new SessionError(
     `Unknown drill or group "${name}".${didYouMean(name.replace('dr-', ''), names)} Run \`cka-lab drill --list\` to list the drills.`,
   );

@@ -1,6 +1,7 @@
 // The state of the round and the drill in progress.
 import type { Drill, Lab, LabSnapshot, UnmetRequirement } from '../../labs/index.ts';
-import type { DrillPhase, DrillResult, DrillRoundTotals } from './types.ts';
+import type { AnswerHistory } from './accuracy.ts';
+import type { DrillPhase, DrillResult, DrillRoundTotals, DrillSlip } from './types.ts';
 
 export interface QueuedDrill {
   id: string;
@@ -13,6 +14,10 @@ export interface RunningRound {
   startedAt: number;
   /** When a timed round ends, on the timer's clock. */
   until?: number;
+  /** The seed that the user chose. */
+  seed?: number | undefined;
+  /** See `DrillRoundPlan`. */
+  variant?: number | undefined;
   queue: QueuedDrill[];
   /** The number of drills that have been shown. */
   shown: number;
@@ -37,6 +42,13 @@ export interface RunningDrill {
   finishedAt?: number;
   keys: number;
   lines: string[];
+  /** The lines that changed which requirements are met. */
+  answerLines: string[];
+  answers: AnswerHistory;
+  /** The command after which the cluster had to be restored. */
+  damage?: DrillSlip;
+  /** Set while the timer stands still because the user cannot type. */
+  heldAt?: number | undefined;
   /** The unmet requirements when the drill was last graded. */
   unmet: readonly UnmetRequirement[];
   isNearMiss: boolean;

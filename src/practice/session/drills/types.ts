@@ -11,9 +11,15 @@ export interface DrillSummary extends DrillStanding {
   solution: readonly string[];
   /** The target time, in seconds. */
   par: number;
-  /** True if the user gave up or took too long when the drill last came up in a round. */
+  /** True if the user gave up, corrected an answer or took too long when the drill last came up in a round. */
   missed: boolean;
   isDue: boolean;
+}
+
+/** A command whose answer the user had to take back, and what was wrong after it. */
+export interface DrillSlip {
+  line: string;
+  unmet: readonly UnmetRequirement[];
 }
 
 export interface DrillResult {
@@ -29,6 +35,8 @@ export interface DrillResult {
   /** The keystrokes of the shortest good solution. Undefined if it or the user used an editor, whose keystrokes are unknown. */
   fewestKeys?: number;
   inPar: boolean;
+  /** Set if the drill was solved, but not the first time. */
+  slip?: DrillSlip;
   /** A missed drill comes first in the next round. */
   missed: boolean;
   /** True for a new best time; false if there is no earlier time. */
@@ -56,6 +64,8 @@ export interface DrillView {
   isRestored?: boolean;
   /** Set for the user's very first drill until `startTimer` is called, which should wait for a key. */
   isWaiting?: true;
+  /** In a sprint, nothing waits between drills, and all advice comes at the end. */
+  isSprint?: true;
   /** The 1-based position in the round. `of` is the number of drills, or undefined in a timed round. */
   n: number;
   of?: number;
@@ -79,6 +89,18 @@ export interface DrillRoundTotals {
   time?: number;
 }
 
+export interface SprintScore {
+  /** 100 is the target pace. */
+  speed: number;
+  /** The record before this sprint. */
+  record: number | null;
+  isRecord: boolean;
+  /** Set if the user chose it. */
+  seed: number | undefined;
+  /** The speeds of all sprints, ending with this one. */
+  speeds: readonly number[];
+}
+
 export interface DrillRound {
   /** A group such as `pods`, `mixed`, `missed`, or the ID of a single drill. */
   name: string;
@@ -89,4 +111,6 @@ export interface DrillRound {
   earlier: readonly DrillRoundTotals[];
   /** The IDs of the drills that were missed in this round. */
   missed: readonly string[];
+  /** Set for a sprint that was played to the end. */
+  sprint?: SprintScore;
 }

@@ -75,8 +75,12 @@ export class StartRequests {
     return { kind: 'lab', id, attempt: countAttempts(this.store, id) };
   }
 
-  ofDrill(id: string): StartRequest {
-    return { kind: 'drill', id, run: this.store.readProgress().drills.filter(({ drill }) => drill === id).length };
+  ofDrill(id: string, variant?: number): StartRequest {
+    return {
+      kind: 'drill',
+      id,
+      run: variant ?? this.store.readProgress().drills.filter(({ drill }) => drill === id).length,
+    };
   }
 
   /** Returns undefined if the exam in progress has no such task, or if its cluster exists. */

@@ -73,7 +73,7 @@ it('a drill and its repeat are prepared in advance', ciTier, () => {
   drills.start('mixed', 3);
   for (let shown = 1; shown <= 4; shown++) {
     drills.giveUp();
-    prepareElsewhere(home, drills.nextStart());
+    prepareElsewhere(home, drills.nextStarts()[0]);
     drills.giveUp();
     drills.next();
   }

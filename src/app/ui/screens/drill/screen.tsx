@@ -13,6 +13,7 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { renderBar } from '../../text/glyphs.ts';
 import { formatDrillTitle } from '../../text/titles.ts';
 import { roundResultScreen } from '../results/round.tsx';
+import { sprintResultScreen } from '../results/sprint.tsx';
 import { optionalRank } from '../work/fit.ts';
 import { renderTaskLines } from '../work/help.ts';
 import { type Panes, usePanes } from '../work/panes.ts';
@@ -79,13 +80,17 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
       panes.showHelp(undefined);
       advance(context);
     });
+  if (shell.isPaused && !drill.isWaiting && !app.session.drills.hasNext())
+    return [enterAction(finish, 'drill.end'), back];
   if (shell.isPaused) return [enterAction(resume, drill.isWaiting ? 'start' : 'drill.next'), end, back];
   const run = (): void => {
     if (terminals.tabs.current.isBusy) app.showMessage(app.translate('drills.busy'));
     else runReportingErrors(app, () => showVerdict(context, panes, shell.giveUp()));
   };
   const giveUp: Action =
-    drill.phase === 'practicing' ? { name: 'drill.skip', key: 'skip' } : { name: 'drill.solution', key: 'solution' };
+    drill.phase === 'practicing'
+      ? { name: 'drill.skip', key: 'skip' }
+      : { name: drill.isSprint ? 'drill.giveUp' : 'drill.solution', key: 'solution' };
   // The solution that the user has to type can be opened again.
   const reopen: Action[] =
     drill.phase === 'practicing'
@@ -156,7 +161,7 @@ export function drillScreen(app: App): AppScreen {
     app.closeWork();
     const round = drills.stop();
     if (round.results.length === 0) app.navigate('drills');
-    else app.show(roundResultScreen(app, round));
+    else app.show(round.sprint ? sprintResultScreen(round, round.sprint) : roundResultScreen(app, round));
     app.terminalLeft();
   };
   const { changed, handOver } = app;

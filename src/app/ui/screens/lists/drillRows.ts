@@ -1,12 +1,13 @@
 // The rows of the drill list: the rounds, the groups with their progress, and the drills of open groups.
 import { drillGroups, type DrillSummary, searchDrills } from '#practice/session/index.ts';
+import { sprintRound } from '#practice/study/index.ts';
 import type { ListRow } from '../../frame/list.tsx';
 import { formatShortDuration } from '../../text/duration.ts';
 import { renderBar, renderMark } from '../../text/glyphs.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { alignRight } from '../../text/width.ts';
 
-/** Each item is the name of a round: a drill, a group, `mixed`, or `missed`. */
+/** Each item is the name of a round: a drill, a group, `sprint`, `mixed`, or `missed`. */
 type DrillListRow = ListRow<string>;
 
 interface DrillListState {
@@ -29,7 +30,7 @@ function drillRow(offer: DrillSummary, style: TextStyle): DrillListRow {
 }
 
 function formatGroupProgress(offers: readonly DrillSummary[], { theme, translations }: TextStyle): string {
-  const done = offers.filter((offer) => offer.done > 0).length;
+  const done = offers.filter((offer) => offer.done > 0 && !offer.missed).length;
   const count = alignRight(translations.format('drills.progress', { done, total: offers.length }), 9);
   return renderBar(done / offers.length, 11, theme) + theme.quiet(count);
 }
@@ -42,6 +43,7 @@ function roundRows(offers: readonly DrillSummary[], { translations }: TextStyle)
     item,
   });
   return [
+    row('sprint', translations.format('drills.count', { count: sprintRound.length })),
     row('mixed', translations.format('drills.mixedDuration')),
     ...(count > 0 ? [row('missed', translations.format('drills.count', { count }))] : []),
     { cells: [] },

@@ -39,7 +39,7 @@ function describeSelection(
 function summarize(app: App, offers: readonly DrillSummary[], query: string): string {
   const total = offers.length;
   if (query !== '') return app.translate('drills.matches', { count: searchDrills(offers, query).length, total });
-  const done = offers.filter((offer) => offer.done > 0).length;
+  const done = offers.filter((offer) => offer.done > 0 && !offer.missed).length;
   return app.translate('drills.summary', { total, done, due: offers.filter(({ isDue }) => isDue).length });
 }
 

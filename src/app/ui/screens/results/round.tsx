@@ -6,7 +6,13 @@ import { useApp } from '../../frame/hooks.ts';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderRoundTotals, renderSolution, translateRoundTitle } from '../../text/drillFeedback.ts';
+import {
+  describeAccuracy,
+  markOfDrill,
+  renderRoundTotals,
+  renderSolution,
+  translateRoundTitle,
+} from '../../text/drillFeedback.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { renderTargetBar, targetColumnOf } from '../../text/scales.ts';
@@ -24,9 +30,11 @@ const maxTableWidth = 110;
 const countExtraKeys = ({ done, keys, fewestKeys }: DrillResult): number | undefined =>
   done && fewestKeys !== undefined ? Math.max(0, keys - fewestKeys) : undefined;
 
-/** Skipped drills come first, and then those that took the largest share of their target. */
+/** Skipped and corrected drills come first, and then those that took the largest share of their target. */
 const rankByNeed = (results: readonly DrillResult[]): DrillResult[] =>
-  results.toSorted((a, b) => Number(a.done) - Number(b.done) || b.time / b.par - a.time / a.par);
+  results.toSorted(
+    (a, b) => Number(a.done) - Number(b.done) || Number(!a.slip) - Number(!b.slip) || b.time / b.par - a.time / a.par,
+  );
 
 function createTable({ theme, translations, width: available }: TextStyle) {
   const width = Math.min(maxTableWidth, available);
@@ -40,7 +48,7 @@ function createTable({ theme, translations, width: available }: TextStyle) {
     const emphasis = done && !inPar ? theme.strong : String;
     const seconds = translations.format('drill.seconds', { seconds: Math.round(time / 1000) });
     return join(
-      `${renderMark(done ? 'passed' : 'none', theme)} ${formatDrillTitle(translations, { id: result.drill, title: result.title })}`,
+      `${renderMark(done ? markOfDrill(result) : 'none', theme)} ${formatDrillTitle(translations, { id: result.drill, title: result.title })}`,
       done ? emphasis(seconds) : label(result.isPracticed ? 'practiced' : 'skipped'),
       barWidth > 0 ? renderTargetBar(done ? time / 1000 / par : 0, barWidth, theme, theme.accent) : '',
       (inPar ? theme.quiet : theme.strong)(extra ? `+${extra}` : String(extra ?? '')),
@@ -51,8 +59,11 @@ function createTable({ theme, translations, width: available }: TextStyle) {
 }
 
 /** The command of one drill, if it fits in a row. The details have the others. */
-function renderShorter({ done, solution = [] }: DrillResult, { theme, translations, width }: TextStyle): string[] {
-  const label = theme.quiet(translations.format(done ? 'result.shorter' : 'report.solution'));
+function renderShorter(result: DrillResult, { theme, translations, width }: TextStyle): string[] {
+  const { done, solution = [] } = result;
+  const label = theme.quiet(
+    translations.format(done && countExtraKeys(result) !== 0 ? 'result.shorter' : 'report.solution'),
+  );
   const rows = solution.map(({ text }) => `    ${label} ${theme.code(text)}`);
   return rows.length === 1 && !solution[0]?.diff && widthOf(rows.join('')) <= width ? rows : [];
 }
@@ -74,7 +85,7 @@ function renderDrills({ results }: DrillRound, height: number, style: TextStyle)
   ];
 }
 
-function renderDetails(round: DrillRound, style: TextStyle): string[] {
+export function renderRoundDetails(round: DrillRound, style: TextStyle): string[] {
   const { heading, renderRow } = createTable(style);
   const rows = round.results.flatMap((result) => {
     const solution = renderSolution(result, style);
@@ -89,7 +100,7 @@ function summarize(app: App, { name, results, totals, earlier }: DrillRound): Su
   const time = solved.reduce((sum, result) => sum + result.time, 0);
   const target = solved.reduce((sum, { par }) => sum + par * 1000, 0);
   const isComplete = totals.done > 0 && totals.done === totals.attempted;
-  const isRepeatable = name !== 'mixed' && name !== 'missed';
+  const isRepeatable = !['mixed', 'missed', 'sprint'].includes(name);
   const times = earlier.flatMap((one) =>
     one.done === totals.done && one.attempted === one.done ? (one.time ?? []) : [],
   );
@@ -109,7 +120,7 @@ function summarize(app: App, { name, results, totals, earlier }: DrillRound): Su
       totals.done > 0
         ? [
             isComplete ? describeTime(app, { time, best, target }) : '',
-            app.translate('result.withinTarget', { ...totals }),
+            `${describeAccuracy(results, app.deps.translations)} · ${app.translate('result.withinTarget', { ...totals })}`,
           ]
         : [],
   };
@@ -120,7 +131,8 @@ function RoundResult({ round, rows }: { round: DrillRound; rows: readonly NextRo
   const next = useNextPanel(rows);
   const title = translateRoundTitle(round, app.deps.translations);
   const height = bodyHeight(app.size) - 4 - next.height - panelRows;
-  const showDetails = (): void => app.read({ title, lines: (width) => renderDetails(round, app.textStyle(width)) });
+  const showDetails = (): void =>
+    app.read({ title, lines: (width) => renderRoundDetails(round, app.textStyle(width)) });
   const restart: Action = {
     name: 'result.restart',
     key: 'restart',

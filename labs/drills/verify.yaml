@@ -1,0 +1,200 @@
+group: verify
+kubernetes: current
+values:
+  space: [coast, ridge, delta, harbor, meadow, canyon, tundra, lagoon, summit, valley, fjord, mesa]
+  app: [arcade, lens, ledger, catalog, billing, gallery, tickets, mailer, parcel, search, wallet, forum]
+  pod: [beacon, lantern, buoy, compass, anchor, sextant, rudder, mast, keel, signal, winch, galley]
+  account: [gull, tern, heron, robin, finch, swift, crane, raven, stork, egret, wren, ibis]
+  port: [9000, 7000, 5050, 3000, 4400, 6060, 8200, 9300, 7443, 5600, 8800, 3100]
+drills:
+  - id: dr-describe-pending
+    skills: [pod-failures, inspect-resources]
+    title: describe pod
+    par_seconds: 21
+    goal: The Pod `__POD__` in namespace `__SPACE__` is Pending. Save output that includes the scheduler's reason to `/opt/drill/out.txt`.
+    tip: '`describe` ends with the object''s Events, so read it from the bottom.'
+    prepare:
+      - kubectl create namespace __SPACE__
+      - kubectl run __POD__ -n __SPACE__ --image=nginx:1.29 --overrides='{"spec":{"nodeSelector":{"disk":"tape"}}}'
+      - sleep 5
+    checks:
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        conditions:
+          - that: 'value.contains("nodes are available")'
+            expect: the message of the FailedScheduling Event
+            found: value.trim()
+    solution:
+      - kubectl describe po __POD__ -n __SPACE__ > /opt/drill/out.txt
+    also:
+      - ['kubectl events -n __SPACE__ > /opt/drill/out.txt']
+    wrong:
+      - ['kubectl get po __POD__ -n __SPACE__ > /opt/drill/out.txt']
+  - id: dr-describe-node
+    skills: [resources, node-health]
+    title: describe node
+    par_seconds: 21
+    goal: Save output that shows the total CPU and memory requests on the node `__NODE__`, and on no other node, to `/opt/drill/out.txt`.
+    tip: '"Allocated resources" has the requests, which the scheduler uses. `top` shows the actual usage.'
+    values:
+      node: [node01, node02, controlplane]
+    checks:
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        conditions:
+          - that: 'value.findAll("Allocated resources").size() == 1 && value.findAll("Hostname: +[a-z0-9]+").all(line, line.endsWith("__NODE__"))'
+            expect: the allocated resources of __NODE__
+            found: value.trim()
+    solution:
+      - kubectl describe no __NODE__ > /opt/drill/out.txt
+    wrong:
+      - ['kubectl get no __NODE__ > /opt/drill/out.txt']
+  - id: dr-describe-service
+    skills: [endpoints, services]
+    title: describe service
+    par_seconds: 22
+    goal: Save output that shows the selector, the target port and the endpoints of the Service `__APP__` in namespace `__SPACE__` to `/opt/drill/out.txt`.
+    tip: 'An empty `Endpoints` line means that the selector matches no ready Pod.'
+    prepare:
+      - kubectl create namespace __SPACE__
+      - kubectl create deployment __APP__ -n __SPACE__ --image=nginx:1.29
+      - kubectl expose deployment __APP__ -n __SPACE__ --port=__PORT__ --target-port=80
+      - settle
+    checks:
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        conditions:
+          - that: 'value.matches("app(=|: )__APP__") && value.matches("[0-9][.][0-9]+:80|addresses:|IPv4 +80 ")'
+            expect: the selector and an endpoint with its port
+            found: value.trim()
+    solution:
+      - kubectl describe svc __APP__ -n __SPACE__ > /opt/drill/out.txt
+    wrong:
+      - ['kubectl get svc __APP__ -n __SPACE__ > /opt/drill/out.txt']
+  - id: dr-describe-policy
+    skills: [network-policies]
+    title: describe networkpolicy
+    par_seconds: 21
+    goal: Save kubectl's readable description of the NetworkPolicy `__APP__` in namespace `__SPACE__` to `/opt/drill/out.txt`.
+    tip: 'Each `From:` is one peer. Selectors under the same `From:` must all match, and separate ones are alternatives.'
+    files:
+      policy.yaml: |
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: __APP__}
+        spec:
+          podSelector: {matchLabels: {app: __APP__}}
+          ingress:
+            - from: [{podSelector: {matchLabels: {run: __POD__}}}]
+              ports: [{port: __PORT__}]
+    prepare:
+      - kubectl create namespace __SPACE__
+      - kubectl create -n __SPACE__ -f policy.yaml
+    checks:
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        conditions:
+          - that: 'value.contains("To Port: __PORT__/TCP")'
+            expect: the description with the allowed ports and peers
+            found: value.trim()
+    solution:
+      - kubectl describe netpol __APP__ -n __SPACE__ > /opt/drill/out.txt
+    wrong:
+      - ['kubectl get netpol __APP__ -n __SPACE__ > /opt/drill/out.txt']
+  - id: dr-can-i-list
+    skills: [rbac, service-accounts]
+    title: auth can-i --list
+    par_seconds: 29
+    goal: Write all permissions that the ServiceAccount `__ACCOUNT__` has in its namespace `__SPACE__` to `/opt/drill/out.txt`.
+    tip: '`--list` also reveals permissions that you granted by mistake, which a single `can-i` does not.'
+    prepare:
+      - kubectl create namespace __SPACE__
+      - kubectl create serviceaccount __ACCOUNT__ -n __SPACE__
+      - kubectl create role sync -n __SPACE__ --verb=get,patch --resource=configmaps
+      - kubectl create rolebinding sync -n __SPACE__ --role=sync --serviceaccount=__SPACE__:__ACCOUNT__
+    checks:
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        conditions:
+          - that: 'value.matches("configmaps .*get patch") && value.contains("selfsubjectaccessreviews")'
+            expect: the permissions of the ServiceAccount in that namespace
+            found: value.trim()
+    solution:
+      - kubectl auth can-i --list -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__ > /opt/drill/out.txt
+    wrong:
+      - ['kubectl auth can-i --list -n __SPACE__ --as=__ACCOUNT__ > /opt/drill/out.txt']
+  - id: dr-rollout-status
+    skills: [rollouts]
+    title: rollout status
+    par_seconds: 25
+    goal: Have kubectl confirm that the rollout of the Deployment `__APP__` in namespace `__SPACE__` is complete, and save its message to `/opt/drill/out.txt`.
+    tip: 'READY in `get` also counts old Pods. `rollout status` succeeds only when all Pods have the new template.'
+    prepare:
+      - kubectl create namespace __SPACE__
+      - kubectl create deployment __APP__ -n __SPACE__ --image=nginx:1.29
+      - settle
+    checks:
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        conditions:
+          - that: 'value.matches("__APP__. successfully rolled out")'
+            expect: the status of the rollout
+            found: value.trim()
+    solution:
+      - kubectl rollout status deploy __APP__ -n __SPACE__ > /opt/drill/out.txt
+    wrong:
+      - ['kubectl get deploy __APP__ -n __SPACE__ > /opt/drill/out.txt']
+  - id: dr-exec-env
+    skills: [configmaps, pods]
+    title: exec -- printenv
+    par_seconds: 26
+    goal: Write the value that the variable `PORT` has in the running Pod of the Deployment `__APP__` in namespace `__SPACE__` to `/opt/drill/out.txt`.
+    tip: '`exec deploy/NAME` picks a Pod for you. A running container keeps its variables when their ConfigMap changes.'
+    prepare:
+      - kubectl create namespace __SPACE__
+      - kubectl create configmap settings -n __SPACE__ --from-literal=PORT=__PORT__
+      - kubectl create deployment __APP__ -n __SPACE__ --image=nginx:1.29 --replicas=0
+      - kubectl set env deployment __APP__ -n __SPACE__ --from=configmap/settings
+      - kubectl scale deployment __APP__ -n __SPACE__ --replicas=1
+      - settle
+      - kubectl patch configmap settings -n __SPACE__ -p '{"data":{"PORT":"1234"}}'
+    checks:
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        conditions:
+          - that: 'value.trim() in ["__PORT__", "PORT=__PORT__"]'
+            expect: the value in the container
+            found: value.trim()
+    solution:
+      - kubectl exec deploy/__APP__ -n __SPACE__ -- printenv PORT > /opt/drill/out.txt
+    wrong:
+      - ['kubectl get cm settings -n __SPACE__ -o jsonpath={.data.PORT} > /opt/drill/out.txt']
+  - id: dr-pods-wide
+    skills: [pod-placement, inspect-resources]
+    title: get -o wide
+    par_seconds: 23
+    goal: Write a table of the Pods in namespace `__SPACE__`, with their nodes and their labels, to `/opt/drill/out.txt`.
+    tip: '`-o wide` adds the address and the node. Use it to verify any task about scheduling.'
+    prepare:
+      - kubectl create namespace __SPACE__
+      - kubectl create deployment __APP__ -n __SPACE__ --image=nginx:1.29
+      - settle
+    checks:
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        conditions:
+          - that: 'value.split("\n").exists(line, line.matches("node0[12]") && line.matches("app[=:]__APP__")) && !value.contains("kube-system")'
+            expect: the node and the labels of each Pod in that namespace
+            found: value.trim()
+    solution:
+      - kubectl get po -n __SPACE__ -o wide --show-labels > /opt/drill/out.txt
+    wrong:
+      - ['kubectl get po -n __SPACE__ > /opt/drill/out.txt']

@@ -1,0 +1,68 @@
+// Builds the result of a drill, its saved run, and the summary of its round.
+import { type DrillRun, worksOffline } from '../../labs/index.ts';
+import { findSprintRecord, isMiss, listSprints, sprintRound } from '../../study/index.ts';
+import { computeRoundTotals } from './rounds.ts';
+import type { RunningDrill, RunningRound } from './running.ts';
+import { compareWithSolution } from './solution.ts';
+import type { DrillResult, DrillRound, SprintScore } from './types.ts';
+
+export function buildDrillResult(running: RunningDrill, done: boolean, time: number): DrillResult {
+  const { drill, keys, best, lines, answerLines } = running;
+  const inPar = done && time <= drill.par * 1000;
+  const slip = done ? (running.damage ?? running.answers.findSlip()) : undefined;
+  return {
+    drill: drill.id,
+    title: drill.title,
+    done,
+    time,
+    par: drill.par,
+    keys,
+    inPar,
+    ...(slip && { slip }),
+    missed: isMiss({ done, time, firstTry: !slip }, drill.par) && (done || worksOffline(drill)),
+    isBest: done && best !== undefined && time < best,
+    ...compareWithSolution(drill, lines, slip ? lines.slice(-1) : answerLines, { done, inPar, keys }),
+  };
+}
+
+/** A drill without a result is saved as not done. */
+export function buildDrillRun(round: RunningRound, running: RunningDrill, time: number): DrillRun {
+  const { drill, result } = running;
+  const done = result?.done ?? false;
+  return {
+    drill: drill.id,
+    at: running.shownAt,
+    done,
+    time,
+    keys: running.keys,
+    ...(result && (done || worksOffline(drill)) && { firstTry: done && !result.slip }),
+    ...(round.name === sprintRound.name && { par: drill.par }),
+    round: { name: round.name, at: round.startedAt, ...(round.seed !== undefined && { seed: round.seed }) },
+    ...(running.isRepeat ? { repeat: true } : {}),
+  };
+}
+
+function scoreSprint({ startedAt, seed }: RunningRound, runs: readonly DrillRun[]): SprintScore | undefined {
+  const all = listSprints(runs);
+  const own = all.find(({ at }) => at === startedAt);
+  if (!own) return undefined;
+  const earlier = all.filter((sprint) => sprint !== own);
+  const record = findSprintRecord(earlier);
+  const isRecord = own.canSetRecord && own.speed > (record ?? 0);
+  return { speed: own.speed, record, isRecord, seed, speeds: [...earlier, own].map(({ speed }) => speed) };
+}
+
+export function summarizeRound(round: RunningRound, readRuns: () => readonly DrillRun[]): DrillRound {
+  const { name, title, results, earlier } = round;
+  const missed = [...new Set(results.filter((result) => result.missed).map(({ drill }) => drill))];
+  const sprint = name === sprintRound.name && results.length === sprintRound.length && scoreSprint(round, readRuns());
+  return {
+    name,
+    title,
+    results: [...results],
+    totals: computeRoundTotals(results),
+    earlier,
+    missed,
+    ...(sprint && { sprint }),
+  };
+}

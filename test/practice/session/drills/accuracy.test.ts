@@ -1,0 +1,227 @@
+// Tests which answers are right the first time, and sprints, with commands that are typed in the simulated shell.
+import { beforeEach, describe, expect, it } from 'vitest';
+import { plainTheme } from '#app/cli/text/outputStyle.ts';
+import { readDrills } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { renderSprint } from '#app/ui/text/sprint.ts';
+import { drawValues, fillPlaceholders } from '#practice/labs/index.ts';
+import { planRound, planSprintRound } from '#practice/session/drills/rounds.ts';
+import { DrillRunner } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
+import { formatProgressExport, parseProgressExport } from '#practice/session/progressExport.ts';
+import { runScript } from '#practice/session/scripts/userScript.ts';
+import { computeDrillStatistics } from '#practice/study/index.ts';
+import { ciTier } from '../../../sampling.ts';
+import { initialClusterState } from '../../labs/learner.ts';
+
+let now = 0;
+let store: MemorySessionStore;
+let drills: DrillRunner;
+
+beforeEach(() => {
+  now = Date.parse('2026-03-02T18:00:00Z');
+  store = createMemorySessionStore([], initialClusterState, () => now, { drills: readDrills() });
+  drills = new DrillRunner(store);
+});
+
+const findDrill = (id: string) => readDrills().find((drill) => drill.id === id)!;
+
+/** `SOLUTION` stands for the solution of the current drill. */
+function type(template: string, seconds = 2, variant = 0) {
+  const drill = findDrill(drills.view().id);
+  const line = fillPlaceholders(
+    template.replace('SOLUTION', () => drill.solution.join('\n')),
+    drawValues(drill, variant),
+  );
+  now += seconds * 1000;
+  store.drillSlot.withCluster((cluster) => runScript(cluster, line));
+  return drills.ran(line);
+}
+
+const run = 'k run __POD__ -n __SPACE__ --image=nginx:1.29';
+const expose = 'k expose deploy __APP__ -n __SPACE__ --name=__APP__-svc --port=__PORT__';
+
+it.each<[name: string, isRight: boolean, drill: string, ...lines: string[]]>([
+  [
+    'looking, a dry run and a refusal',
+    true,
+    'run-pod',
+    'k get po',
+    `${run} --dry-run=server`,
+    `${run} -l =`,
+    'SOLUTION',
+  ],
+  ['an unrelated object', true, 'run-pod', 'k create cm notes', 'k delete cm notes', 'SOLUTION'],
+  ['a wrong namespace', false, 'run-pod', 'k run __POD__ --image=nginx:1.29 -l tier=__TIER__', 'SOLUTION'],
+  [
+    'a wrong name that was deleted',
+    false,
+    'run-pod',
+    'k run typo -n __SPACE__ --image=nginx',
+    'k delete po typo -n __SPACE__ --force',
+    'SOLUTION',
+  ],
+  [
+    'an overwritten label',
+    false,
+    'run-pod',
+    `${run} -l tier=x`,
+    'k label po __POD__ -n __SPACE__ tier=__TIER__ --overwrite',
+  ],
+  ['a recreated object', false, 'run-pod', run, 'k delete po __POD__ -n __SPACE__ --force', 'SOLUTION'],
+  [
+    'a replaced default',
+    true,
+    'create-deploy',
+    'k create deploy __APP__ -n __SPACE__ --image=nginx:1.29',
+    'k scale deploy __APP__ -n __SPACE__ --replicas=__COUNT__',
+  ],
+  [
+    'a wrong number that is also the default',
+    false,
+    'scale',
+    'k scale deploy __APP__ -n __SPACE__ --replicas=1',
+    'SOLUTION',
+  ],
+  [
+    'a wrong target port',
+    false,
+    'expose-clusterip',
+    expose,
+    `k patch svc __APP__-svc -n __SPACE__ -p '{"spec":{"ports":[{"port":__PORT__,"targetPort":80}]}}'`,
+  ],
+  ['the wrong scope', false, 'role', 'k create clusterrole __ROLE__ --verb=get --resource=po', 'SOLUTION'],
+  ['an overwritten file', false, 'jsonpath-pod-ip', 'k get po -n __SPACE__ > /opt/drill/out.txt', 'SOLUTION'],
+  [
+    'a file that a refused command emptied',
+    true,
+    'jsonpath-pod-ip',
+    'k get po __POD__ > /opt/drill/out.txt',
+    'SOLUTION',
+  ],
+])('after %s, the drill is right the first time: %s', (_, isRight, id, ...lines) => {
+  drills.start(id);
+  const result = lines.map((line) => type(line)).at(-1)?.result;
+  expect(result).toMatchObject({ done: true, missed: !isRight });
+  expect(store.readProgress().drills).toMatchObject([{ firstTry: isRight }]);
+  const { due = 0 } = drills.offers().find((offer) => offer.id === `dr-${id}`)!;
+  expect(due - now > 3_600_000).toBe(isRight);
+});
+
+it('never suggests a longer command', () => {
+  drills.start('pods-wide');
+  type('k get po -n __SPACE__');
+  const { result } = type('k get po -n__SPACE__ -owide --show-labels >/opt/drill/out.txt');
+  expect([result?.done, result?.solution, result?.fewestKeys]).toEqual([true, undefined, result?.keys]);
+});
+
+it('shows the JSONPath to a user who copied the value', () => {
+  drills.start('jsonpath-pod-ip');
+  const { stdout } = store.drillSlot.withCluster((cluster) =>
+    runScript(cluster, 'k get po -A -l run -o jsonpath={..podIP}'),
+  );
+  expect(type(`echo ${stdout} > /opt/drill/out.txt`).result?.solution).toMatchInlineSnapshot(`
+    [
+      {
+        "marks": [],
+        "text": "-o jsonpath={.status.podIP}",
+      },
+    ]
+  `);
+});
+
+it('varies the order of a group after its first round', () => {
+  const orderOf = (runs: number, seed: number) =>
+    planRound(
+      'pods',
+      drills.offers().map((offer) => ({ ...offer, runs })),
+      seed,
+    ).ids;
+  expect(orderOf(0, 1)).toEqual(orderOf(0, 2));
+  expect(orderOf(1, 1)).not.toEqual(orderOf(1, 2));
+});
+
+describe('a sprint', () => {
+  it('has ten groups, and depends only on its seed', () => {
+    const sprints = Array.from({ length: 30 }, (_, seed) => planSprintRound(readDrills(), seed).ids);
+    expect(sprints.map((ids) => new Set(ids.map((id) => findDrill(id).group)).size)).toEqual(Array(30).fill(10));
+    expect(new Set(sprints.flat()).size).toBeGreaterThan(60);
+    const { goal } = drills.start('sprint', 7);
+    expect(drills.giveUp().phase).toBe('finished');
+    expect(drills.start('sprint', 7).goal).toBe(goal);
+  });
+
+  it('does not count the time in which a command runs', () => {
+    drills.start('sprint', 7);
+    drills.startTimer();
+    for (const isHeld of [true, false]) {
+      now += 3000;
+      drills.holdTimer(isHeld);
+    }
+    expect(type('k get ns', 1).elapsed).toBe(4000);
+  });
+
+  it('sets a record only if all ten are solved without a chosen seed', ciTier, () => {
+    const play = (speed: number, { isSeedChosen = false, skips = 0 } = {}): string => {
+      const { variant } = drills.plan('sprint', 7);
+      drills.start('sprint', 7, isSeedChosen);
+      do {
+        const { n, par } = drills.view();
+        if (n <= skips) drills.giveUp();
+        else type('SOLUTION', (par * 100) / speed, variant);
+      } while (drills.next());
+      const round = drills.stop();
+      return renderSprint(
+        round,
+        round.sprint!,
+        { width: 78, theme: plainTheme, translations: loadTranslations('en') },
+        9,
+      ).join('\n');
+    };
+    expect(
+      [play(100), play(200, { isSeedChosen: true }), play(200, { skips: 1 }), play(125)].join('\n\n'),
+    ).toMatchInlineSnapshot(`
+      "▄█  ▄▀▀▄ ▄▀▀▄   ✓ Your first record
+       █  █  █ █  █   Speed, where 100 is the target pace
+      ▄█▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time
+
+      ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
+
+      ✓ events --types                                                  20 s of 20 s
+        Shorter: k events -n canyon --types=Warning > /opt/drill/warn.txt
+
+      ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   Seed 7: a chosen seed sets no record
+        ▄▀ █  █ █  █   Speed, where 100 is the target pace
+      ▄█▄▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time                   ▅█  2 sprints
+
+      ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
+
+      ✓ events --types                                                  10 s of 20 s
+        Shorter: k events -n canyon --types=Warning > /opt/drill/warn.txt
+
+      ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   9 of 10 solved: a record needs all
+        ▄▀ █  █ █  █   Speed, where 100 is the target pace
+      ▄█▄▄ ▀▄▄▀ ▀▄▄▀   9 of 10 right the first time                   ▅██  3 sprints
+
+      × ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
+
+      × events --types                                                   0 s of 20 s
+        Solution: k events -n canyon --types=Warning > /opt/drill/warn.txt
+
+      ▄█  ▄▀▀▄ █▀▀▀   ✓ A new record, 25 more than before
+       █    ▄▀ ▀▀▀▄   Speed, where 100 is the target pace
+      ▄█▄ ▄█▄▄ ▀▄▄▀   10 of 10 right the first time                  ▅██▅  4 sprints
+
+      ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
+
+      ✓ events --types                                                  16 s of 20 s
+        Shorter: k events -n canyon --types=Warning > /opt/drill/warn.txt"
+    `);
+    const imported = parseProgressExport(formatProgressExport(store.readProgress()), 'progress.json');
+    const old = { drill: 'dr-uncordon', at: now, done: true, time: 1000, keys: 9 };
+    expect(computeDrillStatistics([...imported.drills, old])).toEqual({
+      sprints: { count: 4, record: 125 },
+      accuracy: { right: 39, of: 40 },
+    });
+  });
+});
