@@ -18,6 +18,7 @@ import {
 import { conditionNotMet } from '#practice/labs/checks/condition.ts';
 import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import type { ObjectCheckSpec } from '#practice/labs/checks/object.ts';
+import { AnswerHistory } from '#practice/session/drills/accuracy.ts';
 import { prepareDrill } from '#practice/session/starts/setup.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/session/scripts/userScript.ts';
@@ -29,7 +30,7 @@ import { sharedRunsOf } from './learner.ts';
 import { listNotices } from '#cluster/notices.ts';
 
 /** Types the script's lines, with each here-document as one input, and returns the terminal output. */
-function typeScript({ cluster }: ProofStart, script: string): string {
+function typeScript({ cluster }: ProofStart, script: string, answers?: AnswerHistory): string {
   const terminal = createTerminal(cluster);
   let screen = '';
   const show = (text: string): void => {
@@ -38,6 +39,7 @@ function typeScript({ cluster }: ProofStart, script: string): string {
   for (const line of script.match(/^.*<<'EOF'\n[\s\S]*?^EOF$|^.+$/gm) ?? []) {
     show(`${terminal.prompt}${line}\n`);
     runInSimulatedTime(terminal.run(line, show), cluster);
+    answers?.add(line, cluster.state, []);
   }
   return screen;
 }
@@ -46,7 +48,9 @@ function typeScript({ cluster }: ProofStart, script: string): string {
 function screenAfter(lab: Lab, { kind, name, text }: ProofScript): { missing: readonly string[]; screen: string } {
   const runs = sharedRunsOf(lab, prepareDrill);
   const run = runs.fork();
-  const screen = text === '' ? '' : typeScript(run, text);
+  const answers = kind === 'wrong' ? undefined : new AnswerHistory(lab, run.cluster.state);
+  const screen = text === '' ? '' : typeScript(run, text, answers);
+  expect(answers?.findSlip(), 'a correct script is right the first time').toBeUndefined();
   runs.byName.set(name, run);
   if (kind !== 'wrong') expect(listNotices(run.cluster.state)).toEqual([]);
   const findings = run.grade().results.flatMap((result) => result.findings);
@@ -161,8 +165,14 @@ function proveDrill(lab: Lab): void {
 }
 
 for (const [drill, firstTier] of sampleCases(60, readDrills()))
-  for (const [name, lab, first, tier] of labVariants(drillToLab(drill)))
+  for (const [index, [name, lab, first, tier]] of labVariants(drillToLab(drill)).entries())
     describe(name, first ? firstTier : tier, () => {
-      proveDrill(lab);
-      if (first) defineGeneratedProofs(fullTier(name), () => sharedRunsOf(lab, prepareDrill), typeScript);
+      // The later variants differ only in names and numbers.
+      proveDrill(index < 4 || lab.kubernetes !== declaredReleaseOf(drill).name ? lab : { ...lab, also: {}, wrong: {} });
+      if (first)
+        defineGeneratedProofs(
+          fullTier(name),
+          () => sharedRunsOf(lab, prepareDrill),
+          (start, script) => typeScript(start, script),
+        );
     });
