@@ -43,9 +43,9 @@ drills:
         conditions:
           - {that: '"/tmp/keys.txt" in host.files && host.files["/tmp/keys.txt"].text.trim() == total.stdout.trim()', expect: the total number of keys in the snapshot, found: '"/tmp/keys.txt" in host.files ? (host.files["/tmp/keys.txt"].text.trim() == "" ? "an empty file" : host.files["/tmp/keys.txt"].text.trim()) : "/tmp/keys.txt does not exist"'}
     solution:
-      - ssh controlplane 'sudo etcdutl snapshot status /srv/__SNAPSHOT__.db -w json | jq .totalKey > /tmp/keys.txt'
+      - ssh controlplane 'sudo etcdutl snapshot status /srv/__SNAPSHOT__.db | cut -d, -f3 > /tmp/keys.txt'
     also:
-      - ['ssh controlplane "sudo etcdutl snapshot status /srv/__SNAPSHOT__.db | cut -d, -f3 | tr -d '' '' > /tmp/keys.txt"']
+      - ["ssh controlplane 'sudo etcdutl snapshot status /srv/__SNAPSHOT__.db -w json | jq .totalKey > /tmp/keys.txt'"]
     wrong:
       - ['ssh controlplane "sudo etcdutl snapshot status /srv/__SNAPSHOT__.db -w json | jq .revision > /tmp/keys.txt"']
   - id: dr-etcd-member
