@@ -49,5 +49,8 @@ export const deriveCall = (call: CommandCall, change: Partial<CommandCall>): Com
   Object.assign(Object.create(call) as CommandCall, change);
 
 /** bash's error format. In a script, the message is prefixed with the file name and line number. */
-export const formatBashError: ErrorFormatter = ({ name, line, atPrompt, interactive, calls }, problem) =>
-  atPrompt ? `${name}: ${problem}` : `${(!interactive && calls[0]?.file) || name}: line ${line}: ${problem}`;
+export const formatBashError: ErrorFormatter = ({ name, line, atPrompt, interactive, calls, options }, problem) => {
+  const missing = options.has('dash') ? /^(.*): command not found$/.exec(problem)?.[1] : undefined;
+  if (missing !== undefined) return `${name}: ${line}: ${missing}: not found`;
+  return atPrompt ? `${name}: ${problem}` : `${(!interactive && calls[0]?.file) || name}: line ${line}: ${problem}`;
+};

@@ -122,6 +122,9 @@ it('watch fits its output to the window and highlights changes', async () => {
   expect(await watched("echo 1 > n; watch -tg -d -n 0.1 'echo has $(cat n) of 2; echo 2 > n'")).toBe(
     'has \x1b[7m2\x1b[27m of 2\x1b[?1049l',
   );
+  const once = 'watch -tq 1 -n 0.1';
+  expect(await watched(`${once} k get pods`)).toBe(await watched(`${once} echo sh: 1: k: not found`));
+  expect(await watched(`a=1; export b=2; ${once} 'echo $a$b'`)).toBe(await watched(`${once} echo 2`));
   expect(await watched('watch -n x ls')).toBe("watch: failed to parse argument: 'x': Invalid argument\n");
 });
 

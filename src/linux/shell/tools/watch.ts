@@ -1,6 +1,7 @@
 // watch: runs a command repeatedly and shows as much of its output as fits in the terminal.
-import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import type { CommandCall } from '../machine.ts';
+import { runScript } from '../lookup.ts';
+import { runChildProgram } from './runner.ts';
+import { type CommandCall, deriveCall } from '../machine.ts';
 import { CallbackSink, readLine, TextSource, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { printToolError, type ToolOptions } from './options.ts';
@@ -40,16 +41,19 @@ function highlightDifferences(row: string, before: string, marks: Set<number> | 
   return letters.join('').replaceAll('\u001b[27m\u001b[7m', '');
 }
 
-/** Runs the command and returns its combined stdout and stderr. */
-function* captureOutput(call: CommandCall, line: string): ShellProgram<{ text: string; status: number }> {
+/** Returns the combined stdout and stderr. The command runs in `sh -c`, or directly with `-x`, so it has no aliases. */
+function* captureOutput(call: CommandCall, options: ToolOptions): ShellProgram<{ text: string; status: number }> {
   let text = '';
   const sink = () =>
     new CallbackSink((more) => {
       text += more;
     });
-  const status = yield* call.shell
-    .subshell()
-    .guarded(line, { input: new TextSource(), out: sink(), err: sink(), more: new Map() });
+  const child = deriveCall(call, { input: new TextSource(), out: sink(), err: sink() });
+  const status = yield* options.has('x')
+    ? runChildProgram(child, options.words, {
+        missing: (name, reason) => `watch: unable to execute '${name}': ${reason}`,
+      })
+    : runScript(child, options.words.join(' '), 'sh', [], { program: 'sh', options: ['c'] });
   return { text, status };
 }
 
@@ -115,14 +119,13 @@ export const watch = defineTool(
         return printToolError(call, `failed to parse argument: '${options.value(name)}': Invalid argument`);
     const seconds = Math.max(0.1, Number(options.value('n') ?? 2));
     const line = options.words.join(' ');
-    const typed = options.has('x') ? options.words.map(singleQuoted).join(' ') : line;
     const screen = new Screen(call, options);
     const [begin, clear, end] = out.terminal ? ['\u001b[?1049h', '\u001b[H\u001b[2J', '\u001b[?1049l'] : ['', '', ''];
     // Switch to the terminal's alternate screen.
     yield* write(out, begin);
     for (let same = 0, isFirst = true; ; isFirst = false) {
       const head = options.has('t') ? [] : [titleOf(call, seconds, line), ''];
-      const { text, status } = yield* captureOutput(call, typed);
+      const { text, status } = yield* captureOutput(call, options);
       const { rows, isSame } = screen.next(text, shell.machine.rows - head.length);
       yield* write(
         out,
