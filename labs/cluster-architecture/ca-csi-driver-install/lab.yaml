@@ -85,16 +85,16 @@ checks:
     with:
       volumes: {resource: persistentvolumes}
     conditions:
-      - that: volumes.exists(v, v.spec.?claimRef.?name.orValue("") == "coins" && v.status.phase == "Bound" && v.metadata.?annotations[?"pv.kubernetes.io/provisioned-by"].orValue("") == "vault.csi.example.com")
+      - that: volumes.exists(v, v.spec.?claimRef.?namespace.orValue("") == "treasury" && v.spec.claimRef.?name.orValue("") == "coins" && v.status.phase == "Bound" && v.metadata.?annotations[?"pv.kubernetes.io/provisioned-by"].orValue("") == "vault.csi.example.com")
         expect: a PersistentVolume provisioned by the driver and bound to the PVC coins
-        found: 'volumes.exists(v, v.spec.?claimRef.?name.orValue("") == "coins" && v.status.phase == "Bound") ? "the bound PersistentVolume was not provisioned by the driver" : "the PVC is not bound"'
+        found: 'volumes.exists(v, v.spec.?claimRef.?namespace.orValue("") == "treasury" && v.spec.claimRef.?name.orValue("") == "coins" && v.status.phase == "Bound") ? "the bound PersistentVolume was not provisioned by the driver" : "the PVC is not bound"'
       - that: volumes(object).exists(v, v.claimName == "coins")
         expect: the Deployment counter using the PVC coins
         found: '"its Pod template does not reference the PVC"'
       - that: replicas(object).ready == 1
         expect: 1 ready replica of counter
         found: replicas(object).ready
-      - that: volumes.filter(v, v.spec.?claimRef.?name.orValue("") == "coins").all(v, v.spec.persistentVolumeReclaimPolicy == "Retain")
+      - that: volumes.filter(v, v.spec.?claimRef.?namespace.orValue("") == "treasury" && v.spec.claimRef.?name.orValue("") == "coins").all(v, v.spec.persistentVolumeReclaimPolicy == "Retain")
         expect: a PersistentVolume that is retained when the PVC coins is deleted
         found: '"its reclaim policy is Delete"'
   - id: claim

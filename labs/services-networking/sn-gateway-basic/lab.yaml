@@ -62,10 +62,10 @@ checks:
         expect: an attached route
         main: true
         found: object.status.?listeners.orValue([]).map(l, l.attachedRoutes).sum()
-      - that: route != null && parentRefs(route).exists(p, p.name == "bistro-gw")
+      - that: route != null && parentRefs(route).exists(p, p.namespace == "bistro" && p.name == "bistro-gw")
         expect: HTTPRoute bistro with the parent bistro-gw
         main: true
-        found: 'route == null ? "no HTTPRoute named bistro in namespace bistro" : "parentRefs [" + parentRefs(route).map(p, p.name).join(", ") + "]"'
+        found: 'route == null ? "no HTTPRoute named bistro in namespace bistro" : "parentRefs [" + parentRefs(route).map(p, p.namespace + "/" + p.name).join(", ") + "]"'
   - id: answers
     kind: probe
     title: Each path is routed to the correct Service
@@ -105,9 +105,9 @@ checks:
     with:
       gateways: {resource: gateways.gateway.networking.k8s.io, namespace: bistro}
     conditions:
-      - that: objects.all(r, (r.metadata.namespace == "bistro" && r.metadata.name == "bistro") || !parentRefs(r).exists(p, p.name == "bistro-gw"))
+      - that: objects.all(r, (r.metadata.namespace == "bistro" && r.metadata.name == "bistro") || !parentRefs(r).exists(p, p.namespace == "bistro" && p.name == "bistro-gw"))
         expect: no route other than bistro/bistro with the parent bistro-gw
-        found: objects.filter(r, parentRefs(r).exists(p, p.name == "bistro-gw")).map(r, r.metadata.namespace + "/" + r.metadata.name)
+        found: objects.filter(r, parentRefs(r).exists(p, p.namespace == "bistro" && p.name == "bistro-gw")).map(r, r.metadata.namespace + "/" + r.metadata.name)
       - that: gateways.filter(g, g.metadata.name == "bistro-gw").all(g, g.?status.?listeners.orValue([]).all(l, l.attachedRoutes <= 1))
         expect: at most 1 attached route of any kind
         found: 'gateways.filter(g, g.metadata.name == "bistro-gw")[0].status.listeners.map(l, "attachedRoutes: " + string(l.attachedRoutes))'

@@ -93,9 +93,9 @@ checks:
     namespace: museum
     name: catalog
     conditions:
-      - that: parentRefs(object).exists(p, p.name == "museum-gw")
+      - that: parentRefs(object).exists(p, p.namespace == "museum" && p.name == "museum-gw")
         expect: the parent museum-gw
-        found: parentRefs(object).map(p, p.name)
+        found: parentRefs(object).map(p, p.namespace + "/" + p.name)
       - that: routeRules(object).exists(r, size(r.matches) == 0 || r.matches.exists(m, matchesOnlyPath(m)))
         expect: a rule for requests with any method, headers and query parameters
         found: '"no rule that matches all of them"'

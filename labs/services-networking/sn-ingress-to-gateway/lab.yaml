@@ -66,10 +66,10 @@ checks:
       - that: hasCondition(object, "Programmed")
         expect: the condition Programmed=True
         found: object.status.conditions.filter(c, c.type == "Programmed").map(c, "Programmed=" + c.status + " (" + c.reason + ")")
-      - that: route != null && parentRefs(route).exists(p, p.name == "parcel-gw")
+      - that: route != null && parentRefs(route).exists(p, p.namespace == "post" && p.name == "parcel-gw")
         expect: HTTPRoute parcel-route with the parent parcel-gw
         main: true
-        found: 'route == null ? "no HTTPRoute named parcel-route in namespace post" : "parentRefs [" + parentRefs(route).map(p, p.name).join(", ") + "]"'
+        found: 'route == null ? "no HTTPRoute named parcel-route in namespace post" : "parentRefs [" + parentRefs(route).map(p, p.namespace + "/" + p.name).join(", ") + "]"'
       - that: >-
           route != null && ["letters", "parcels"].all(name, routeRules(route).exists(r, r.matches.exists(m,
           m.path.value.contains(name) && matchesOnlyPath(m))))

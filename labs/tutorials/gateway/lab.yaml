@@ -120,7 +120,7 @@ steps:
         namespace: default
         name: news
         conditions:
-          - {that: 'object.spec.parentRefs.exists(p, p.name == "public")', expect: attached}
+          - {that: 'parentRefs(object).exists(p, p.namespace == object.metadata.namespace && p.name == "public")', expect: attached}
     explanation: >-
       The status now has two conditions. `Accepted` is `True`, so the route is attached. `ResolvedRefs` is `False`, with
       the reason `BackendNotFound`. To patch a kind from an add-on instead of editing it, add `--type=merge`. Such a

@@ -235,7 +235,7 @@ function makeDefault({ className }: CsiSpec): Subtask {
         kind: 'object',
         title: `${className} is the only default StorageClass`,
         why: 'A PVC that names no class gets the default one. With several defaults, it gets the newest.',
-        weight: 15,
+        weight: 30,
         resource: classResource,
         conditions: [
           expectValue(

@@ -55,10 +55,8 @@ const applyClass = ({ name, retains, expands }: ClassSpec, fields: object = {}):
 function createClassChecks(spec: ClassSpec): TaskCheck[] {
   const { name, retains, expands, isDefault, isUsed, claim } = spec;
   const resource = 'storageclasses.storage.k8s.io';
-  const marked = `${JSON.stringify(defaultAnnotations)}.exists(key, c.metadata.?annotations[?key].orValue("") == "true")`;
-  const defaults = `classes.filter(c, ${marked}).map(c, c.metadata.name)`;
+  const defaults = 'objects.filter(c, isDefaultClass(c)).map(c, c.metadata.name)';
   const expected = isDefault ? name : defaultClass;
-  const common = { kind: 'object', resource, name } as const;
   const policy = retains ? 'Retain' : 'Delete';
   const policies =
     'volumes.filter(v, v.metadata.name == object.spec.?volumeName.orValue("")).map(v, v.spec.persistentVolumeReclaimPolicy)';
@@ -68,7 +66,9 @@ function createClassChecks(spec: ClassSpec): TaskCheck[] {
   });
   return presentItems<TaskCheck>([
     {
-      ...common,
+      kind: 'object',
+      resource,
+      name,
       id: 'class',
       title: `StorageClass ${name} has the required settings`,
       why: 'A volume gets the settings of its class when it is provisioned, and most of them are immutable in the class.',
@@ -87,12 +87,13 @@ function createClassChecks(spec: ClassSpec): TaskCheck[] {
       ]),
     },
     {
-      ...common,
+      kind: 'object',
+      resource,
       id: 'default',
       title: `${expected} is the only default StorageClass`,
       why: 'A PVC that names no class gets the default one. With several defaults, it gets the newest.',
-      weight: isDefault ? 30 : 5,
-      with: { classes: { resource } },
+      weight: 30,
+      ...(!isDefault && { kept: true }),
       conditions: [{ that: `${defaults} == ["${expected}"]`, expect: `${expected} as the only default class` }],
     },
     isUsed && { ...bound, with: { volumes: { resource: 'persistentvolumes' } } },
