@@ -626,6 +626,7 @@ walkthrough:
   start: The steps begin at the starting state of the task.
   docs: 'On {site}, search for "{search}", and open "{title}".'
   docsSection: 'On {site}, search for "{search}", open "{title}", and go to "{section}".'
+  apiServerOutage: In a test, an exam or a real cluster, the API server is down for about 25 seconds after this edit.
   docsSamePage: 'On the same page, also see "{section}".'
   wait:
     one: Wait about {count} second.
@@ -1278,9 +1279,9 @@ help:
     to suspend an editor, and run `fg` to return to it.
   examTask: >-
     The terminal starts on the host `base`, which has no Kubernetes tools. Connect to the host of the task with the
-    `ssh` command shown above the task. Each task has a separate host and cluster. When you switch tasks, your changes
-    are saved, but running shell jobs are stopped. `vim`, `nano`, and `kubectl edit` use the editor installed on your
-    computer.
+    `ssh` command shown above the task. Each task has a separate host and cluster. Switching tasks does not change the
+    terminal: run `exit`, and then the next `ssh` command. `vim`, `nano`, and `kubectl edit` use the editor installed on
+    your computer.
   notes: >-
     Your notes are saved automatically, shared by all tasks, and included in the exam report. Run `cka-lab exam notes`
     to print them.
@@ -1518,6 +1519,15 @@ exam:
     finishEarly:
       one: 'Finish the exam? {count} task is not marked as answered.'
       other: 'Finish the exam? {count} tasks are not marked as answered.'
+  stop:
+    command: '"{command}" in terminal {tab}'
+    connect: Only one task's cluster can run at a time. Connect to the cluster of task {n}?
+    pause: Pause the exam?
+    effect: This stops {commands}.
+    'yes': Yes, stop
+    'no': 'No'
+    stopped: '"{command}" was stopped.'
+    atEnd: The end of the exam stopped {commands}.
   clock:
     left: '{time} left'
     paused: '{left}, paused'

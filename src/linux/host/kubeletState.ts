@@ -9,6 +9,8 @@ interface ResourcePressure {
 }
 
 export interface HostKubeletState {
+  /** In tests and exams, a new static Pod of the API server takes as long to start as a real one. */
+  hasSlowApiServer?: true;
   /** Set while the kubelet reports the node condition. */
   diskPressure?: ResourcePressure;
   memoryPressure?: ResourcePressure;

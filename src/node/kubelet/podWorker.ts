@@ -4,6 +4,7 @@ import type { Container } from '#kubernetes/apis/types.ts';
 import { shouldRestartContainer, findRestartAction } from '#kubernetes/apis/core/pod/restartPolicy.ts';
 import type { Sandbox } from '#linux/host/index.ts';
 import { afterAwakeTime, seededHex } from '#lib/sim/index.ts';
+import { getSandboxDelay } from './apiServerDelay.ts';
 import { advanceContainer, finalizeExitedRun } from './containerWorker.ts';
 import { enforceStorageLimits } from './eviction.ts';
 import { setUpPodNetwork } from './podNetwork.ts';
@@ -108,7 +109,9 @@ function ensureSandbox(sync: PodSyncContext): boolean {
     sync.runtime.runPodSandbox(record, {
       id: seededHex(context.seed, 'sandbox', record.uid, ...(record.sandboxes ? [record.sandboxes] : [])),
       readyAt:
-        now + pickDuration(host.runtime === 'hollow' ? [900, 1400] : [500, 900], context.seed, 'sandbox', record.uid),
+        now +
+        getSandboxDelay(host, record) +
+        pickDuration(host.runtime === 'hollow' ? [900, 1400] : [500, 900], context.seed, 'sandbox', record.uid),
       ip: network.ip,
       ...(host.runtime === 'hollow' ? {} : { config: buildSandboxConfig(sync), resolvConf: resolvConf(sync) }),
     });

@@ -77,14 +77,15 @@ function renderAction(action: WalkthroughAction, style: TextStyle): RenderedActi
 /** The first entry is the step's heading. `index` counts from 0. */
 export function renderStep(steps: readonly WalkthroughStep[], index: number, style: TextStyle): RenderedAction[] {
   const { width, theme } = style;
-  const { title, note, docs, actions } = steps[index] as WalkthroughStep;
+  const { title, note, docs, actions, restartsApiServer } = steps[index] as WalkthroughStep;
+  const outage = restartsApiServer ? style.translations.format('walkthrough.apiServerOutage') : '';
   const position = `${`${index + 1}/${steps.length} `.padEnd(textIndent.length)}`;
   const heading = wrapSpans(splitInlineCode(printable(title), theme), width - position.length).map(theme.strong);
   const lines = [
     ...(title === '' && steps.length === 1
       ? []
       : hangIndent(theme.quiet(position), heading.length > 0 ? heading : [''])),
-    ...[note, ...docs.map((link, i) => describeLookup(link, docs[i - 1], style))]
+    ...[note, outage, ...docs.map((link, i) => describeLookup(link, docs[i - 1], style))]
       .filter(Boolean)
       .flatMap((text) => renderText(text, style)),
   ];

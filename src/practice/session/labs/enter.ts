@@ -1,4 +1,5 @@
 // Opens a lab in two phases. Preparing is slow and saves nothing, so it can be canceled. Committing is one transaction.
+import { setSlowApiServer } from '#node/kubelet/apiServerDelay.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import {
   ensureLabRecord,
@@ -91,6 +92,7 @@ function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderVa
 export function commitAttempt(store: SessionStore, prepared: PreparedAttempt): void {
   const { template, outline, state, files, record, opened } = prepared;
   const lab = template.id;
+  setSlowApiServer(state.hosts, opened.mode === 'test');
   store.transact(() => {
     // Another window may have started an exam during the preparation.
     refuseInExam(store);

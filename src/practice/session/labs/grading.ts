@@ -1,4 +1,5 @@
 // Grades the open lab. A test is graded once, by whatever ends it.
+import { setSlowApiServer } from '#node/kubelet/apiServerDelay.ts';
 import type { Lab, LabScore, Opened } from '../../labs/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { recordScore } from './results.ts';
@@ -26,6 +27,7 @@ export function endTest(store: SessionStore): LabScore | undefined {
     if (!opened || !template) return undefined;
     const lab = fillOpenedLab(template, opened);
     const score = gradeOpenLab(store, lab, opened);
+    store.withCluster(({ state }) => setSlowApiServer(state.hosts, false));
     recordCheck(store, opened, score);
     recordScore(store, lab, score);
     return score;

@@ -2,6 +2,7 @@
 import { runCancelable } from '#lib/sim/index.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
+import { findRecoveryTime, setSlowApiServer } from '#node/kubelet/apiServerDelay.ts';
 import { givenFilesOf, gradeLab, type Lab, type LabScore, type LabSnapshot, taskHosts } from '../../labs/index.ts';
 import { createAnswerFileReader } from '../userFiles.ts';
 import { createLabWorld } from '../world.ts';
@@ -21,5 +22,12 @@ export function scoreLab(
     workHostOf(cluster.state),
     hosts.filter(({ name }) => names.includes(name)),
   );
-  return runCancelable(() => gradeLab(lab, createLabWorld(cluster).fork(), before, reader));
+  return runCancelable(() => {
+    const world = createLabWorld(cluster).fork();
+    // A correct edit counts even if the API server is still restarting. The checks' own restarts are quick.
+    const recoveredAt = findRecoveryTime(world.hosts, world.now);
+    if (recoveredAt > world.now) world.advance(recoveredAt);
+    setSlowApiServer(world.hosts, false);
+    return gradeLab(lab, world, before, reader);
+  });
 }

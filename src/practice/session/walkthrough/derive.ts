@@ -5,6 +5,8 @@ import { allMachines } from '#cluster/state.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
 import type { DocsLink, Lab } from '../../labs/index.ts';
+import { apiServerPodName } from '#node/kubelet/apiServerDelay.ts';
+import { findStaticPod } from '#node/kubelet/staticPods.ts';
 import { EndlessWait } from '../scripts/driver.ts';
 import { type Conversion, convertEdit } from './edits.ts';
 import { isInspection } from './inspection.ts';
@@ -129,7 +131,7 @@ function listUnseenValues(
     .map(([name, value]) => `no output or note shows the value of $${name}: ${value}`);
 }
 
-function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, transcript: Transcript): void {
+function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, transcript: Transcript): WalkthroughStep {
   const { steps, problems } = transcript;
   const { title, note, docs, commands } = outlined;
   const step: WalkthroughStep = { title, note, docs: docs.flatMap((name) => findLink(lab, name) ?? []), actions: [] };
@@ -146,7 +148,12 @@ function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, trans
   // In an incident, another fault can change an output. The note would then describe something that is not there.
   Object.assign(step, { title: fillVariables(title, shell), note: isAsExpected ? fillVariables(note, shell) : '' });
   problems.push(...listUnseenValues(lab, outlined, shell, steps));
+  return step;
 }
+
+/** The UID of a static Pod is a hash of its manifest. */
+const listApiServerUids = ({ state }: Cluster): string[] =>
+  state.hosts.flatMap((host) => findStaticPod(host, `kube-system/${apiServerPodName(host)}`)?.pod.metadata.uid ?? []);
 
 /** The cluster must be in the lab's starting state, and is solved afterward. Returns undefined if the script cannot run. */
 export function deriveWalkthrough(lab: Lab, cluster: Cluster): Walkthrough | undefined {
@@ -155,7 +162,12 @@ export function deriveWalkthrough(lab: Lab, cluster: Cluster): Walkthrough | und
   const shell = new ScriptShell(cluster, startingTerminalOf(cluster.state));
   const transcript = new Transcript(cluster);
   try {
-    for (const step of outline) convertStep(lab, step, shell, transcript);
+    for (const outlined of outline) {
+      const before = listApiServerUids(cluster);
+      const step = convertStep(lab, outlined, shell, transcript);
+      const hasEdit = listTypedLines([step]).some(({ edit }) => edit);
+      if (hasEdit && listApiServerUids(cluster).some((uid) => !before.includes(uid))) step.restartsApiServer = true;
+    }
   } catch (error) {
     if (error instanceof EndlessWait) return undefined;
     throw error;

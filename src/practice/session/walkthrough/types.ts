@@ -21,6 +21,8 @@ export interface WalkthroughStep {
   /** Plain text with inline code. */
   note: string;
   docs: DocsLink[];
+  /** The step edits the manifest of the API server. */
+  restartsApiServer?: true;
   actions: WalkthroughAction[];
 }
 
