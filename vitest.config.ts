@@ -13,6 +13,7 @@ const ptyTests = [
   'test/app/cli/terminal.test.ts',
   'test/app/editor/realEditors.test.ts',
   'test/app/ui/pty.test.ts',
+  'test/app/ui/examTerminal.test.ts',
   'test/app/ui/twoDays.test.ts',
   'test/app/ui/animation.test.ts',
 ];

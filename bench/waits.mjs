@@ -112,11 +112,16 @@ export function nextExamTask(build) {
       // The preparation of a further task starts as soon as a task is open.
       keystrokes.push(...(await terminal.sampleKeystrokes(15)));
       await pause(readingTime);
-      times.push(await terminal.send(keys.f7, (screen) => headerOf(screen).includes(`Task ${n} of `)));
+      const display = await terminal.send(keys.f7, (screen) => headerOf(screen).includes(`Task ${n} of `));
+      const host = /ssh (cka\d+)/.exec(terminal.screen)[1];
+      await terminal.send(`\x15ssh ${host}`, `$ ssh ${host}`);
+      times.push(display + (await terminal.send('\r', `candidate@${host}:`)));
+      await terminal.send('exit\r', `Connection to ${host} closed.`);
+      await terminal.send('\x0c', (screen) => !screen.includes('Connection to'));
     }
     return [
       row('start an exam and open its first task', first, aim),
-      ...summarize('the next exam task', times),
+      ...summarize('display the next exam task and log in', times),
       row('a keystroke during a preparation', median(keystrokes), 10),
       row('the slowest of these keystrokes', Math.max(...keystrokes), 100),
     ];

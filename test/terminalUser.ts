@@ -2,10 +2,11 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { ShellInterrupted, resolveShellPath } from '#linux/shell/index.ts';
 import { UserTerminal, type TerminalState } from '#practice/session/index.ts';
+import type { TerminalDeps } from '#practice/session/terminal/index.ts';
 import { connectToApiServer } from '#app/cluster/index.ts';
 
 export class TerminalDriver {
-  readonly cluster: Cluster;
+  cluster: Cluster;
   readonly terminal: UserTerminal;
 
   constructor(
@@ -13,7 +14,7 @@ export class TerminalDriver {
     kept?: TerminalState,
     /** Simulates an editor: maps the original file contents to the saved contents. */
     private readonly edits: (text: string) => string = (text) => text,
-    follow?: (task: number) => boolean,
+    beforeSsh?: TerminalDeps['beforeSsh'],
   ) {
     this.cluster = state instanceof Cluster ? state : new Cluster(state, false);
     this.terminal = new UserTerminal(
@@ -21,7 +22,7 @@ export class TerminalDriver {
         cluster: () => this.cluster,
         connect: (server) => connectToApiServer(this.cluster, server),
         window: () => ({ columns: 80, rows: 24 }),
-        ...(follow ? { follow } : {}),
+        beforeSsh,
       },
       kept,
     );

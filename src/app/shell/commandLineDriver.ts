@@ -17,7 +17,7 @@ import {
 export interface CommandLineDriverDeps extends TerminalWaitDeps {
   readonly terminal: UserTerminal;
   readonly editors: EditorManager;
-  /** The cluster that the terminal is attached to, if any. */
+  /** The cluster that the terminal is attached to, if any. In an exam, ssh changes it during a wait. */
   attachedTo(): string | undefined;
   isClosed(): boolean;
   /** Called after the program's first step. */
@@ -55,9 +55,10 @@ export class CommandLineDriver {
     // A background job must start even if it is stopped right away, because stopping it is part of its program.
     if (!lease.catchUpBriefly() && !(await catchUp(lease, line)) && !line.isBackground) throw new ShellInterrupted();
     this.resume(line);
-    const clusterId = this.deps.attachedTo() ?? lease.clusterId;
+    const initialId = lease.clusterId;
+    const isReplaced = (): boolean => lease.clusterId !== (this.deps.attachedTo() ?? initialId);
     try {
-      if (lease.clusterId !== clusterId) throw new ClusterReplacedError();
+      if (isReplaced()) throw new ClusterReplacedError();
       this.output = output;
       const program = begin((write, text) => this.output?.append(write, text));
       let step = program.next();
@@ -80,7 +81,7 @@ export class CommandLineDriver {
             this.resume(line);
           }
         }
-        if (lease.clusterId !== clusterId) return this.disconnect(program);
+        if (isReplaced()) return this.disconnect(program);
         this.output = output;
         this.deps.onResume(line);
         step = line.control.signal.aborted ? this.stopped(program, wait, result, line) : program.next(result);
@@ -109,6 +110,7 @@ export class CommandLineDriver {
   private disconnect<Result>(program: DriverProgram<Result>): Result {
     this.deps.services.reconcile([]);
     program.return(undefined as Result);
+    this.deps.terminal.killTasks();
     throw new ClusterReplacedError();
   }
 

@@ -1,4 +1,4 @@
-// Stores the state of all terminal tabs of a lab, an exam task or the sandbox as one saved terminal. Several windows
+// Stores the state of all terminal tabs of a lab, an exam or the sandbox as one saved terminal. Several windows
 // share it, so each change replaces only its own tab.
 import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 

@@ -7,7 +7,7 @@ import {
   ShellInterrupted,
   type ShellWindowSize,
 } from '#linux/shell/index.ts';
-import { getUserAccount } from '#node/commands/index.ts';
+import type { TerminalDeps } from '#practice/session/terminal/index.ts';
 import {
   type LineCompletions,
   type HistoryExpansionResult,
@@ -27,7 +27,9 @@ import { TerminalPorts } from './terminalPorts.ts';
 import { SharedLease } from '../cluster/sharedLease.ts';
 import { createLabCommand, type LabCommandHandler } from './labCommand.ts';
 import { LineInputBuffer } from './lineInputBuffer.ts';
-import { recordBackgroundJobs, type RecordedLine, recordLine } from './lineRecorder.ts';
+import { recordBackgroundJobs, type RecordedLine } from './lineRecorder.ts';
+import { writeHomeFile } from './homeFile.ts';
+import { recordLineInEachCluster } from './splitRecording.ts';
 import type { CommandLineContext } from './waits.ts';
 
 /** A handle to a running command line. */
@@ -48,13 +50,15 @@ interface AppTerminalOptions {
   sharedLease?: SharedLease | undefined;
   /** Installs the `cka-lab` program. */
   labCommand?: LabCommandHandler | undefined;
+  /** Replaces how the shells reach their cluster. */
+  access?: Pick<TerminalDeps, 'cluster' | 'connect' | 'beforeSsh'>;
 }
 
 /** The delay before the terminal state and history are saved, in milliseconds. */
 const saveDelay = 250;
 
 export class InteractiveShell {
-  private readonly terminal: UserTerminal;
+  protected readonly terminal: UserTerminal;
   private window: ShellWindowSize = stdioWindow;
   readonly lease: SharedLease;
   readonly services: TerminalPorts;
@@ -65,16 +69,10 @@ export class InteractiveShell {
   private isClosed = false;
   /** The number of outer shells that were opened internally and do not belong to the user. */
   outermost = 0;
-  /**
-   * Opens the exam task whose host the user connected to from the base host. `line` is the prompt and command as
-   * displayed.
-   */
-  follow: ((task: number, line: string) => void) | undefined;
-  private typed = '';
-  private readonly editors: EditorManager;
+  protected readonly editors: EditorManager;
   private readonly driver: CommandLineDriver;
   /** The cluster that the terminal is attached to. Undefined if it follows whichever cluster is in use. */
-  private attachedTo: string | undefined;
+  protected attachedTo: string | undefined;
   private recoveryMessages = '';
   /** Whether the output may come from a third party's scripts. */
   readonly isUntrusted: boolean;
@@ -90,7 +88,7 @@ export class InteractiveShell {
     private readonly kept: (state: TerminalState) => void,
     readonly env: Readonly<Record<string, string | undefined>> = process.env,
     files?: ShellFileSystem,
-    { sharedLease, labCommand }: AppTerminalOptions = {},
+    { sharedLease, labCommand, access }: AppTerminalOptions = {},
   ) {
     this.lease = sharedLease ?? new SharedLease(lease);
     this.services = new TerminalPorts(this.lease);
@@ -104,7 +102,7 @@ export class InteractiveShell {
             window: () => this.window,
             files,
             programs: labCommand && { 'cka-lab': createLabCommand(labCommand, () => this.terminal.state) },
-            follow: (task) => this.deferTaskSwitch(task),
+            ...access,
           },
           state,
         ),
@@ -160,27 +158,11 @@ export class InteractiveShell {
     return this.held(() => this.terminal.changing(() => action(this.terminal.machine.files)));
   }
 
-  /**
-   * Writes a file to the user's home directory on the current host and returns its location. Picks another name if a
-   * file with different content exists.
-   */
   writeHomeFile(name: string, text: string): string {
-    const { machine } = this.terminal;
-    const { user, hostname } = machine;
-    const home = machine.homeOf(user) ?? getUserAccount(user).home;
-    const [, stem = name, ending = ''] = /^(.*?)(\.\w+)?$/.exec(name) ?? [];
-    return this.withFiles((files) => {
-      const isFree = (path: string): boolean =>
-        !files.stat(path) || (!files.stat(path)?.directory && files.read(path) === text);
-      const candidateName = (count: number): string => (count === 1 ? name : `${stem}-${count}${ending}`);
-      let count = 1;
-      while (!isFree(`${home}/${candidateName(count)}`)) count++;
-      files.write(`${home}/${candidateName(count)}`, text);
-      return `~/${candidateName(count)} on ${hostname}`;
-    });
+    return this.withFiles(() => writeHomeFile(this.terminal.machine, name, text));
   }
 
-  private held<Result>(action: () => Result): Result {
+  protected held<Result>(action: () => Result): Result {
     this.lease.resumeBriefly();
     try {
       return action();
@@ -190,7 +172,7 @@ export class InteractiveShell {
   }
 
   /** Caches the prompts, because they are read on every render, when the lease may not be held. */
-  private note(): void {
+  protected note(): void {
     if (!this.hasExited) this.notePrompts();
     this.scheduleSave();
   }
@@ -198,13 +180,6 @@ export class InteractiveShell {
   private notePrompts(): void {
     this.prompt = this.terminal.prompt;
     this.innerPrompt = this.terminal.innerPrompt;
-  }
-
-  /** Defers the task switch until the command line that requested it has ended. */
-  private deferTaskSwitch(task: number): boolean {
-    const line = this.prompt + this.typed;
-    if (this.follow) setTimeout(() => this.follow?.(task, line));
-    return this.follow !== undefined;
   }
 
   private scheduleSave(): void {
@@ -268,7 +243,6 @@ export class InteractiveShell {
 
   run(text: string, window: TerminalWindow, recorded: RecordedLine = { line: text }): RunningCommandLine {
     this.window = window;
-    this.typed = text;
     const input = new LineInputBuffer();
     const line: CommandLineContext = {
       window,
@@ -280,6 +254,7 @@ export class InteractiveShell {
     };
     const run = (): Promise<number> =>
       this.drive(recorded, line, window.write, (emit) => this.terminal.run(text, (more) => emit(window.write, more)));
+    const start = (): Promise<number> => this.startLine(text, window, run);
     const child: RunningCommandLine = {
       input: (more) => input.add(more),
       endInput: () => input.end(),
@@ -291,7 +266,7 @@ export class InteractiveShell {
         line.isSuspended = true;
         line.control.abort();
       },
-      done: (this.idling ? this.quiet().then(run) : run())
+      done: (this.idling ? this.quiet().then(start) : start())
         .catch((error): number => {
           if (error instanceof ShellInterrupted) return 130;
           window.write(`${errorMessage(error)}\n`);
@@ -305,6 +280,11 @@ export class InteractiveShell {
     };
     this.running = child;
     return child;
+  }
+
+  /** Called when the background jobs have paused. An exam's shell first connects to the cluster of its host. */
+  protected startLine(_text: string, _window: TerminalWindow, run: () => Promise<number>): Promise<number> {
+    return run();
   }
 
   /** Runs a script as if the user typed it, keeping stdout and stderr separate. */
@@ -341,7 +321,7 @@ export class InteractiveShell {
     return this.driver.drive(
       (emit) =>
         this.terminal.thenReportSettings(
-          recordLine(this.lease, this.terminal, recorded, (show) =>
+          recordLineInEachCluster(this.lease, this.terminal, recorded, (show) =>
             begin((write, text) => {
               show(text);
               emit(write, text);
@@ -370,7 +350,7 @@ export class InteractiveShell {
     this.idling = { end: () => line.control.abort(), ended };
   }
 
-  private async quiet(): Promise<void> {
+  protected async quiet(): Promise<void> {
     const { idling: resting } = this;
     this.idling = undefined;
     resting?.end();

@@ -15,6 +15,7 @@ import type { KeyPress } from './tty/keyboard.ts';
 import type { CursorPosition } from './tty/screen.ts';
 import { EditState } from './screens/edit/state.ts';
 import { ExamClock } from './screens/exam/clock.ts';
+import { confirmStop } from './screens/exam/commands.ts';
 import { screens } from './screens/index.ts';
 import { helpPage } from './screens/pager/help.ts';
 import { DocsOverlay } from './screens/docs/overlay.ts';
@@ -178,7 +179,7 @@ export class AppController implements App {
 
   get actions(): Action[] {
     const question = this.editor?.isChanged ? 'app.quitUnsaved' : this.exam.view?.state === 'running' && 'app.quitExam';
-    const quit = (): void => (question ? this.confirm(this.translate(question), () => this.quit()) : this.quit());
+    const quit = (): void => (question ? confirmStop(this, this.translate(question), () => this.quit()) : this.quit());
     return [
       { name: 'settings', key: 'settings', run: () => this.openSettings() },
       { name: this.hasMouse ? 'mouseOff' : 'mouseOn', key: 'mouse', run: () => this.toggleMouse() },

@@ -5,6 +5,7 @@ import type { WhyFunction } from './text/why.ts';
 import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/index.ts';
 import type { DisputeReport } from '#practice/session/review/index.ts';
 import type {
+  ExamTabHandler,
   LabCommandHandler,
   LabCommandResult,
   RunningCommandLine as Running,
@@ -49,6 +50,10 @@ export interface AppShell {
   /** Ctrl-D at an empty prompt. */
   endOfInput(write: (text: string) => void): void;
   run(line: string, window: TerminalWindow): Running;
+  /** In an exam, returns the running command line and the jobs, which include suspended editors. */
+  listCommands?(sparesForeground?: boolean): string[];
+  /** Kills the listed commands, and returns where the unsaved text of their editors is. */
+  killCommands?(sparesForeground?: boolean): string[];
   /**
    * Writes a new file to the user's home directory on the current host and returns its location, such as `~/web.yaml on
    * node01`.
@@ -61,8 +66,6 @@ export interface AppShell {
 }
 
 export interface ShellOptions {
-  /** Called with the exam task whose host the user connected to, and that command line. */
-  follow?: ((task: number, line: string) => void) | undefined;
   /** Handles `cka-lab` at the prompt. Without it, the program does not exist. */
   labCommand?: LabCommandHandler | undefined;
 }
@@ -71,8 +74,11 @@ export interface ShellOptions {
 interface TabShells {
   /** Whether a saved tab is still to be restored. */
   hasUnopened(): boolean;
-  /** Opens the next saved tab, or else a new one on the base host. After `discard`, the tab is not restored again. */
-  open(): { shell: AppShell; discard(): void };
+  /**
+   * Opens the next saved tab, or else a new one on the base host. After `discard`, the tab is not restored again. An
+   * exam's tabs need `connectTask`.
+   */
+  open(connectTask?: ExamTabHandler): { shell: AppShell; discard(): void };
 }
 
 /** Watches a cluster while it is in use. */

@@ -9,6 +9,7 @@ import type { Action, InputScope, KeyHandler } from './frame/actions.ts';
 import type { Regions } from './frame/regions.ts';
 import type { SectionName } from './frame/sections.ts';
 import type { KeyPress } from './tty/keyboard.ts';
+import type { TerminalTabs } from './terminal/tabs.ts';
 import type { Terminal } from './terminal/terminal.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
@@ -51,6 +52,8 @@ export interface AppScreen {
   readonly leads?: boolean;
   /** Whether the screen exists only while an exam is in progress. */
   readonly isOfExam?: boolean;
+  /** The tabs of the exam's terminal, on the screen of its tasks. */
+  readonly examTabs?: TerminalTabs;
   /** Whether the screen shows the open lab. */
   readonly isOfLab?: boolean;
   /** Returns the documentation pages for the screen's task. */
@@ -117,6 +120,9 @@ export interface QuestionLabels {
   title?: string;
   yes?: string;
   no?: string;
+  /** Makes Enter cancel, so that only `y` confirms. */
+  defaultsToNo?: boolean;
+  onCancel?(): void;
   /** A third answer, on the key `r`. */
   other?: { label: string; run(): void };
 }
@@ -150,6 +156,8 @@ export interface App {
   /** What is prepared in the background (upcoming.ts). */
   readonly upcoming: { readonly drawnAt: number; select(item: UpcomingItem | undefined): void };
   readonly screen: AppScreen;
+  /** The screen with the open terminals, which may be behind another one. */
+  readonly working: { readonly screen: AppScreen } | undefined;
   /** The documentation overlay. It opens at `page` if given, and otherwise at the pages for the current task. */
   readonly docs: { open(target?: DocsTarget, page?: DocsPage): void };
   /** The built-in editor, while it is open. */

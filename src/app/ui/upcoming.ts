@@ -66,8 +66,8 @@ export class UpcomingItems {
 
   private listFollowing(): UpcomingItem[] {
     const { exam, session } = this.app;
-    // A candidate often skips a task at a glance.
-    if (exam.view) return [1, 2].map((step) => ({ kind: 'examTask', n: (exam.view?.current ?? 0) + step }));
+    // The displayed task is needed at the login, and a candidate often skips a task at a glance.
+    if (exam.view) return [0, 1, 2].map((step) => ({ kind: 'examTask', n: (exam.view?.current ?? 0) + step }));
     const request = session.drills.nextStart();
     return [
       ...(request ? [{ kind: 'start', request } as const] : []),

@@ -266,7 +266,7 @@ export class ShellInterpreter implements Shell {
   }
 
   *run(text: string, io: ShellIo): DriverProgram<number> {
-    const main = new ShellTask(this.guarded(text, io));
+    const main = new ShellTask(this.guarded(text, io), text);
     this.isChildInterrupted = false;
     while (!main.done) {
       try {

@@ -200,6 +200,22 @@ export class TaskScheduler<Call> {
     return [...this.all].filter(({ background, done, isStopped }) => background && !done && !isStopped);
   }
 
+  /** The unfinished jobs, running or stopped, including those of shells that have exited. */
+  get jobs(): ShellTask[] {
+    return [...this.all].filter(
+      ({ background, done, parent }) => background && !done && (!parent?.background || parent.done),
+    );
+  }
+
+  /** Kills the tasks without running their traps. */
+  killAll(sparesForeground: boolean): void {
+    for (const task of [...this.all]) {
+      if (sparesForeground && !task.lineage.some(({ background }) => background)) continue;
+      task.kill(sigterm);
+      this.all.delete(task);
+    }
+  }
+
   /** The pending `serve` waits, which the driver handles concurrently with everything else. */
   get serving(): ServeWait[] {
     return [...this.all].flatMap(({ wait, isStopped }) => (wait?.for === 'serve' && !isStopped ? [wait] : []));

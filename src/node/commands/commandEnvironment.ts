@@ -1,4 +1,5 @@
 // The hosts that a user can log in to, and the environment available to shell commands on them.
+import type { ShellWait } from '#linux/shell/program.ts';
 import type { Download } from '#lib/wire/index.ts';
 import type { ExecResponse, Transport } from '#kubernetes/client/index.ts';
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
@@ -42,6 +43,11 @@ export interface CommandEnvironment {
   workstation(): HostState | undefined;
   /** In an exam, returns the task that a host belongs to, if the host is not part of the current task. */
   taskOf?(host: string): number | undefined;
+  /**
+   * Called before the starting host connects to `host`. In an exam, returns a wait that switches to that host's cluster.
+   * Its result is an error message if it did not.
+   */
+  beforeSsh?: ((host: string, isLogin: boolean) => ShellWait | undefined) | undefined;
   /** Connects to the API server at a URL. */
   connect(server: string): Transport | undefined;
   /** Returns the final response from an external URL; undefined if it is unreachable. */

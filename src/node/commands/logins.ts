@@ -29,11 +29,6 @@ import { startupScript } from './startupFiles.ts';
 /** The terminal operations that login commands use to open interactive shells. */
 export interface TerminalLogins {
   enter(machine: HostMachine, cwd: string, isLogin: boolean, environment?: Readonly<Record<string, string>>): void;
-  /**
-   * Switches to another exam task when the user opens a shell on that task's host. Returns false if switching is not
-   * possible.
-   */
-  follow?(task: number): boolean;
 }
 
 function* runInNewShell(
@@ -82,9 +77,17 @@ export function* connectOverSsh(
   name: string,
   user: string,
   port = '22',
+  isLogin = false,
 ): ShellProgram<HostMachine | undefined> {
   const machine = machineOf({ shell });
-  const [start] = machine.environment.hosts();
+  const { environment } = machine;
+  const wait = machine.host === environment.hosts()[0] ? environment.beforeSsh?.(name, isLogin) : undefined;
+  const refusal = wait && (yield wait);
+  if (typeof refusal === 'string') {
+    err.push(refusal);
+    return undefined;
+  }
+  const [start] = environment.hosts();
   const address = lookUpInHostsFile(machine, name) ?? name;
   const host = isLocalAddress(address, machine)
     ? machine.host
@@ -191,12 +194,9 @@ function* runSsh(call: CommandCall, logins: TerminalLogins): ShellProgram<number
     return 255;
   }
   const isShell = command.length === 0 && input.terminal && !flags.includes('T');
-  // Another task's terminal starts as the user `candidate`.
-  const task = isShell && user !== 'root' ? taskOf(machineOf({ shell }), name) : undefined;
-  if (task !== undefined && logins.follow?.(task)) return 0;
   if (flags.includes('t') && !flags.includes('tt') && !input.terminal)
     err.push('Pseudo-terminal will not be allocated because stdin is not a terminal.\n');
-  const target = yield* connectOverSsh(call, name, user, port);
+  const target = yield* connectOverSsh(call, name, user, port, isShell);
   if (!target) return 255;
   if (!isShell) {
     const hasTerminal = flags.includes('t') && input.terminal;

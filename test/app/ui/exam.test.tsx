@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppDeps } from '#app/ui/appDeps.ts';
 import { startExam } from '#app/ui/screens/exam/actions.ts';
-import { keys, openTestApp, pauseTyping, waitForStableFrame } from './window.tsx';
+import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
 const pause = '=';
 const notes = `${keys.menu}e`;
@@ -101,7 +101,7 @@ it('warns once at each threshold, stops the clock while paused, and ends the exa
   expect(frame()).toMatch(/not passed/i);
 });
 
-it('leaves a task when the exam moves on or ends in another window', { tags: 'long' }, async () => {
+it('follows an exam that moves on in another window, and leaves it when it ends there', { tags: 'long' }, async () => {
   const { frame, type, deps, app } = await openExam(80, 24);
   const later = async (minutes: number): Promise<string[]> => {
     deps.clock.now = minutes * 60_000;
@@ -110,18 +110,11 @@ it('leaves a task when the exam moves on or ends in another window', { tags: 'lo
     return frame().split('\n');
   };
   app.session.exam.open(2);
-  // The rest of the line that the user is typing must not run as shortcuts.
-  deps.typeAheadDelays.typing = 600_000;
   const seen = await later(1);
-  await type('cm two', '\r');
-  expect(frame().split('\n')).toEqual(seen);
-  await pauseTyping(app);
   expect([seen[0], seen.at(-1)]).toEqual([
-    expect.stringMatching(/^ {2}EXAM +1:59:00 left$/),
+    expect.stringMatching(/^ {2}EXAM {3}Task 2 of 3, 30% +1:59:00 left$/),
     ' The exam was continued in another window.                              ^G Menu',
   ]);
-  await type('\r');
-  expect(frame()).toMatch(/^ {2}EXAM {3}Task 2 of 3, /);
   await type(notes);
   for (const _ of app.session.exam.finishing());
   await type(keys.escape);

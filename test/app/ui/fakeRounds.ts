@@ -104,6 +104,8 @@ export function fakeExam(labs: readonly Lab[], now: () => number): ExamRunner {
       marks.set(`opened ${n}`, true);
       return running().tasks[n - 1] as ExamTask;
     },
+    display: (n) => void fake.open?.(n),
+    terminal: { id: 'exam', isShared: true } as ExamRunner['terminal'],
     notepad: () => notes,
     saveNotepad: (text) => {
       notes = text;

@@ -46,9 +46,9 @@ it('prepares the first task before an exam starts, and then the tasks after the 
   deps.clock.now = 5000;
   await type('y');
   expect(start.mock.calls).toEqual([[id, options]]);
-  await expectRequest([2, 3].map((n) => ({ kind: 'examTask', n })));
+  await expectRequest([1, 2, 3].map((n) => ({ kind: 'examTask', n })));
   await type(keys.f7);
-  await expectRequest([3, 4].map((n) => ({ kind: 'examTask', n })));
+  await expectRequest([2, 3, 4].map((n) => ({ kind: 'examTask', n })));
 });
 
 it('prepares the next drill of a round', async () => {

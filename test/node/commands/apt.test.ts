@@ -52,7 +52,7 @@ it('installs and removes programs with their packages', async () => {
 });
 
 it('has a Debian package for every program that does not come from Kubernetes or its ecosystem', () => {
-  const programs = Object.keys({ ...tools, ...createHostCommands({ enter() {}, follow: () => false }) });
+  const programs = Object.keys({ ...tools, ...createHostCommands({ enter() {} }) });
   expect(
     programs
       .filter((name) => packagesProviding(name).length === 0)

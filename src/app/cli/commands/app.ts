@@ -18,7 +18,7 @@ import { saveAsNewFile } from '../../system/newFile.ts';
 import { ClusterPoller } from '../../cluster/clusterPoller.ts';
 import { readPreferences, savePreferences } from '../../store/preferences.ts';
 import { availableLanguages, loadTranslations } from '../../content/translations.ts';
-import { createDrillShellOpener, InteractiveShell, SavedTabs } from '../../shell/index.ts';
+import { createDrillShellOpener, InteractiveShell, openExamShell, SavedTabs } from '../../shell/index.ts';
 import { newTerminal, Session } from '#practice/session/index.ts';
 import type { AppDeps } from '../../ui/appDeps.ts';
 import type { Translations } from '#practice/i18n/index.ts';
@@ -36,16 +36,17 @@ const readClock = createClockReader(() => Date.now());
 
 /** The tabs of a work screen share the lease of the first one, so that one tab cannot release it while another runs. */
 function createTabsOpener(lease: LabLease, session: Session): AppDeps['openTabs'] {
-  return ({ follow, labCommand } = {}) => {
+  return ({ labCommand } = {}) => {
     const saved = new SavedTabs(session.terminal(), (change) => session.updateTerminal(change));
     let first: InteractiveShell | undefined;
     return {
       hasUnopened: () => saved.hasUnopened,
-      open: () => {
+      open: (connectTask) => {
         const { state, save, discard } = saved.open();
-        const options = { labCommand, sharedLease: first?.lease };
-        const shell = new InteractiveShell(lease, state, save, process.env, undefined, options).attach();
-        shell.follow = follow;
+        const sharedLease = first?.lease;
+        const shell = connectTask
+          ? openExamShell({ lease, sharedLease, exam: session.exam.terminal, state, save, connectTask })
+          : new InteractiveShell(lease, state, save, process.env, undefined, { labCommand, sharedLease }).attach();
         first ??= shell;
         return { shell, discard };
       },

@@ -7,10 +7,10 @@ import { runSimulatedShell } from '../../shell/simulatedShell.ts';
 import { runUserShell } from '../../shell/userShell.ts';
 import type { AddCommand } from './types.ts';
 
-/** Returns the label and working directory of the current exam task or lab. */
+/** Returns the label and working directory of the connected exam task or the open lab. */
 function currentWorkspace(session: Session): { lab: string; directory: string } | undefined {
   const exam = session.exam.view();
-  const task = exam?.tasks.find(({ n }) => n === exam.current);
+  const task = exam?.tasks.find(({ n }) => n === exam.connected);
   if (task) return { lab: `task ${task.n}`, directory: task.directory };
   const open = session.current();
   return open && { lab: open.lab.id, directory: open.directory };

@@ -90,11 +90,17 @@ export function Footer(scope: InputScope) {
   const { input, theme, size } = app;
   if (input.question) {
     const { yes = app.translate('app.yes'), no = app.translate('app.cancel') } = input.question.labels;
-    const confirm = { text: formatMainShortcut('Enter', yes, theme), run: () => input.answer(true) };
-    const { other } = input.question.labels;
+    const { other, defaultsToNo } = input.question.labels;
+    const confirm = {
+      text: defaultsToNo ? formatShortcut('y', yes, theme) : formatMainShortcut('Enter', yes, theme),
+      run: () => input.answer(true),
+    };
     const others = other ? [{ text: formatShortcut('r', other.label, theme), run: () => input.answer('other') }] : [];
-    const cancel = { text: formatShortcut('Esc', no, theme), run: () => input.answer(false) };
-    return <FooterRow left={[confirm, ...others, cancel]} />;
+    const cancel = {
+      text: defaultsToNo ? formatMainShortcut('Enter', no, theme) : formatShortcut('Esc', no, theme),
+      run: () => input.answer(false),
+    };
+    return <FooterRow left={defaultsToNo ? [cancel, ...others, confirm] : [confirm, ...others, cancel]} />;
   }
   // Any click closes the menu.
   if (input.menu) return <FooterRow left={[{ text: formatShortcut('Esc', app.translate('app.close'), theme) }]} />;

@@ -32,6 +32,8 @@ export class InputRouter implements AppInput {
   /** The entries of the menu, while it is open. */
   menu: readonly Action[] | undefined;
   readonly selection = new TextSelection();
+  /** When the pending question last received a key that is no answer. */
+  private strayKeyAt = Number.NEGATIVE_INFINITY;
   private readonly handlers = new Set<KeyHandler>();
 
   constructor(
@@ -97,9 +99,16 @@ export class InputRouter implements AppInput {
   }
 
   private pressInQuestion(name: string): void {
-    if (['enter', 'y'].includes(name)) this.answer(true);
+    const { deps } = this.app;
+    const isGuarded = this.question?.labels.defaultsToNo === true;
+    // Such a question can appear while the user types the next command, whose letters must not answer it.
+    const isTyping = isGuarded && name.length === 1 && deps.now() - this.strayKeyAt < deps.typeAheadDelays.typing;
+    if (isTyping) this.strayKeyAt = deps.now();
+    else if (name === 'enter') this.answer(!isGuarded);
+    else if (name === 'y') this.answer(true);
     else if (['escape', 'ctrl-c', 'n'].includes(name)) this.answer(false);
     else if (name === 'r' && this.question?.labels.other) this.answer('other');
+    else this.strayKeyAt = deps.now();
   }
 
   /** A key that no entry has, such as an arrow in a list, goes to the screen. */
@@ -162,8 +171,10 @@ export class InputRouter implements AppInput {
   answer(choice: boolean | 'other'): void {
     const { question } = this;
     this.question = undefined;
+    this.strayKeyAt = Number.NEGATIVE_INFINITY;
     if (choice === 'other') question?.labels.other?.run();
     else if (choice) question?.yes();
+    else question?.labels.onCancel?.();
   }
 
   readonly openMenu = (): void => {

@@ -56,7 +56,7 @@ export class Terminal {
   keyCount = 0;
 
   constructor(
-    private readonly options: TerminalOptions,
+    readonly options: TerminalOptions,
     private readonly display = new TerminalDisplay(),
   ) {
     const { shell, handOver, edit } = options;
@@ -256,7 +256,7 @@ export class Terminal {
     for (const row of formatCandidates(candidates, this.display.size.width)) this.display.printed.write(`${row}\n`);
   }
 
-  private interrupt(): void {
+  interrupt(): void {
     this.typeahead = [];
     this.reader.endSearch();
     this.display.echo(this.prompt, `${this.reader.text}^C`);

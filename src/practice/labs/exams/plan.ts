@@ -56,6 +56,7 @@ export interface RunningTask extends PlannedTask {
    * is resumed.
    */
   asideAt?: number;
+  /** Earlier releases had a terminal for each task. A task without a host still has. */
   terminal?: SavedTerminalState;
 }
 
@@ -70,20 +71,27 @@ export interface RunningExam {
   minutes: number;
   pass: number;
   startedAt: Instant;
+  /** Missing in an exam that an earlier release started, where the API server restarts at once. */
+  hasSlowApiServer?: true;
   /** The value of `ClockReading.setBack` at the start. The other times are on the exam's clock (`readExamClock`). */
   setBack?: number;
   /** The total milliseconds of all completed pauses, including the time spent preparing tasks. */
   paused: number;
   pausedAt?: Instant;
   tasks: RunningTask[];
-  /** The task whose cluster is in use. During a pause, that cluster is suspended too. */
+  /** The connected task, whose cluster is in use. During a pause, that cluster is suspended too. */
   current?: number;
-  /** The time since which elapsed time counts toward the current task. */
-  since?: Instant;
   /**
-   * The host on which the user starts, as of the last time a task was suspended. `shell` is the initial shell on it.
+   * Each change of the displayed task, oldest first. `at` is on the computer's clock, like the times in the record of an
+   * attempt. Earlier releases always displayed the connected task.
    */
+  displays?: { task: number; at: Instant }[];
+  /** The time since which elapsed time counts toward the displayed task. */
+  since?: Instant;
+  /** The host on which the user starts, as of the last time a task was suspended. */
   bastion?: HostState;
+  terminal?: SavedTerminalState;
+  /** The shell on the bastion host, which was all that the tasks' terminals shared in earlier releases. */
   shell?: unknown;
   /** The task that an earlier release was opening when it was killed. */
   entering?: number;

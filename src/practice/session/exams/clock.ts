@@ -32,9 +32,18 @@ export const examEndTime = (exam: RunningExam, now: number): number =>
 export const sinceOpened = (exam: RunningExam, now: number): number =>
   exam.since === undefined ? 0 : Math.max(0, examEndTime(exam, now) - exam.since);
 
-/** Adds the time elapsed since the last update to the current task. */
+export const displayedTaskOf = ({ displays, current }: RunningExam): number | undefined =>
+  displays?.at(-1)?.task ?? current;
+
+/** Adds the time elapsed since the last update to the displayed task. */
 export function accrueTaskTime(exam: RunningExam, now: number): void {
-  const task = exam.tasks.find(({ n }) => n === exam.current);
+  const task = exam.tasks.find(({ n }) => n === displayedTaskOf(exam));
   if (task) task.time += sinceOpened(exam, now);
   if (exam.since !== undefined) exam.since = Math.max(exam.since, now);
+}
+
+/** Makes `task` the displayed task of a draft. `now` is on the exam's clock, and `at` on the computer's. */
+export function setDisplayedTask(exam: RunningExam, task: number, now: number, at: number): void {
+  accrueTaskTime(exam, now);
+  if (exam.displays?.at(-1)?.task !== task) exam.displays = [...(exam.displays ?? []), { task, at }];
 }

@@ -1,11 +1,10 @@
-// Runs exams. Tasks are opened one at a time, each in a separate cluster, and the clock keeps running while the program
-// is closed.
+// Runs exams. Each task has a separate cluster. One task is displayed and one is connected, which need not be the same.
+// The clock keeps running while the program is closed.
 import type { ExamRecord, RunningExam, RunningTask } from '../../labs/index.ts';
 import { StudyModel } from '../../study/index.ts';
-import { getUserAccount } from '#node/commands/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
-import { isOver, minute, readExamClock } from './clock.ts';
+import { displayedTaskOf, isOver, minute, readExamClock, setDisplayedTask } from './clock.ts';
 import { findTaskOfHost } from './hosts.ts';
 import { generateLabs } from '../generatedLabs.ts';
 import { endTest } from '../labs/grading.ts';
@@ -14,18 +13,15 @@ import { type ExamReport, buildExamReport } from './report.ts';
 import { createRunningExam, type ExamSummary, type ExamOptions, listExams, listLabsToFill } from './start.ts';
 import { ExamTasks } from './tasks.ts';
 import { type ExamTask, type ExamView, examWarnings, buildExamView } from './view.ts';
-import type { TerminalState, SavedShell } from '../terminal/index.ts';
-
-function terminalOf({ tasks, current, shell }: RunningExam): TerminalState | undefined {
-  const kept = tasks.find(({ n }) => n === current)?.terminal as TerminalState | undefined;
-  return shell === undefined ? kept : { ...kept, shells: [shell as SavedShell, ...(kept?.shells.slice(1) ?? [])] };
-}
+import { ExamTerminal } from './terminal.ts';
 
 export class ExamRunner {
+  readonly terminal: ExamTerminal;
   private readonly tasks: ExamTasks;
 
   constructor(private readonly store: SessionStore) {
     this.tasks = new ExamTasks(store);
+    this.terminal = new ExamTerminal(store);
   }
 
   offers(): ExamSummary[] {
@@ -76,26 +72,53 @@ export class ExamRunner {
       );
   }
 
-  /** Switches kubectl and the terminal to this task, preparing it on first use. */
+  /** Displays a task and connects to its cluster. */
   open(n: number): ExamTask {
+    this.select({ displayed: n, connected: n });
+    return this.taskOf(n);
+  }
+
+  /** Displays a task. It is also connected if no task is, or if it has no host to log in to. */
+  display(n: number): void {
+    this.taskIn(this.atWork(), n);
+    this.select({ displayed: n, ...(!this.terminal.isShared && { connected: n }) });
+  }
+
+  /** Switches kubectl and the terminal to the cluster of a task, preparing it on first use. */
+  connect(n: number): void {
+    this.select({ connected: n });
+  }
+
+  private select({ displayed, connected }: { displayed?: number; connected?: number }): void {
+    const { store } = this;
     const exam = this.atWork();
-    const task = this.taskIn(exam, n);
-    if (exam.current === n) return this.taskOf(n);
-    const prepared = task.before ? undefined : this.tasks.prepare(exam, task);
-    this.store.transact(() => {
-      const latest = this.saved();
+    const refuseWhenObsolete = (latest: RunningExam): void => {
       if (latest.startedAt !== exam.startedAt || latest.pausedAt !== undefined)
         throw new SessionError('The exam was paused or finished in another window.');
-      if (latest.current !== n) this.tasks.switchTo(latest, n, prepared);
-    });
-    return this.taskOf(n);
+    };
+    if (connected !== undefined && connected !== exam.current) {
+      const task = this.taskIn(exam, connected);
+      const prepared = task.before ? undefined : this.tasks.prepare(exam, task);
+      store.transact(() => {
+        const latest = this.saved();
+        refuseWhenObsolete(latest);
+        if (latest.current !== connected)
+          this.tasks.switchTo(latest, connected, displayed ?? displayedTaskOf(latest) ?? connected, prepared);
+      });
+    } else if (displayed !== undefined && displayed !== displayedTaskOf(exam)) {
+      const now = readExamClock(store);
+      this.save((draft) => {
+        refuseWhenObsolete(draft);
+        setDisplayedTask(draft, displayed, now, store.now());
+      });
+    }
   }
 
   /** Opens the task whose cluster has this host. Does nothing if there is none. */
   openTaskOfHost(host: string): void {
     const exam = this.store.readExam();
     const n = exam && findTaskOfHost(exam, host);
-    if (exam && n !== undefined && exam.current !== n) this.open(n);
+    if (exam && n !== undefined && (exam.current !== n || displayedTaskOf(exam) !== n)) this.open(n);
   }
 
   /** Flags a task for review. Toggles the flag if `on` is omitted. */
@@ -156,12 +179,12 @@ export class ExamRunner {
     });
   }
 
-  /** Call when built-in pages are shown. The report lists them for the current task. */
+  /** Call when built-in pages are shown. The report lists them for the displayed task. */
   recordPages(ids: readonly string[]): void {
     if (!this.isRunning || ids.length === 0) return;
     const now = readExamClock(this.store);
     this.save((exam) => {
-      const task = exam.tasks.find(({ n }) => n === exam.current);
+      const task = exam.tasks.find(({ n }) => n === displayedTaskOf(exam));
       if (task && !isOver(exam, now)) task.pages = [...new Set([...(task.pages ?? []), ...ids])];
     });
   }
@@ -221,43 +244,6 @@ export class ExamRunner {
     });
   }
 
-  /**
-   * Records an ssh from the base host to a task's host, so that the task's terminal opens on that host. `line` is the
-   * typed command as it was displayed.
-   */
-  reach(n: number, line: string): void {
-    this.save((exam) => {
-      const task = this.taskIn(exam, n);
-      const { shells = [], screen = '' } = (task.terminal ?? {}) as Partial<TerminalState>;
-      const { home: cwd } = getUserAccount('candidate');
-      const [first = { host: 'base', user: 'candidate', cwd }] = shells;
-      if (task.host !== undefined && shells.at(-1)?.host !== task.host)
-        task.terminal = {
-          ...task.terminal,
-          shells: [first, { host: task.host, user: 'candidate', cwd }],
-          screen: `${screen}${line}\n`,
-        };
-    });
-  }
-
-  /**
-   * Saves the terminal state of the current task. The first shell runs on the base host, which all tasks share, so it
-   * carries over between tasks.
-   */
-  updateTerminal(change: (saved: TerminalState | undefined) => TerminalState): void {
-    this.save((exam) => {
-      const task = exam.tasks.find(({ n }) => n === exam.current);
-      if (!task) return;
-      const terminal = structuredClone(change(terminalOf(exam)));
-      task.terminal = { ...terminal };
-      if (task.host !== undefined) exam.shell = terminal.shells[0];
-    });
-  }
-
-  get terminal(): TerminalState | undefined {
-    return terminalOf(this.saved());
-  }
-
   /** Returns the notepad of the exam in progress, or else of the last exam. */
   notepad(): string {
     const { notepad = '' } = this.store.readExam() ?? this.store.readProgress().exams.at(-1) ?? {};
@@ -287,7 +273,7 @@ export class ExamRunner {
   private completeEarlierSwitch(): void {
     const { store } = this;
     const { entering, leaving } = store.readExam() ?? {};
-    if (entering !== undefined) store.transact(() => this.tasks.enter(store.readExam()?.entering));
+    if (entering !== undefined) store.transact(() => this.tasks.enter(store.readExam()?.entering, entering));
     if (!leaving) return;
     store.transact(() => {
       if (store.readExam()?.leaving) store.leave();

@@ -140,6 +140,7 @@ export function createRunningExam(
     pass: plan.pass,
     startedAt: now,
     ...(setBack > 0 ? { setBack } : {}),
+    hasSlowApiServer: true,
     paused: 0,
     tasks: tasks.map(
       (task): RunningTask => ({

@@ -1,7 +1,8 @@
-// Exam tasks. Each has a separate cluster, which is suspended while another task is open and graded at the end.
+// Exam tasks. Each has a separate cluster, which is suspended while another task is connected and graded at the end.
 import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { bastionOf } from '#cluster/state.ts';
+import { setSlowApiServer } from '#node/kubelet/apiServerDelay.ts';
 import {
   type ExamRecord,
   givenFilesOf,
@@ -16,10 +17,12 @@ import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { describeSavedTask } from '../generatedLabs.ts';
 import { labForTask, sshHostsOfTask, withExamBastion } from './hosts.ts';
 import {
+  displayedTaskOf,
   examEndTime,
   isOver,
   minute,
   accrueTaskTime,
+  setDisplayedTask,
   sinceOpened,
   elapsedExamTime,
   examDeadline,
@@ -81,13 +84,13 @@ export class ExamTasks {
     return { ...loadOrPrepareStart(this.store, createTaskInput(this.labOf(task), task, exam.tasks)), startedAt };
   }
 
-  /** Suspends the current task and switches to task `n`. Call in a transaction. */
-  switchTo(exam: RunningExam, n: number, prepared: PreparedTask | undefined): void {
+  /** Suspends the connected task, connects to task `n` and displays the task `displayed`. Call in a transaction. */
+  switchTo(exam: RunningExam, n: number, displayed: number, prepared: PreparedTask | undefined): void {
     // Another window may have opened the task during the preparation.
     const first = taskIn(exam, n).before ? undefined : prepared;
     if (exam.current !== undefined) this.suspend(exam.current, first?.startedAt ?? readExamClock(this.store));
     if (first) this.savePrepared(exam, taskIn(exam, n), first);
-    this.enter(n);
+    this.enter(n, displayed);
   }
 
   /** `now` is when the user left the task. Call in a transaction. */
@@ -106,6 +109,7 @@ export class ExamTasks {
   private savePrepared(exam: RunningExam, task: RunningTask, { state, before, startedAt }: PreparedTask): void {
     const { store } = this;
     const { n } = task;
+    setSlowApiServer(state.hosts, exam.hasSlowApiServer === true);
     store.writeWorkDirectory(taskStorageKey(n), givenFilesOf(this.labOf(task)));
     const { values, hostnames, host } = task;
     const setup = { template: store.labInUse(task.lab) as Lab, values, hostnames, host, before };
@@ -121,7 +125,7 @@ export class ExamTasks {
   }
 
   /** Activates the cluster of task `number`, if there is one. Call in a transaction. */
-  enter(number: number | undefined): void {
+  enter(number: number | undefined, displayed?: number): void {
     const { store } = this;
     const exam = store.readExam();
     const task = exam?.tasks.find(({ n }) => n === number);
@@ -132,6 +136,7 @@ export class ExamTasks {
     this.save((draft) => {
       draft.current = task.n;
       draft.since = now;
+      if (displayed !== undefined) setDisplayedTask(draft, displayed, now, store.now());
       delete draft.entering;
       delete taskIn(draft, task.n).ahead;
     });
@@ -152,7 +157,7 @@ export class ExamTasks {
     const deadline = isOver(exam, now) ? examDeadline(exam) : undefined;
     for (const task of available) {
       yield { n: tasks.length + 1, of: available.length };
-      const state = wasOpened(task) ? this.stateAtEnd(exam, task, now) : undefined;
+      const state = wasConnected(task) ? this.stateAtEnd(exam, task, now) : undefined;
       // The cluster in use keeps running until the result is saved.
       if (state) finalStates.push(copyClusterState(state));
       const changed = state !== undefined && hasChanges(store, state);
@@ -197,8 +202,8 @@ export class ExamTasks {
       ...(values ? { values } : {}),
       hosts: sshHostsOfTask(task, lab),
       ...(hostnames ? { hostnames } : {}),
-      time: task.time + (exam.current === n ? sinceOpened(exam, now) : 0),
-      opened: wasOpened(task),
+      time: task.time + (displayedTaskOf(exam) === n ? sinceOpened(exam, now) : 0),
+      opened: wasOpened(exam, task),
       flagged,
       answered,
       ...(this.store.readProgress().labs[lab.id] && { seen: true }),
@@ -217,12 +222,18 @@ export class ExamTasks {
     const { store } = this;
     const { n, before } = task;
     const lab = this.labOf(task);
-    if (!state || !before) return unopenedScore(lab);
-    const file = (path: string): string | undefined => store.readFile(taskStorageKey(n), path, until);
-    return excuseStartingState(scoreLab(lab, new Cluster(state, false), before, file), () => {
+    const scoreStart = (): LabScore => {
       const start = loadOrPrepareStart(store, createTaskInput(lab, task, exam.tasks));
       return scoreLab(lab, new Cluster(start.state, false), start.before, (path) => givenFilesOf(lab)[path]);
-    });
+    };
+    if (state && before) {
+      const file = (path: string): string | undefined => store.readFile(taskStorageKey(n), path, until);
+      return excuseStartingState(scoreLab(lab, new Cluster(state, false), before, file), scoreStart);
+    }
+    if (wasConnected(task) || !wasOpened(exam, task)) return unopenedScore(lab);
+    // The user has read the task, but has never logged in to its host.
+    const untouched = scoreStart();
+    return excuseStartingState(untouched, () => untouched);
   }
 
   /** Returns the state to grade: the current state, or the state at the deadline if time is up. */
@@ -247,7 +258,10 @@ export class ExamTasks {
 }
 
 /** A task that was prepared in advance but never opened cannot contain any work. */
-export const wasOpened = ({ before, ahead }: RunningTask): boolean => before !== undefined && !ahead;
+const wasConnected = ({ before, ahead }: RunningTask): boolean => before !== undefined && !ahead;
+
+export const wasOpened = ({ displays = [] }: RunningExam, task: RunningTask): boolean =>
+  wasConnected(task) || displays.some((display) => display.task === task.n);
 
 /** Whether the task's record shows a change to its cluster or a graded file. It runs before the commit, so it only reads. */
 function hasChanges(store: SessionStore, { attempt }: ClusterState): boolean {

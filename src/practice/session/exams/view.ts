@@ -1,7 +1,7 @@
 // The view model of an exam in progress: the clock, any due warning, and the tasks with their marks and times.
 import type { Lab, RunningExam, RunningTask } from '../../labs/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { isOver, minute, sinceOpened, elapsedExamTime, readExamClock } from './clock.ts';
+import { displayedTaskOf, isOver, minute, sinceOpened, elapsedExamTime, readExamClock } from './clock.ts';
 import { sshHostsOfTask } from './hosts.ts';
 import { type ExamTasks, taskStorageKey, wasOpened } from './tasks.ts';
 
@@ -40,8 +40,10 @@ export interface ExamView {
   /** The smallest due warning, in minutes, that the user has not seen. Show it, then call warningSeen(). */
   warning?: number;
   tasks: readonly ExamTask[];
-  /** The number of the task that is open in the terminal. */
+  /** The number of the displayed task. */
   current?: number;
+  /** The number of the task whose cluster is in use. */
+  connected?: number;
   /** One line for each deviation from the exam plan. */
   notes: readonly string[];
 }
@@ -70,12 +72,13 @@ export function buildExamView(exam: RunningExam, store: SessionStore, tasks: Exa
     tasks: exam.tasks
       .filter(({ lab }) => store.labInUse(lab))
       .map((task) => taskView(exam, task, now, tasks.labOf(task), store.directoryOf(taskStorageKey(task.n)))),
-    ...(exam.current === undefined ? {} : { current: exam.current }),
+    ...(exam.current === undefined ? {} : { current: displayedTaskOf(exam) ?? exam.current, connected: exam.current }),
     notes: exam.notes,
   };
 }
 
 function taskView(exam: RunningExam, task: RunningTask, now: number, lab: Lab, directory: string): ExamTask {
+  const isDisplayed = displayedTaskOf(exam) === task.n;
   return {
     n: task.n,
     lab,
@@ -83,10 +86,10 @@ function taskView(exam: RunningExam, task: RunningTask, now: number, lab: Lab, d
     weight: task.weight,
     minutes: task.minutes,
     hosts: sshHostsOfTask(task, lab),
-    state: exam.current === task.n ? 'current' : wasOpened(task) ? 'opened' : 'new',
+    state: isDisplayed ? 'current' : wasOpened(exam, task) ? 'opened' : 'new',
     flagged: task.flagged,
     answered: task.answered,
-    time: task.time + (exam.current === task.n ? sinceOpened(exam, now) : 0),
+    time: task.time + (isDisplayed ? sinceOpened(exam, now) : 0),
     directory,
   };
 }

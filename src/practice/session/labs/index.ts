@@ -295,9 +295,9 @@ export class Session {
     return exam !== undefined && exam.pausedAt === undefined;
   }
 
-  /** Returns the saved terminal state (location and history) of the exam task, the current lab or the sandbox. */
+  /** Returns the saved terminal state (location and history) of the exam, the current lab or the sandbox. */
   terminal(): TerminalState | undefined {
-    if (this.isAtTask) return this.exam.terminal;
+    if (this.isAtTask) return this.exam.terminal.read();
     const progress = this.store.readProgress();
     return (progress.opened ?? progress.tutorialCluster ?? progress).terminal as TerminalState | undefined;
   }
@@ -308,7 +308,7 @@ export class Session {
 
   /** Like `saveTerminal`, for a change that depends on what another window may have saved. */
   updateTerminal(change: (saved: TerminalState | undefined) => TerminalState): void {
-    if (this.isAtTask) this.exam.updateTerminal(change);
+    if (this.isAtTask) this.exam.terminal.update(change);
     else
       this.store.changeProgress((draft) => {
         const owner = draft.opened ?? draft.tutorialCluster ?? draft;

@@ -32,6 +32,12 @@ class HostFileWatcher {
     return new Map(this.cluster().state.hosts.map(({ name, files }) => [name, { ...files }]));
   }
 
+  /** In an exam, ssh can switch to a cluster with other hosts. Their files are not changes. */
+  addNewHosts(): void {
+    for (const host of this.cluster().state.hosts)
+      if (!this.before.has(host.name)) this.before.set(host.name, { ...host.files });
+  }
+
   /**
    * Notifies the hosts whose files changed. Fetches the cluster again, since another writer may have replaced the
    * object.
@@ -78,6 +84,7 @@ export function* runWithFileWatch<Result>(
         step = program.throw(error);
         continue;
       }
+      watcher.addNewHosts();
       step = program.next(answer);
     }
     return step.value;

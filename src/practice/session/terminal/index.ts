@@ -79,8 +79,7 @@ export interface TerminalDeps {
   cluster(): Cluster;
   connect(server: string): Transport | undefined;
   window(): ShellWindowSize;
-  /** Switches to another exam task when the command line ends. Returns false if that is not possible. */
-  follow?(task: number): boolean;
+  readonly beforeSsh?: CommandEnvironment['beforeSsh'];
   /** Programs that exist only in this terminal, on every host. */
   readonly programs?: Readonly<Record<string, ShellCommand>> | undefined;
   /** The file system to use when the first shell runs on the user's own computer. */
@@ -105,7 +104,6 @@ export class UserTerminal {
     const land = this.environment();
     const hostCommands = createHostCommands({
       enter: (machine, cwd, isLogin, environment) => this.push(machine, cwd, isLogin, environment),
-      follow: (task) => surroundings.follow?.(task) ?? false,
     });
     const installed = { ...hostCommands, ...surroundings.programs };
     const login = loginOf(this.cluster().state);
@@ -225,6 +223,16 @@ export class UserTerminal {
     return !this.hasExited && this.shell.tasks.background.length > 0;
   }
 
+  /** The commands of the jobs that are running in the background or stopped. */
+  get jobs(): string[] {
+    return this.shells[0]?.tasks.jobs.map(({ text }) => text) ?? [];
+  }
+
+  /** Kills the jobs and, unless `sparesForeground` is set, the running command line. The shells stay open. */
+  killTasks(sparesForeground = false): void {
+    this.shells[0]?.tasks.killAll(sparesForeground);
+  }
+
   /** The programs that are listening on ports of this terminal's host and waiting for connections. */
   get serving(): ServeWait[] {
     return this.hasExited ? [] : this.shell.tasks.serving;
@@ -271,6 +279,7 @@ export class UserTerminal {
     return {
       ...createCommandEnvironment(cluster),
       hosts,
+      beforeSsh: surroundings.beforeSsh,
       taskOf: (host) => getOwn(cluster().state.examTask?.otherTasks ?? cluster().state.bastion?.tasks ?? {}, host),
       connect(server) {
         withHostPrograms(cluster());

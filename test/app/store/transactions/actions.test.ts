@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { workHostOf } from '#cluster/state.ts';
+import { writeFile } from '#linux/host/index.ts';
 import { replaceCluster } from '#app/cluster/switch.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { ciTier, fullTier, quickTier } from '../../../sampling.ts';
@@ -93,6 +95,16 @@ const actions: [name: string, arrange: Action, act: Action][] = [
   ['opening the first task', inExam, ({ session }) => session.exam.open(1)],
   ['switching to a new task', atTask(1), ({ session }) => session.exam.open(2)],
   ['returning to a task', atTask(1, 2), ({ session }) => session.exam.open(1)],
+  ['displaying another task', atTask(1), ({ session }) => session.exam.display(2)],
+  ['connecting to a task that is not displayed', atTask(1, 2), ({ session }) => session.exam.connect(1)],
+  [
+    'logging out of the host of a suspended task',
+    atTask(1, 2),
+    ({ session }) =>
+      session.exam.terminal.changeSuspended(1, ({ state }) =>
+        writeFile(workHostOf(state), '/root/.bash_history', 'ls\n'),
+      ),
+  ],
   ['pausing an exam', atTask(1), ({ session }) => session.exam.pause()],
   ['resuming an exam', inPause, ({ session }) => session.exam.resume()],
   ['finishing an exam', atTask(1, 2), ({ session }) => session.exam.finish()],

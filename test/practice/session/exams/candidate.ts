@@ -23,8 +23,6 @@ export class Candidate {
   readonly store: MemorySessionStore;
   readonly session: Session;
   private driver: TerminalDriver | undefined;
-  /** The task to open next, because the candidate connected to its host. */
-  private next: number | undefined;
   now = Date.parse('2026-03-02T18:00:00Z');
 
   constructor(
@@ -40,14 +38,18 @@ export class Candidate {
     this.session.exam.start(plan.id, { seed: 1, ...options });
   }
 
-  /** Opens task `n` and returns its host. The previous task's terminal keeps its state. */
+  /** Logs out to the base host, opens task `n` and returns its host. */
   open(n: number): string {
+    const { exam } = this.session;
+    while (exam.terminal.isShared && this.driver && this.driver.terminal.depth > 1)
+      this.driver.terminal.endOfInput(() => {});
     this.leave();
-    const [host = 'base'] = this.session.exam.open(n).hosts;
-    const cluster = this.store.withCluster((found) => found);
-    this.driver = new TerminalDriver(cluster, this.session.terminal(), undefined, (task) => {
-      this.next = task;
-      return true;
+    const [host = 'base'] = exam.open(n).hosts;
+    const readCluster = () => this.store.withCluster((cluster) => cluster);
+    this.driver = new TerminalDriver(readCluster(), this.session.terminal(), undefined, (destination) => {
+      exam.openTaskOfHost(destination);
+      this.terminal.cluster = readCluster();
+      return undefined;
     });
     return host;
   }
@@ -73,15 +75,7 @@ export class Candidate {
   }
 
   /** Types lines and returns the output. As in the app, connecting to another task's host opens that task. */
-  async type(...lines: string[]): Promise<string> {
-    let screen = '';
-    for (const line of lines) {
-      screen += await this.terminal.type(line);
-      if (this.next === undefined) continue;
-      this.session.exam.reach(this.next, line);
-      this.open(this.next);
-      this.next = undefined;
-    }
-    return screen;
+  type(...lines: string[]): Promise<string> {
+    return this.terminal.session(lines);
   }
 }

@@ -192,7 +192,7 @@ it('continues an exam that was started before task hosts were nodes', async () =
   expect(candidate.session.exam.finish().tasks[1]).toMatchObject({ hosts: [second, 'node01'], points: 100 });
 });
 
-it("ssh to another task's host from the base host opens that task, or names it if no shell is requested", async () => {
+it("ssh to another task's host from the base host connects to that task", async () => {
   const candidate = startCandidate();
   expect(
     await candidate.type(
@@ -227,9 +227,8 @@ it("ssh to another task's host from the base host opens that task, or names it i
     ),
   );
   expect(candidate.session.exam.running().current).toBe(2);
-  expect(await candidate.type('exit', `ssh ${first} hostname`)).toContain(
-    `\nssh: ${first} is the host for task 1. Open that task first: run \`ssh ${first}\` in the app, or \`cka-lab exam task 1\`\n`,
-  );
+  await candidate.type('exit');
+  expect(await candidate.type(`ssh ${first} hostname`)).toBe(screen(`candidate@base:~$ ssh ${first} hostname`, first));
 });
 
 describe('a task is solved', () => {
@@ -286,7 +285,7 @@ describe('a task is solved', () => {
   });
 });
 
-it("preserves each task's shells with their settings and history, and shares the base host's shell across tasks", async () => {
+it('keeps the shell on the base host across tasks, and the history of each host', async () => {
   const candidate = startCandidate();
   await candidate.type(
     'alias ll="ls -l"; echo mine > file',
@@ -313,40 +312,30 @@ it("preserves each task's shells with their settings and history, and shares the
     ),
   );
   candidate.open(1);
-  expect(
-    await candidate.type(
-      'echo $x; history',
-      'exit',
-      'kn | head -1; history',
-      'exit',
-      'history 2',
-      `ssh ${first}`,
-      'tail -1 .bash_history',
-    ),
-  ).toBe(
+  expect(await candidate.type(`ssh ${first}`, 'history')).toBe(
     screen(
-      `root@${first}:~# echo $x; history`,
-      '1',
-      '    1  x=1',
-      '    2  echo $x; history',
-      `root@${first}:~# exit`,
-      'logout',
-      `candidate@${first}:~$ kn | head -1; history`,
-      `node/${first}`,
+      `candidate@base:/tmp$ ssh ${first}`,
+      `candidate@${first}:~$ history`,
       '    1  alias kn="kubectl get nodes -o name"',
       '    2  sudo -i',
-      '    3  kn | head -1; history',
-      `candidate@${first}:~$ exit`,
-      'logout',
-      `Connection to ${first} closed.`,
-      'candidate@base:/tmp$ history 2',
-      `    5  ssh ${second}`,
-      '    6  history 2',
-      `candidate@base:/tmp$ ssh ${first}`,
-      `candidate@${first}:~$ tail -1 .bash_history`,
-      'exit',
+      '    3  history',
     ),
   );
+});
+
+it('continues with the terminal that an earlier release saved for the open task', async () => {
+  const candidate = new Candidate(labs, plan);
+  candidate.session.exam.open(1);
+  const shellOn = (host: string, cwd: string) => ({ host, user: 'candidate', cwd });
+  candidate.store.changeExam((exam) => {
+    if (!exam?.tasks[0]) return exam;
+    delete exam.displays;
+    exam.tasks[0].terminal = { shells: [shellOn('base', '/'), shellOn(first, '/opt')] };
+    return { ...exam, shell: shellOn('base', '/tmp') };
+  });
+  candidate.session.exam.display(2);
+  expect(candidate.session.exam.running()).toMatchObject({ current: 2, connected: 1 });
+  expect(candidate.session.terminal()).toEqual({ shells: [shellOn('base', '/tmp'), shellOn(first, '/opt')] });
 });
 
 it('restores its terminal after a pause spent in the sandbox', async () => {

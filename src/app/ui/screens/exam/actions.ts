@@ -2,6 +2,7 @@
 import type { ExamOptions } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
+import { confirmIfRunning } from './commands.ts';
 import { hasUnsavedWork } from '../lab/start.ts';
 
 export function startExam(app: App, id: string, minutes: number, chosen: ExamOptions): void {
@@ -25,13 +26,21 @@ export function startExam(app: App, id: string, minutes: number, chosen: ExamOpt
   app.confirm(question, start);
 }
 
-/** Opens a task, preparing it on first use. */
+/** Shows the displayed task with the exam's terminal, which stays open from one task to the next. */
+export const showExamTask = (app: App): void => app.work('examTask', app.session.exam.terminal.id ?? '');
+
+/** Displays a task. The terminal stays on its host. */
 export function openTask(app: App, n: number): void {
-  app.busy(app.translate('exam.preparing'), () => {
-    if (n !== app.exam.running.current) app.closeWork();
-    app.session.exam.open(n);
-    app.work('examTask', `exam/${n}`);
-  });
+  const { connected } = app.exam.running;
+  const replacesTerminal = n !== connected && !app.session.exam.terminal.isShared;
+  const open = (): void =>
+    app.busy(replacesTerminal ? app.translate('exam.preparing') : '', () => {
+      if (replacesTerminal) app.closeWork();
+      app.session.exam.display(n);
+      showExamTask(app);
+    });
+  if (replacesTerminal) confirmIfRunning(app, app.translate('exam.stop.connect', { n }), open);
+  else open();
 }
 
 export function changeExam(app: App, message: string, action: () => unknown): void {

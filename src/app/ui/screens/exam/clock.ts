@@ -102,8 +102,8 @@ export class ExamClock {
       return;
     }
     this.refresh(now);
-    if (now.current !== view?.current || now.state !== view?.state)
-      app.leaveExam('exam', app.translate('exam.continuedElsewhere'));
+    if (now.state !== view?.state) app.leaveExam('exam', app.translate('exam.continuedElsewhere'));
+    else if (now.current !== view.current) app.showMessage(app.translate('exam.continuedElsewhere'));
   }
 
   /** Shows a warning when a new threshold is passed, unless the session has recorded it as seen. */

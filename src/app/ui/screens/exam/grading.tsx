@@ -7,6 +7,7 @@ import { Screen } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
 import { renderBar } from '../../text/glyphs.ts';
 import { resultsScreen } from '../results/exam.tsx';
+import { confirmStop, describeCommands } from './commands.ts';
 
 interface GradingProgress {
   n: number;
@@ -16,12 +17,16 @@ interface GradingProgress {
 /** Keys are ignored during grading, because they were meant for the previous screen. `notice` says why the exam ended. */
 export function finishExam(app: App, notice = ''): void {
   const steps = app.session.exam.finishing();
+  const commands = describeCommands(app);
+  const stopped = commands && app.translate('exam.stop.atEnd', { commands });
+  // A question that is still open when time is up no longer applies.
+  app.input.answer(false);
   app.closeWork();
   app.exam.stop();
   let progress: GradingProgress | undefined;
   const gradeNextTask = (): void => {
     const { done, value } = steps.next();
-    if (done) app.show(resultsScreen(app, value));
+    if (done) app.show(resultsScreen(app, value, false, stopped));
     else {
       progress = value;
       scheduleNextTask();
@@ -69,5 +74,5 @@ export function finishAction(app: App, priority: number): Action {
     app.translate(count === 0 ? 'exam.confirm.finish' : 'exam.confirm.finishEarly', { count }),
     ...(flagged.length > 0 ? [app.translate('exam.confirm.flagged', { tasks: flagged.join(', ') })] : []),
   ].join(' ');
-  return { name: 'exam.finish', key: 'finish', priority, run: () => app.confirm(question, () => finishExam(app)) };
+  return { name: 'exam.finish', key: 'finish', priority, run: () => confirmStop(app, question, () => finishExam(app)) };
 }

@@ -7,6 +7,7 @@ import { List, selectAction } from '../../frame/list.tsx';
 import { Panel } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { changeExam, markActions, openTask } from './actions.ts';
+import { confirmIfRunning } from './commands.ts';
 import { finishAction } from './grading.tsx';
 import { formatTaskTable } from './taskText.ts';
 
@@ -20,10 +21,12 @@ function togglePause(app: App): void {
   if (!practice) app.showMessage(app.translate('exam.cannotPause'));
   else if (state === 'paused') changeExam(app, app.translate('exam.resuming'), () => exam.resume());
   else
-    changeExam(app, app.translate('exam.pausing'), () => {
-      app.closeWork();
-      exam.pause();
-    });
+    confirmIfRunning(app, app.translate('exam.stop.pause'), () =>
+      changeExam(app, app.translate('exam.pausing'), () => {
+        app.closeWork();
+        exam.pause();
+      }),
+    );
 }
 
 /** Esc returns to the open task, if there is one. */

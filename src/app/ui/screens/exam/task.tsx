@@ -10,6 +10,7 @@ import { usePanes } from '../work/panes.ts';
 import { WorkScreen } from '../work/screen.tsx';
 import { openTerminals, type WorkTerminals } from '../work/terminals.ts';
 import { markActions, openTask } from './actions.ts';
+import { connectTask, stopCommands } from './commands.ts';
 import { finishAction } from './grading.tsx';
 import { formatHostInstructions, formatTaskHeading, formatTaskText } from './taskText.ts';
 
@@ -48,8 +49,8 @@ function listActions(app: App, { n, flagged, answered }: ExamTask): Action[] {
 /** The exam's clock reads the session for all screens. */
 function ExamTaskScreen({ terminals }: { terminals: WorkTerminals }) {
   const app = useApp();
-  const panes = usePanes();
   const { current, view } = app.exam;
+  const panes = usePanes(current?.n);
   if (!current || !view) return null;
   return (
     <WorkScreen
@@ -67,17 +68,18 @@ function ExamTaskScreen({ terminals }: { terminals: WorkTerminals }) {
 
 export function examTaskScreen(app: App): AppScreen {
   app.exam.enter();
-  const terminals = openTerminals(app, 'exam', (task, line) => {
-    app.session.exam.reach(task, line);
-    openTask(app, task);
-  });
+  const terminals = openTerminals(app, 'exam', (request) => connectTask(app, request));
   return {
     ticks: true,
     showsCluster: true,
     isOfExam: true,
+    examTabs: terminals.tabs,
     view: () => <ExamTaskScreen terminals={terminals} />,
     listPages: () => app.session.pages.linkedBy(app.exam.current?.lab.docs ?? []),
     shown: () => app.exam.refresh(),
-    close: () => terminals.tabs.close(),
+    close() {
+      if (!app.workShell?.isReplaced) stopCommands(app);
+      terminals.tabs.close();
+    },
   };
 }

@@ -3,7 +3,7 @@ import type { ExamView } from '#practice/session/index.ts';
 import { isPending, type PlanItem, type StudyPlan } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { startDrills } from '../drill/start.ts';
-import { startExam } from '../exam/actions.ts';
+import { showExamTask, startExam } from '../exam/actions.ts';
 import { openLab, openTest } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
 
@@ -23,7 +23,7 @@ export function readToday(app: App): StudyPlan {
 /** Reopens the current task. Shows the task list instead if no task is open, the exam is paused, or time is up. */
 export function continueExam(app: App, { current, state }: ExamView): void {
   if (current === undefined || state !== 'running') app.navigate('exam');
-  else app.work('examTask', `exam/${current}`);
+  else showExamTask(app);
 }
 
 /** Closing the page reveals the home screen, where the next item is selected. */

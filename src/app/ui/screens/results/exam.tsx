@@ -18,6 +18,7 @@ import { markOfPoints, renderMark } from '../../text/glyphs.ts';
 import { formatReportTitle, renderAnalysis, renderDomainPoints } from '../../text/report.ts';
 import { renderScoreScale, renderTargetBar, targetColumnOf } from '../../text/scales.ts';
 import { alignRight } from '../../text/width.ts';
+import { wrapText } from '../../text/textStyle.ts';
 import { disputeAction } from '../lab/dispute.ts';
 import { renderChecks } from '../lab/help.ts';
 import { joinParts, optionalRank } from '../work/fit.ts';
@@ -182,9 +183,11 @@ interface ExamResultProps {
   readMistakes(): ReadonlyMap<number, SavedDiagnosis>;
   onShown(): void;
   back: Action;
+  /** Names the commands that the end of the exam has stopped, if any. */
+  notice: string;
 }
 
-function ExamResult({ initial, readMistakes, onShown, back }: ExamResultProps) {
+function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResultProps) {
   const app = useApp();
   const { report, changes, onDispute } = useReport(initial);
   const tasks = sortByLoss(report.tasks);
@@ -200,7 +203,8 @@ function ExamResult({ initial, readMistakes, onShown, back }: ExamResultProps) {
   const parts = help
     ? [...help.render(style), ...[{ lines: [''] }, ...checks].map(({ lines }) => ({ lines, rank: optionalRank }))]
     : checks;
-  const summary = renderSummary(app, summarize(app, report, changes));
+  const noticeLines = notice ? wrapText(notice, app.size.columns - 4).slice(0, 3) : [];
+  const summary = [...renderSummary(app, summarize(app, report, changes)), ...noticeLines];
   const room = bodyHeight(app.size) - summary.length;
   // The list keeps its height while the selection moves, and gives way only to a repair.
   const detailRows = help && !help.series?.action ? panelRows + joinParts(help.render(style)).length : 0;
@@ -237,13 +241,15 @@ function ExamResult({ initial, readMistakes, onShown, back }: ExamResultProps) {
   );
 }
 
-export function resultsScreen(app: App, report: ExamReport, isFromList = false): AppScreen {
+export function resultsScreen(app: App, report: ExamReport, isFromList = false, notice = ''): AppScreen {
   const mistakes = app.session.reviews.openExamDiagnoses(report);
   const shown = (): void => completeInBackground(app, mistakes);
   const back = isFromList ? backAction(() => app.navigate('exams')) : homeAction(app);
   return {
     isOrigin: true,
     shown,
-    view: () => <ExamResult initial={report} readMistakes={mistakes.read} onShown={shown} back={back} />,
+    view: () => (
+      <ExamResult initial={report} readMistakes={mistakes.read} onShown={shown} back={back} notice={notice} />
+    ),
   };
 }

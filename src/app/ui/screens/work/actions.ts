@@ -22,7 +22,10 @@ export function tabActions(app: App, tabs: TerminalTabs): Action[] {
     {
       name: 'work.closeTab',
       key: 'closeTerminal',
-      run: () => (terminal.isBusy ? app.confirm(app.translate('work.closeBusy'), close) : close()),
+      run: () =>
+        terminal.isBusy || terminal.options.shell.listCommands?.().length
+          ? app.confirm(app.translate('work.closeBusy'), close)
+          : close(),
     },
     ...tabs.all.map((_, index) => ({
       name: 'work.selectTab',

@@ -1,7 +1,7 @@
 // Opens the terminals of a work screen. They outlive its components, because commands keep running behind other screens.
 import type { ShellOptions } from '../../appDeps.ts';
 import type { App, ScreenName } from '../../context.ts';
-import { TerminalTabs } from '../../terminal/tabs.ts';
+import { type TabHandle, TerminalTabs } from '../../terminal/tabs.ts';
 import { Terminal, type TerminalOptions } from '../../terminal/terminal.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { stripStyles } from '../../text/width.ts';
@@ -20,20 +20,34 @@ export interface WorkTerminals {
   handlers: TerminalHandlers;
 }
 
+/** A tab of an exam needs the cluster of this task. A login also displays the task. */
+export interface TaskRequest {
+  task: number;
+  isLogin: boolean;
+  terminal: Terminal;
+  tab: TabHandle;
+}
+
 /**
- * The app goes to `exitTo` when the user exits the last shell. With `follow`, as in an exam, a new shell opens instead,
- * and `cka-lab` does not exist.
+ * The app goes to `exitTo` when the user exits the last shell. With `connectTask`, as in an exam, a new shell opens
+ * instead, and `cka-lab` does not exist.
  */
-export function openTerminals(app: App, exitTo: ScreenName, follow?: ShellOptions['follow']): WorkTerminals {
+export function openTerminals(
+  app: App,
+  exitTo: ScreenName,
+  connectTask?: (request: TaskRequest) => Promise<boolean>,
+): WorkTerminals {
   const labCommand: ShellOptions['labCommand'] = (...args) =>
     createLabCommandHandler(app, terminals.handlers.commands ?? sandboxCommands(app))(...args);
-  const shells = app.deps.openTabs(follow ? { follow } : { labCommand });
+  const shells = app.deps.openTabs(connectTask ? {} : { labCommand });
   const tabs: TerminalTabs = new TerminalTabs((tab) => {
-    const { shell, discard } = shells.open();
+    const { shell, discard } = shells.open(
+      connectTask && ((task, isLogin) => connectTask({ task, isLogin, terminal, tab })),
+    );
     if (tab.isFirst) app.workShell = shell;
     const onExit = (): void => {
       // Candidates type `exit` between tasks, and the next `ssh` must reach a prompt.
-      if (follow && tabs.all.length === 1) tabs.open();
+      if (connectTask && tabs.all.length === 1) tabs.open();
       if (!tab.close()) {
         app.closeWork();
         app.navigate(exitTo);

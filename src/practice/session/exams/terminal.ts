@@ -1,0 +1,81 @@
+// The exam's terminal, which all tasks share: its saved tabs, and the clusters of the hosts that they are logged in to.
+import { Cluster } from '#cluster/index.ts';
+import type { RunningExam, RunningTask } from '../../labs/index.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import type { SavedShell, TerminalState } from '../terminal/index.ts';
+import { findTaskOfHost } from './hosts.ts';
+import { taskStorageKey } from './tasks.ts';
+
+const findTask = (exam: RunningExam | undefined, n = exam?.current): RunningTask | undefined =>
+  exam?.tasks.find((task) => task.n === n);
+
+/** An exam that an earlier release started continues with the terminal of its connected task. */
+function terminalOf(exam: RunningExam): TerminalState | undefined {
+  const saved = (exam.terminal ?? findTask(exam)?.terminal) as TerminalState | undefined;
+  if (exam.terminal || exam.shell === undefined) return saved;
+  return { ...saved, shells: [exam.shell as SavedShell, ...(saved?.shells.slice(1) ?? [])] };
+}
+
+export class ExamTerminal {
+  constructor(private readonly store: SessionStore) {}
+
+  /** Changes when the open tabs must be closed. Undefined if there is no exam, or it is paused. */
+  get id(): string | undefined {
+    const exam = this.store.readExam();
+    const task = findTask(exam);
+    if (!exam || !task || exam.pausedAt !== undefined) return undefined;
+    return `exam/${exam.startedAt}/${task.host === undefined ? task.n : 'all'}`;
+  }
+
+  /** False before the first task, and in the exams of early releases, whose tasks have no host to log in to. */
+  get isShared(): boolean {
+    return findTask(this.store.readExam())?.host !== undefined;
+  }
+
+  get connectedTask(): number | undefined {
+    return this.store.readExam()?.current;
+  }
+
+  read(): TerminalState | undefined {
+    const exam = this.store.readExam();
+    return exam && terminalOf(exam);
+  }
+
+  update(change: (saved: TerminalState | undefined) => TerminalState): void {
+    this.store.changeExam((exam) => {
+      const task = findTask(exam);
+      if (!exam || !task) return exam;
+      const owner = task.host === undefined ? task : exam;
+      owner.terminal = { ...structuredClone(change(terminalOf(exam))) };
+      return exam;
+    });
+  }
+
+  /** Returns the number of the task whose cluster has one of these hosts. */
+  findTaskOf(hosts: readonly string[]): number | undefined {
+    const exam = this.store.readExam();
+    return exam && hosts.map((host) => findTaskOfHost(exam, host)).find((n) => n !== undefined);
+  }
+
+  /** Returns a copy of the cluster of a task that is not connected. No time passes in it. */
+  loadSuspended(n: number): Cluster {
+    const state = this.store.loadSuspended(taskStorageKey(n));
+    if (!state) throw new SessionError(`The saved cluster for task ${n} was not found.`);
+    return new Cluster(state, false);
+  }
+
+  /** Runs `action` on the cluster of a task that is not connected, and saves its changes. */
+  changeSuspended<Result>(n: number, action: (cluster: Cluster) => Result): Result {
+    const { store } = this;
+    const suspendedAt = (): number | undefined => findTask(store.readExam(), n)?.asideAt;
+    const before = suspendedAt();
+    const cluster = this.loadSuspended(n);
+    const result = action(cluster);
+    store.transact(() => {
+      if (this.connectedTask === n || suspendedAt() !== before)
+        throw new SessionError('The exam was continued in another window.');
+      store.suspend(taskStorageKey(n), cluster.state);
+    });
+    return result;
+  }
+}
