@@ -1,5 +1,6 @@
 // The hosts that a user can log in to, and the environment available to shell commands on them.
 import type { ShellWait } from '#linux/shell/program.ts';
+import type { EffectLog } from '#lib/effects.ts';
 import type { Download } from '#lib/wire/index.ts';
 import type { ExecResponse, Transport } from '#kubernetes/client/index.ts';
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
@@ -48,6 +49,8 @@ export interface CommandEnvironment {
    * Its result is an error message if it did not.
    */
   beforeSsh?: ((host: string, isLogin: boolean) => ShellWait | undefined) | undefined;
+  /** The log of the running command line, if its effects are recorded. */
+  effects?(): EffectLog | undefined;
   /** Connects to the API server at a URL. */
   connect(server: string): Transport | undefined;
   /** Returns the final response from an external URL; undefined if it is unreachable. */
