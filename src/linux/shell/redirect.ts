@@ -208,7 +208,12 @@ function openForWriting(
     const exists = files.stat(whole) !== undefined;
     files.write(whole, append && exists ? files.read(whole) : '');
     if (!exists && shell.umask !== 0o022) files.chmod(whole, 0o666 & ~shell.umask);
-    return new CallbackSink((text) => files.write(whole, files.read(whole) + text), false, whole);
+    const appendText = (text: string): void => {
+      // The host may have been reloaded while the command waited.
+      const { files: current } = shell.machine;
+      current.write(whole, current.read(whole) + text);
+    };
+    return new CallbackSink(appendText, false, whole);
   });
 }
 
