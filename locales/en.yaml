@@ -424,6 +424,14 @@ skillNames:
 
 # An exam's results, in the app and in `cka-lab exam report`.
 report:
+  wrongHost:
+    host: '{host}, the host of task {task}'
+    node: '{host}, a node of task {task}'
+    created: You created {targets} on {place}.
+    changed: You changed {targets} on {place}.
+    deleted: You deleted {targets} on {place}.
+    right: The host of this task is {host}.
+    warning: The real exam gives no such warning.
   passed: '{score} of 100 points: passed ({pass} to pass)'
   notPassed: '{score} of 100 points: not passed ({pass} to pass)'
   startingLevel: '{score} of 100 points'

@@ -388,6 +388,14 @@ skillNames:
   persistent-volumes: PV와 PVC
 
 report:
+  wrongHost:
+    host: '문제 {task}의 호스트인 {host}'
+    node: '문제 {task}의 노드인 {host}'
+    created: '{place}에서 {targets}을(를) 생성했습니다.'
+    changed: '{place}에서 {targets}을(를) 변경했습니다.'
+    deleted: '{place}에서 {targets}을(를) 삭제했습니다.'
+    right: 이 문제의 호스트는 {host}입니다.
+    warning: 실제 시험에서는 이런 경고가 나오지 않습니다.
   passed: '100점 중 {score}점: 합격(합격 점수 {pass}점)'
   notPassed: '100점 중 {score}점: 불합격(합격 점수 {pass}점)'
   startingLevel: '100점 중 {score}점'

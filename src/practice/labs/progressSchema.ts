@@ -82,6 +82,14 @@ const task = shape(
     seen: bool,
     pages: each(text),
     changed: bool,
+    wrongHost: each(
+      shape({
+        action: { type: 'string', enum: ['created', 'changed', 'deleted'] },
+        target: text,
+        host: line,
+        task: count,
+      }),
+    ),
     ...resultFields,
   },
 );

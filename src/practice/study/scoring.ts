@@ -68,7 +68,8 @@ export function isAbandoned({ tasks }: ExamRecord): boolean {
 export const ranOutOfTime = ({ tasks, duration }: ExamRecord): boolean =>
   sumOf(tasks, ({ time }) => time) >= 0.9 * duration;
 
-export const wasAttempted = (task: TaskRecord): boolean => task.changed === true || (task.opened && !wasOnlyRead(task));
+export const wasAttempted = (task: TaskRecord): boolean =>
+  task.changed === true || task.wrongHost !== undefined || (task.opened && !wasOnlyRead(task));
 
 /**
  * The tasks whose points show what the user can do. Those that time did not allow are left to the pace. A task that was

@@ -93,7 +93,7 @@ describe.skipIf(!pty || process.platform === 'win32')('the terminal of an exam',
       await app.press(f7, 'Task 2 of 2');
       await app.press(`${menu}t`, '2 base');
       await app.press(`ssh ${second}\r`, /"vim\s+notes"\s+in\s+terminal\s+1/);
-      await app.press('\x1b', 'F5');
+      await app.press('\r', '^C');
       await app.press(`${f5}${menu}1fg\r`, 'unsaved');
       await app.press(':wq\r', `candidate@${first}`);
       await app.run('cat notes', 'unsaved\n', first);

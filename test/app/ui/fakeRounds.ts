@@ -106,6 +106,7 @@ export function fakeExam(labs: readonly Lab[], now: () => number): ExamRunner {
     },
     display: (n) => void fake.open?.(n),
     terminal: { id: 'exam', isShared: true } as ExamRunner['terminal'],
+    takeWrongHostWarning: () => undefined,
     notepad: () => notes,
     saveNotepad: (text) => {
       notes = text;

@@ -29,11 +29,12 @@ import {
 } from '../../ui/text/report.ts';
 import { formatRepairMarkdown } from '#practice/session/diagnosis/hints.ts';
 import { describeDiagnosis, labelDiagnosis } from '../../ui/text/diagnosis.ts';
-import { renderSection, type TextStyle } from '../../ui/text/textStyle.ts';
+import { renderSection, type TextStyle, wrapText } from '../../ui/text/textStyle.ts';
 import { createTheme } from '../../ui/text/theme.ts';
 import { formatDomainTitle } from '../../ui/text/titles.ts';
 import { renderWalkthrough } from '../../ui/text/walkthrough.ts';
 import { stripStyles, truncateToWidth, widthOf } from '../../ui/text/width.ts';
+import { describeWrongHost } from '../../ui/text/wrongHost.ts';
 import { escapeMarkdown, escapeTags } from './escapeMarkdown.ts';
 import { maxTextLength } from './labList.ts';
 import { renderWorkedSolution } from './solutionText.ts';
@@ -49,6 +50,7 @@ function renderTask(task: TaskReport, solution: WorkedSolution | undefined, styl
   return [
     '',
     `${theme.strong(title)}  ${describeTaskResult(task, translations)}`,
+    ...indent(task.wrongHost ? [...wrapText(describeWrongHost(task, translations), inner.width), ''] : []),
     ...indent(renderTaskChecks(task, inner)),
     ...indent(renderTaskCause(task, inner)),
     ...indent(
@@ -143,6 +145,7 @@ function formatTaskMarkdown(
     `${formatDomainTitle(translations, task.domain)}. ${describeTaskResult(task, translations)}.`,
     '',
     ...(task.text && task.points < 100 ? [task.text.trim(), ''] : []),
+    ...(task.wrongHost ? [escapeMarkdown(describeWrongHost(task, translations)), ''] : []),
     ...formatDiagnosisMarkdown(task, translations),
     ...formatTable(['check', 'result', 'expected', 'found', 'why'], checks, translations),
     ...(solution ? formatSolutionMarkdown(solution, translations) : []),

@@ -43,6 +43,8 @@ export interface RunningTask extends PlannedTask {
   values?: PlaceholderValues;
   flagged: boolean;
   answered: boolean;
+  /** The user has been warned about working for this task on another task's host. */
+  isWarned?: true;
   /** The IDs of the built-in pages that the user opened during the task. */
   pages?: string[];
   /** The milliseconds spent on this task before the exam's `since`. */

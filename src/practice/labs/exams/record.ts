@@ -5,6 +5,18 @@ import type { SavedResult } from '../attempt.ts';
 import type { ExamDomain, PlaceholderValues } from '../lab.ts';
 import type { CheckResult } from '../score.ts';
 
+/** A write that was meant for one task, but was made in the cluster of another. */
+export interface WrongHostWrite {
+  action: 'created' | 'changed' | 'deleted';
+  /** Such as `StorageClass quick`, or the path of a file. */
+  target: string;
+  host: string;
+  /** The task to which `host` belongs. */
+  task: number;
+  /** `host` is another node of that task's cluster than the one that the task names. */
+  isOtherNode?: true;
+}
+
 export interface TaskRecord extends SavedResult {
   n: number;
   lab: string;
@@ -26,6 +38,8 @@ export interface TaskRecord extends SavedResult {
   opened: boolean;
   /** The user changed the task's cluster or files. Older versions did not record it. */
   changed?: true;
+  /** What the user did for this task on the hosts of other tasks. */
+  wrongHost?: readonly WrongHostWrite[];
   flagged: boolean;
   answered: boolean;
   /** The user had opened the lab before. Older versions did not record it, so use `ExamReport` to find out. */

@@ -1,7 +1,8 @@
 // Runs exams. Each task has a separate cluster. One task is displayed and one is connected, which need not be the same.
 // The clock keeps running while the program is closed.
 import type { ExamRecord, RunningExam, RunningTask } from '../../labs/index.ts';
-import { StudyModel } from '../../study/index.ts';
+import type { WrongHostWrite } from '../../labs/exams/record.ts';
+import { placementTest, StudyModel } from '../../study/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
 import { displayedTaskOf, isOver, minute, readExamClock, setDisplayedTask } from './clock.ts';
@@ -119,6 +120,25 @@ export class ExamRunner {
     const exam = this.store.readExam();
     const n = exam && findTaskOfHost(exam, host);
     if (exam && n !== undefined && (exam.current !== n || displayedTaskOf(exam) !== n)) this.open(n);
+  }
+
+  /**
+   * Call after a command. Returns what the user has done for the displayed task on the connected task's host, but only
+   * once for each task, and only in the first exam or one that allows pausing.
+   */
+  takeWrongHostWarning(): readonly WrongHostWrite[] | undefined {
+    const exam = this.store.readExam();
+    if (exam?.current === undefined || exam.pausedAt !== undefined) return undefined;
+    const { n, isWarned } = this.taskIn(exam, displayedTaskOf(exam) ?? exam.current);
+    const warns = exam.practice || exam.exam === placementTest.id;
+    if (!warns || isWarned || n === exam.current) return undefined;
+    const state = this.store.withCluster((cluster) => cluster.state);
+    const writes = this.tasks.findWrongHostWrites(exam, exam.current, state).get(n);
+    if (writes)
+      this.save((draft) => {
+        this.taskIn(draft, n).isWarned = true;
+      });
+    return writes;
   }
 
   /** Flags a task for review. Toggles the flag if `on` is omitted. */

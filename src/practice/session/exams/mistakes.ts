@@ -81,7 +81,10 @@ function listCarelessMistakes(record: ExamRecord, { progress: { exams, attempts 
   const inExam = ({ tasks }: ExamRecord): { n: number; faults: readonly string[] }[] =>
     tasks
       .filter((task) => wasAttempted(task) && !task.withdrawn)
-      .map(({ n, results }) => ({ n, faults: classifyMistakes(results) }));
+      .map(({ n, results, wrongHost }) => ({
+        n,
+        faults: [...new Set([...classifyMistakes(results), ...(wrongHost ? ['machine'] : [])])],
+      }));
   const now = inExam(record);
   const earlier = [
     ...exams

@@ -2,7 +2,7 @@
 import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { bastionOf } from '#cluster/state.ts';
-import { setSlowApiServer } from '#node/kubelet/apiServerDelay.ts';
+import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import {
   type ExamRecord,
   givenFilesOf,
@@ -13,6 +13,8 @@ import {
   type TaskRecord,
   unopenedScore,
 } from '../../labs/index.ts';
+import type { WrongHostWrite } from '../../labs/exams/record.ts';
+import { findWrongHostWrites } from './wrongHost.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { describeSavedTask } from '../generatedLabs.ts';
 import { labForTask, sshHostsOfTask, withExamBastion } from './hosts.ts';
@@ -147,6 +149,16 @@ export class ExamTasks {
     });
   }
 
+  /** Returns what the user did for other tasks in the cluster of task `n`, by their numbers. */
+  findWrongHostWrites(exam: RunningExam, n: number, { attempt }: ClusterState): Map<number, WrongHostWrite[]> {
+    const { store } = this;
+    const events = (attempt && store.attempts?.readEvents(attempt.id)) ?? [];
+    return findWrongHostWrites(exam, taskIn(exam, n), events, (number) => {
+      const task = taskIn(exam, number);
+      return store.labInUse(task.lab) && this.labOf(task);
+    });
+  }
+
   /** Grades the tasks in order, yielding before each one. Saves nothing. */
   *graded(exam: RunningExam): Generator<{ n: number; of: number }, GradedExam> {
     const { store } = this;
@@ -155,17 +167,25 @@ export class ExamTasks {
     const available = exam.tasks.filter(({ lab }) => store.labInUse(lab));
     const tasks: TaskRecord[] = [];
     const finalStates: ClusterState[] = [];
+    const misplaced: Map<number, WrongHostWrite[]>[] = [];
     const deadline = isOver(exam, now) ? examDeadline(exam) : undefined;
     for (const task of available) {
       yield { n: tasks.length + 1, of: available.length };
       const state = wasConnected(task) ? this.stateAtEnd(exam, task, now) : undefined;
       // The cluster in use keeps running until the result is saved.
-      if (state) finalStates.push(copyClusterState(state));
+      if (state) {
+        finalStates.push(copyClusterState(state));
+        misplaced.push(this.findWrongHostWrites(exam, task.n, state));
+      }
       const changed = state !== undefined && hasChanges(store, state);
       tasks.push({
         ...this.gradedTask(exam, task, this.score(exam, task, state, deadline), now),
         ...(changed && { changed }),
       });
+    }
+    for (const task of tasks) {
+      const writes = misplaced.flatMap((byTask) => byTask.get(task.n) ?? []);
+      if (writes.length > 0) task.wrongHost = writes;
     }
     const all = tasks.reduce((sum, { weight }) => sum + weight, 0);
     const score = tasks.reduce((sum, { weight, points }) => sum + weight * points, 0) / Math.max(1, all);

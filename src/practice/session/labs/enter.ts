@@ -1,5 +1,5 @@
 // Opens a lab in two phases. Preparing is slow and saves nothing, so it can be canceled. Committing is one transaction.
-import { setSlowApiServer } from '#node/kubelet/apiServerDelay.ts';
+import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import {
   ensureLabRecord,

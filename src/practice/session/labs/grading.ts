@@ -1,5 +1,5 @@
 // Grades the open lab. A test is graded once, by whatever ends it.
-import { setSlowApiServer } from '#node/kubelet/apiServerDelay.ts';
+import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import type { Lab, LabScore, Opened } from '../../labs/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { recordScore } from './results.ts';

@@ -2,7 +2,7 @@
 import { runCancelable } from '#lib/sim/index.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
-import { findRecoveryTime, setSlowApiServer } from '#node/kubelet/apiServerDelay.ts';
+import { findRecoveryTime, setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import { givenFilesOf, gradeLab, type Lab, type LabScore, type LabSnapshot, taskHosts } from '../../labs/index.ts';
 import { createAnswerFileReader } from '../userFiles.ts';
 import { createLabWorld } from '../world.ts';

@@ -5,8 +5,7 @@ import { allMachines } from '#cluster/state.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
 import type { DocsLink, Lab } from '../../labs/index.ts';
-import { apiServerPodName } from '#node/kubelet/apiServerDelay.ts';
-import { findStaticPod } from '#node/kubelet/staticPods.ts';
+import { listApiServerUids } from '#cluster/apiServerOutage.ts';
 import { EndlessWait } from '../scripts/driver.ts';
 import { type Conversion, convertEdit } from './edits.ts';
 import { isInspection } from './inspection.ts';
@@ -151,10 +150,6 @@ function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, trans
   return step;
 }
 
-/** The UID of a static Pod is a hash of its manifest. */
-const listApiServerUids = ({ state }: Cluster): string[] =>
-  state.hosts.flatMap((host) => findStaticPod(host, `kube-system/${apiServerPodName(host)}`)?.pod.metadata.uid ?? []);
-
 /** The cluster must be in the lab's starting state, and is solved afterward. Returns undefined if the script cannot run. */
 export function deriveWalkthrough(lab: Lab, cluster: Cluster): Walkthrough | undefined {
   const outline = outlineScript(lab.solution);
@@ -163,10 +158,11 @@ export function deriveWalkthrough(lab: Lab, cluster: Cluster): Walkthrough | und
   const transcript = new Transcript(cluster);
   try {
     for (const outlined of outline) {
-      const before = listApiServerUids(cluster);
+      const before = listApiServerUids(cluster.state.hosts);
       const step = convertStep(lab, outlined, shell, transcript);
       const hasEdit = listTypedLines([step]).some(({ edit }) => edit);
-      if (hasEdit && listApiServerUids(cluster).some((uid) => !before.includes(uid))) step.restartsApiServer = true;
+      if (hasEdit && listApiServerUids(cluster.state.hosts).some((uid) => !before.includes(uid)))
+        step.restartsApiServer = true;
     }
   } catch (error) {
     if (error instanceof EndlessWait) return undefined;

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
 import { proveWalkthrough, typingSpeeds } from '#app/proofs/walkthrough/index.ts';
-import { setSlowApiServer } from '#node/kubelet/apiServerDelay.ts';
+import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import { findGoal } from '#practice/labs/generated/goalSeeds.ts';
 import { drawValues, generateTask, type Lab, withValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';

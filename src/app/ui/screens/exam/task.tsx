@@ -1,9 +1,12 @@
 // An exam task with its host, marks and navigation. The task's topic is deliberately not shown.
 import type { ExamTask } from '#practice/session/index.ts';
+import { isUnwritable } from '../../../system/disk.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { listLinkedPages } from '../../text/task.ts';
+import { wrapText } from '../../text/textStyle.ts';
+import { describeWrongHost } from '../../text/wrongHost.ts';
 import type { TaskText } from '../work/fit.ts';
 import { renderProse, renderTaskLines } from '../work/help.ts';
 import { usePanes } from '../work/panes.ts';
@@ -46,6 +49,19 @@ function listActions(app: App, { n, flagged, answered }: ExamTask): Action[] {
   ];
 }
 
+function warnOfWrongHost(app: App, { tabs }: WorkTerminals): void {
+  try {
+    const wrongHost = app.session.exam.takeWrongHostWarning();
+    if (!wrongHost) return;
+    const text = describeWrongHost({ wrongHost, hosts: app.exam.current?.hosts ?? [] }, app.deps.translations);
+    for (const line of wrapText(`cka-lab: ${text} ${app.translate('report.wrongHost.warning')}`, tabs.current.width))
+      tabs.current.printMessage(app.theme.warning(line));
+  } catch (error) {
+    // On a full disk, the warning follows a later command.
+    if (!isUnwritable(error)) throw error;
+  }
+}
+
 /** The exam's clock reads the session for all screens. */
 function ExamTaskScreen({ terminals }: { terminals: WorkTerminals }) {
   const app = useApp();
@@ -59,6 +75,7 @@ function ExamTaskScreen({ terminals }: { terminals: WorkTerminals }) {
       title={formatTaskHeading(current, view.tasks, app.deps.translations)}
       task={describeTask(app, current)}
       actions={listActions(app, current)}
+      onCommand={() => warnOfWrongHost(app, terminals)}
       about={['help.examTask']}
       isGraded
       allowsBoxes

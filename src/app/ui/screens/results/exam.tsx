@@ -30,6 +30,7 @@ import {
   finishAsLab,
   formatTitle,
   listTaskHints,
+  renderWrongHost,
   type ReportedTask,
   showTaskResult,
 } from './examTask.ts';
@@ -233,7 +234,7 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
       <PartsPanel
         title={app.translate('result.exam.about', { n, title: help?.title ?? app.translate('check.heading') })}
         note={help?.note}
-        parts={parts}
+        parts={[...renderWrongHost(app, task), ...parts]}
         height={room - listHeight}
         moreKey="→"
       />

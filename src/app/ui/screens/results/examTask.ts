@@ -6,6 +6,9 @@ import { type Action, backAction } from '../../frame/actions.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { markOfPoints } from '../../text/glyphs.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
+import { wrapText } from '../../text/textStyle.ts';
+import { describeWrongHost } from '../../text/wrongHost.ts';
+import type { HelpPart } from '../work/fit.ts';
 import { readSolution } from '../lab/solution.ts';
 import { startLab } from '../lab/start.ts';
 import { retryAttempt } from './commands.tsx';
@@ -26,6 +29,9 @@ export const findAttempt = ({ app, report, readTask }: ReportedTask): number | u
 
 export const formatTitle = (app: App, { lab, title }: TaskReport): string =>
   formatTaskTitle(app.deps.translations, { id: lab, title });
+
+export const renderWrongHost = ({ deps, size }: App, task: TaskReport): HelpPart[] =>
+  task.wrongHost ? [{ lines: [...wrapText(describeWrongHost(task, deps.translations), size.columns - 2), ''] }] : [];
 
 export function listTaskHints({ app, readTask }: ReportedTask): HintSource | undefined {
   const { translations } = app.deps;
@@ -89,6 +95,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
       },
       // The checks of a skipped task were not graded.
       results: opened ? task.results : [],
+      renderPreface: () => renderWrongHost(app, task),
       hasPoints: false,
       hints: listTaskHints(subject),
       attempt: findAttempt(subject),

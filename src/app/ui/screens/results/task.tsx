@@ -23,6 +23,8 @@ interface TaskResultContent {
   title: string;
   summary: Summary;
   results: readonly CheckResult[];
+  /** Returns what precedes the checks. */
+  renderPreface?(): HelpPart[];
   hasPoints: boolean;
   /** Undefined if the task is solved. */
   hints: HintSource | undefined;
@@ -66,7 +68,10 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const summary = renderSummary(app, content.summary);
   const [hint, checks] = [
     help?.render(style) ?? [],
-    renderChecks(results, { isDiagnosed: help !== undefined, hasPoints }, style),
+    [
+      ...(content.renderPreface?.() ?? []),
+      ...renderChecks(results, { isDiagnosed: help !== undefined, hasPoints }, style),
+    ],
   ];
   // The focused commands replace the checks and Next.
   const room = bodyHeight(app.size) - summary.length - (selected ? 0 : next.height);
