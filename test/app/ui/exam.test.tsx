@@ -167,3 +167,15 @@ it('stays in the task with a new shell when the user exits the last one', async 
   await type('\x04', 'ls\r');
   expect(frame()).toMatch(/^ {2}EXAM {3}Task 1 of 3.*\n─ 1 base ─+\ncandidate@base:~\$ ls\nsaid: ls\n/s);
 });
+
+it('names the commands that the end of the time has stopped, and drops an open question', async () => {
+  const { frame, type, deps, app } = await openExam();
+  for (const { options } of app.screen.examTabs?.all ?? []) options.shell.listCommands = () => ['k drain node01'];
+  await type(keys.f10);
+  expect(frame()).toMatch(/Enter +No +y Yes, stop$/);
+  deps.clock.now = 121 * 60_000;
+  app.tick();
+  await waitForStableFrame();
+  expect(frame()).toContain('The end of the exam stopped "k drain node01" in terminal 1.');
+  expect(frame()).not.toContain('Yes, stop');
+});

@@ -1,0 +1,12 @@
+// Verifies that the solutions use only tools that the exam promises. Checks and alternative answers may use others.
+import { expect, it } from 'vitest';
+import { readDrills, readIncidentCatalog, readLabs } from '#app/content/labs.ts';
+import { generateTask, listTaskFamilies } from '#practice/labs/index.ts';
+import { tasksOfSeeds } from './generated/seeds.ts';
+
+it('no solution needs jq', { tags: 'long' }, () => {
+  const generated = listTaskFamilies().flatMap(({ id }) => tasksOfSeeds(id, 1, 30).map(generateTask));
+  const repairs = readIncidentCatalog().faults.map(({ id, repair }) => ({ id, solution: repair }));
+  const all = [...readLabs(), ...readDrills(), ...generated, ...repairs];
+  expect(all.filter(({ solution }) => /\bjq\b/.test(String(solution))).map(({ id }) => id)).toEqual([]);
+});
