@@ -3,7 +3,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { median } from './build.mjs';
 import { solveOpenLab, startRepairedIncident } from './commands.mjs';
-import { millisecondRow as row, withApp } from './terminal.mjs';
+import { compareBuilds, millisecondRow as row, withApp } from './terminal.mjs';
 
 const aim = 150;
 /** Much less than any task takes, in milliseconds. */
@@ -98,7 +98,9 @@ export function nextDrill(build) {
   });
 }
 
-export function nextExamTask(build) {
+export const nextExamTask = (build) => compareBuilds(build, measureExamTasks);
+
+function measureExamTasks(build) {
   skipFirstStart(build);
   return withApp(build, 'cka-lab', async (terminal) => {
     await terminal.waitFor('Sandbox');
@@ -107,21 +109,25 @@ export function nextExamTask(build) {
     await pause(readingTime);
     await terminal.send('\r', 'Esc Cancel');
     const first = await terminal.send('\r', prompt);
-    const [times, keystrokes] = [[], []];
+    const [times, cpuTimes, keystrokes] = [[], [], []];
     for (let n = 2; n <= 8; n++) {
       // The preparation of a further task starts as soon as a task is open.
       keystrokes.push(...(await terminal.sampleKeystrokes(15)));
       await pause(readingTime);
+      const cpuBefore = terminal.cpuTime;
       const display = await terminal.send(keys.f7, (screen) => headerOf(screen).includes(`Task ${n} of `));
       const host = /ssh (cka\d+)/.exec(terminal.screen)[1];
-      await terminal.send(`\x15ssh ${host}`, `$ ssh ${host}`);
+      await terminal.send(`ssh ${host}`, `$ ssh ${host}`);
       times.push(display + (await terminal.send('\r', `candidate@${host}:`)));
+      if (cpuBefore !== undefined) cpuTimes.push(terminal.cpuTime - cpuBefore);
       await terminal.send('exit\r', `Connection to ${host} closed.`);
       await terminal.send('\x0c', (screen) => !screen.includes('Connection to'));
     }
+    const [typical, slowest] = summarize('the next task and its login', times);
     return [
       row('start an exam and open its first task', first, aim),
-      ...summarize('display the next exam task and log in', times),
+      { ...typical, ...(cpuTimes.length > 0 && { cpu: median(cpuTimes) }) },
+      slowest,
       row('a keystroke during a preparation', median(keystrokes), 10),
       row('the slowest of these keystrokes', Math.max(...keystrokes), 100),
     ];
