@@ -122,7 +122,7 @@ function listRedirectChecks(site: Site): TaskCheck[] {
           'only rules for certain paths, methods, headers or query parameters',
         ),
         {
-          that: `parentRefs(object).all(p, p.name == "${site.parent.name}" && p.namespace == "${site.parent.namespace}" && (p.sectionName == "http" || p.port == 80))`,
+          that: `parentRefs(object).all(p, p.name == "${site.parent.name}" && p.namespace == "${site.parent.namespace ?? site.namespace}" && (p.sectionName == "http" || p.port == 80))`,
           expect: 'a route that is attached only to the listener http',
           found: 'object.spec.parentRefs.map(p, p.?sectionName.orValue("all listeners") + " of " + p.name)',
         },
