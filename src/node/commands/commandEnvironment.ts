@@ -1,4 +1,5 @@
 // The hosts that a user can log in to, and the environment available to shell commands on them.
+import type { ShellWait } from '#linux/shell/program.ts';
 import type { EffectLog } from '#lib/effects.ts';
 import type { Download } from '#lib/wire/index.ts';
 import type { ExecResponse, Transport } from '#kubernetes/client/index.ts';
@@ -43,6 +44,11 @@ export interface CommandEnvironment {
   workstation(): HostState | undefined;
   /** In an exam, returns the task that a host belongs to, if the host is not part of the current task. */
   taskOf?(host: string): number | undefined;
+  /**
+   * Called before the starting host connects to `host`. In an exam, returns a wait that switches to that host's cluster.
+   * Its result is an error message if it did not.
+   */
+  beforeSsh?: ((host: string, isLogin: boolean) => ShellWait | undefined) | undefined;
   /** The log of the running command line, if its effects are recorded. */
   effects?(): EffectLog | undefined;
   /** Connects to the API server at a URL. */
