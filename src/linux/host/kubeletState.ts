@@ -25,4 +25,6 @@ export interface HostKubeletState {
   /** What older versions stored instead of `apiError`. `lostServer` is the address that the kubelet read at startup. */
   apiFailure?: string;
   lostServer?: string;
+  /** The UIDs of the Pods whose `immutable` objects are in the kubelet's cache. */
+  immutableHolders?: string[];
 }

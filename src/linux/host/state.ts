@@ -373,8 +373,6 @@ export interface HostState extends HostControlPlaneState, HostKubeletState {
   runtimeProxy?: { url: string; exceptions: string[] };
   /** The contents of the kubelet's configuration file at startup. */
   kubeletConfig?: string;
-  /** The UIDs of the Pods whose `immutable` objects are in the kubelet's cache. */
-  immutableHolders?: string[];
   /** The kubelet's version at startup. Equals the API server's version if the host has no package information. */
   kubeletVersion?: string;
   /** The Node name, if it differs from the host name (--hostname-override). */

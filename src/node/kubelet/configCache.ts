@@ -24,8 +24,11 @@ export const listEnvironmentReferences = (spec: PodSpec): ConfigReference[] =>
       return name ? { resource: configMapRef ? 'configmaps' : 'secrets', name } : [];
     });
 
+const listHolders = ({ immutableHolders = [], pods }: HostState): HostPod[] =>
+  immutableHolders.flatMap((uid) => pods[uid] ?? []);
+
 function findCachedCopy(host: HostState, record: HostPod, reference: ConfigReference): ConfigContent | undefined {
-  const holders = [record, ...(host.immutableHolders ?? []).flatMap((uid) => host.pods[uid] ?? [])];
+  const holders = [record, ...listHolders(host)];
   const key = keyOf(reference);
   return holders.find(({ namespace, immutable }) => namespace === record.namespace && immutable?.[key])?.immutable?.[
     key
@@ -72,6 +75,6 @@ export function releaseImmutableSources({ host, record }: PodSyncContext): void 
 }
 
 export function clearConfigCache(host: HostState): void {
-  for (const uid of host.immutableHolders ?? []) delete host.pods[uid]?.immutable;
+  for (const record of listHolders(host)) delete record.immutable;
   delete host.immutableHolders;
 }

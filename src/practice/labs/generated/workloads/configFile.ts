@@ -112,6 +112,24 @@ function describeEdit(spec: ConfigFileSpec): string {
   );
 }
 
+const replacePodsOtherwise = (spec: ConfigFileSpec, edit: string): ReturnType<typeof taskScript> =>
+  spec.immutable === 'already'
+    ? taskScript(
+        'restart-kubelet',
+        'Restarts the kubelet, which empties its cache, before a rolling restart.',
+        edit,
+        onHost('controlplane', 'sudo systemctl restart kubelet'),
+        'sleep 10',
+        restartApp(spec),
+        awaitApp(spec),
+      )
+    : taskScript(
+        'delete-pods',
+        'Deletes the Pods, which the Deployment recreates.',
+        edit,
+        `kubectl delete pods -n ${spec.namespace} -l app=${spec.app}`,
+      );
+
 function changeConfiguration(spec: ConfigFileSpec): Subtask {
   const { app, namespace, usesSubPath, immutable } = spec;
   const changes = listChanges(spec);
@@ -126,22 +144,7 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
     checks: [createBehaviorCheck(spec, true), createBehaviorCheck(spec, false)],
     ...solveConfigFile(spec, edit),
     also: [
-      immutable === 'already'
-        ? taskScript(
-            'restart-kubelet',
-            'Restarts the kubelet, which empties its cache, before a rolling restart.',
-            edit,
-            onHost('controlplane', 'sudo systemctl restart kubelet'),
-            'sleep 10',
-            restartApp(spec),
-            awaitApp(spec),
-          )
-        : taskScript(
-            'delete-pods',
-            'Deletes the Pods, which the Deployment recreates.',
-            edit,
-            `kubectl delete pods -n ${namespace} -l app=${app}`,
-          ),
+      replacePodsOtherwise(spec, edit),
       isRefreshed &&
         taskScript(
           'reload',
