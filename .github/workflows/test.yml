@@ -77,6 +77,12 @@ jobs:
         with:
           node-version: 24
       - run: npm test
-      # On Windows, the test runs every command through PowerShell.
+      # On Windows, the test runs every command through PowerShell. It edits with the vim of macOS or of Git for Windows.
       - run: npm run smoke
         if: ${{ !cancelled() }}
+      - name: Run the smoke test with the native Vim for Windows
+        if: ${{ !cancelled() && runner.os == 'Windows' }}
+        run: |
+          choco install vim --yes --no-progress --params "'/InstallDir:C:\tools'"
+          $vim = Get-ChildItem C:\tools\vim -Recurse -Filter vim.exe | Select-Object -First 1
+          npm.cmd run smoke -- --vim $vim.DirectoryName

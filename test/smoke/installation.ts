@@ -1,4 +1,4 @@
-// Installs a tarball globally for a user whose name has a space and Hangul, and who has no editor.
+// Installs a tarball globally for a user whose name has a space and Hangul, and who has no editor at first.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
@@ -15,6 +15,8 @@ export interface Installation {
   isWindows: boolean;
   home: string;
   env: NodeJS.ProcessEnv;
+  /** The variables with which cka-lab finds vim. */
+  vimVariables: NodeJS.ProcessEnv;
   /** Returns the program and the arguments that run `cka-lab`. */
   command(args: readonly string[]): [string, string[]];
   /** Converts a path that cka-lab has printed to one that this process can open. */
@@ -66,7 +68,7 @@ function withPipes(user: Omit<Installation, 'run' | 'toLocalPath'>): Installatio
   };
 }
 
-export function installOnPosix(root: string, tarball: string): Installation {
+export function installOnPosix(root: string, tarball: string, vimDirectory: string): Installation {
   const home = createHome(root);
   const bin = join(home, 'npm', 'bin');
   runNpm([...installOptions, '--prefix', dirname(bin), tarball]);
@@ -76,17 +78,19 @@ export function installOnPosix(root: string, tarball: string): Installation {
     isWindows: false,
     home,
     env: createEnvironment({ HOME: home, CKA_LAB_HOME: join(home, 'data'), PATH: bin }),
+    vimVariables: { PATH: [bin, vimDirectory].join(delimiter) },
     command: (args) => [join(bin, 'cka-lab'), [...args]],
   });
 }
 
 /** Every command goes through Windows PowerShell and npm's cka-lab.ps1. */
-export function installOnWindows(root: string, tarball: string): Installation {
+export function installOnWindows(root: string, tarball: string, vimDirectory: string): Installation {
   const home = createHome(root);
   const prefix = join(home, 'npm');
   runNpm([...installOptions, '--prefix', prefix, tarball]);
   const system = join(process.env.SystemRoot ?? 'C:\\Windows', 'System32');
   const powershell = join(system, 'WindowsPowerShell', 'v1.0', 'powershell.exe');
+  const PATH = [prefix, dirname(process.execPath), system].join(delimiter);
   // The vim of Git for Windows would be found in the directories for programs.
   const directories = ['HOME', 'LOCALAPPDATA', 'ProgramFiles', 'ProgramFiles(x86)', 'ProgramW6432'];
   return withPipes({
@@ -95,8 +99,9 @@ export function installOnWindows(root: string, tarball: string): Installation {
     env: createEnvironment({
       ...Object.fromEntries(directories.map((name) => [name, home])),
       CKA_LAB_HOME: join(home, 'data'),
-      PATH: [prefix, dirname(process.execPath), system].join(delimiter),
+      PATH,
     }),
+    vimVariables: { PATH: [PATH, vimDirectory].join(delimiter), TEMP: home },
     command(args) {
       const line = `${args.includes('-s') ? '$input | ' : ''}cka-lab ${args.join(' ')}; exit $LASTEXITCODE`;
       return [powershell, ['-NoProfile', '-ExecutionPolicy', 'Bypass', '-Command', line]];
@@ -105,7 +110,12 @@ export function installOnWindows(root: string, tarball: string): Installation {
 }
 
 /** `nodeDirectory` has node.exe and its npm. Wine has no PowerShell, so Node.js runs the installed script directly. */
-export function installOnWine(root: string, tarball: string, nodeDirectory: string): Installation {
+export function installOnWine(
+  root: string,
+  tarball: string,
+  vimDirectory: string,
+  nodeDirectory: string,
+): Installation {
   const home = createHome(root);
   const toWine = (path: string): string => `Z:${path.replaceAll('/', '\\')}`;
   const [node, prefix] = [join(nodeDirectory, 'node.exe'), join(home, 'npm')];
@@ -134,6 +144,7 @@ export function installOnWine(root: string, tarball: string, nodeDirectory: stri
     home,
     env,
     outputCopy,
+    vimVariables: { WINEPATH: toWine(vimDirectory) },
     // Wine's console has no title, which fails an assertion in Node.js.
     command: (args) => ['wine', [node, '--title=cka-lab', script, ...args]],
     run: (args, input) => runNode([script, ...args], input),

@@ -1,12 +1,15 @@
-// The smoke test of the installed package. Usage: npm run smoke -- [TARBALL] [--wine NODE_DIRECTORY]
+// The smoke test of the installed package. Usage: npm run smoke -- [TARBALL] [--wine NODE_DIRECTORY] [--vim DIRECTORY]
 import assert from 'node:assert/strict';
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { findOnPath } from '#app/editor/userEditor.ts';
+import { withEditorDirectories } from '#app/editor/windowsEditors.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { type Installation, installOnPosix, installOnWindows, installOnWine, runNpm } from './installation.ts';
 import { runInTerminal } from './terminal.ts';
+import { editWithRealVim } from './vim.ts';
 
 const lab = 'ca-kustomize-component-swap';
 const keys = { f2: '\x1bOQ', f10: '\x1b[21~', ctrlS: '\x13', ctrlX: '\x18' };
@@ -82,11 +85,19 @@ function pack(root: string): string {
   return join(root, ...readdirSync(root));
 }
 
+function findVimDirectory(isWine: boolean): string {
+  const path = isWine ? undefined : findOnPath('vim', withEditorDirectories(process.env));
+  if (path === undefined) throw new Error('This test needs vim. Install it, or pass its directory with --vim.');
+  return dirname(path);
+}
+
 function install(root: string): Installation {
-  const { values, positionals } = parseArgs({ options: { wine: { type: 'string' } }, allowPositionals: true });
+  const options = { wine: { type: 'string' }, vim: { type: 'string' } } as const;
+  const { values, positionals } = parseArgs({ options, allowPositionals: true });
+  const vim = values.vim ? resolve(values.vim) : findVimDirectory(values.wine !== undefined);
   const tarball = positionals[0] ? resolve(positionals[0]) : pack(root);
-  if (values.wine) return installOnWine(root, tarball, resolve(values.wine));
-  return (process.platform === 'win32' ? installOnWindows : installOnPosix)(root, tarball);
+  if (values.wine) return installOnWine(root, tarball, vim, resolve(values.wine));
+  return (process.platform === 'win32' ? installOnWindows : installOnPosix)(root, tarball, vim);
 }
 
 const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'cka-lab-smoke-')));
@@ -99,6 +110,7 @@ try {
     resetFromSubdirectory,
     runKubectlInShell,
     explainMissingVim,
+    editWithRealVim,
   ]) {
     console.log(step.name);
     await step(user);

@@ -1,4 +1,4 @@
-// Edits files in the app's own editor, for computers on which no real editor is installed.
+// Edits files in the app's own editor, for computers on which no real editor works.
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
@@ -35,10 +35,10 @@ function saveFile(
   }
 }
 
-/** Opens the files one at a time. The caller holds the lease. */
+/** Opens the files one at a time. `requested` is the editor that is not installed, if any. The caller holds the lease. */
 export async function editInApp(
   wait: ShellEditorWait,
-  requested: string,
+  requested: string | undefined,
   names: readonly string[],
   lease: SharedLease,
   window: TerminalWindow,

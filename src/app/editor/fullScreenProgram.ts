@@ -14,7 +14,7 @@ export interface FullScreenLaunch {
   input?: string | undefined;
   /**
    * Run in a separate process session, so that the stop signals it sends to its process group do not reach cka-lab.
-   * Must be false for programs that open /dev/tty.
+   * Must be false for programs that open /dev/tty, and on Windows, where a forwarded signal kills the program.
    */
   isApart: boolean;
   /** The path of a marker file that the program writes when it wants to be suspended. */
@@ -83,7 +83,7 @@ export class FullScreenProgram {
       // Otherwise, cmd.exe looks for programs in the working directory, which has the files of a simulated host.
       env: isBatchFile(program) ? { ...env, NoDefaultCurrentDirectoryInExePath: '1' } : env,
       cwd,
-      detached: isApart && process.platform !== 'win32',
+      detached: isApart,
       stdio: [input === undefined ? 'inherit' : 'pipe', 'inherit', 'inherit'],
     });
     this.child = child;
@@ -128,7 +128,7 @@ export class FullScreenProgram {
       removeFile(stopNote);
       return true;
     }
-    if (pid === undefined || process.platform === 'win32') return false;
+    if (pid === undefined) return false;
     if (existsSync('/proc/self/stat')) return /\) T /.test(readProcStat(pid));
     return polls % pollsPerPs === 0 && /^T/.test(String(spawnSync('ps', ['-o', 'state=', '-p', String(pid)]).stdout));
   }

@@ -56,8 +56,10 @@ export class RunningEditor {
       owner: currentOwner(),
     };
     writeSession(this.mirror.directory, this.session);
+    // The editor gets another HOME, from which `cka-lab inside` would derive another directory for its caches.
+    const editorEnv = { ...env, CKA_LAB_HOME: this.session.lab };
     this.program = new FullScreenProgram(
-      prepareLaunch(request, this.mirror, wait, env, (text) => this.messages.add(text)),
+      prepareLaunch(request, this.mirror, wait, editorEnv, (text) => this.messages.add(text)),
     );
   }
 

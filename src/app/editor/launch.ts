@@ -1,13 +1,17 @@
 // Builds the command line and environment with which a real editor runs on a mirror.
-import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
+import { joinLines } from '#lib/strings.ts';
 import { type ShellEditorWait, resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
-import { type ProcessEnvironment, findOnPath, programName, readVersion, splitCommand } from './userEditor.ts';
-import { writeShellScript, buildWrapperLines } from '../run/wrappers.ts';
+import { type ProcessEnvironment, findProgram, programName, readVersion, splitCommand } from './userEditor.ts';
+import { buildWrapperVariables } from '../run/wrappers.ts';
 import { type EditorArguments, type EditorFamily, editorFamily } from './arguments.ts';
 import type { FileMirror } from './mirror.ts';
 import type { FullScreenLaunch } from './fullScreenProgram.ts';
-import { prepareVimStartup, sourceCommand } from './vim.ts';
+import { prepareVimStartup, sourceCommand, swapDirectory, unixLineEndings } from './vim.ts';
+import { withSlashes } from './names.ts';
+import { writeShell } from './vimShell.ts';
+import { findVimSupport } from './vimSupport.ts';
 import { filterNanorc, filterVimrc } from './vimrc.ts';
 
 export interface EditorRequest extends EditorArguments {
@@ -19,6 +23,14 @@ export interface EditorRequest extends EditorArguments {
 
 /** Options that make vim behave like the command that was typed. */
 const impliedOptions: Readonly<Record<string, readonly string[]>> = { view: ['-R'], vimdiff: ['-d'] };
+
+/** The additions come last, because `set nocompatible` resets the line endings. */
+const completeVimrc = (text: string | undefined, isScriptedVim: boolean): string =>
+  joinLines([
+    text ?? 'silent! source $VIMRUNTIME/defaults.vim',
+    ...(isScriptedVim ? [] : [swapDirectory]),
+    ...(process.platform === 'win32' ? [unixLineEndings] : []),
+  ]);
 
 /**
  * Points the editor at a filtered copy of the host's settings, and away from every other configuration file in the
@@ -46,10 +58,9 @@ function settingsEnvironment(
     );
   const settings = join(mirror.directory, 'settings');
   mkdirSync(settings);
-  writeFileSync(
-    join(settings, name),
-    family === 'vim' && original === undefined ? 'silent! source $VIMRUNTIME/defaults.vim\n' : text,
-  );
+  const settingsText =
+    family === 'vim' ? completeVimrc(original === undefined ? undefined : text, isScriptedVim) : text;
+  writeFileSync(join(settings, name), settingsText);
   const common = {
     XDG_CONFIG_HOME: settings,
     XDG_DATA_HOME: settings,
@@ -65,21 +76,22 @@ function settingsEnvironment(
   return {
     ...common,
     HOME,
-    CKA_LAB_EDITOR_HOME: mirror.path(home),
-    VIMINIT: sourceCommand(join(settings, name)),
+    CKA_LAB_EDITOR_HOME: mirror.path(home).slice(mirror.root.length),
+    CKA_LAB_MIRROR: withSlashes(mirror.directory),
+    VIMINIT: sourceCommand(`settings/${name}`),
     EXINIT: 'set tabstop=8',
   };
 }
 
 /** A relative path that an editor cannot mistake for an option or a home directory. */
 const relativeArgument = (directory: string, path: string): string =>
-  relative(directory, path).replace(/^(?=[-+~]|$)/, './');
+  withSlashes(relative(directory, path)).replace(/^(?=[-+~]|$)/, './');
 
 /** Keeps the name as it was typed where that is safe, because the editor displays it. */
 function fileArgument(word: string, mirror: FileMirror, cwd: string, isScriptedVim: boolean): string {
   const path = resolveShellPath(cwd, word);
   const isRenamed = mirror.path(path) !== mirror.root + path;
-  if (isRenamed) return mirror.path(path);
+  if (isRenamed) return relativeArgument(mirror.path(cwd), mirror.path(path));
   if (/^[^-+/~]/.test(word) && !word.includes(':/') && !word.split('/').includes('..')) return word;
   // The mirror's own path is so long that a small vim would ask for Enter before it shows the file.
   return isScriptedVim ? path : relativeArgument(mirror.path(cwd), mirror.path(path));
@@ -103,12 +115,6 @@ function buildNanoArguments(
   return ['-w', '-o', directory, ...options, ...names];
 }
 
-/** Writes the shell script that the editor uses for `:!`. It runs commands on the simulated host (editorShell.ts). */
-function writeShell(directory: string): string {
-  writeShellScript(directory, 'sh', ...buildWrapperLines(['cka-lab.js', 'inside', realpathSync(directory)]));
-  return join(directory, 'sh');
-}
-
 /** The caller holds the lease. */
 export function prepareLaunch(
   request: EditorRequest,
@@ -117,19 +123,18 @@ export function prepareLaunch(
   env: ProcessEnvironment,
   warn: (text: string) => void,
 ): FullScreenLaunch {
-  const [typed = 'vi', ...ownOptions] = splitCommand(request.command);
-  const program = findOnPath(typed, env) ?? typed;
+  const [, ...ownOptions] = splitCommand(request.command);
+  const program = findProgram(request.command, env);
   const name = programName(request.command);
   const family = editorFamily(name);
-  const version = family === 'other' ? '' : readVersion(program, env);
-  const isScriptedVim = family === 'vim' && /\+eval|^NVIM/m.test(version);
+  const isScriptedVim = findVimSupport(request.command, env) === 'scripted';
   if (family === 'other')
     warn(`in ${name}, absolute paths and commands that run without a shell refer to your own computer`);
   const words =
     family === 'nano'
-      ? buildNanoArguments(request, mirror, wait.cwd, version.includes('GNU nano'))
+      ? buildNanoArguments(request, mirror, wait.cwd, readVersion(program, env).includes('GNU nano'))
       : [
-          ...(isScriptedVim ? prepareVimStartup(mirror.directory) : []),
+          ...(isScriptedVim ? prepareVimStartup(mirror.directory, wait.cwd) : []),
           ...(family === 'vim' && request.requested !== name ? (impliedOptions[request.requested] ?? []) : []),
           ...request.options,
           ...request.files.map((word) => fileArgument(word, mirror, wait.cwd, isScriptedVim)),
@@ -140,11 +145,12 @@ export function prepareLaunch(
     env: {
       ...env,
       ...settingsEnvironment(family, isScriptedVim, mirror, wait, warn),
+      ...buildWrapperVariables(),
       SHELL: writeShell(mirror.directory),
     },
     cwd: mirror.path(wait.cwd),
     input: wait.input,
-    isApart: family !== 'other',
+    isApart: family !== 'other' && process.platform !== 'win32',
     stopNote: join(mirror.directory, 'stopped'),
   };
 }

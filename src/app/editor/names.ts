@@ -1,4 +1,5 @@
 // Maps paths of a simulated host to paths in the mirror, for file systems that cannot store every Linux file name.
+import { sep } from 'node:path';
 
 export interface NamingRules {
   /** `Pod.yaml` and `pod.yaml` are the same file, as is the default on macOS and Windows. */
@@ -12,6 +13,9 @@ const longestName = 240;
 
 const percentEncode = (character: string): string =>
   `%${character.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`;
+
+/** Every editor for Windows accepts slashes in a real path, but those of Git for Windows may not accept backslashes. */
+export const withSlashes = (path: string): string => path.replaceAll(sep, '/');
 
 export const joinPath = (directory: string, name: string): string =>
   directory === '/' ? `/${name}` : `${directory}/${name}`;

@@ -35,6 +35,11 @@ export function findOnPath(name: string, { PATH = '' }: ProcessEnvironment): str
     .find((path) => existsSync(path));
 }
 
+export function findProgram(command: string, env: ProcessEnvironment): string {
+  const [name = 'vi'] = splitCommand(command);
+  return findOnPath(name, env) ?? name;
+}
+
 /** `vi` may be a small build of vim without scripting, and `nano` is Pico on macOS. */
 export const readVersion = (program: string, env: ProcessEnvironment): string =>
   String(spawn.sync(program, ['--version'], { env }).stdout);

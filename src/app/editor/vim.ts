@@ -2,26 +2,44 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { referenceScript } from './referenceScript.ts';
+import { shellScript } from './vimShell.ts';
 
-/** Quotes text as a Vim script string literal. */
-const quoteVimString = (text: string): string => `'${text.replaceAll("'", "''")}'`;
+/**
+ * Sources a file in the mirror's directory. A variable has the path, because each Vim for Windows needs other quoting
+ * for it.
+ */
+export const sourceCommand = (name: string): string => `source $CKA_LAB_MIRROR/${name}`;
 
-export const sourceCommand = (path: string): string => `source ${path.replace(/[ %#|"]/g, '\\$&')}`;
+/** Vim for Windows would write new files with CRLF. */
+export const unixLineEndings = 'set fileformats=unix,dos fileformat=unix';
 
-/** `\(...\)\@!` is a negative lookahead in a vim pattern. */
-const buildStartupScript = (directory: string): string => `
+/** Keeps swap files out of the user's real directories. The two slashes make Vim include the full path in their names. */
+export const swapDirectory = 'set directory=$CKA_LAB_MIRROR//';
+
+/** `depth` is that of the working directory below the mirror's root. `\(...\)\@!` is a negative lookahead. */
+const buildStartupScript = (depth: number): string => `
 set noshelltemp nomodeline backupcopy=yes nowritebackup
-" Keep swap files out of the user's real directories. The two slashes make Vim include the full path in their names.
-set directory=${directory.replace(/[ ,\\]/g, '\\$&')}//
-if has('eval')
-let s:folder = ${quoteVimString(directory)}
-let s:root = s:folder . '/root'
+if has('win32')
+  set encoding=utf-8 shellslash
+  ${unixLineEndings}
+endif
+
+function! s:WithSlashes(name)
+  return has('win32') ? tr(a:name, '\\', '/') : a:name
+endfunction
+
+let s:depth = ${depth}
+" Only Vim knows how it spells the mirror's path: C:/Users/... on Windows, but /c/Users/... or /tmp/... in Git for Windows.
+let s:root = s:WithSlashes(fnamemodify(getcwd(), repeat(':h', s:depth)))
+let s:folder = fnamemodify(s:root, ':h')
+let &directory = escape(s:folder, ',') . '//'
 " A space or a comma would end the pattern of an autocommand, and other punctuation has a meaning in it.
 let s:rootPattern = substitute(s:root, '/\\@![[:punct:] ]', '?', 'g')
+let s:outsidePattern = '\\(' . s:rootPattern . '/\\)\\@!' . (has('win32') ? '?:/*' : '/*')
 
 " Vim starts with a home outside the mirror, so that 'runtimepath' has no directory of the simulated host.
-autocmd VimEnter * let $HOME = $CKA_LAB_EDITOR_HOME
-
+autocmd VimEnter * let $HOME = s:root . $CKA_LAB_EDITOR_HOME
+${shellScript}
 " Tells cka-lab to sync the mirror now.
 function! s:ReportWrite()
   call writefile([], s:folder . '/written')
@@ -39,13 +57,22 @@ function! s:MayOverwrite(path)
   return confirm("WARNING: The file has been changed since reading it!!!\\nDo you really want to write to it", "&yes\\n&no", 2) == 1
 endfunction
 
+function! s:IsHelp(path)
+  return stridx(a:path, s:WithSlashes($VIMRUNTIME) . '/') == 0
+endfunction
+
+" Maps a full name to a path on the simulated host. On Windows, Vim puts a drive letter before an absolute path.
 function! s:OnMachine(name)
-  return stridx(a:name, s:root . '/') == 0 ? a:name[strlen(s:root):] : a:name
+  let l:name = s:WithSlashes(a:name)
+  if stridx(l:name, s:root . '/') == 0
+    return l:name[strlen(s:root):]
+  endif
+  return s:IsHelp(l:name) ? l:name : substitute(l:name, '^\\a:', '', '')
 endfunction
 
 " Maps a path on the simulated host to the mirror. Vim's own help files are left alone.
 function! s:FileOf(path)
-  return stridx(a:path, $VIMRUNTIME . '/') == 0 ? a:path : s:root . a:path
+  return s:IsHelp(a:path) ? a:path : s:root . a:path
 endfunction
 
 function! s:IsThere(path)
@@ -82,7 +109,7 @@ function! s:Write(name, range, ...) abort
     echohl None
     return
   endif
-  let l:isOwnFile = a:range ==# '' && a:name ==# expand('%:p')
+  let l:isOwnFile = a:range ==# '' && l:path ==# s:OnMachine(expand('%:p'))
   if l:isOwnFile && !s:MayOverwrite(l:path)
     return
   endif
@@ -136,23 +163,30 @@ function! s:Mark(name)
   endif
 endfunction
 
-execute 'autocmd BufReadCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* call s:Read(expand("<amatch>"))'
-execute 'autocmd FileReadCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* execute "read " . fnameescape(s:root . expand("<amatch>"))'
-execute 'autocmd BufWriteCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* call s:Write(expand("<amatch>"), "")'
-execute 'autocmd FileWriteCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* call s:Write(expand("<amatch>"), "''[,'']")'
-execute 'autocmd FileAppendCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* call s:Write(expand("<amatch>"), "''[,'']", "append")'
+" On Windows, a backslash in a pattern is a path separator if a character of 'isfname' follows.
+let s:isfname = &isfname
+set isfname=@
+execute 'autocmd BufReadCmd' s:outsidePattern 'call s:Read(s:OnMachine(expand("<amatch>")))'
+execute 'autocmd FileReadCmd' s:outsidePattern 'execute "read " . fnameescape(s:root . s:OnMachine(expand("<amatch>")))'
+execute 'autocmd BufWriteCmd' s:outsidePattern 'call s:Write(expand("<amatch>"), "")'
+execute 'autocmd FileWriteCmd' s:outsidePattern 'call s:Write(expand("<amatch>"), "''[,'']")'
+execute 'autocmd FileAppendCmd' s:outsidePattern 'call s:Write(expand("<amatch>"), "''[,'']", "append")'
+let &isfname = s:isfname
 autocmd BufWritePost,FileWritePost,FileAppendPost * call s:ReportWrite()
 execute 'autocmd BufReadPost,BufNewFile ' . s:rootPattern . '/* call s:Mark(expand("<amatch>"))'
-if exists('##VimSuspend')
+if has('win32unix')
+  " Nothing could resume the vim of Git for Windows. The native Vim also opens a shell instead.
+  execute "noremap \\<C-Z> :\\<C-U>shell\\<CR>"
+elseif !has('win32') && exists('##VimSuspend')
   autocmd VimSuspend * call writefile([], s:folder . '/stopped') | sleep 500m
 endif
-${referenceScript}
-endif
-`;
+${referenceScript}`;
 
-/** Writes the startup script and returns the vim arguments that load it. They precede the user's arguments. */
-export function prepareVimStartup(directory: string): string[] {
-  const path = join(directory, 'lab.vim');
-  writeFileSync(path, buildStartupScript(directory));
-  return ['-i', 'NONE', '--cmd', sourceCommand(path)];
+/**
+ * Writes the startup script and returns the vim arguments that load it. They precede the user's arguments. Vim must
+ * start in the mirror's copy of `cwd`, with CKA_LAB_MIRROR set to `directory`.
+ */
+export function prepareVimStartup(directory: string, cwd: string): string[] {
+  writeFileSync(join(directory, 'lab.vim'), buildStartupScript(cwd.split('/').filter(Boolean).length));
+  return ['-i', 'NONE', '--cmd', sourceCommand('lab.vim')];
 }

@@ -11,6 +11,8 @@ import { writeError, writeOut } from '../system/stdio.ts';
 import { FileMirror } from '../editor/mirror.ts';
 import { syncMirror } from '../editor/recovery.ts';
 import { readSession } from '../editor/session.ts';
+import { withSlashes } from '../editor/names.ts';
+import { readEditorCommand } from '../editor/vimShell.ts';
 
 /** Variables that each shell sets itself. */
 const shellManagedVariables = new Set(['PWD', 'OLDPWD', 'SHLVL', '_']);
@@ -29,18 +31,17 @@ export async function runEditorShell(
     throw new Error('the cluster was replaced in another window');
   const root = realpathSync(mirror.root);
   const here = resolve(process.cwd());
-  const cwd = here.startsWith(root) ? here.slice(root.length) || '/' : '/';
+  const cwd = here.startsWith(root) ? withSlashes(here.slice(root.length)) || '/' : '/';
   const shell = new InteractiveShell(lease, { shells: [{ host, user, cwd }], history: [] }, () => {});
-  const at = args.findIndex((word) => /^-\w*c$/.test(word));
+  const line = readEditorCommand(mirror, args);
   // Sync before and after the command, so that the command and the editor see each other's writes.
   for (const warning of withLease(lease, () => syncMirror(lease, mirror, session, 'paused')))
     writeError(`${warning}\n`);
   try {
-    if (at < 0) {
+    if (line === undefined) {
       await interact(shell);
       return 0;
     }
-    const line = (args[at + 1] ?? '').replaceAll(`${root}/`, '/').replaceAll(root, '/');
     const variables = Object.entries(env).filter(([name]) => !shellManagedVariables.has(name));
     return await shell.script(
       `export ${variables.map(([name, value]) => `${name}=${singleQuoted(value)}`).join(' ')}; ${line}`,

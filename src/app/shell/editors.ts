@@ -8,6 +8,7 @@ import { editorFamily, parseEditorArguments } from '../editor/arguments.ts';
 import { editInApp } from '../editor/builtIn.ts';
 import { RunningEditor } from '../editor/index.ts';
 import type { EditorRequest } from '../editor/launch.ts';
+import { findVimSupport, takeVimNotice } from '../editor/vimSupport.ts';
 import { withEditorDirectories } from '../editor/windowsEditors.ts';
 
 const refuse = (message: string, status = 1): ShellEditorResult => ({ status, complaints: [message] });
@@ -36,6 +37,10 @@ export class EditorManager {
         `cka-lab does not support the option "${parsed.unsafe}", because the editor runs on your own computer`,
       );
     if (command === undefined) return editInApp(wait, requested, parsed.files, this.lease, line.window);
+    const notice = takeVimNotice(command, env, this.lease.directory);
+    if (notice !== undefined) line.window.write(`cka-lab: ${notice}\n`);
+    if (findVimSupport(command, env) === 'broken')
+      return editInApp(wait, undefined, parsed.files, this.lease, line.window);
     // The same option can mean something else in a substitute of another family. Only a line number means the same
     // everywhere.
     const options =

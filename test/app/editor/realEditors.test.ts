@@ -1,5 +1,5 @@
 // Edits the files of simulated hosts with the real editors, in the built app. As on macOS, TMPDIR is behind a link.
-import { mkdirSync, mkdtempSync, symlinkSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -142,6 +142,39 @@ for (const editor of editors)
       expect(await run('cat ~/work/new.txt')).toEqual(['', 'base']);
     });
   });
+
+const realVim = editors[0] as RealEditor;
+
+/** The real vim, started by a shell script in which `$vim` is its path. */
+function wrapVim(script: string): RealEditor {
+  const path = join(mkdtempSync(join(tmpdir(), 'vim-')), 'vim');
+  writeFileSync(path, `#!/bin/sh\nvim='${realVim.path}'\n${script}\n`, { mode: 0o755 });
+  return { ...realVim, path };
+}
+
+describe.skipIf(!pty || process.platform === 'win32' || !realVim.path)('a vim that fails its test', () => {
+  it('edits plain copies if it ignores the autocommands, with one notice', ciTier, async () => {
+    const { run, edit, seen } = await openSandbox(wrapVim(`exec "$vim" --cmd 'set eventignore=all' "$@"`));
+    await run('echo first > /tmp/a.txt; kubectl create configmap web --from-literal=key=stored');
+    await edit('vim /tmp/a.txt', 'first');
+    expect(seen().replace(/\s/g, '')).toContain('editsplaincopies');
+    await edit('kubectl edit configmap web', 'stored');
+    expect(seen()).not.toContain('cka-lab:');
+    const read = "cat /tmp/a.txt; kubectl get configmap web -o jsonpath='{.data.key}'; echo";
+    expect(await run(read)).toEqual(['new-first', 'new-stored']);
+  });
+
+  it('is replaced by the built-in editor if it cannot write', ciTier, async () => {
+    const { run, press, seen, prompt } = await openSandbox(wrapVim('exec "$vim" -m "$@"'));
+    await press([
+      ['vim a.txt\r', /\^S Save/],
+      ['typed', /a\.txt \(modified\)/],
+      ['\x13\x18', prompt],
+    ]);
+    expect(seen().replace(/\s/g, '')).toContain('couldnoteditatestfile');
+    expect(await run('cat a.txt')).toEqual(['typed']);
+  });
+});
 
 const joe = findRealProgram(['joe'], /Joe/, '--help');
 
