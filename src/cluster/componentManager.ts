@@ -27,11 +27,13 @@ import {
 import { recordReconcileResult } from './election/deniedRequests.ts';
 import { memoizeByNodeNames } from './hostLifecycle.ts';
 import { listComponentInstances } from './instances.ts';
+import { recordDefect } from './notices.ts';
 import { isRateLimited, type RequestLimiter, requestRateOf } from './requestLimiter.ts';
 import type { ClusterState } from './state.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import type { PodNetworkFactory } from '#node/kubelet/index.ts';
 import {
+  CanceledError,
   type EventQueueEntry,
   LoopError,
   type PeriodicResync,
@@ -279,6 +281,7 @@ export class ComponentManager {
   failed(entry: Pick<EventQueueEntry, 'process' | 'key'>, error: unknown): void {
     if (error instanceof ApiError || error instanceof ConnectionRefusedError) return;
     if (error instanceof LoopError) this.deps.internalErrors.push(error.message);
+    else if (!(error instanceof CanceledError)) recordDefect(this.state, entry.process, error);
     if (this.deps.strict) throw new Error(`${entry.process} failed at ${entry.key}`, { cause: error });
   }
 }

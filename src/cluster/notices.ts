@@ -1,4 +1,6 @@
-// Tracks which of the notices about settings that are not simulated the user has seen.
+// Tracks which of the notices about settings that are not simulated, and about defects, the user has seen.
+import { errorMessage } from '#lib/errors.ts';
+import { printable } from '#lib/formats/printable.ts';
 import type { ClusterState } from './state.ts';
 
 /** Returns every notice that the cluster's programs have logged. */
@@ -6,10 +8,29 @@ export const listNotices = ({ hosts, server }: ClusterState): string[] => [
   ...new Set([...hosts.flatMap(({ notices = [] }) => notices), ...(server.notices ?? [])]),
 ];
 
-/** Returns the lines that the user has not seen yet, and marks them as seen. */
-export function takeUnseenNotices(state: ClusterState): string {
+/** Marks the notices about settings as seen, and returns those that were not. */
+export function markNoticesSeen(state: ClusterState): string[] {
   const { seenNotices = [] } = state;
   const unseen = listNotices(state).filter((notice) => !seenNotices.includes(notice));
   if (unseen.length > 0) state.seenNotices = [...seenNotices, ...unseen];
-  return unseen.map((notice) => `${notice}\n`).join('');
+  return unseen;
 }
+
+/** A defect recurs with every retry and for every object, so only the first of a component is kept. */
+export function recordDefect(state: ClusterState, component: string, error: unknown): void {
+  state.defects ??= {};
+  state.defects[component] ??= { message: errorMessage(error) };
+}
+
+function takeDefectNotices({ defects = {} }: ClusterState): string[] {
+  const unreported = Object.entries(defects).filter(([, { isReported }]) => !isReported);
+  for (const [, defect] of unreported) defect.isReported = true;
+  return unreported.flatMap(([component, { message }]) => [
+    printable(`cka-lab: internal error in the simulated ${component}: ${message}`),
+    'cka-lab: this is a bug in cka-lab, not a fault to troubleshoot. Please report it.',
+  ]);
+}
+
+/** Returns the lines that the user has not seen yet, and marks them as seen. */
+export const takeUnseenNotices = (state: ClusterState): string =>
+  [...markNoticesSeen(state), ...takeDefectNotices(state)].map((notice) => `${notice}\n`).join('');

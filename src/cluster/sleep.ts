@@ -2,14 +2,14 @@
 import type { ClusterState } from './state.ts';
 import { type CertificateReplacer, renewExpiredCertificates } from './certificates.ts';
 import { postponeHostTimers } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
+import { type Instant, roundInstant } from '#lib/sim/index.ts';
 
 /** Moves the clock to `until` without running the hosts. Events and etcd's history expire as if they had run. */
 export function skipClusterTime({ sim, hosts, autoscalers }: ClusterState, until: Instant): void {
   const from = sim.now;
-  const span = until - from;
-  sim.sleeps?.push([from, until]);
-  sim.now = until;
+  sim.now = roundInstant(until);
+  const span = sim.now - from;
+  sim.sleeps?.push([from, sim.now]);
   for (const host of hosts) postponeHostTimers(host, from, span);
   for (const { recommendations, ups, downs } of Object.values(autoscalers))
     for (const known of [...recommendations, ...ups, ...downs]) known.at += span;

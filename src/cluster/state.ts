@@ -112,6 +112,8 @@ export interface ClusterState {
   login?: TerminalLogin;
   /** The notices about settings that have been printed, or that a lab's setup caused. */
   seenNotices?: string[];
+  /** The first defect of the simulator in each component, by the component's name. */
+  defects?: Record<string, { message: string; isReported?: true }>;
   /** Third-party scripts have run on the hosts, so any command there may run their code or print their text. */
   isUntrusted?: true;
   /** The user is working freely, without a task or a tutorial, so no fault was planted. The lease sets this. */

@@ -3,6 +3,9 @@
 /** A point in simulated time: milliseconds since 1970-01-01T00:00:00Z. */
 export type Instant = number;
 
+/** The clock counts whole milliseconds. Rounding up ensures that what a process waits for is due when it runs. */
+export const roundInstant = (at: number): Instant => Math.ceil(at);
+
 /** One scheduled reconcile. `failures` counts its consecutive failed attempts. */
 export interface EventQueueEntry {
   at: Instant;
@@ -29,6 +32,7 @@ export class EventQueue {
   }
 
   enqueue(entry: EventQueueEntry): void {
+    entry.at = roundInstant(entry.at);
     const name = `${entry.process}\n${entry.key}`;
     const known = this.entriesByKey.get(name);
     if (known) {
@@ -65,7 +69,7 @@ export class EventQueue {
   }
 
   private postpone(matches: (entry: EventQueueEntry) => boolean, until: Instant): void {
-    for (const entry of this.entries) if (entry.at < until && matches(entry)) entry.at = until;
+    for (const entry of this.entries) if (entry.at < until && matches(entry)) entry.at = roundInstant(until);
     this.entries.sort((a, b) => a.at - b.at || a.seq - b.seq);
   }
 

@@ -1,5 +1,5 @@
 // The simulation core: clock, event queue, seeded random values and waits. Independent of Kubernetes.
-export { EventQueue, type EventQueueEntry, type Instant } from './eventQueue.ts';
+export { EventQueue, type EventQueueEntry, type Instant, roundInstant } from './eventQueue.ts';
 export { seededBytes, type RandomKey, fnv32, seededHex, seededInt, seededSuffix, seededUuid } from './seededRandom.ts';
 export { afterAwakeTime, awakeBetween, type SleepPeriod, type SleepHistory } from './sleep.ts';
 export {

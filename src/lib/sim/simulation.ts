@@ -1,5 +1,5 @@
 // The discrete-event simulation and its single clock. Time jumps from one queue entry to the next.
-import { EventQueue, type EventQueueEntry, type Instant } from './eventQueue.ts';
+import { EventQueue, type EventQueueEntry, type Instant, roundInstant } from './eventQueue.ts';
 import type { SleepPeriod } from './sleep.ts';
 import { spendWork, workCosts } from './work.ts';
 
@@ -90,6 +90,14 @@ export class LoopError extends Error {
   }
 }
 
+/** Earlier releases saved fractions of a millisecond. Reconciles failed at such times, so their backoff ends too. */
+function repairFractions(state: SimState): void {
+  state.now = roundInstant(state.now);
+  const fractional = state.agenda.filter(({ at }) => !Number.isInteger(at));
+  for (const entry of fractional) entry.at = entry.failures ? state.now : roundInstant(entry.at);
+  if (fractional.length > 0) state.agenda.sort((a, b) => a.at - b.at || a.seq - b.seq);
+}
+
 export class Simulation {
   readonly agenda: EventQueue;
   /** How often each key was reconciled in the current instant. */
@@ -105,6 +113,7 @@ export class Simulation {
     private readonly state: SimState,
     private readonly driver: SimulationDriver,
   ) {
+    repairFractions(state);
     this.agenda = new EventQueue(state.agenda);
   }
 
@@ -134,12 +143,12 @@ export class Simulation {
       this.isPaused = shouldPause?.() ?? false;
       if (this.isPaused) return;
       this.driver.dispatch(previous);
-      const entry = this.agenda.popDue(until);
+      const entry = this.agenda.popDue(roundInstant(until));
       if (!entry) break;
       previous = entry.at > this.now ? undefined : entry.process;
       this.run(entry);
     }
-    this.moveTo(until);
+    this.moveTo(roundInstant(until));
   }
 
   private run(entry: EventQueueEntry): void {

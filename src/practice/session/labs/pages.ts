@@ -21,7 +21,7 @@ import { runPageScripts } from '../scripts/setup.ts';
 import type { TerminalState } from '../terminal/index.ts';
 import { writeFilesToBase } from '../userFiles.ts';
 import { createLabWorld } from '../world.ts';
-import { takeUnseenNotices } from '#cluster/notices.ts';
+import { markNoticesSeen } from '#cluster/notices.ts';
 
 export interface OpenedPage {
   before: LabSnapshot;
@@ -72,6 +72,6 @@ export function openLabPage(cluster: Cluster, lab: Lab, number: number, context:
   // The components view would attribute a tutorial's setup and cleanup, and earlier work, to the user.
   if (isTutorial(lab) && (number === 1 || !page || page.prepare?.length)) cluster.server.state.writes = [];
   // As for the lab's own setup. A tutorial runs in the sandbox, where the notices are about the user's changes.
-  if (!lab.source && !isTutorial(lab)) takeUnseenNotices(cluster.state);
+  if (!lab.source && !isTutorial(lab)) markNoticesSeen(cluster.state);
   return { before: captureLabSnapshot(labAtPage(lab, number), world, context.readUserFile), setup };
 }

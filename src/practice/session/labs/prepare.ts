@@ -17,7 +17,7 @@ import { copyHostFiles } from '../scripts/setup.ts';
 import type { PreparedLabCluster } from '../starts/cache.ts';
 import { writeFilesToBase } from '../userFiles.ts';
 import { createLabWorld } from '../world.ts';
-import { takeUnseenNotices } from '#cluster/notices.ts';
+import { markNoticesSeen } from '#cluster/notices.ts';
 
 export type { PreparedLabCluster };
 
@@ -47,7 +47,7 @@ export function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCl
   delete cluster.state.server.writes;
   delete cluster.state.lastRequest;
   // A notice about the setup could name the cause of a fault. In a played lab, it warns that the lab may not work.
-  if (!lab.source) takeUnseenNotices(cluster.state);
+  if (!lab.source) markNoticesSeen(cluster.state);
   return {
     state: cluster.state,
     before,
