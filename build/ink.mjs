@@ -51,12 +51,6 @@ async function withoutDevtools(path) {
   return replaced(bare, path, /isDev\(\)\s+\? await loadPackageJson\(\)\s+: /, '');
 }
 
-/** Skips the tokenizer for text whose only escape sequences are styles, which it would return as is. */
-async function withFastSanitizer(path) {
-  const check = String.raw`if (!/\x1b(?!\[[\d;:]*m)|[\x80-\x9f]/.test(text)) {`;
-  return replaced(await readFile(path, 'utf8'), path, /if \(!hasAnsiControlCharacters\(text\)\) \{/, check);
-}
-
 /** Truncates the end of a text as the app does. Ink's own result is one column too wide if it cuts a wide character. */
 async function withExactTruncation(path, widthModule) {
   const text = await readFile(path, 'utf8');
@@ -70,7 +64,11 @@ const exportAsDefault = (name, file) => async () => `export { ${name} as default
 const drawingPatches = (root, widthModule = join(root, 'src/app/ui/text/width.ts')) => [
   // Per-character compositing is the largest part of the latency from keystroke to screen.
   [/ink\/build\/output\.js$/, exportAsDefault('Frame', join(root, 'build/frame.ts'))],
-  [/ink\/build\/sanitize-ansi\.js$/, withFastSanitizer],
+  // Ink lets control characters and OSC sequences through, with which a name in the cluster could control the terminal.
+  [
+    /ink\/build\/sanitize-ansi\.js$/,
+    exportAsDefault('printableWithStyles', join(root, 'src/lib/formats/printable.ts')),
+  ],
   [/ink\/build\/wrap-text\.js$/, (path) => withExactTruncation(path, widthModule)],
   // The emoji tables of string-width cost more than all of the app's rendering.
   [/string-width\/index\.js$/, exportAsDefault('widthOf', widthModule)],

@@ -14,3 +14,21 @@ function toEscape(character: string): string {
 
 /** Shows each control character as an escape such as `\x1b`, so that the terminal does not act on it. */
 export const printable = (text: string): string => text.replace(unprintable, toEscape);
+
+const unprintableOrStyle = new RegExp(String.raw`(\x1b\[[\d;:]*m)|${unprintable.source}`, 'gu');
+
+/** Like `printable`, but keeps colors and other styles. All text of the app's screens passes it (build/ink.mjs). */
+export const printableWithStyles = (text: string): string =>
+  text.replace(unprintableOrStyle, (found, style?: string) => style ?? toEscape(found));
+
+/** Characters that look like a regular space, or like nothing. */
+const invisible = /(?! )[\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
+
+/** Like `printable`, for values that the user compares: a no-break space becomes `\u00a0`, and a tab `\t`. */
+export const revealInvisible = (text: string): string =>
+  printable(text)
+    .replaceAll('\t', '\\t')
+    .replace(invisible, (character) => {
+      const code = (character.codePointAt(0) ?? 0).toString(16);
+      return code.length > 4 ? `\\U${code.padStart(8, '0')}` : `\\u${code.padStart(4, '0')}`;
+    });

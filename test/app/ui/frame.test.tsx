@@ -15,7 +15,6 @@ import { stripStyles } from '#app/ui/text/width.ts';
 // `require` bypasses the patches.
 const require = createRequire(import.meta.url);
 const InkOutput: typeof PatchedOutput = require('../../../node_modules/ink/build/output.js').default;
-const inkSanitize: typeof patchedSanitize = require('../../../node_modules/ink/build/sanitize-ansi.js').default;
 const Terminal: typeof Emulator = require('@xterm/headless').Terminal;
 
 const [columns, rows] = [40, 14];
@@ -206,27 +205,11 @@ it.each([
   await fc.assert(property, { seed: 1, numRuns: 60, endOnFailure: true });
 });
 
-it('removes the same control sequences from text as Ink', () => {
-  const part = fc.constantFrom(
-    'a',
-    '한',
-    '\n',
-    '\x1b',
-    '[',
-    '1',
-    ';',
-    'm',
-    'J',
-    '\x1b[31m',
-    '\x1b[2J',
-    '\x1b]0;',
-    '\x07',
-    '\x9b',
-  );
-  const property = fc.property(
-    fc.array(part),
-    (parts) => patchedSanitize(parts.join('')) === inkSanitize(parts.join('')),
-  );
-  fc.assert(property, { seed: 1, numRuns: 1000 });
-  expect(patchedSanitize('\x1b[1ma\x1b[2Jb')).toBe('\x1b[1mab');
+it.each([
+  ['\x1b[1;38:5:2m한글\x1b[0m\nb', '\x1b[1;38:5:2m한글\x1b[0m\nb'],
+  ['q\x1b]0;SET\x07', 'q\\x1b]0;SET\\x07'],
+  ['\x1b[1ma\x1b[2Jb', '\x1b[1ma\\x1b[2Jb'],
+  ['\x1b[>4;2m\x9b2J\r\b\x0e\u202e', '\\x1b[>4;2m\\x9b2J\\x0d\\x08\\x0e\\u202e'],
+])('Ink keeps only the styles of %j, and shows the other control characters', (text, shown) => {
+  expect(patchedSanitize(text)).toBe(shown);
 });

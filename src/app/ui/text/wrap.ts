@@ -16,10 +16,13 @@ interface Word {
 
 const hardBreak = '\n';
 
+/** Other kinds of space, such as a no-break space, are part of a word. */
+const isBlank = ({ text }: Word): boolean => /^[ \t\n]/.test(text);
+
 /** Splits spans into words, whitespace and line breaks. */
 function wordsOf(spans: readonly TextSpan[]): Word[] {
   return spans.flatMap(({ text, style }) =>
-    (text.match(/\n|[ \t]+|[^\s]+/g) ?? []).map((part) => ({ text: part, width: widthOf(part), style })),
+    (text.match(/\n|[ \t]+|[^ \t-\r]+/g) ?? []).map((part) => ({ text: part, width: widthOf(part), style })),
   );
 }
 
@@ -43,7 +46,7 @@ function groupAdjacentWords(words: readonly Word[]): WordGroup[] {
   const found: WordGroup[] = [];
   let open: WordGroup | undefined;
   for (const word of words) {
-    const blank = /^\s/.test(word.text);
+    const blank = isBlank(word);
     if (!blank && open) open.push(word);
     else {
       const group: WordGroup = [word];
@@ -78,7 +81,7 @@ export function wrapSpans(spans: readonly TextSpan[], width: number): string[] {
     const first = unit[0];
     const size = unit.reduce((sum, word) => sum + word.width, 0);
     if (first.text === hardBreak) breakLine();
-    else if (/^\s/.test(first.text)) {
+    else if (isBlank(first)) {
       if (used > 0 && used + size <= width) {
         line.push({ ...first, text: ' '.repeat(size) });
         used += size;

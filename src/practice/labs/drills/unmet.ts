@@ -1,5 +1,5 @@
 // The unmet requirements of a drill. Its checks have no titles, so each requirement names the object that it is about.
-import { printable } from '#lib/formats/printable.ts';
+import { revealInvisible } from '#lib/formats/printable.ts';
 import type { CheckSpec } from '../checks/kind.ts';
 import { type CheckTarget, describeTarget } from '../checks/target.ts';
 import type { LabScore } from '../score.ts';
@@ -27,7 +27,7 @@ export const listUnmetRequirements = (checks: readonly CheckSpec[], { results }:
     const subject = check && describeSubject(check);
     return findings.map(({ expected, found }) => ({
       ...(subject === undefined || expected.includes(subject) ? {} : { subject }),
-      expected: printable(expected),
-      found: printable(found),
+      expected: revealInvisible(expected),
+      found: revealInvisible(found),
     }));
   });

@@ -1,4 +1,5 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
+import { revealInvisible } from '#lib/formats/printable.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { type CheckResult, checkStatusOf, printable } from '#practice/session/index.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
@@ -18,6 +19,7 @@ const labelWidth = 10;
 const proseKeys = ['check.why', 'report.columns.why', 'why.output.cause'];
 
 function splitDetail(text: string, theme: Theme, key = ''): TextSpan[] {
+  if (key === 'check.expected' || key === 'check.found') return splitPaths(revealInvisible(text));
   if (!proseKeys.includes(key)) return splitPaths(printable(text));
   return splitInlineCode(text, theme).flatMap((span) => (span.style ? [span] : splitPaths(span.text)));
 }
