@@ -19,6 +19,7 @@ import {
   scale,
   startup,
 } from './commands.mjs';
+import { firstStart } from './firstStart.mjs';
 import { idle, progress } from './idle.mjs';
 import { realKubectl, serve } from './serve.mjs';
 import { nextDrill, nextExamTask, nextItem, review } from './waits.mjs';
@@ -41,6 +42,7 @@ const scenarios = {
   'generated-tasks': generatedTasks,
   incidents,
   exam,
+  'first-start': firstStart,
   startup,
   resume,
   app,

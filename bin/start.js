@@ -28,7 +28,7 @@ const enough = 3;
 function locateCache() {
   const directory = join(dist, 'compiled');
   try {
-    if (!existsSync(directory)) mkdirSync(directory, { recursive: true });
+    mkdirSync(directory, { recursive: true });
     accessSync(directory, constants.W_OK);
     return { directory };
   } catch {

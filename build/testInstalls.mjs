@@ -85,14 +85,27 @@ function clone(name, words = []) {
 
 const played = /100 of 100 points/;
 
+function verify(description, isGood) {
+  console.log(`  ${isGood ? 'ok    ' : 'FAILED'} ${description}`);
+  if (!isGood) failures += 1;
+}
+
+function countClusters(installation) {
+  const directory = join(installation, 'dist', 'profiles');
+  return existsSync(directory) ? readdirSync(directory).length : 0;
+}
+
 /** Tests a clone through to a first graded lab, plus kubectl and some of the checks. */
 function tryClone(folder, env) {
+  type('npm start -- --first-screen', { cwd: folder, env, shows: /^(?!.*npm warn).*the build is complete/is });
+  verify('the first start installs no test tools', !existsSync(join(folder, 'node_modules', 'vitest')));
+  verify('the first start creates no cluster', countClusters(folder) === 0);
   type('npm start -- demo', { cwd: folder, env, shows: played });
   type('node bin/kubectl.js get nodes', { cwd: folder, env, shows: /controlplane +Ready/ });
   const program = JSON.stringify(join(folder, 'bin', 'cka-lab.js'));
   type(`node ${program} ssh node01 hostname`, { cwd: work, env, shows: /^node01$/m });
-  type('npm run types && npm run lint', { cwd: folder, env, shows: /No fixes applied/ });
   type('npm test -- test/tidy.test.ts test/clients/kubectl/windows.test.ts', { cwd: folder, env, shows: / 0 failed/ });
+  type('npm run types && npm run lint', { cwd: folder, env, shows: /No fixes applied/ });
 }
 
 const installSections = { 'README.md': 'Install', 'docs/guide.md': 'Other ways to install' };
@@ -161,10 +174,16 @@ function tryReadme(base) {
       const user = createUser(tarball, env);
       const isInstall = !command.startsWith('npx ');
       if (isInstall) {
-        // Only a build from Git may mention an install script.
-        const shows = command.includes('URL') ? /(added|changed) 1 package/ : /^(?!.*prepare).*added 1 package/s;
+        // Only a build from Git may mention an install script, or install dependencies.
+        const isFromGit = command.includes('URL');
+        const shows = isFromGit ? /(added|changed) \d+ package/ : /^(?!.*prepare).*added 1 package/s;
         type(command.replace('URL', `file://${encodeURI(folder)}`), { ...user, shows });
         type('cka-lab version --json', { ...user, shows: new RegExp(commit) });
+        const clusters = countClusters(join(user.cwd, 'lib', 'node_modules', 'cka-lab'));
+        verify(
+          `it has ${isFromGit ? 'no' : 'all'} clusters`,
+          isFromGit ? clusters === 0 : clusters > 0 && clusters === countClusters(folder),
+        );
       }
       solveTask(isInstall ? 'cka-lab' : command, user);
       rmSync(user.cwd, { recursive: true, force: true });
@@ -179,7 +198,11 @@ function tryPackage(folder, env, fromGit) {
   const install = (name, words) => {
     const cwd = join(folder, '..', name);
     mkdirSync(cwd);
-    type(`npm install --prefix . ${words}`, { cwd, env, shows: /added 1 package/ });
+    type(`npm install --prefix . ${words}`, {
+      cwd,
+      env,
+      shows: words.includes(address) ? /added \d+ packages/ : /added 1 package/,
+    });
     return { cwd, env };
   };
   const run = 'node_modules/.bin/cka-lab demo';
