@@ -39,6 +39,10 @@ let s:outsidePattern = '\\(' . s:rootPattern . '/\\)\\@!' . (has('win32') ? '?:/
 
 " Vim starts with a home outside the mirror, so that 'runtimepath' has no directory of the simulated host.
 autocmd VimEnter * let $HOME = s:root . $CKA_LAB_EDITOR_HOME
+" Vim for Windows expands ~ in the system's code page, which may lack the characters of the mirror's path.
+if has('win32') && s:root =~# '[^ -~]'
+  autocmd VimEnter * let $HOME = $CKA_LAB_EDITOR_HOME
+endif
 ${shellScript}
 " Tells cka-lab to sync the mirror now.
 function! s:ReportWrite()
