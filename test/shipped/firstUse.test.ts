@@ -55,10 +55,10 @@ it('a read-only installation keeps its caches in the lab home, and removes those
   const { root, getNodes } = install('read-only');
   // Permissions would not stop root.
   for (const name of caches) writeFileSync(join(root, 'dist', name), '');
-  const cache = join(root, 'home/cache');
-  for (const name of ['build-1700000000000-0.5/compiled', 'mine']) mkdirSync(join(cache, name), { recursive: true });
+  const cache = join(root, 'home/builds');
+  for (const name of ['1700000000000-0.5/compiled', 'mine']) mkdirSync(join(cache, name), { recursive: true });
   expect(await getNodes('home')).toEqual(nodes);
-  const own = `build-${readFileSync(join(root, 'dist/id'), 'utf8')}`;
+  const own = readFileSync(join(root, 'dist/id'), 'utf8');
   expect(readdirSync(cache).sort()).toEqual([own, 'mine']);
   expect(readdirSync(join(cache, own)).sort()).toEqual(['compiled', clusterFile]);
   expect(readdirSync(join(cache, own, 'compiled'))).toContainEqual(expect.stringMatching(/^kubectl\.cjs-/));

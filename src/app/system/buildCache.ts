@@ -6,7 +6,7 @@ import { ensureDirectory } from './disk.ts';
 import { labHome } from './home.ts';
 import { removeTree } from './remove.ts';
 
-export const buildCacheDirectory = (): string => join(labHome(), 'cache', `build-${__BUILD_ID__}`);
+export const buildCacheDirectory = (): string => join(labHome(), 'builds', __BUILD_ID__);
 
 /** Creates the directory, and removes those of other builds. */
 export function createBuildCache(): void {
@@ -15,6 +15,6 @@ export function createBuildCache(): void {
   ensureDirectory(directory);
   for (const name of readdirSync(dirname(directory))) {
     const path = join(dirname(directory), name);
-    if (/^build-\d{13}-/.test(name) && path !== directory) removeTree(path);
+    if (/^\d{13}-/.test(name) && path !== directory) removeTree(path);
   }
 }
