@@ -63,7 +63,6 @@ export function readEditorCommand(
   const line = args[at] === '--logged' ? readLoggedCommand(directory) : (args[at + 1] ?? '');
   const rootName = readIfExists(join(directory, 'rootName')) || realpathSync(root);
   const onHost = line.replaceAll(`${rootName}/`, '/').replaceAll(rootName, '/');
-  // Vim for Windows expands `%:p` to a path on the mirror's drive.
-  const drive = /^[a-z]:/i.exec(rootName)?.[0];
-  return drive ? onHost.replace(new RegExp(`(?<=^|[\\s'"=<>(])${drive}(?=/)`, 'g'), '') : onHost;
+  // Vim for Windows expands `%:p` to a path with a drive letter.
+  return /^[a-z]:/i.test(rootName) ? onHost.replace(/(?<=^|[\s'"=<>(])[A-Z]:(?=\/)/g, '') : onHost;
 }
