@@ -22,7 +22,7 @@ import {
 import { firstStart } from './firstStart.mjs';
 import { idle, progress } from './idle.mjs';
 import { realKubectl, serve } from './serve.mjs';
-import { nextDrill, nextExamTask, nextItem, review } from './waits.mjs';
+import { nextDrill, nextExamTask, nextItem, nextSprintDrill, review } from './waits.mjs';
 
 /** A scenario of inside.ts, which runs the source code in one process. */
 const inProcess = (name) => (build) => {
@@ -48,6 +48,7 @@ const scenarios = {
   app,
   'next-item': nextItem,
   'next-drill': nextDrill,
+  'next-sprint-drill': nextSprintDrill,
   'next-exam-task': nextExamTask,
   review,
   idle,
