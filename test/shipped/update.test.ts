@@ -16,7 +16,10 @@ const { version } = JSON.parse(readFileSync(join(earlier, 'package.json'), 'utf8
 // The copy gets the two constants that build/build.mjs would give to a new release.
 beforeAll(() => {
   for (const name of ['bin', 'dist'])
-    cpSync(join(earlier, name), join(later, name), { recursive: true, filter: (path) => !path.endsWith('compiled') });
+    cpSync(join(earlier, name), join(later, name), {
+      recursive: true,
+      filter: (path) => !/(?:compiled|\.draft)$/.test(path),
+    });
   symlinkSync(join(earlier, 'labs'), join(later, 'labs'), 'junction');
   rmSync(join(later, 'dist/commit'), { force: true });
   for (const path of ['cka-lab.cjs', 'kubectl.cjs'].map((name) => join(later, 'dist', name))) {
