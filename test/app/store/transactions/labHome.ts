@@ -9,6 +9,7 @@ import { DiskAttemptStore } from '#app/store/attempts/store.ts';
 import { LabsFile } from '#app/store/progress.ts';
 import { hasSandboxBackup, loadSandboxBackup } from '#app/store/sandboxBackup.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
 import type { ExamPlan, Lab, Tutorial } from '#practice/labs/index.ts';
 import { Session, type SessionStore } from '#practice/session/index.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
@@ -141,7 +142,9 @@ export class LabHome {
       sandbox: sandbox && { ...describeCluster(sandbox.state), kubeconfig: sandbox.kubeconfig },
       suspended: (existsSync(shelf) ? readdirSync(shelf) : []).flatMap((name) => {
         const state = store.loadSuspended(`exam/${name}`);
-        return state ? [{ name, ...describeCluster(state) }] : [];
+        return state
+          ? [{ name, ...describeCluster(state), history: workHostOf(state).files['/root/.bash_history']?.text }]
+          : [];
       }),
       files: listFiles('work').map(({ path, bytes }) => `${path}: ${bytes}`),
       records: this.describeRecords(),
