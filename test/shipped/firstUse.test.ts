@@ -69,7 +69,7 @@ it('the background process creates the sandbox, and saves a code cache before it
   const options = { env: envOf('home'), execPath: node, execArgv: [] };
   const child = fork(join(root, 'bin/cka-lab.js'), ['background', String(process.pid)], options);
   try {
-    const progress = createMemorySessionStore([], createInitialState, Date.now).readProgress();
+    const progress = createMemorySessionStore([], () => createInitialState('plain'), Date.now).readProgress();
     child.send({ item: { kind: 'examTask', n: 1 }, progress });
     await once(child, 'message');
     expect(existsSync(join(root, 'dist/profiles', clusterFile))).toBe(true);

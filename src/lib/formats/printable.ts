@@ -17,7 +17,10 @@ export const printable = (text: string): string => text.replace(unprintable, toE
 
 const unprintableOrStyle = new RegExp(String.raw`(\x1b\[[\d;:]*m)|${unprintable.source}`, 'gu');
 
-/** Like `printable`, but keeps colors and other styles. All text of the app's screens passes it (build/ink.mjs). */
+/**
+ * Like `printable`, but keeps colors and other styles.
+ * @public build/ink.mjs passes all text of the app's screens through it.
+ */
 export const printableWithStyles = (text: string): string =>
   text.replace(unprintableOrStyle, (found, style?: string) => style ?? toEscape(found));
 
