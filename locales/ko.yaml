@@ -388,6 +388,14 @@ skillNames:
   persistent-volumes: PV와 PVC
 
 report:
+  wrongHost:
+    host: '문제 {task}의 호스트인 {host}'
+    node: '문제 {task}의 노드인 {host}'
+    created: '{place}에서 {targets}을(를) 생성했습니다.'
+    changed: '{place}에서 {targets}을(를) 변경했습니다.'
+    deleted: '{place}에서 {targets}을(를) 삭제했습니다.'
+    right: 이 문제의 호스트는 {host}입니다.
+    warning: 실제 시험에서는 이런 경고가 나오지 않습니다.
   passed: '100점 중 {score}점: 합격(합격 점수 {pass}점)'
   notPassed: '100점 중 {score}점: 불합격(합격 점수 {pass}점)'
   startingLevel: '100점 중 {score}점'
@@ -582,6 +590,7 @@ walkthrough:
   start: 이 단계들은 문제의 시작 상태에서 출발합니다.
   docs: '{site}에서 "{search}"을(를) 검색하고 "{title}" 문서를 여세요.'
   docsSection: '{site}에서 "{search}"을(를) 검색하고 "{title}" 문서의 "{section}" 절로 이동하세요.'
+  apiServerOutage: 테스트, 시험, 실제 클러스터에서는 이렇게 수정한 뒤 API 서버가 약 25초 동안 응답하지 않습니다.
   docsSamePage: '같은 문서의 "{section}" 절도 참고하세요.'
   wait:
     other: 약 {count}초 기다리세요.
@@ -1225,8 +1234,8 @@ help:
     `vim`, `nano`, `kubectl edit`, `less` 명령은 컴퓨터에 설치된 프로그램으로 시뮬레이션된 호스트의 파일을 엽니다. 설치된 편집기가 없으면 내장 편집기가 열립니다. vim에서 과제를
     보려면 `:Task` 명령을 실행하세요. Ctrl-Z 키로 편집기를 일시 중지하고 `fg` 명령으로 돌아갈 수 있습니다.
   examTask: >-
-    터미널은 쿠버네티스 도구가 없는 `base` 호스트에서 시작합니다. 문제 위에 표시된 `ssh` 명령으로 해당 호스트에 접속하세요. 문제마다 호스트와 클러스터가 다릅니다. 다른 문제로 이동하면 변경 사항은
-    저장되지만 실행 중인 셸 작업은 중지됩니다. `vim`, `nano`, `kubectl edit` 명령은 컴퓨터에 설치된 편집기를 사용합니다.
+    터미널은 쿠버네티스 도구가 없는 `base` 호스트에서 시작합니다. 문제 위에 표시된 `ssh` 명령으로 해당 호스트에 접속하세요. 문제마다 호스트와 클러스터가 다릅니다. 다른 문제로 이동해도 터미널은
+    그대로이므로 `exit` 명령 후에 다음 `ssh` 명령을 실행하세요. `vim`, `nano`, `kubectl edit` 명령은 컴퓨터에 설치된 편집기를 사용합니다.
   notes: '메모는 자동으로 저장되고 모든 문제에서 공유되며 시험 보고서에 포함됩니다. 출력하려면 `cka-lab exam notes` 명령을 실행하세요.'
   grading: 각 문제는 시험이 끝난 시점의 상태로 채점됩니다. 채점이 끝나면 결과가 표시됩니다.
   drills: Enter 키를 누르면 선택한 라운드, 그룹 또는 드릴이 시작됩니다. 드릴 행에는 최고 기록과 목표 시간이 표시됩니다.
@@ -1466,6 +1475,15 @@ exam:
     finish: 시험을 제출하고 결과를 볼까요?
     flagged: '검토 표시가 남은 문제: {tasks}.'
     finishEarly: '시험을 제출할까요? 완료 표시가 없는 문제가 {count}개입니다.'
+  stop:
+    command: '터미널 {tab}의 "{command}"'
+    connect: 클러스터는 한 번에 하나만 실행할 수 있습니다. 문제 {n}의 클러스터에 연결할까요?
+    pause: 시험을 일시 중지할까요?
+    effect: '{commands} 명령이 중지됩니다.'
+    'yes': 예, 중지
+    'no': 아니요
+    stopped: '"{command}" 명령이 중지되었습니다.'
+    atEnd: 시험이 끝나 {commands} 명령이 중지되었습니다.
   clock:
     left: '{time} 남음'
     paused: '{left}, 일시 중지됨'

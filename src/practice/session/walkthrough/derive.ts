@@ -5,6 +5,7 @@ import { allMachines } from '#cluster/state.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
 import type { DocsLink, Lab } from '../../labs/index.ts';
+import { listApiServerUids } from '#cluster/apiServerOutage.ts';
 import { EndlessWait } from '../scripts/driver.ts';
 import { type Conversion, convertEdit } from './edits.ts';
 import { isInspection } from './inspection.ts';
@@ -129,7 +130,7 @@ function listUnseenValues(
     .map(([name, value]) => `no output or note shows the value of $${name}: ${value}`);
 }
 
-function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, transcript: Transcript): void {
+function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, transcript: Transcript): WalkthroughStep {
   const { steps, problems } = transcript;
   const { title, note, docs, commands } = outlined;
   const step: WalkthroughStep = { title, note, docs: docs.flatMap((name) => findLink(lab, name) ?? []), actions: [] };
@@ -146,6 +147,7 @@ function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, trans
   // In an incident, another fault can change an output. The note would then describe something that is not there.
   Object.assign(step, { title: fillVariables(title, shell), note: isAsExpected ? fillVariables(note, shell) : '' });
   problems.push(...listUnseenValues(lab, outlined, shell, steps));
+  return step;
 }
 
 /** The cluster must be in the lab's starting state, and is solved afterward. Returns undefined if the script cannot run. */
@@ -155,7 +157,13 @@ export function deriveWalkthrough(lab: Lab, cluster: Cluster): Walkthrough | und
   const shell = new ScriptShell(cluster, startingTerminalOf(cluster.state));
   const transcript = new Transcript(cluster);
   try {
-    for (const step of outline) convertStep(lab, step, shell, transcript);
+    for (const outlined of outline) {
+      const before = listApiServerUids(cluster.state.hosts);
+      const step = convertStep(lab, outlined, shell, transcript);
+      const hasEdit = listTypedLines([step]).some(({ edit }) => edit);
+      if (hasEdit && listApiServerUids(cluster.state.hosts).some((uid) => !before.includes(uid)))
+        step.restartsApiServer = true;
+    }
   } catch (error) {
     if (error instanceof EndlessWait) return undefined;
     throw error;
