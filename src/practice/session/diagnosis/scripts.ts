@@ -85,3 +85,16 @@ export function recordScript({ lab, start }: DiagnosedTask, script: string, skip
 
 /** Records a script only for what it writes, so its Pods may still be starting at the end. */
 export const recordReference = (task: DiagnosedTask, script: string): ScriptRun => recordScript(task, script, true);
+
+/** Runs every line, as a user who types them from the start of the task. */
+export function recordLines({ lab, start }: DiagnosedTask, lines: readonly string[]): ScriptRun {
+  const cluster = forkCluster(start);
+  const run = openShell(cluster, 130_000);
+  let state = start;
+  const steps = lines.map((line): ScriptStep => {
+    const [before, hasFailed] = [state, !run(line)];
+    state = addUserFiles(lab, copyClusterState(cluster.state));
+    return { kind: 'command', line, hasFailed, loadBefore: () => before, after: state };
+  });
+  return { steps, state };
+}
