@@ -170,7 +170,6 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'practice/session/diagnosis': {
     imports: [
       ...api,
-      'kubernetes/scheduler',
       'clients/helm',
       'linux',
       'cluster',

@@ -2,137 +2,147 @@
 label:
   mistake: 'Mistake:'
   irreversible: 'Mistake:'
-  probable: 'Probable mistake:'
+  probable: 'Observed:'
   unfinished: 'Not done yet:'
   hidden: 'Cause:'
   repair: 'Repair:'
-others:
-  one: There is one more mistake.
-  other: There are {count} more mistakes.
+next: The next requirement is "{title}".
+waiting: The cluster needs a moment. The checks pass within about a minute, without another change.
 subject:
-  same: the {kind}
-  sameFile: 'the same file'
   object: '{kind} {name}'
   namespaced: '{kind} {name} in namespace {namespace}'
   volume: the PersistentVolume of PVC {name}
   field: '{field} of {subject}'
+  setting: '{code} under {section}'
   ownFile: '{name}'
-  file: '{name} on {host}'
-  unit: '{name} on {host}'
-  package: '{name} on {host}'
-  kernel: '{name} in the kernel of {host}'
+  onHost: '{name} on {host}'
+  kernel: the kernel of {host}
   requirement: the requirement "{title}"
-next: The next requirement is "{title}".
-missing: '{subject} does not exist.'
-extra: '{subject} must not exist.'
-remains: '{subject} still exists.'
-deleted: '{subject} was deleted, but the task needs it.'
-lostVolume: '{subject} was deleted together with its data, because its reclaim policy was still `Delete`.'
-lostHistory: '{subject} was uninstalled without `--keep-history`, but the task needs its history.'
-permanent: 'This cannot be undone.'
-untolerated: '{subject} does not tolerate the taint {taint} of node {node}.'
-otherRevision: '{subject} was rolled back to another revision than the one that the task needs.'
-staleJob: '{subject} must be created again, because a Job keeps the template that its CronJob had at the time.'
-bootstrap:
-  separate: '{host} has a cluster of its own, because `kubeadm init` ran instead of `kubeadm join`.'
-  flag: The cluster on {host} was initialized without the {flag} that the task needs.
-  worker: '{host} joined the cluster as a worker node, because `kubeadm join` ran without `--control-plane`.'
-unset: '{subject} is not set.'
-field:
-  changed: In {subject}, {field} was changed from {old} to {value}, but it must stay as it was.
-  removed: In {subject}, {field} was removed, but it must stay as it was.
-  missing: '{subject} has no {field}.'
-  lacksEntry: In {subject}, {field} lacks an entry.
-  lacksStated: In {subject}, {field} lacks an entry for {value}.
-  incomplete: In {subject}, {field} is {value}, which lacks an entry.
-  wrong: In {subject}, {field} is {value}, but the task needs another value.
-  unchanged: In {subject}, {field} is still {value}.
-  extra: In {subject}, {field} is {value}, which does not belong there.
-  remains: '{subject} still has {field}, which is {value}.'
-  unwanted: '{subject} has {field}, which must be removed.'
-  mismatch: '{other} refers to {name}, but {place} is {value}.'
-  defaulted: '{subject} was created without {field}, so it got the default, {value}.'
-  unit: 'In {subject}, {field} is {value}, which has the wrong unit.'
-  order: 'In {subject}, the entries of {field} are in the wrong order.'
-  extraEntries: 'In {subject}, {field} has the entries {value}, which do not belong there.'
-  wrongEntry: In {subject}, {field} has {value}, but the task needs another entry.
-  extraEntry: In {subject}, {field} has {value}, which does not belong there.
-  command: In {subject}, container {name} runs {value}, which does not do what the task needs.
-  split: In {subject}, the entries [{first}] and [{second}] of {field} are separate, but belong in one entry. Each dash starts a new one.
-  ineffective: In {subject}, {field} is {value}, which does not meet the requirement.
-lines:
-  removed: The line {line} was removed from {place}, but it must stay.
-  missing:
-    one: '{place} lacks a line.'
-    other: '{place} lacks some lines.'
-  missingKey: '{place} lacks a line with {key}.'
-  wrong: In {place}, the line {line} is not what the task needs.
-  extra: In {place}, the line {line} does not belong where it is.
-  indentation: In {place}, the line {line} has the wrong indentation.
-  unchanged: '{place} still has the line {line}.'
+# Clauses that describe a place and judge nothing. A verdict makes a sentence of one.
+state:
+  missing: '{subject} does not exist'
+  missingKind: A suitable {kind} is missing
+  missingFile: '{subject} lacks a file for this setting'
+  notEnabled: '{subject} is not enabled'
+  exists: '{subject} exists'
+  remains: '{subject} still exists'
+  field: '{subject} has {setting}'
+  noField: '{subject} has no {setting}'
+  changed: '{place} was changed from {old} to {value}'
+  removed: '{place} was removed'
+  entry: '{subject} has {value} in {field}'
+  noEntry: '{subject} lacks an entry in {field}'
+  noEntryFor: '{subject} has no entry for {value} in {field}'
+  order: '{subject} has the entries of {field} in another order'
+  split: '{subject} has two separate entries in {field} instead of one combined entry'
+  secret: The key {key} of {subject} decodes to {value}
+  cordoned: '{name} is still cordoned'
+  notCordoned: '{name} is not cordoned'
+  line: '{subject} has the line {line}'
+  noLine: '{subject} lacks a line'
+  noLineWith: '{subject} lacks a line with {key}'
+  indentation: '{subject} has the line {line} at another indentation'
+  oldContent: '{subject} still has its old content'
+  newContent: '{subject} has other content'
+  permissions: '{subject} has the mode {mode} and the owner {owner}'
+  chartVersion: '{subject} uses version {version} of its chart'
+  notInstalled: The package {subject} is not installed
+  version: The package {subject} has version {version}
+  held: The package {subject} is on hold
+  notHeld: The package {subject} is not on hold
+  swap: '{host} still has swap turned on'
+  running: '{subject} is still running'
+  stopped: '{subject} is not running'
+  staleUnit: '{subject} needs a restart'
+  stalePods: The Pods of {subject} need a restart
+  staleObject: '{subject} needs to be recreated'
+  worker: '{host} joined as a worker node, without `--control-plane`'
+  separateCluster: '{host} has a cluster of its own instead of joining this one'
+  initFlag: The cluster on {host} was initialized without the {flag} that the task states
 answer:
-  empty: '{subject} is empty.'
-  wrong: '{subject} contains {line}, which is not what the task asks for.'
-  otherPem: '{subject} contains another certificate or key than the one that the task asks for.'
-  stderr: 'Without `2>&1`, a pipe or `>` does not capture standard error.'
-  column: 'That value is in the right row, but in the column {column}.'
-  allWrong: The lines of {subject}, such as {line}, are not what the task asks for.
-  extra:
-    one: '{subject} has a line that does not belong: {line}.'
-    other: '{subject} has {count} lines that do not belong, such as {line}.'
-  missing:
-    one: '{subject} lacks one line.'
-    other: '{subject} lacks {count} lines.'
-  repeated: '{subject} has some lines more than once.'
-  order: The lines of {subject} are in the wrong order.
-  spacing: '{subject} has the right text, but with other spaces or line breaks.'
-file:
-  content: '{subject} does not have the content that the task needs.'
-  unchanged: '{subject} still has its old content.'
-  owner: '{subject} is owned by {owner}, but the task needs another owner.'
-  permissions: '{subject} has the mode {mode} and the owner {owner}, which is not what the task needs.'
-package:
-  missing: The package {subject} is not installed.
-  version: The package {subject} has version {version}, but the task needs another one.
-  held: The package {subject} is on hold.
-  notHeld: The package {subject} is not on hold.
-restart:
-  unit: '{subject} has not been restarted since its configuration changed.'
-  pods: '{subject} has not been restarted, so its containers still use the old configuration.'
-  oldPods: The Pods of {subject} have not been recreated.
-stopped: '{subject} is not running.'
-running: '{subject} is still running.'
-setting: '{subject} is {value}, which is not what the task needs.'
-revision: '{subject} is at revision {revision}, and its history is not what the task needs.'
-toolFile: A {tool} command updates {subject}, but that has not happened.
-missingTool: A {tool} command is still needed.
-missingStep: A step is still needed.
-lastFailed: Your last change, {command}, failed.
-failedStep: The task needs the effect of {command}, which failed.
-violated: The check "{title}" has failed since {command}.
-irreversible: The check "{title}" has failed since {command}. This cannot be undone.
-command:
-  typed: command {number}, {line}
-  save: your edit of {file}
-  earlier: an earlier command
+  empty: '{subject} is empty'
+  value: '{subject} contains {line}'
+  lines: '{subject} has lines such as {line}'
+  otherPem: '{subject} contains another certificate or key'
+  incomplete: '{subject} has only a part of the answer'
+  repeated: '{subject} has some lines more than once'
+  order: '{subject} has the right lines in another order'
+  spacing: '{subject} has the right text with other spaces or line breaks'
+verdict:
+  none: '{state}.'
+  change: '{state}, which has to change.'
+  stated: '{state}, but the task asks for {value}.'
+  typo: '{state}, and {word} is misspelled.'
+  fails: '{state}, which fails the check "{title}".'
+  undo: Undoing this makes the check "{title}" pass.
+  traced: '{state}, and the present failure leads back to this value.'
+  namespace: '{subject} is in namespace {found}, but it belongs in {wanted}.'
+observed:
+  check: The check "{title}" fails.
+  since: The check "{title}" has failed since {step}.
+  sameSince: It has failed since {step}.
+  finding: 'Expected: {expected}. Found: {found}.'
+  permanent: This cannot be undone.
+step:
+  command: your {line} at {time}
+  save: your edit of {line} at {time}
+  withCommand: at {time}, with {line}
+  inEditor: at {time}, in the editor
+# Facts from the record of the commands.
 origin:
-  wrote: Caused by {command}.
-  refused: The change was not made, because of an error in {command}.
-  dryRun: The change was not made, because of `--dry-run` in {command}.
-  createdElsewhere: You created {actual} instead, with {command}.
-  misplaced: You put the value in {actual} instead, with {command}.
-  onlyInFile: The change is only in the file {file}, which has not been applied.
-  notRestarted: The change was made by {command}.
+  set: You set it {action}.
+  viaFile: You wrote that in {file} {action}, and {step} read the file.
+  result: This comes from {step}.
+  created: You created it {action}.
+  deleted: You deleted it {action}.
+  createdInstead: You created {actual} instead, {action}.
+  setInstead: You set {actual} instead, {action}.
+  reconfigured: You changed {subject} {action}.
+  error: '{step} failed: {error}'
+  failed: '{step} failed.'
+  namespace: It looked in namespace {found}, and not in {wanted}.
+  warning: '{step} warned: {warning}'
+  dryRun: '{step} was only a dry run.'
+  ineffective: '{step} ran without an error, but left this undone.'
+  onlyDefined: Your file {file} defines it, but you have not applied the file.
+  unapplied: You have corrected this in {file}, but you have not applied that version.
+# The rules behind common traps. text/lessons.ts selects them.
+lesson:
+  octalMode: 'A file mode is octal only with a leading zero: YAML reads `0440` as 288, and `440` as another mode.'
+  peers: Selectors in one entry must all match (AND). Each dash starts another entry, and any one entry is enough (OR).
+  dash: In YAML, each dash starts a new entry of the list.
+  policyTypes: A policy restricts only the directions in `policyTypes`, and allows nothing in a listed direction that has no rules.
+  peerNamespace: Without a `namespaceSelector`, a `podSelector` matches only Pods in the policy's own namespace.
+  newline: '`echo` adds a newline, which becomes part of the value. Use `echo -n`, or `--from-literal`.'
+  encodedTwice: '`--from-literal` and `stringData` take plain text, and encode it themselves.'
+  helmValues: With `--set` or `-f`, `helm upgrade` drops the earlier values unless you add `--reuse-values`.
+  helmHistory: '`helm uninstall` also deletes the history of a release, unless you add `--keep-history`.'
+  memoryUnit: '`Mi` and `Gi` are powers of 1024, `M` and `G` are powers of 1000, and `m` is a thousandth of a byte.'
+  cpuUnit: A CPU value without a unit counts whole cores, and `100m` is a tenth of one.
+  targetPort: Clients connect to `port`. `targetPort` is where the container listens, and it defaults to `port`.
+  selector: A Service sends traffic only to Pods that have every label of its selector.
+  backendPort: A backend names the `port` of the Service, and not the port of the container.
+  pathType: '`Exact` matches one path, and `Prefix` also those below it. In `--rule`, a final `*` selects `Prefix`.'
+  apiGroup: A rule covers a resource only in its API group, and `""` is the core group. `kubectl api-resources` lists the groups.
+  subject: A subject matches by kind and name, and a ServiceAccount also by its own namespace. Nothing checks that it exists.
+  storageClass: A PVC binds only to a volume of the same class. Without `storageClassName`, it gets the default class.
+  accessModes: A PVC binds only to a volume that offers every access mode that it requests.
+  toleration: 'Each taint needs a toleration that matches its key, value and effect. `operator: Exists` matches any value.'
+  providers: The first provider encrypts new data. The others only read existing data.
+  namespace: Without `-n` or `metadata.namespace`, a command uses the namespace of the current context.
+  daemonReload: A restart uses a changed unit file only after `systemctl daemon-reload`.
+  environment: A container gets its environment variables when it starts, and most programs read their files only then.
+  standardError: '`crictl logs` prints a container''s errors to standard error, which a pipe or `>` captures only with `2>&1`.'
 repair:
-  solution: 'The solution does this with:'
   immutable: The field cannot be changed, so recreate the object.
-  deletePods: Delete the Pods of {subject}, so that they are recreated.
-  restart: 'Restart {name}, which reads the file only when it starts, and wait until it is ready.'
-  move: It belongs in {place}.
+  restart: Restart {name}, which reads the file only when it starts.
   wait: Wait about {seconds} seconds.
-  rescale: The old Pods leave no room for new ones, so scale to zero, wait until they are gone, and scale back.
-  unproven: If the task still fails, continue from the state before command {number}.
-  retry: Continue from the state before that command.
+  rescale: A rolling update is not enough here, so scale to zero and back.
+  retry: Continue from the state before {step}. The task can be solved from there.
+  reset: No repair was found for this state, so start the task again.
+  remaining:
+    one: After this, one check still fails.
+    other: After this, {count} checks still fail.
 hint:
   where: where to look
   what: what differs

@@ -2,129 +2,142 @@
 label:
   mistake: '실수:'
   irreversible: '실수:'
-  probable: '추정되는 실수:'
+  probable: '관찰된 내용:'
   unfinished: '남은 작업:'
   hidden: '원인:'
   repair: '수정 방법:'
-others: 실수가 {count}개 더 있습니다.
+next: 다음 요구 사항은 "{title}"입니다.
+waiting: 클러스터에 시간이 조금 필요합니다. 더 변경하지 않아도 1분쯤 뒤에는 검사를 통과합니다.
 subject:
-  same: 이 {kind}
-  sameFile: '같은 파일'
-  object: '{kind} {name}'
-  namespaced: '{namespace} 네임스페이스의 {kind} {name}'
-  volume: PVC {name}의 PersistentVolume
+  object: '{name} {kind}'
+  namespaced: '{name} {kind}({namespace} 네임스페이스)'
+  volume: '{name} PVC의 PersistentVolume'
   field: '{subject}의 {field}'
+  setting: '{section} 아래 {code}'
   ownFile: '{name}'
-  file: '{host}의 {name}'
-  unit: '{host}의 {name}'
-  package: '{host}의 {name}'
-  kernel: '{host} 커널의 {name}'
+  onHost: '{host}의 {name}'
+  kernel: '{host}의 커널'
   requirement: '"{title}" 요구 사항'
-next: '다음 요구 사항: "{title}".'
-missing: '{subject}이(가) 없습니다.'
-extra: '{subject}이(가) 있지만, 있어서는 안 됩니다.'
-remains: '{subject}이(가) 아직 있습니다.'
-deleted: '{subject}이(가) 삭제되었지만, 과제에 필요합니다.'
-lostVolume: '회수 정책이 아직 `Delete`였기 때문에 {subject}이(가) 데이터와 함께 삭제되었습니다.'
-lostHistory: '{subject}이(가) `--keep-history` 없이 제거되었지만, 과제에는 그 이력이 필요합니다.'
-permanent: '이 작업은 되돌릴 수 없습니다.'
-untolerated: '{subject}에 {node} 노드의 {taint} 테인트에 대한 톨러레이션이 없습니다.'
-otherRevision: '{subject}이(가) 과제에 필요한 리비전이 아닌 다른 리비전으로 롤백되었습니다.'
-staleJob: 'Job은 생성 당시 CronJob의 템플릿을 유지하므로 {subject}을(를) 다시 생성해야 합니다.'
-bootstrap:
-  separate: '`kubeadm join` 대신 `kubeadm init`을 실행하여 {host}에 별도의 클러스터가 만들어졌습니다.'
-  flag: '{host}의 클러스터가 과제에 필요한 {flag} 값 없이 초기화되었습니다.'
-  worker: '`kubeadm join`을 `--control-plane` 없이 실행하여 {host}이(가) 워커 노드로 조인되었습니다.'
-unset: '{subject} 값이 설정되어 있지 않습니다.'
-field:
-  changed: '{subject}의 {field} 값이 {old}에서 {value}(으)로 바뀌었지만, 그대로 두어야 합니다.'
-  removed: '{subject}의 {field} 필드가 삭제되었지만, 그대로 두어야 합니다.'
-  missing: '{subject}에 {field} 필드가 없습니다.'
-  lacksEntry: '{subject}의 {field}에 항목이 하나 빠져 있습니다.'
-  lacksStated: '{subject}의 {field}에 {value} 항목이 빠져 있습니다.'
-  incomplete: '{subject}의 {field} 값은 {value}이며, 빠진 항목이 있습니다.'
-  wrong: '{subject}의 {field} 값은 {value}이지만, 과제에는 다른 값이 필요합니다.'
-  unchanged: '{subject}의 {field} 값이 아직 {value}입니다.'
-  extra: '{subject}의 {field} 값은 {value}이며, 여기에 있어서는 안 됩니다.'
-  remains: '{subject}에 {field} 필드가 아직 있으며, 값은 {value}입니다.'
-  unwanted: '{subject}의 {field} 필드를 제거해야 합니다.'
-  mismatch: '{other}은(는) {name}을(를) 참조하지만, {place} 값은 {value}입니다.'
-  defaulted: '{subject}을(를) {field} 없이 생성하여 기본값 {value}이(가) 적용되었습니다.'
-  unit: '{subject}의 {field} 값은 {value}이며, 단위가 잘못되었습니다.'
-  order: '{subject}의 {field} 항목 순서가 잘못되었습니다.'
-  extraEntries: '{subject}의 {field}에 있는 {value} 항목은 여기에 있어서는 안 됩니다.'
-  wrongEntry: '{subject}의 {field}에 {value} 항목이 있지만, 과제에는 다른 항목이 필요합니다.'
-  extraEntry: '{subject}의 {field}에 있는 {value} 항목은 여기에 있어서는 안 됩니다.'
-  command: '{subject}의 {name} 컨테이너는 {value} 명령을 실행하며, 과제에 필요한 동작과 다릅니다.'
-  split: '{subject}의 {field}에서 [{first}], [{second}] 항목이 나뉘어 있지만, 하나의 항목이어야 합니다. 대시마다 새 항목이 시작됩니다.'
-  ineffective: '{subject}의 {field} 값은 {value}이며, 요구 사항을 충족하지 않습니다.'
-lines:
-  removed: '{place}에서 {line} 줄이 삭제되었지만, 그대로 두어야 합니다.'
-  missing: '{place}에 빠진 줄이 있습니다.'
-  missingKey: '{place}에 {key} 줄이 빠져 있습니다.'
-  wrong: '{place}의 {line} 줄은 과제에 필요한 내용과 다릅니다.'
-  extra: '{place}의 {line} 줄은 그 위치에 있어서는 안 됩니다.'
-  indentation: '{place}의 {line} 줄은 들여쓰기가 잘못되었습니다.'
-  unchanged: '{place}에 {line} 줄이 아직 있습니다.'
+state:
+  missing: '{subject}이(가) 없습니다'
+  missingKind: 알맞은 {kind} 오브젝트가 없습니다
+  missingFile: '{subject} 디렉터리에 이 설정을 담은 파일이 없습니다'
+  notEnabled: '{subject} 유닛이 활성화(enable)되어 있지 않습니다'
+  exists: '{subject}이(가) 있습니다'
+  remains: '{subject}이(가) 아직 있습니다'
+  field: '{subject}에 {setting} 설정이 있습니다'
+  noField: '{subject}에 {setting} 설정이 없습니다'
+  changed: '{place} 값이 {old}에서 {value}(으)로 바뀌었습니다'
+  removed: '{place} 필드가 삭제되었습니다'
+  entry: '{subject}의 {field}에 {value} 항목이 있습니다'
+  noEntry: '{subject}의 {field}에 빠진 항목이 있습니다'
+  noEntryFor: '{subject}의 {field}에 {value} 항목이 없습니다'
+  order: '{subject}의 {field} 항목 순서가 다릅니다'
+  split: '{subject}의 {field}에서 한 항목이 둘로 나뉘어 있습니다'
+  secret: '{subject}의 {key} 키를 디코딩한 값은 {value}입니다'
+  cordoned: '{name} 노드가 아직 cordon 상태입니다'
+  notCordoned: '{name} 노드가 cordon 상태가 아닙니다'
+  line: '{subject}에 {line} 줄이 있습니다'
+  noLine: '{subject}에 빠진 줄이 있습니다'
+  noLineWith: '{subject}에 {key} 줄이 빠져 있습니다'
+  indentation: '{subject}에서 {line} 줄의 들여쓰기가 다릅니다'
+  oldContent: '{subject} 파일의 내용이 아직 그대로입니다'
+  newContent: '{subject} 파일의 내용이 다릅니다'
+  permissions: '{subject} 파일의 모드는 {mode}, 소유자는 {owner}입니다'
+  chartVersion: '{subject}의 차트 버전은 {version}입니다'
+  notInstalled: '{subject} 패키지가 설치되어 있지 않습니다'
+  version: '{subject} 패키지의 버전은 {version}입니다'
+  held: '{subject} 패키지가 hold 상태입니다'
+  notHeld: '{subject} 패키지가 hold 상태가 아닙니다'
+  swap: '{host}에서 스왑이 아직 켜져 있습니다'
+  running: '{subject} 서비스가 아직 실행 중입니다'
+  stopped: '{subject} 서비스가 실행 중이 아닙니다'
+  staleUnit: '{subject} 서비스를 재시작해야 합니다'
+  stalePods: '{subject}의 Pod를 재시작해야 합니다'
+  staleObject: '{subject}을(를) 다시 생성해야 합니다'
+  worker: '{host} 노드가 `--control-plane` 없이 워커 노드로 조인되었습니다'
+  separateCluster: '{host} 노드가 이 클러스터에 조인하지 않고 별도의 클러스터를 이루고 있습니다'
+  initFlag: '{host}의 클러스터가 과제에 명시된 {flag} 값 없이 초기화되었습니다'
 answer:
-  empty: '{subject} 파일이 비어 있습니다.'
-  wrong: '{subject} 파일의 내용은 {line}이며, 과제가 요구하는 답이 아닙니다.'
-  otherPem: '{subject}에 과제가 요구하는 것과 다른 인증서나 키가 들어 있습니다.'
-  stderr: '`2>&1`이 없으면 파이프나 `>`는 표준 오류를 전달하지 않습니다.'
-  column: '행은 맞지만, 이 값은 {column} 열의 값입니다.'
-  allWrong: '{subject} 파일의 줄은 과제가 요구하는 답이 아닙니다. 예: {line}.'
-  extra: '{subject} 파일에 불필요한 줄이 {count}개 있습니다. 예: {line}.'
-  missing: '{subject} 파일에 {count}개의 줄이 빠져 있습니다.'
-  repeated: '{subject} 파일에 중복된 줄이 있습니다.'
-  order: '{subject} 파일의 줄 순서가 잘못되었습니다.'
-  spacing: '{subject} 파일의 내용은 맞지만, 공백이나 줄 바꿈이 다릅니다.'
-file:
-  content: '{subject} 파일의 내용이 과제에 필요한 것과 다릅니다.'
-  unchanged: '{subject} 파일의 내용이 아직 그대로입니다.'
-  owner: '{subject} 파일의 소유자는 {owner}이지만, 과제에는 다른 소유자가 필요합니다.'
-  permissions: '{subject} 파일의 모드는 {mode}, 소유자는 {owner}이며, 과제에 필요한 것과 다릅니다.'
-package:
-  missing: '{subject} 패키지가 설치되어 있지 않습니다.'
-  version: '{subject} 패키지의 버전은 {version}이지만, 과제에는 다른 버전이 필요합니다.'
-  held: '{subject} 패키지가 hold 상태입니다.'
-  notHeld: '{subject} 패키지가 hold 상태가 아닙니다.'
-restart:
-  unit: '설정을 변경한 뒤 {subject} 서비스를 재시작하지 않아 이전 설정을 계속 사용합니다.'
-  pods: '{subject}을(를) 재시작하지 않아 컨테이너가 이전 설정을 계속 사용합니다.'
-  oldPods: '{subject}의 Pod가 다시 생성되지 않았습니다.'
-stopped: '{subject} 서비스가 실행 중이 아닙니다.'
-running: '{subject} 서비스가 아직 실행 중입니다.'
-setting: '{subject} 값은 {value}이며, 과제에 필요한 것과 다릅니다.'
-revision: '{subject}의 리비전은 {revision}이며, 이력이 과제에 필요한 것과 다릅니다.'
-toolFile: '{tool} 명령이 {subject} 파일을 갱신해야 하지만, 아직 갱신되지 않았습니다.'
-missingTool: '{tool} 명령을 더 실행해야 합니다.'
-missingStep: 아직 필요한 단계가 있습니다.
-lastFailed: '마지막으로 변경을 시도한 {command}이(가) 실패했습니다.'
-failedStep: '과제에 필요한 {command}이(가) 실패했습니다.'
-violated: '{command} 이후로 "{title}" 검사가 실패합니다.'
-irreversible: '{command} 이후로 "{title}" 검사가 실패합니다. 이 작업은 되돌릴 수 없습니다.'
-command:
-  typed: '{number}번 명령({line})'
-  save: '{file} 파일 편집'
-  earlier: 이전 명령
+  empty: '{subject} 파일이 비어 있습니다'
+  value: '{subject} 파일의 내용은 {line}입니다'
+  lines: '{subject} 파일에 {line} 같은 줄이 있습니다'
+  otherPem: '{subject} 파일에 다른 인증서나 키가 들어 있습니다'
+  incomplete: '{subject} 파일에 답의 일부만 있습니다'
+  repeated: '{subject} 파일에 중복된 줄이 있습니다'
+  order: '{subject} 파일의 줄은 맞지만 순서가 다릅니다'
+  spacing: '{subject} 파일의 내용은 맞지만 공백이나 줄 바꿈이 다릅니다'
+verdict:
+  none: '{state}.'
+  change: '{state}. 이 부분을 바꿔야 합니다.'
+  stated: '{state}. 과제가 요구하는 값은 {value}입니다.'
+  typo: '{state}. {word} 부분의 철자가 틀렸습니다.'
+  fails: '{state}. 이 상태로는 "{title}" 검사를 통과하지 못합니다.'
+  undo: 이 변경을 되돌리면 "{title}" 검사를 통과합니다.
+  traced: '{state}. 현재 장애를 추적하면 이 값에 이릅니다.'
+  namespace: '{subject}이(가) {wanted} 네임스페이스가 아닌 {found} 네임스페이스에 있습니다.'
+observed:
+  check: '"{title}" 검사가 실패합니다.'
+  since: '{step} 이후로 "{title}" 검사가 실패합니다.'
+  sameSince: '{step} 이후로 실패하고 있습니다.'
+  finding: '기댓값: {expected}. 실제 값: {found}.'
+  permanent: 이 작업은 되돌릴 수 없습니다.
+step:
+  command: '{time}에 실행한 {line} 명령'
+  save: '{time}에 한 {line} 편집'
+  withCommand: '{time}에 {line} 명령으로'
+  inEditor: '{time}에 편집기에서'
 origin:
-  wrote: 원인은 {command}입니다.
-  refused: '{command}에서 오류가 발생해 변경되지 않았습니다.'
-  dryRun: '{command}의 `--dry-run` 때문에 변경되지 않았습니다.'
-  createdElsewhere: '{command}에서 대신 {actual}을(를) 생성했습니다.'
-  misplaced: '{command}에서 대신 {actual}에 넣었습니다.'
-  onlyInFile: 변경 내용이 {file} 파일에만 있고, 아직 적용되지 않았습니다.
-  notRestarted: 설정은 {command}에서 변경되었습니다.
+  set: '{action} 설정했습니다.'
+  viaFile: '{action} {file} 파일에 이 값을 썼고, {step}이 그 파일을 읽었습니다.'
+  result: '{step}의 결과입니다.'
+  created: '{action} 생성했습니다.'
+  deleted: '{action} 삭제했습니다.'
+  createdInstead: 대신 {action} {actual}을(를) 생성했습니다.
+  setInstead: 대신 {action} {actual} 값을 설정했습니다.
+  reconfigured: '{action} {subject}을(를) 변경했습니다.'
+  error: '{step}이 실패했습니다: {error}'
+  failed: '{step}이 실패했습니다.'
+  namespace: 이 명령은 {wanted} 네임스페이스가 아닌 {found} 네임스페이스에서 찾았습니다.
+  warning: '{step}이 경고를 출력했습니다: {warning}'
+  dryRun: '{step}은 dry run이어서 아무것도 변경하지 않았습니다.'
+  ineffective: '{step}은 오류 없이 끝났지만, 이 부분은 처리하지 않았습니다.'
+  onlyDefined: '{file} 파일에 정의되어 있지만, 이 파일을 아직 적용하지 않았습니다.'
+  unapplied: '{file} 파일에는 이 변경이 있지만, 그 내용을 아직 적용하지 않았습니다.'
+lesson:
+  octalMode: 파일 모드는 앞에 0을 붙여야 8진수가 됩니다. YAML은 `0440`을 288로 읽고, `440`은 다른 모드로 읽습니다.
+  peers: 한 항목 안의 셀렉터는 모두 일치해야 합니다(AND). 대시마다 새 항목이 시작되며, 항목은 하나만 일치해도 됩니다(OR).
+  dash: YAML에서는 대시마다 목록의 새 항목이 시작됩니다.
+  policyTypes: 정책은 `policyTypes`에 있는 방향만 제한하며, 규칙 없이 나열된 방향에서는 아무것도 허용하지 않습니다.
+  peerNamespace: '`namespaceSelector`가 없으면 `podSelector`는 정책과 같은 네임스페이스의 Pod만 선택합니다.'
+  newline: '`echo`가 붙이는 줄 바꿈도 값에 포함됩니다. `echo -n`이나 `--from-literal`을 사용하세요.'
+  encodedTwice: '`--from-literal`과 `stringData`에는 평문을 넣습니다. 인코딩은 자동으로 됩니다.'
+  helmValues: '`helm upgrade`에 `--set`이나 `-f`를 쓸 때 `--reuse-values`가 없으면 이전 값이 사라집니다.'
+  helmHistory: '`helm uninstall`은 `--keep-history`가 없으면 릴리스의 이력도 삭제합니다.'
+  memoryUnit: '`Mi`와 `Gi`는 1024 단위, `M`과 `G`는 1000 단위이며, `m`은 1000분의 1바이트입니다.'
+  cpuUnit: 단위가 없는 CPU 값은 코어 수이며, `100m`은 0.1코어입니다.
+  targetPort: 클라이언트는 `port`로 접속합니다. `targetPort`는 컨테이너가 수신하는 포트이며, 기본값은 `port`입니다.
+  selector: Service는 셀렉터의 레이블을 모두 가진 Pod에만 트래픽을 보냅니다.
+  backendPort: 백엔드에는 컨테이너의 포트가 아니라 Service의 `port`를 지정합니다.
+  pathType: '`Exact`는 그 경로만, `Prefix`는 하위 경로까지 일치합니다. `--rule`에서는 경로 끝에 `*`를 붙이면 `Prefix`가 됩니다.'
+  apiGroup: 규칙은 API 그룹이 맞는 리소스에만 적용되며, `""`는 코어 그룹입니다. 그룹은 `kubectl api-resources`로 확인합니다.
+  subject: 주체는 종류와 이름이 맞아야 하고, ServiceAccount는 네임스페이스도 맞아야 합니다. 주체가 실제로 있는지는 검증되지 않습니다.
+  storageClass: PVC는 클래스가 같은 볼륨에만 바인딩됩니다. `storageClassName`이 없으면 기본 클래스가 적용됩니다.
+  accessModes: PVC는 요청한 접근 모드를 모두 제공하는 볼륨에만 바인딩됩니다.
+  toleration: '테인트마다 키, 값, 효과가 일치하는 톨러레이션이 필요합니다. `operator: Exists`는 모든 값과 일치합니다.'
+  providers: 새 데이터는 첫 번째 프로바이더가 암호화합니다. 나머지는 기존 데이터를 읽는 데만 쓰입니다.
+  namespace: '`-n`이나 `metadata.namespace`가 없으면 현재 컨텍스트의 네임스페이스가 사용됩니다.'
+  daemonReload: 변경한 유닛 파일은 `systemctl daemon-reload`를 실행한 뒤에 재시작해야 적용됩니다.
+  environment: 컨테이너의 환경 변수는 시작할 때 정해지며, 대부분의 프로그램은 파일도 그때만 읽습니다.
+  standardError: '`crictl logs`는 컨테이너의 오류를 표준 오류로 출력하므로, 파이프나 `>`로 받으려면 `2>&1`이 필요합니다.'
 repair:
-  solution: '풀이에서는 다음과 같이 합니다:'
   immutable: 이 필드는 변경할 수 없으므로 오브젝트를 다시 생성하세요.
-  deletePods: '{subject}의 Pod를 삭제하여 다시 생성되게 하세요.'
-  restart: '{name}은(는) 시작할 때만 이 파일을 읽으므로, 재시작한 뒤 준비될 때까지 기다리세요.'
-  move: 올바른 위치는 {place}입니다.
+  restart: '{name}은(는) 시작할 때만 이 파일을 읽으므로 재시작하세요.'
   wait: 약 {seconds}초 동안 기다리세요.
-  rescale: 이전 Pod 때문에 새 Pod가 들어갈 자리가 없으므로, 0으로 스케일하고 Pod가 사라진 뒤 다시 스케일하세요.
-  unproven: 그래도 과제가 실패하면 {number}번 명령 이전의 상태에서 계속하세요.
-  retry: 그 명령 이전의 상태에서 계속하세요.
+  rescale: 롤링 업데이트만으로는 부족하므로, 0으로 줄였다가 다시 늘리세요.
+  retry: '{step} 이전의 상태에서 계속하세요. 그 상태에서는 과제를 해결할 수 있습니다.'
+  reset: 이 상태를 수정할 방법을 찾지 못했으므로 과제를 다시 시작하세요.
+  remaining: 이렇게 한 뒤에도 검사 {count}개는 실패합니다.
 hint:
   where: 살펴볼 곳
   what: 다른 점

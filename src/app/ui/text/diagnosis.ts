@@ -1,6 +1,6 @@
 // Renders a diagnosis: what differs, for a check or `why`, and with its repair, for the last hint and for reports.
 import type { Translations } from '#practice/i18n/index.ts';
-import { formatPhrase, formatPhrases, phrase } from '#practice/session/diagnosis/phrases.ts';
+import { formatPhrase, formatPhrases } from '#practice/session/diagnosis/phrases.ts';
 import type { Diagnosis, RepairStep } from '#practice/session/diagnosis/types.ts';
 import { printable } from '#practice/session/index.ts';
 import { renderCommand } from './commands.ts';
@@ -9,9 +9,8 @@ import { splitInlineCode } from './inlineCode.ts';
 import type { TextStyle } from './textStyle.ts';
 import { wrapSpans } from './wrap.ts';
 
-/** What differs, and how many further mistakes there are. */
-export const describeDiagnosis = ({ what, others }: Diagnosis, translations: Translations): string =>
-  formatPhrases([...what, ...(others > 0 ? [phrase('others', { count: others })] : [])], translations);
+export const describeDiagnosis = ({ what }: Diagnosis, translations: Translations): string =>
+  formatPhrases(what, translations);
 
 export const labelDiagnosis = ({ kind, isHidden }: Diagnosis, translations: Translations): string =>
   translations.format(`diagnosis.label.${isHidden && kind === 'unfinished' ? 'hidden' : kind}`);

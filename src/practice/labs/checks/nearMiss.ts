@@ -2,8 +2,8 @@
 // for any spelling of a lookup, and for functions.
 import { isSimilarName } from '#lib/formats/editDistance.ts';
 import type { Json } from '#lib/json.ts';
-import { evaluateCel, listCelWords } from '../cel.ts';
-import { appendPath, formatFieldValue } from './differences.ts';
+import { evaluateCel } from '../cel.ts';
+import { appendPath } from './differences.ts';
 
 type Variables = Readonly<Record<string, unknown>>;
 
@@ -83,39 +83,9 @@ function* findFailedSearches(visits: ReadonlyMap<string, Visit>): Generator<stri
   }
 }
 
-const systemFields = ['status', 'managedFields', 'ownerReferences'];
-
-function* listFields(value: Json, path: string): Generator<{ path: string; key: string; value: Json }> {
-  for (const [key, inner] of isContainer(value) ? Object.entries(value) : []) {
-    if (systemFields.includes(key)) continue;
-    const innerPath = childPath(value, path, key);
-    if (!Array.isArray(value)) yield { path: innerPath, key, value: inner };
-    yield* listFields(inner, innerPath);
-  }
-}
-
-/** Finds a field that the expression looked for in vain, elsewhere in the object, with a value that it mentions. */
-function* findMisplacedFields(expression: string, visits: ReadonlyMap<string, Visit>): Generator<string> {
-  const found = new Set([...visits.values()].flatMap(({ value, keys }) => [...keys].filter((key) => key in value)));
-  const strings = [...expression.matchAll(/"([^"]*)"|'([^']*)'/g)].map(([, double, single]) => double ?? single);
-  const literals = new Set([...strings, ...(expression.match(/\b([1-9]\d*|true)\b/g) ?? [])]);
-  const isMissing = (key: string): boolean =>
-    key !== 'name' && !found.has(key) && (listCelWords(expression).has(key) || literals.has(key));
-  const isMentioned = (value: Json): boolean =>
-    isContainer(value) ? Object.values(value).some(isMentioned) : value !== '' && literals.has(String(value));
-  for (const { path, key, value } of listFields(visits.get('object')?.value, '')) {
-    const text = isMissing(key) && isMentioned(value) && formatFieldValue(value);
-    if (text && !text.endsWith('...')) yield `${path} is ${text}`;
-  }
-}
-
 /** Returns a clause such as `spec.hard has the key count/deployments instead of count/deployments.apps`. */
 export function describeNearMiss(expression: string, variables: Variables): string | undefined {
   const visits = traceReads(expression, variables);
-  const [first] = [
-    ...findSimilarKeys(visits),
-    ...findFailedSearches(visits),
-    ...findMisplacedFields(expression, visits),
-  ];
+  const [first] = [...findSimilarKeys(visits), ...findFailedSearches(visits)];
   return first;
 }

@@ -1,10 +1,11 @@
 // Recognizes the evidence that a hint has asked for in the output of the user's own command.
-import { mayInspect } from '../review/commandText.ts';
+import { isReadOnly } from './lines.ts';
 import type { Evidence } from './types.ts';
 
 /** Returns the line of the output that shows the mistake. `output` has no styles. */
 export function findEvidenceLine({ name, patterns }: Evidence, command: string, output: string): string | undefined {
-  if (!mayInspect(command) || !`${command}\n${output}`.includes(name)) return undefined;
+  if (!isReadOnly(command) || /^\s*(echo|printf) /.test(command) || !`${command}\n${output}`.includes(name))
+    return undefined;
   // This annotation repeats the whole manifest in one line.
   const lines = output.split(/\r?\n/).filter((line) => !/^\s*\{"apiVersion"/.test(line));
   const matchers = patterns.map((pattern) => new RegExp(pattern, 'i'));

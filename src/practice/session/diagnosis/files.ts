@@ -1,40 +1,69 @@
 // Tells answer files from scratch files, and moves the user's own directory into a cluster state.
 import type { ClusterState } from '#cluster/index.ts';
-import { workHostOf } from '#cluster/state.ts';
-import { isObject, type Json } from '#lib/json.ts';
+import { allMachines, workHostOf } from '#cluster/state.ts';
+import { isObject } from '#lib/json.ts';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
-import { fileAt, type HostState } from '#linux/host/index.ts';
+import { fileAt } from '#linux/host/index.ts';
+import type { HostFile, HostState } from '#linux/host/state.ts';
 import type { FileSpec } from '../../labs/checks/file.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import { givenFilesOf, type Lab, taskHosts } from '../../labs/index.ts';
 import { candidateHome, createAnswerFileReader, writeFilesToBase } from '../userFiles.ts';
+import type { Place } from './compare/difference.ts';
 import type { DiagnosedTask } from './types.ts';
+
+export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+export const findHost = (state: ClusterState, name: string | undefined): HostState | undefined =>
+  allMachines(state).find((host) => host.name === name);
+
+export function findFile(state: ClusterState, { host, subject }: Place): HostFile | undefined {
+  const machine = findHost(state, host);
+  return machine && fileAt(machine, subject);
+}
+
+/** A longer file is neither parsed nor compared line by line. */
+export const maxComparedLength = 30_000;
+
+/** Whether a person can edit a file line by line. */
+export const isEditable = (path: string, text: string): boolean =>
+  text.length < maxComparedLength && !/-----BEGIN|\0/.test(text) && !/(\.db|\/db)$|\/s?bin\//.test(path);
+
+export const isKubeconfig = (text: string): boolean => /^kind: Config$/m.test(text);
+
+/** A file in the user's directory has a relative name, which is also right on the user's own computer. */
+export const shortenPath = (state: ClusterState, { host, subject }: Place): string =>
+  host === workHostOf(state).name && subject.startsWith(`${candidateHome}/`)
+    ? subject.slice(candidateHome.length + 1)
+    : subject;
 
 export const isFileCheck = (spec: CheckSpec): spec is FileSpec => spec.kind === 'file';
 
 const isOwnFileCheck = (spec: CheckSpec): spec is FileSpec =>
   isFileCheck(spec) && spec.host === undefined && spec.as !== 'kustomization' && !spec.path.startsWith('/');
 
-const readGivenFile = ({ start }: DiagnosedTask, host: string | undefined, path: string): string | undefined =>
-  [start.base, ...start.hosts].flatMap((each: HostState) => (each.name === host && fileAt(each, path)) || [])[0]?.text;
-
 export const hadFile = (task: DiagnosedTask, host: string, path: string): boolean =>
-  readGivenFile(task, host, path) !== undefined;
+  findFile(task.start, { host, subject: path }) !== undefined;
 
-/** Returns undefined unless the file is YAML with one mapping. */
-export function parseDocument(path: string, text: string): Json {
+/** Returns the mappings of a YAML file, or none if it is invalid. */
+export function parseDocuments(text: string): object[] {
   try {
-    const [only, ...others] = /\.ya?ml$/.test(path) ? parseYamlDocuments(text) : [];
-    return isObject(only) && others.length === 0 ? only : undefined;
+    return text.length < maxComparedLength ? parseYamlDocuments(text).filter(isObject) : [];
   } catch {
-    return undefined;
+    return [];
   }
 }
 
+/** Returns undefined unless the file is YAML with one mapping. */
+export function parseDocument(path: string, text: string): object | undefined {
+  const [only, ...others] = /\.ya?ml$/.test(path) || isKubeconfig(text) ? parseDocuments(text) : [];
+  return others.length === 0 ? only : undefined;
+}
+
 /** A new or empty file that a check reads, and that no program does. */
-export const isAnswerFile = (task: DiagnosedTask, host: string | undefined, path: string): boolean =>
+export const isAnswerFile = (task: DiagnosedTask, { host, subject: path }: Place): boolean =>
   !path.startsWith('/etc/') &&
-  !readGivenFile(task, host, path) &&
+  !findFile(task.start, { host, subject: path })?.text &&
   ((/\.(txt|log)$/.test(path) && task.lab.task.includes(path)) ||
     task.lab.checks.some(
       (spec) =>

@@ -1,62 +1,68 @@
 // A user who types the last hint exactly as it is displayed, again and again, until the task is solved.
-import { EndlessWait } from '../scripts/driver.ts';
-import { createTerminal } from '../scripts/userScript.ts';
-import { applyEditStrictly, EditMismatch } from '../walkthrough/editDiff.ts';
-import { lastLineOf, startingTerminalOf, typeLine } from '../walkthrough/typing.ts';
 import { copyClusterState } from '../world.ts';
 import { addUserFiles } from './files.ts';
 import { diagnose, type DiagnosisOptions } from './index.ts';
-import { forkCluster } from './scripts.ts';
+import { forkCluster, recordReference, scriptInterval } from './scripts.ts';
 import { listFailures } from './trial.ts';
 import type { DiagnosedTask, Diagnosis, RepairStep, Work } from './types.ts';
+import { RepairTerminal, waitFor } from './typing.ts';
 
 export interface FollowedHints {
-  /** `restarted` means that a hint led back to the start of the task. */
-  outcome: 'solved' | 'restarted' | 'noRepair' | 'loop' | 'mismatch';
+  /** `restarted`: a hint led back to the start of the task. `failed` and `mismatch`: a command or a diff did not work. */
+  outcome: 'solved' | 'restarted' | 'noRepair' | 'loop' | 'failed' | 'mismatch';
+  /** One for each round. */
   diagnoses: Diagnosis[];
+  /** The number of commands that the hints displayed. An edit counts as one. */
+  commandCount: number;
 }
 
-function typeRepair({ lab }: DiagnosedTask, work: Work, repair: readonly RepairStep[]): Work {
-  const cluster = forkCluster(work.state);
-  const terminal = createTerminal(cluster, startingTerminalOf(cluster.state));
+/** In seconds. A person is slower than the trial of a repair, so a repair that depends on timing fails here. */
+const pauses = { beforeCommand: 5, beforeCheck: 30 };
+
+function typeSteps({ lab }: DiagnosedTask, work: Work, repair: readonly RepairStep[]): Work | 'failed' | 'mismatch' {
+  const terminal = new RepairTerminal(work.state, pauses.beforeCommand);
   const steps = [...work.steps];
-  let copied = '';
-  for (const { text, command, edit } of repair) {
-    if (text?.key === 'repair.wait') cluster.advance(cluster.now + 1000 * Number(text.params.seconds));
-    if (!command) continue;
-    const before = addUserFiles(lab, copyClusterState(cluster.state));
-    const line = command.replace(/<the \w+ printed above>/, () => copied);
-    const { status, output } = typeLine(cluster, terminal, line, edit && ((old) => applyEditStrictly(old, edit)));
-    if (!/^(exit|ssh \S+)$/.test(line)) copied = lastLineOf(output);
-    steps.push({ kind: 'command', line, hasFailed: status !== 0, loadBefore: () => before });
-    cluster.advance(cluster.now + (/rescale|restart/.test(text?.key ?? '') ? 45_000 : 5000));
+  let { state } = work;
+  for (const step of [...repair, waitFor(pauses.beforeCheck)]) {
+    const [before, { outcome, effects }] = [state, terminal.type(step)];
+    if (outcome !== 'succeeded') return outcome;
+    state = addUserFiles(lab, copyClusterState(terminal.cluster.state));
+    const at = (steps.at(-1)?.at ?? 0) + scriptInterval;
+    if (step.command)
+      steps.push({ kind: 'command', line: step.command, at, effects, hasFailed: false, loadBefore: () => before });
   }
-  cluster.advance(cluster.now + 60_000);
-  return { steps, state: addUserFiles(lab, cluster.state) };
+  return { steps, state };
 }
 
-export function followHints(task: DiagnosedTask, from: Work, options: DiagnosisOptions): FollowedHints {
+function rewind({ steps, state }: Work, number: number): Work {
+  const next = steps.slice(number - 1).find((step) => step.loadBefore());
+  return { steps: steps.slice(0, number - 1), state: next?.loadBefore() ?? state };
+}
+
+/** The work is not modified. It may have no steps, if only its state is known. */
+export function followHints(
+  task: DiagnosedTask,
+  from: Work,
+  options: Pick<DiagnosisOptions, 'maxWork' | 'solution'>,
+): FollowedHints {
+  const { maxWork, solution = recordReference(task, task.lab.solution) } = options;
   const diagnoses: Diagnosis[] = [];
-  for (let work = from; diagnoses.length < 10; ) {
+  const end = (outcome: FollowedHints['outcome']): FollowedHints => {
+    const commandCount = diagnoses.flatMap(({ repair }) => repair).filter(({ command }) => command).length;
+    return { outcome, diagnoses, commandCount };
+  };
+  // Each round gains a check, before and after a retry.
+  for (let work = from; diagnoses.length <= 2 * task.lab.checks.length + 1; ) {
     const results = listFailures(task, forkCluster(work.state));
-    if (results.length === 0) return { outcome: 'solved', diagnoses };
-    const { diagnosis, hasStarted } = diagnose(task, work, results, options);
-    if (!hasStarted) return { outcome: 'restarted', diagnoses };
-    if (diagnoses.some(({ repair }) => JSON.stringify(repair) === JSON.stringify(diagnosis?.repair))) break;
+    if (results.length === 0) return end('solved');
+    const { diagnosis } = diagnose(task, work, results, { maxWork, solution, includesStart: true });
     if (diagnosis) diagnoses.push(diagnosis);
-    if (!diagnosis?.repair.length) return { outcome: 'noRepair', diagnoses };
-    const typed = diagnosis.repair.filter(({ command }) => !command?.startsWith('cka-lab '));
-    const kept = (diagnosis.command ?? 1) - 1;
-    try {
-      work =
-        typed.length > 0
-          ? typeRepair(task, work, typed)
-          : { steps: work.steps.slice(0, kept), state: work.steps[kept]?.loadBefore() ?? task.start };
-    } catch (error) {
-      if (error instanceof EditMismatch) return { outcome: 'mismatch', diagnoses };
-      if (error instanceof EndlessWait) break;
-      throw error;
-    }
+    if (!diagnosis?.repair[0]) return end('noRepair');
+    const { retry } = diagnosis.repair[0];
+    if (retry !== undefined && retry <= 1) return end('restarted');
+    const next = retry === undefined ? typeSteps(task, work, diagnosis.repair) : rewind(work, retry);
+    if (typeof next === 'string') return end(next);
+    work = next;
   }
-  return { outcome: 'loop', diagnoses };
+  return end('loop');
 }

@@ -60,18 +60,13 @@ const withTopics = (key: string, hints: readonly Hint[]): HintSeries => ({
 
 /** `isKnown` is set if a check or `why` has already shown what differs. */
 export function listDiagnosisHints(diagnosis: Diagnosis, isKnown: boolean, words: Translations): HintSeries {
-  const { key, kind, where, what, others, concept, repair, evidence } = diagnosis;
+  const { key, where, what, concept, repair, evidence } = diagnosis;
   const asks = evidence !== undefined && !isKnown;
   const [next, differs] = [what.filter((each) => each.key === 'next'), what.filter((each) => each.key !== 'next')];
   const look = [...next, phrase('hint.look', { place: where }), ...(asks ? [phrase('hint.find')] : [])];
-  const details = [
-    ...(kind === 'probable' ? [phrase('label.probable')] : []),
-    ...differs,
-    ...(others > 0 ? [phrase('others', { count: others })] : []),
-  ];
   const series = withTopics(key, [
     { text: escapeText(formatPhrases(look, words)), ...(asks && { evidence }) },
-    { text: joinParagraphs([escapeText(formatPhrases(details, words)), concept && escapeText(concept)]) },
+    { text: joinParagraphs([escapeText(formatPhrases(differs, words)), concept && escapeText(concept)]) },
     { text: repair.length > 0 ? '' : words.format('diagnosis.hint.noRepair'), repair },
   ]);
   return { ...series, isKnown };

@@ -1,4 +1,4 @@
-// Classifies the command lines of a user or a script by their text.
+// Selects the lines of a lab's script that have to run. Before a line has run, only its text is known.
 import { isReadOnlyLine } from '../review/commandText.ts';
 import { isInspection } from '../walkthrough/inspection.ts';
 
@@ -37,14 +37,3 @@ export function countLinesBeforeLastWaits(lines: readonly string[], effective: R
   const isPlainWait = (line: string): boolean => isWait(line) && isReadOnly(line);
   return hasLateEffects ? lines.length : lines.findLastIndex((line) => effective.has(line) && !isPlainWait(line)) + 1;
 }
-
-/** Reduces a command to the start of its program, its verb and its type, as in `kubectl delete pod`. */
-export const summarizeCommand = (line: string): string =>
-  line
-    .replace(/^(ssh \S+ ["']?|sudo )+/, '')
-    .replace(/^k /, 'kubectl ')
-    .replace(/ (-n|--namespace)[ =]\S+| -\S+/g, '')
-    .split(/[\s/]+/)
-    .slice(0, 3)
-    .map((word) => word.slice(0, 3))
-    .join();

@@ -17,8 +17,12 @@ export const formatPhrase = ({ key, params }: Phrase, words: Translations): stri
     mapValues(params, (value) => (typeof value === 'object' ? formatPhrase(value, words) : value)),
   );
 
+/** A quoted error has no final period, which it needs only if another sentence follows. */
 export const formatPhrases = (phrases: readonly Phrase[], words: Translations): string =>
-  phrases.map((each) => formatPhrase(each, words).replace(/^the /, 'The ')).join(' ');
+  phrases
+    .map((each) => formatPhrase(each, words).replace(/^(t(?=he )|y(?=our ))/, (letter) => letter.toUpperCase()))
+    .map((text, i) => (i < phrases.length - 1 && !/[.?!]$/.test(text) ? `${text}.` : text))
+    .join(' ');
 
 /** What may be shown while the user still works on the task: nothing of a hidden fault, and no repair. */
 export const withoutAnswer = (diagnosis: Diagnosis | undefined): Diagnosis | undefined =>

@@ -1,11 +1,11 @@
 // Runs the scripts of a lab command by command, on copies of the cluster.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { workHostOf } from '#cluster/state.ts';
+import { EffectLog } from '#lib/effects.ts';
 import { spendWork, WorkBudget } from '#lib/sim/index.ts';
 import { EndlessWait } from '../scripts/driver.ts';
 import { createTerminal, runInSimulatedTime } from '../scripts/userScript.ts';
 import { isIncompleteCommand } from '../terminal/index.ts';
-import { candidateHome } from '../userFiles.ts';
+import { startingTerminalOf } from '../walkthrough/typing.ts';
 import { copyClusterState } from '../world.ts';
 import { addUserFiles } from './files.ts';
 import { countLinesBeforeLastWaits, selectEffectiveLines } from './lines.ts';
@@ -45,56 +45,53 @@ export function splitScript(script: string): string[] {
   return commands;
 }
 
-/** Returns a function that runs a command in the user's shell, and returns whether it succeeded. */
-export function openShell(
-  cluster: Cluster,
-  maxTime = maxCommandTime,
-  out = (_text: string): void => {},
-): (line: string) => boolean {
-  const { state } = cluster;
-  const shells = [{ host: workHostOf(state).name, user: 'candidate', cwd: candidateHome }];
-  const terminal = createTerminal(cluster, state.login ? undefined : { shells });
+type LineResult = Pick<WorkStep, 'hasFailed' | 'effects'>;
+
+/** Returns a function that runs a command in the user's shell. */
+export function openShell(cluster: Cluster, maxTime = maxCommandTime): (line: string) => LineResult {
+  const terminal = createTerminal(cluster, startingTerminalOf(cluster.state));
   return (line) => {
-    const program = terminal.script(line, { out, err: () => {} });
+    const log = new EffectLog();
+    const program = terminal.observer.log(log, terminal.script(line, { out: () => {}, err: () => {} }));
     try {
-      return runInSimulatedTime(program, cluster, {}, { total: maxTime, work: new WorkBudget(maxCommandWork) }) === 0;
+      const status = runInSimulatedTime(program, cluster, {}, { total: maxTime, work: new WorkBudget(maxCommandWork) });
+      return { hasFailed: status !== 0, effects: log.summarize(status) };
     } catch (error) {
-      if (error instanceof EndlessWait) return false;
+      if (error instanceof EndlessWait) return { hasFailed: true, effects: log.summarize() };
       throw error;
     }
   };
 }
 
-/** Runs a script from the start of the task, and keeps the state after each command. Lines that only inspect do not run. */
-export function recordScript({ lab, start }: DiagnosedTask, script: string, skipsLastWaits = false): ScriptRun {
+/** A script has no clock of its own, so its commands are this many milliseconds apart. */
+export const scriptInterval = 10_000;
+
+/** Runs lines from the start of the task, and keeps the state after each one. */
+export function recordLines(
+  { lab, start }: DiagnosedTask,
+  lines: readonly string[],
+  runs = (_line: string, _index: number): boolean => true,
+): ScriptRun {
   const cluster = forkCluster(start);
   const run = openShell(cluster);
   let state = start;
+  const steps = lines.map((line, i): ScriptStep => {
+    const step = { kind: 'command', line, at: (i + 1) * scriptInterval } as const;
+    if (!runs(line, i)) return { ...step, hasFailed: false, loadBefore: () => undefined, after: state };
+    const [before, result] = [state, run(line)];
+    state = addUserFiles(lab, copyClusterState(cluster.state));
+    return { ...step, ...result, loadBefore: () => before, after: state };
+  });
+  return { steps, state };
+}
+
+/** Lines that only inspect do not run. */
+export function recordScript(task: DiagnosedTask, script: string, skipsLastWaits = false): ScriptRun {
   const lines = splitScript(script);
   const effective = selectEffectiveLines(lines);
   const end = skipsLastWaits ? countLinesBeforeLastWaits(lines, effective) : lines.length;
-  const steps = lines.map((line, i): ScriptStep => {
-    if (!effective.has(line))
-      return { kind: 'command', line, hasFailed: false, loadBefore: () => undefined, after: state };
-    const [before, hasFailed] = [state, i < end && !run(line)];
-    if (i < end) state = addUserFiles(lab, copyClusterState(cluster.state));
-    return { kind: 'command', line, hasFailed, loadBefore: () => before, after: state };
-  });
-  return { steps, state };
+  return recordLines(task, lines, (line, i) => i < end && effective.has(line));
 }
 
 /** Records a script only for what it writes, so its Pods may still be starting at the end. */
 export const recordReference = (task: DiagnosedTask, script: string): ScriptRun => recordScript(task, script, true);
-
-/** Runs every line, as a user who types them from the start of the task. */
-export function recordLines({ lab, start }: DiagnosedTask, lines: readonly string[]): ScriptRun {
-  const cluster = forkCluster(start);
-  const run = openShell(cluster, 130_000);
-  let state = start;
-  const steps = lines.map((line): ScriptStep => {
-    const [before, hasFailed] = [state, !run(line)];
-    state = addUserFiles(lab, copyClusterState(cluster.state));
-    return { kind: 'command', line, hasFailed, loadBefore: () => before, after: state };
-  });
-  return { steps, state };
-}

@@ -1,30 +1,30 @@
-// Applies differences to a copy of the user's cluster as a user would, through the API and with restarts, and grades it.
+// Makes edits on a copy of the user's cluster, through the API and with restarts, and grades the copy.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
 import { fileAt, removeFile } from '#linux/host/index.ts';
-import { listResetCommands } from './bootstrap.ts';
-import type { CheckSpec } from '../../labs/checks/kind.ts';
-import { type CheckResult, givenFilesOf, isQuickCheck, type LabCluster } from '../../labs/index.ts';
+import { listResetCommands } from './compare/bootstrap.ts';
+import { type CheckResult, givenFilesOf, type LabCluster } from '../../labs/index.ts';
 import { namespaceFlag } from '../../why/steps.ts';
 import { scoreLab } from '../labs/score.ts';
+import { writePatchedText } from '../walkthrough/patchedText.ts';
 import { createLabWorld } from '../world.ts';
-import { findHost, isRescale, objectsOf } from './differences.ts';
-import { parseDocument } from './files.ts';
+import { type Difference, isPart, type PartDifference } from './compare/difference.ts';
 import {
+  editStored,
   indexObjects,
   listReleaseRecords,
   listStoredObjects,
   parseObjectId,
   toManifest,
   toWritten,
-} from './objects.ts';
+} from './compare/objects.ts';
+import { applyLines, applyValues } from './compare/values.ts';
+import { findFile, findHost, parseDocument } from './files.ts';
 import { forkCluster, openShell } from './scripts.ts';
-import type { DiagnosedTask, Difference } from './types.ts';
-import { applyLines, applyValues } from './values.ts';
+import type { DiagnosedTask } from './types.ts';
 
 export interface Trial {
   cluster: Cluster;
@@ -35,50 +35,54 @@ export interface Trial {
 /** How long a change may take to have its effect, in milliseconds. */
 const settleTimes = { object: 10_000, host: 15_000, staticPod: 60_000, deletion: 40_000 };
 
-const ofType = (differences: readonly Difference[], ...types: Difference['type'][]): Difference[] =>
-  differences.filter(({ type }) => types.includes(type));
-
 /** Returns the control plane components that read this configuration file, which they do only when they start. */
-export function listStaticReaders(state: ClusterState, { type, host: name, subject }: Difference): string[] {
-  const host = (type === 'field' || type === 'lines') && /\.ya?ml$/.test(subject) && findHost(state, name);
-  return ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].filter(
-    (component) => host && fileAt(host, `/etc/kubernetes/manifests/${component}.yaml`)?.text.includes(`=${subject}\n`),
+export function listStaticReaders(state: ClusterState, edit: Difference): string[] {
+  const { host, subject } = edit;
+  if (!isPart(edit) || !/\.ya?ml$/.test(subject)) return [];
+  return ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].filter((name) =>
+    findFile(state, { host, subject: `/etc/kubernetes/manifests/${name}.yaml` })?.text.includes(`=${subject}\n`),
   );
 }
 
-function changeHost(cluster: Cluster, name: string, differences: readonly Difference[]): void {
-  const host = findHost(cluster.state, name);
-  if (!host) return;
-  for (const [path, parts] of groupBy(ofType(differences, 'lines', 'field'), ({ subject }) => subject)) {
-    const file = fileAt(host, path);
-    if (!file) continue;
-    const text =
-      parts[0]?.type === 'field'
-        ? toYaml(applyValues(parseDocument(path, file.text), parts))
-        : applyLines(file.text, parts);
-    host.files[path] = { ...file, text, at: cluster.now };
-  }
-  for (const { subject, reference } of ofType(differences, 'file'))
-    if (reference) host.files[subject] = { ...reference, at: cluster.now };
-    else removeFile(host, subject);
-  for (const { subject, reference } of ofType(differences, 'package')) {
-    host.packages = { ...host.packages, [subject]: reference };
-    if (!reference) delete host.packages[subject];
-  }
-  if (host.kernel) host.kernel = applyValues(host.kernel, ofType(differences, 'kernel'));
-  cluster.touch(name);
-  for (const command of ofType(differences, 'bootstrap').flatMap((each) => listResetCommands(cluster.state, each)))
-    openShell(cluster)(command);
-  for (const reader of new Set(differences.flatMap((each) => listStaticReaders(cluster.state, each))))
-    createLabWorld(cluster).shell(name, `crictl stop $(crictl ps -q --name ${reader})`);
-  for (const { subject, reference } of ofType(differences, 'unit'))
-    createLabWorld(cluster).shell(
-      name,
-      `systemctl daemon-reload; systemctl ${reference === 'active' ? 'restart' : 'stop'} ${subject}`,
-    );
+/** Returns the text of a file after these edits. */
+export function editText(text: string, edits: readonly PartDifference[]): string {
+  const [first] = edits;
+  return first?.path.length
+    ? writePatchedText(text, applyValues(parseDocument(first.subject, text), edits), '')
+    : applyLines(
+        text,
+        edits.filter((each) => each.type === 'lines'),
+      );
 }
 
-const runKubectl = (world: LabCluster, args: string, object: Json): { status: number; stderr: string } =>
+function changeHost(cluster: Cluster, name: string, edits: readonly Difference[]): void {
+  const host = findHost(cluster.state, name);
+  if (!host) return;
+  for (const [path, parts] of groupBy(edits.filter(isPart), ({ subject }) => subject)) {
+    const file = fileAt(host, path);
+    if (file) host.files[path] = { ...file, text: editText(file.text, parts), at: cluster.now };
+  }
+  for (const { subject, reference } of edits.filter((each) => each.type === 'file'))
+    if (reference) host.files[subject] = { ...reference, at: cluster.now };
+    else removeFile(host, subject);
+  for (const { subject, reference } of edits.filter((each) => each.type === 'package'))
+    if (reference) host.packages = { ...host.packages, [subject]: reference };
+    else delete host.packages?.[subject];
+  for (const edit of edits.filter((each) => each.type === 'kernel'))
+    if (host.kernel) host.kernel = applyValues(host.kernel, [{ ...edit, type: 'field' }]);
+  cluster.touch(name);
+  const world = createLabWorld(cluster);
+  for (const edit of edits.filter((each) => each.type === 'bootstrap'))
+    listResetCommands(cluster.state, edit).forEach(openShell(cluster));
+  for (const reader of new Set(edits.flatMap((each) => listStaticReaders(cluster.state, each))))
+    world.shell(name, `crictl stop $(crictl ps -q --name ${reader})`);
+  for (const edit of edits.filter((each) => each.type === 'unit' || each.type === 'restart')) {
+    const verb = edit.type === 'unit' && !edit.reference ? 'stop' : 'restart';
+    world.shell(name, `systemctl daemon-reload; systemctl ${verb} ${edit.subject}`);
+  }
+}
+
+const runKubectl = (world: LabCluster, args: string, object: KubeObject): { status: number; stderr: string } =>
   world.kubectl([...args.split(' '), '-f', 'object.json'], { 'object.json': JSON.stringify(object) });
 
 /** A PVC is deleted only once no Pod uses it, and a PersistentVolume once no PVC does. */
@@ -103,7 +107,7 @@ export function listUsers(state: ClusterState, { kind, metadata, spec }: KubeObj
 export const isScalable = ({ kind }: KubeObject): boolean => kind === 'Deployment' || kind === 'StatefulSet';
 
 /** Stops or recreates the users of the object too, and frees the volume of a PVC. */
-function recreate(cluster: Cluster, stored: KubeObject, manifest: Json): void {
+function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject): void {
   const world = createLabWorld(cluster);
   const all = listUsers(cluster.state, stored);
   const [scaled, users] = [all.filter(isScalable), all.filter((each) => !isScalable(each))];
@@ -122,39 +126,33 @@ function recreate(cluster: Cluster, stored: KubeObject, manifest: Json): void {
 }
 
 /** Returns whether the object had to be recreated. */
-function changeObject(cluster: Cluster, stored: KubeObject, manifest: Json): boolean {
+function changeObject(cluster: Cluster, stored: KubeObject, edits: readonly PartDifference[]): boolean {
   const world = createLabWorld(cluster);
-  const patch = createMergePatch(toManifest(toWritten(stored)), manifest);
-  if (stored.kind === 'Node' && patch.spec?.taints) {
-    const automatic = stored.spec.taints?.filter(({ key }: Json) => key.startsWith('node.kubernetes.io/')) ?? [];
-    patch.spec.taints.push(...automatic);
-  }
-  const args = ['patch', '-f', 'object.json', '--type=merge', '-p', JSON.stringify(patch)];
-  const { status, stderr } = world.kubectl(args, { 'object.json': JSON.stringify(stored) });
+  const { status, stderr } = runKubectl(world, 'replace', editStored(stored, edits));
   if (status === 0 || !/immutable|Forbidden: |may not|cannot change/.test(stderr)) return false;
+  const manifest = toManifest(applyValues(toWritten(stored), edits));
+  // An invalid object would only be deleted, and the edit would get the credit for that.
+  if (/ is invalid(?!.*already allocated)/s.test(runKubectl(world, 'create --dry-run=server', manifest).stderr))
+    return false;
   recreate(cluster, stored, manifest);
   return true;
 }
 
-function createMergePatch(before: Json, after: Json): Json {
-  const isMap = (value: Json): boolean => typeof value === 'object' && value !== null && !Array.isArray(value);
-  if (!isMap(before) || !isMap(after)) return after ?? null;
-  const changed = Object.keys({ ...before, ...after }).filter(
-    (key) => JSON.stringify(before[key]) !== JSON.stringify(after[key]),
-  );
-  return Object.fromEntries(changed.map((key) => [key, createMergePatch(before[key], after[key])]));
-}
+export const formatPodSelector = ({ spec }: KubeObject): string =>
+  Object.entries(spec.selector?.matchLabels ?? {})
+    .map((label) => label.join('='))
+    .join();
 
 function renewPods(cluster: Cluster, stored: KubeObject): void {
-  const { kind, metadata, spec } = stored;
+  const { kind, metadata } = stored;
   const world = createLabWorld(cluster);
-  const selector = Object.entries(spec.selector?.matchLabels ?? {}).map((label) => label.join('='));
+  const selector = formatPodSelector(stored);
   // kubectl refuses a second restart within the same second.
   cluster.advance(cluster.now + 1000);
   if (kind === 'Pod' || kind === 'Job') recreate(cluster, stored, toWritten(stored));
   else if (kind === 'Deployment') runKubectl(world, 'rollout restart', stored);
   else if (selector.length > 0)
-    world.kubectl(['delete', 'pods', '-n', metadata.namespace ?? '', '-l', selector.join(), '--wait=false'], {});
+    world.kubectl(['delete', 'pods', '-n', metadata.namespace ?? '', '-l', selector, '--wait=false'], {});
 }
 
 function rescale(cluster: Cluster, stored: KubeObject): void {
@@ -170,55 +168,37 @@ export function formatUninstall(release: string): string {
 }
 
 /** What an object refers to is created before it. */
-function creationOrderOf({ subject }: Difference): number {
+export function creationOrderOf({ subject }: Difference): number {
   const { kind } = parseObjectId(subject);
   if (/^(Namespace|CustomResourceDefinition)$/.test(kind)) return 0;
   return /^(Pod|Deployment|StatefulSet|DaemonSet|Job)$/.test(kind) ? 3 : kind === 'PersistentVolumeClaim' ? 2 : 1;
 }
 
-function changeObjects(
-  cluster: Cluster,
-  mine: ClusterState,
-  reference: ClusterState,
-  all: readonly Difference[],
-): string[] {
+function changeObjects(cluster: Cluster, edits: readonly Difference[]): string[] {
   const world = createLabWorld(cluster);
   const recreated: string[] = [];
-  const findStored = (id: string): KubeObject | undefined => indexObjects(cluster.state).get(id);
-  for (const { mine: object } of ofType(all, 'object'))
-    if (object) runKubectl(world, 'delete --wait=false --grace-period=1', toManifest(object));
-  for (const { subject, reference: release } of ofType(all, 'release')) {
-    if (!release) {
-      openShell(cluster)(formatUninstall(subject));
-      continue;
-    }
-    for (const record of listReleaseRecords(objectsOf(mine), subject)) runKubectl(world, 'delete', record);
-    for (const record of listReleaseRecords(objectsOf(reference), subject))
-      runKubectl(world, 'create', toManifest(toWritten(record)));
+  for (const { mine } of edits.filter((each) => each.type === 'object'))
+    if (mine) runKubectl(world, 'delete --wait=false --grace-period=1', toManifest(mine));
+  for (const { subject, reference, records } of edits.filter((each) => each.type === 'release')) {
+    if (!reference) openShell(cluster)(formatUninstall(subject));
+    for (const record of listReleaseRecords(indexObjects(cluster.state), subject)) runKubectl(world, 'delete', record);
+    for (const record of records) runKubectl(world, 'create', toManifest(toWritten(record)));
   }
-  const changes = ofType(all, 'object', 'field').sort((a, b) => creationOrderOf(a) - creationOrderOf(b));
-  for (const [id, group] of groupBy(changes, ({ subject }) => subject)) {
-    const created = ofType(group, 'object')[0]?.reference;
-    const stored = group[0]?.type === 'field' ? findStored(id) : undefined;
+  const sorted = edits.toSorted((a, b) => creationOrderOf(a) - creationOrderOf(b));
+  for (const [id, group] of groupBy(sorted, ({ subject }) => subject)) {
+    const created = group.find((each) => each.type === 'object')?.reference;
+    const stored = group.some(isPart) && indexObjects(cluster.state).get(id);
     if (created) runKubectl(world, 'create', toManifest(created));
-    else if (
-      stored &&
-      changeObject(cluster, stored, toManifest(applyValues(toWritten(objectsOf(mine).get(id)), group)))
-    )
-      recreated.push(id);
+    else if (stored && changeObject(cluster, stored, group.filter(isPart))) recreated.push(id);
   }
-  for (const renewal of ofType(all, 'pods')) {
-    const stored = findStored(renewal.subject);
-    if (stored) (isRescale(renewal) ? rescale : renewPods)(cluster, stored);
+  for (const { subject, method } of edits.filter((each) => each.type === 'restart')) {
+    const stored = indexObjects(cluster.state).get(subject);
+    if (stored) (method === 'rescale' ? rescale : renewPods)(cluster, stored);
   }
   return recreated;
 }
 
-export function applyDifferences(
-  mine: ClusterState,
-  reference: ClusterState,
-  differences: readonly Difference[],
-): Trial {
+export function applyEdits(mine: ClusterState, differences: readonly Difference[]): Trial {
   const cluster = forkCluster(mine);
   const onHosts = differences.filter(({ host }) => host !== undefined);
   for (const [host = '', group] of groupBy(onHosts, ({ host }) => host)) changeHost(cluster, host, group);
@@ -229,8 +209,8 @@ export function applyDifferences(
     cluster.advance(cluster.now + settleTimes[isStaticPod ? 'staticPod' : 'host']);
   }
   const inObjects = differences.filter(({ host }) => host === undefined);
-  const recreated = changeObjects(cluster, mine, reference, inObjects);
-  if (inObjects.length > 0 || differences.length === 0) cluster.advance(cluster.now + settleTimes.object);
+  const recreated = changeObjects(cluster, inObjects);
+  if (inObjects.length > 0) cluster.advance(cluster.now + settleTimes.object);
   return { cluster, recreated };
 }
 
@@ -242,27 +222,4 @@ export function listFailures(
   const files = givenFilesOf(lab);
   const { results } = scoreLab({ ...lab, checks }, cluster, before, (path) => files[path]);
   return results.filter(({ findings }) => findings.length > 0);
-}
-
-/** A trial's cluster no longer changes once it is graded, and several searches grade the same one. */
-const verdicts = new WeakMap<Cluster, Map<CheckSpec, boolean>>();
-
-/** Grades the quick checks first, and stops at the first failure. Checks that are likely to pass share their copies. */
-export function passesChecks(
-  task: DiagnosedTask,
-  cluster: Cluster,
-  checks: readonly CheckSpec[],
-  isLikely = false,
-): boolean {
-  const slow = checks.filter((spec) => !isQuickCheck(spec));
-  const groups = [checks.filter(isQuickCheck), ...(isLikely ? [slow] : [slow.slice(0, 1), slow.slice(1)])];
-  const known = verdicts.get(cluster) ?? new Map<CheckSpec, boolean>();
-  verdicts.set(cluster, known);
-  if (checks.some((spec) => known.get(spec) === false)) return false;
-  return groups.every((group) => {
-    const open = group.filter((spec) => !known.has(spec));
-    const failures = open.length > 0 ? listFailures(task, cluster, open) : [];
-    for (const spec of open) known.set(spec, !failures.some(({ id }) => id === spec.id));
-    return failures.length === 0;
-  });
 }

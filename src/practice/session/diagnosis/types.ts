@@ -1,6 +1,6 @@
 // The inputs and the result of a diagnosis. A result is plain JSON, and is translated when it is shown.
 import type { ClusterState } from '#cluster/index.ts';
-import type { Json } from '#lib/json.ts';
+import type { CommandEffects } from '#lib/effects.ts';
 import type { Lab, LabScore, LabSnapshot } from '../../labs/index.ts';
 
 export interface DiagnosedTask {
@@ -18,8 +18,10 @@ export interface WorkStep {
   /** The files and the standard input that it read on the user's own computer. */
   input?: string;
   hasFailed: boolean;
-  /** In the user's own shell, the line does not show that its output was redirected. */
-  writesFile?: boolean;
+  /** Milliseconds since the start of the task. */
+  at: number;
+  /** Undefined in an older record. */
+  effects?: CommandEffects | undefined;
   /** Returns undefined if the step changed nothing, or if the state was not saved. */
   loadBefore(): ClusterState | undefined;
 }
@@ -28,39 +30,6 @@ export interface WorkStep {
 export interface Work {
   steps: readonly WorkStep[];
   state: ClusterState;
-}
-
-/** An index is that of the user's list. The index after its last entry adds one. */
-export type FieldPath = readonly (string | number)[];
-
-/** One place in which the user's state differs from a reference, or a restart that may be needed. */
-export interface Difference {
-  /** `bootstrap` is a host on which the wrong `kubeadm init` or `kubeadm join` has run. */
-  type: 'field' | 'object' | 'release' | 'lines' | 'file' | 'package' | 'kernel' | 'unit' | 'pods' | 'bootstrap';
-  /** The ID of an object, a path, or the name of a package, a kernel setting or a unit. */
-  subject: string;
-  host?: string;
-  path: FieldPath;
-  /** For a part of a file or of a multiline string, the index of its first line. Both values are then lists of lines. */
-  line?: number;
-  mine: Json;
-  reference: Json;
-  /** The reference's object or file, if the user chose another name. */
-  counterpart?: string;
-}
-
-/** Commands are numbered from 1. `command` is undefined if the record does not have it. */
-export type Origin =
-  | { kind: 'wrote' | 'refused' | 'dryRun' | 'notRestarted'; command: number | undefined }
-  /** The user made the change, but in the place `actual`. */
-  | { kind: 'misplaced'; command: number | undefined; actual: Difference }
-  /** The user tried to do the same with `actual`, which does not meet the requirement. */
-  | { kind: 'substituted'; command: number | undefined; actual: Difference }
-  | { kind: 'onlyInFile'; command?: undefined; path: string }
-  | { kind: 'untouched'; command?: undefined };
-
-export interface TracedDifference extends Difference {
-  origin: Origin;
 }
 
 /** A message of `locales/LANGUAGE/diagnosis.yaml`. It may have inline code. */
@@ -74,6 +43,12 @@ export interface RepairStep {
   command?: string;
   /** What to change in the editor that the command opens, as a result of `diffEdit`. */
   edit?: readonly string[];
+  /** Names the last line of the command's output, which a later command needs. */
+  copied?: string;
+  /** How long to wait, in seconds. */
+  wait?: number;
+  /** The command returns to the state before the step with this number, or with 0 to the start of the task. */
+  retry?: number;
 }
 
 /** Recognizes the line of a command's output that shows the mistake. */
@@ -85,7 +60,7 @@ export interface Evidence {
 }
 
 export interface Diagnosis {
-  /** `unfinished` work has no mistake so far. A `probable` mistake has no repair that passes. */
+  /** `unfinished` work has no mistake so far. A `probable` diagnosis has no proof, and only observes. */
   kind: 'mistake' | 'unfinished' | 'irreversible' | 'probable';
   /** Equal for the same mistake in another state. */
   key: string;
@@ -94,19 +69,23 @@ export interface Diagnosis {
   /** The place is the fault that the task hides, so only the last hint and reports may show it. */
   isHidden: boolean;
   where: Phrase;
-  /** What differs, and which command caused it. It never has a value of the solution. */
+  /** The IDs of the objects, and the paths, that the repair changes. */
+  subjects: readonly string[];
+  /** What differs, and which command caused it. It has a required value only if the task states it. */
   what: readonly Phrase[];
+  /** The first command that `what` names, numbered from 1. */
   command: number | undefined;
-  /** The number of further mistakes. */
+  /** The number of further proved mistakes. */
   others: number;
   /** The author's sentence for this mistake. */
   concept: string | undefined;
+  /** These steps have been typed on a copy. Empty if the caller did not ask for them. */
   repair: readonly RepairStep[];
   evidence: Evidence | undefined;
 }
 
 export interface DiagnosisResult {
-  /** Undefined if no repair was found, if waiting is enough, or if the work has not started. */
+  /** Undefined if the work has not started, if the budget ran out, or if an incident has no harmful change. */
   diagnosis: Diagnosis | undefined;
   /** The user has changed something, or has tried to. */
   hasStarted: boolean;
@@ -115,6 +94,6 @@ export interface DiagnosisResult {
 }
 
 export interface DiagnosedScore extends LabScore {
-  /** Has no repair, and is absent if it is uncertain or would reveal a hidden fault. */
+  /** Has no repair, and is absent if it would reveal a hidden fault. */
   diagnosis?: Diagnosis | undefined;
 }

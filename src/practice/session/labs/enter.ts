@@ -19,6 +19,8 @@ import { loadOrPrepareStart } from '../starts/setup.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
 import { startRecording } from '../review/start.ts';
 import type { AttemptHeader, AttemptSetup } from '../review/record.ts';
+import { copyClusterState } from '../world.ts';
+import { stepStartName } from './steps.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 
 /** A new attempt at a lab, of which nothing has been saved yet. */
@@ -99,6 +101,7 @@ export function commitAttempt(store: SessionStore, prepared: PreparedAttempt): v
     const about = record?.about ?? { number: (store.readProgress().labs[lab]?.attempts ?? 0) + 1 };
     const attempt = record && startRecording(store, state, record.setup, lab, about);
     leaveTutorialCluster(store);
+    if (template.steps) store.suspend(stepStartName, copyClusterState(state));
     store.enter(state);
     store.saveLabs([template]);
     store.changeProgress((draft) => {

@@ -1,12 +1,13 @@
 // Shows the hints and the solution of the open lab, and records them as help.
 import type { Translations } from '../../i18n/index.ts';
 import { explainLab, type Lab, type Opened } from '../../labs/index.ts';
-import { formatHint, type Hint } from '../diagnosis/hints.ts';
+import { formatHint, type Hint, type HintSeries } from '../diagnosis/hints.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import type { WorkedSolution } from '../walkthrough/index.ts';
 import { chooseHints } from './hintSeries.ts';
 import { recordHint, recordSolution } from './results.ts';
+import { isStillAt } from './steps.ts';
 
 export interface RevealedHint extends Hint {
   number: number;
@@ -31,7 +32,7 @@ export function recordForReview(store: SessionStore, type: 'hint' | 'why' | 'sol
   if (attempt !== undefined) store.attempts?.append(attempt, { type, ...(text !== undefined && { text }) });
 }
 
-/** A step has only its own hints, and its count restarts with the next step. */
+/** The count of a step's own hints restarts with the next step. */
 function revealStepHint(store: SessionStore, lab: Lab, { hints: shown }: Opened): RevealedHint {
   const number = Math.min(shown + 1, lab.hints.length);
   const text = lab.hints[number - 1];
@@ -44,19 +45,16 @@ function revealStepHint(store: SessionStore, lab: Lab, { hints: shown }: Opened)
   return { text, number, of: lab.hints.length };
 }
 
-/** Reveals the next hint for the present state, or repeats the last one. */
-export function revealHint(
+function revealFromSeries(
   store: SessionStore,
-  reviews: AttemptReviews,
   lab: Lab,
+  { key, hints, isKnown }: HintSeries,
   words: Translations | undefined,
-  { atLeast = 1, skipsKnown }: HintOptions = {},
+  { atLeast = 1, skipsKnown }: HintOptions,
 ): RevealedHint {
   const opened = store.readProgress().opened as Opened;
-  if (lab.steps) return revealStepHint(store, lab, opened);
-  const { key, hints, isKnown } = chooseHints(store, reviews, lab, opened, words);
   // An earlier release saved one count, which continues.
-  const shown = opened.hintCounts ? (opened.hintCounts[key] ?? 0) : opened.hints;
+  const shown = opened.hintCounts || lab.steps ? (opened.hintCounts?.[key] ?? 0) : opened.hints;
   const number = Math.min(Math.max(shown + 1, atLeast, skipsKnown && isKnown ? 2 : 1), hints.length);
   const hint = hints[number - 1];
   if (!hint) throw new SessionError(`The lab ${lab.id} has no hints.`);
@@ -64,18 +62,38 @@ export function revealHint(
   const isNew = number > shown;
   store.changeProgress(({ opened: draft }) => {
     if (!draft) return;
-    Object.assign(draft, {
-      incidentHints: texts,
-      hintTotal: hints.length,
-      hintCounts: { ...draft.hintCounts, [key]: number },
-    });
-    if (isNew) draft.hints += 1;
+    draft.hintCounts = { ...draft.hintCounts, [key]: number };
+    // In a lab with steps, `hints` is the position in the step's own hints.
+    if (draft.position)
+      draft.position = { ...draft.position, earlierHints: draft.position.earlierHints + Number(isNew) };
+    else Object.assign(draft, { incidentHints: texts, hintTotal: hints.length, hints: draft.hints + Number(isNew) });
   });
   if (isNew) {
     recordHint(store, lab);
     recordForReview(store, 'hint', texts.at(-1));
   }
   return { ...hint, number, of: hints.length };
+}
+
+/** Reveals the next hint for the present state, or repeats the last one. */
+export function revealHint(
+  store: SessionStore,
+  reviews: AttemptReviews,
+  readOpenLab: () => Lab,
+  words: Translations | undefined,
+  options: HintOptions = {},
+): RevealedHint {
+  // This is read first, so that the hint is discarded if another window opens another lab or step during the search.
+  const opened = store.readProgress().opened as Opened;
+  const lab = readOpenLab();
+  const series = chooseHints(store, reviews, lab, opened, words);
+  return store.transact(() => {
+    if (!isStillAt(store, opened))
+      throw new SessionError('Another window has changed the task. Run `cka-lab hint` again.');
+    return series
+      ? revealFromSeries(store, lab, series, words, options)
+      : revealStepHint(store, lab, store.readProgress().opened as Opened);
+  });
 }
 
 export function revealSolution(

@@ -10,6 +10,7 @@ import {
   listHiddenHints,
   listRequirementHints,
 } from '../diagnosis/hints.ts';
+import type { Diagnosis } from '../diagnosis/types.ts';
 import { findOpenFault } from '../incidents/hints.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
@@ -47,26 +48,47 @@ function listFaultHints(store: SessionStore, plan: IncidentPlan): HintSeries {
   return toSeries(`fault ${fault?.id}`, fault?.hints ?? noEvidenceHints);
 }
 
-/** They are the lab's own hints until the user has changed something. */
+/** An observation has no cause of its own, and a mistake may have no typed repair. The chain of `why` adds to either. */
+function addChain(
+  series: HintSeries,
+  { kind, repair }: Diagnosis,
+  findChain: () => HintSeries | undefined,
+): HintSeries {
+  const chain = kind === 'probable' || repair.length === 0 ? findChain() : undefined;
+  if (!chain) return series;
+  const text = chain.hints
+    .slice(1)
+    .map((hint) => hint.text)
+    .join('\n\n');
+  return { ...series, hints: series.hints.map((hint) => (hint.topic === 'repair' ? { ...hint, text } : hint)) };
+}
+
+/** They are the lab's own hints until the user has changed something. Returns undefined for those of a step. */
 export function chooseHints(
   store: SessionStore,
   reviews: AttemptReviews,
   lab: Lab,
   opened: Opened,
   words: Translations | undefined,
-): HintSeries {
-  if (lab.incident) return (words && findChainHints(store, words, lab, [])) ?? listFaultHints(store, lab.incident);
-  const own = toSeries('lab', lab.hints);
-  if (!words || opened.real || !reviews.mayHaveStarted()) return own;
-  const { results } = gradeOpenLab(store, lab, opened);
+): HintSeries | undefined {
+  const isDiagnosed = words && !opened.real && (lab.steps || reviews.mayHaveStarted());
+  const results = isDiagnosed ? gradeOpenLab(store, lab, opened).results : [];
   const failed = results.find((result) => checkStatusOf(result) === 'failed');
-  const { diagnosis, hasStarted } = reviews.diagnoseOpenLab(results);
-  if (!failed || !hasStarted) return own;
-  if (diagnosis && !diagnosis.isHidden)
-    return listDiagnosisHints(diagnosis, opened.diagnosisShown === diagnosis.key, words);
-  const chain = findChainHints(store, words, lab, results);
-  const requirement = listRequirementHints(failed, lab.hints.at(-1), words);
+  const { diagnosis, hasStarted } = (failed && reviews.diagnoseOpenLab(results)) ?? {};
+  const findChain = (): HintSeries | undefined => words && findChainHints(store, words, lab, results);
+  if (words && diagnosis && !diagnosis.isHidden)
+    return addChain(
+      listDiagnosisHints(diagnosis, opened.diagnosisShown === diagnosis.key, words),
+      diagnosis,
+      findChain,
+    );
+  if (lab.steps) return undefined;
+  if (lab.incident) return findChain() ?? listFaultHints(store, lab.incident);
+  const own = toSeries('lab', lab.hints);
+  if (!words || !failed || !hasStarted) return own;
+  const [chain, requirement] = [findChain(), listRequirementHints(failed, lab.hints.at(-1), words)];
   if (!diagnosis) return chain ?? requirement;
   // The lab's own hints lead to its first fault, and its last one nearly names it.
-  return listHiddenHints(diagnosis, (chain ?? (own.hints.length > 2 ? own : requirement)).hints, words);
+  const series = listHiddenHints(diagnosis, (chain ?? (own.hints.length > 2 ? own : requirement)).hints, words);
+  return addChain(series, diagnosis, () => chain);
 }

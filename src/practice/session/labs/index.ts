@@ -230,7 +230,7 @@ export class Session {
   /** Reveals the next hint, or repeats the last one if all have been shown. */
   hint(words: Translations | undefined = this.store.translations?.(), options?: HintOptions): RevealedHint {
     refuseHelp(this.store, 'hint');
-    return revealHint(this.store, this.reviews, this.opened().lab, words, options);
+    return revealHint(this.store, this.reviews, () => this.opened().lab, words, options);
   }
 
   /** Returns the bash script that solves the lab and its explanation in Markdown. */
@@ -270,6 +270,7 @@ export class Session {
       const { opened } = this.store.readProgress();
       if (!opened) throw noLabInProgressError();
       this.store.leave();
+      if (opened.position) this.store.clearSuspended();
       this.store.changeProgress((draft) => {
         delete draft.opened;
       });

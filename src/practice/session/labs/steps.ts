@@ -13,6 +13,7 @@ import { readTimer, stopTimer } from './timer.ts';
 import { fillOpenedLab } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import type { TerminalState } from '../terminal/index.ts';
+import { copyClusterState } from '../world.ts';
 
 export {
   commandsOf,
@@ -60,6 +61,9 @@ export function scoreAllSteps({ page, count, skipped }: StepView, score: LabScor
   return { ...score, points, passed: points === 100 };
 }
 
+/** The suspended cluster that has the state at the start of the open step, for its diagnosis. */
+export const stepStartName = 'step';
+
 /** Whether the open lab is still the same attempt at the same page. Another window may have moved on. */
 export function isStillAt(store: SessionStore, { lab, startedAt, position }: Opened): boolean {
   const { opened } = store.readProgress();
@@ -85,6 +89,7 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
       }),
     ),
   );
+  store.withCluster(({ state }) => store.suspend(stepStartName, copyClusterState(state)));
   const position: StepPosition = {
     page: page + 1,
     skipped: isSkipped ? [...skipped, page] : skipped,

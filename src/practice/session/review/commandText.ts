@@ -35,7 +35,3 @@ export function isReadOnlyLine(line: string): boolean {
   if (/[>`]|[$<]\(/.test(text)) return false;
   return splitCommands(text).every((command) => inspecting.test(command) || neutral.test(command));
 }
-
-/** Whether the line has a command that may show the result of another one. */
-export const mayInspect = (line: string): boolean =>
-  splitCommands(line).some((command) => inspecting.test(command) || /\b(curl|wget|exec|nslookup|dig)\b/.test(command));

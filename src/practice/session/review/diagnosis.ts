@@ -6,7 +6,7 @@ import { CanceledError } from '#lib/sim/index.ts';
 import { describeCrash } from '#linux/shell/crash.ts';
 import { type CheckResult, checkStatusOf, givenFilesOf } from '../../labs/index.ts';
 import { addUserFiles } from '../diagnosis/files.ts';
-import { diagnose } from '../diagnosis/index.ts';
+import { diagnose, type DiagnosisOptions } from '../diagnosis/index.ts';
 import { forkCluster } from '../diagnosis/scripts.ts';
 import { listFailures } from '../diagnosis/trial.ts';
 import type { DiagnosisResult, WorkStep } from '../diagnosis/types.ts';
@@ -16,9 +16,15 @@ import { isReadOnlyLine } from './commandText.ts';
 import { RecordedAttempt } from './grading.ts';
 import type { FaultChain, SavedDiagnosis } from './record.ts';
 import { isFailureStatus } from './slips.ts';
+import { createAttemptClock } from './time.ts';
 
 /** About one second and five seconds. A command that also has a verdict to print is quick. */
 export const maxDiagnosisWork = { quick: 120_000, patient: 600_000 };
+
+export const optionsOfBudget = (maxWork: number): DiagnosisOptions => ({
+  maxWork,
+  isQuick: maxWork < maxDiagnosisWork.patient,
+});
 
 const notStarted: DiagnosisResult = { diagnosis: undefined, hasStarted: false, isComplete: true };
 const notFound: DiagnosisResult = { ...notStarted, hasStarted: true };
@@ -33,16 +39,14 @@ function loadWithFiles(attempt: RecordedAttempt, index: number): ClusterState | 
 function listWorkSteps(attempt: RecordedAttempt): WorkStep[] {
   const { timeline, checkpoints } = attempt;
   const states = new Map<number, ClusterState | undefined>();
-  const changesGradedFile = (i: number): boolean =>
-    Object.entries(checkpoints[i + 1]?.files ?? {}).some(
-      ([name, version]) => attempt.isGraded(name) && !deepEqual(version, checkpoints[i]?.files[name]),
-    );
-  return timeline.steps.map(({ kind, line, inputs, end, change }, i) => ({
+  const clock = createAttemptClock(timeline, attempt.record.header.exam !== undefined);
+  return timeline.steps.map(({ kind, line, inputs, end, change, at, effects }, i) => ({
     kind: kind === 'save' || kind === 'files' ? 'save' : 'command',
     line,
     input: inputs.map(({ text }) => text).join('\n'),
     hasFailed: isFailureStatus(end?.status ?? null),
-    writesFile: changesGradedFile(i),
+    at: clock(at),
+    effects,
     loadBefore() {
       const hasChanged = change !== undefined || !deepEqual(checkpoints[i]?.files, checkpoints[i + 1]?.files);
       if (hasChanged && !states.has(i)) states.set(i, loadWithFiles(attempt, i));
@@ -86,30 +90,22 @@ function readDiagnosis(
   store: SessionStore,
   attempt: RecordedAttempt,
   results: readonly CheckResult[],
+  isQuick = false,
 ): SavedDiagnosis | undefined {
-  const { lab } = attempt;
   const key = keyOf(attempt, results);
   const saved = store.attempts?.readDiagnosis(attempt.id);
-  if (saved?.key === key) return saved;
+  if (saved?.key === key && (isQuick || !saved.isQuick)) return saved;
   if (!mayHaveStarted(attempt)) return { key, ...notStarted };
   const hasFailures = results.some((result) => checkStatusOf(result) === 'failed');
-  return lab.incident || lab.steps || lab.solution.trim() === '' || !hasFailures ? { key, ...notFound } : undefined;
+  return hasFailures ? undefined : { key, ...notFound };
 }
 
-function runExperiments(
-  store: SessionStore,
-  attempt: RecordedAttempt,
-  results: readonly CheckResult[],
-  maxWork: number,
-): DiagnosisResult {
+/** A diagnosis is optional, so a defect in it must not cost the user the verdict. Tests still fail on it. */
+export function guardDiagnosis(run: () => DiagnosisResult | undefined): DiagnosisResult {
   try {
-    const [start, state] = [loadStart(store, attempt), loadWithFiles(attempt, -1)];
-    if (!start || !state) return notFound;
-    const task = { lab: attempt.lab, before: attempt.record.setup.before, start };
-    return diagnose(task, { steps: listWorkSteps(attempt), state }, results, { maxWork });
+    return run() ?? notFound;
   } catch (error) {
     if (error instanceof CanceledError) throw error;
-    // A diagnosis is optional, so a defect in it must not cost the user the verdict. Tests still fail on it.
     if (!(error instanceof SessionError)) describeCrash('diagnosis', error);
     return notFound;
   }
@@ -122,10 +118,20 @@ export function diagnoseAttempt(
   results: readonly CheckResult[],
   maxWork = maxDiagnosisWork.patient,
 ): SavedDiagnosis {
-  const known = readDiagnosis(store, attempt, results);
+  const options = optionsOfBudget(maxWork);
+  const known = readDiagnosis(store, attempt, results, options.isQuick);
   if (known) return known;
-  const result = { key: keyOf(attempt, results), ...runExperiments(store, attempt, results, maxWork) };
-  if (result.isComplete || maxWork >= maxDiagnosisWork.patient) store.attempts?.saveDiagnosis(attempt.id, result);
+  const found = guardDiagnosis(() => {
+    const [start, state] = [loadStart(store, attempt), loadWithFiles(attempt, -1)];
+    const task = start && { lab: attempt.lab, before: attempt.record.setup.before, start };
+    return task && state && diagnose(task, { steps: listWorkSteps(attempt), state }, results, options);
+  });
+  const result = {
+    ...found,
+    key: keyOf(attempt, results),
+    ...(options.isQuick && (found.diagnosis || !found.isComplete) && { isQuick: true }),
+  };
+  store.attempts?.saveDiagnosis(attempt.id, result);
   return result;
 }
 

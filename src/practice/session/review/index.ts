@@ -3,6 +3,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { type CheckResult, type ExamRecord, findReservingExam, type Lab, type LabScore } from '../../labs/index.ts';
 import { refuseHelp } from '../labs/enter.ts';
+import { diagnoseOpenStep } from '../labs/stepDiagnosis.ts';
 import { listAlternatives, noAlternatives } from './alternatives.ts';
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
@@ -131,7 +132,8 @@ export class AttemptReviews {
   diagnoseOpenLab(results: readonly CheckResult[]): DiagnosisResult {
     const attempt = this.openCurrent();
     if (attempt) return diagnoseAttempt(this.store, attempt, results);
-    return { diagnosis: undefined, hasStarted: false, isComplete: true };
+    const ofStep = diagnoseOpenStep(this.store, results, maxDiagnosisWork.patient);
+    return ofStep ?? { diagnosis: undefined, hasStarted: false, isComplete: true };
   }
 
   /** Call when the user is shown what differs. The first hint then no longer asks for it. */
@@ -145,9 +147,12 @@ export class AttemptReviews {
   }
 
   addDiagnosis(score: LabScore): DiagnosedScore {
-    const attempt = score.passed ? undefined : this.openCurrent();
-    if (!attempt) return score;
-    const result = diagnoseGradedAttempt(this.store, attempt, score.results, maxDiagnosisWork.quick);
+    if (score.passed) return score;
+    const attempt = this.openCurrent();
+    const result = attempt
+      ? diagnoseGradedAttempt(this.store, attempt, score.results, maxDiagnosisWork.quick)
+      : diagnoseOpenStep(this.store, score.results, maxDiagnosisWork.quick);
+    if (!result) return score;
     this.recordDiagnosisOfCheck(result);
     return { ...score, diagnosis: selectForCheck(result) };
   }
@@ -222,9 +227,7 @@ export class AttemptReviews {
   }
 }
 
-/** A check shows only what is proven. */
-const selectForCheck = (result: DiagnosisResult | undefined): Diagnosis | undefined =>
-  result?.diagnosis?.kind === 'probable' ? undefined : withoutAnswer(result?.diagnosis);
+const selectForCheck = (result: DiagnosisResult | undefined): Diagnosis | undefined => withoutAnswer(result?.diagnosis);
 
 function listAttempts(store: AttemptStore): AttemptListing[] {
   return store.ids().map((id) => {

@@ -129,6 +129,8 @@ export interface FaultChain {
 /** The diagnosis of the state that `key` identifies. */
 export interface SavedDiagnosis extends DiagnosisResult {
   key: string;
+  /** The diagnosis of a check has no repair, and a longer search may find more. */
+  isQuick?: boolean;
   /** Null if `why` finds no cause, and undefined if it has not been asked. */
   chain?: FaultChain | null;
 }

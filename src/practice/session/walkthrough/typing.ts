@@ -1,6 +1,7 @@
 // Types the actions of a walkthrough into a terminal, as a user who follows it exactly.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
+import type { EffectLog } from '#lib/effects.ts';
 import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
 import { FileError, resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
 import { EndlessWait } from '../scripts/driver.ts';
@@ -50,12 +51,14 @@ export function typeLine(
   terminal: UserTerminal,
   line: string,
   change?: (text: string) => string,
+  log?: EffectLog,
 ): { status: number; output: string } {
   let output = '';
   const program = terminal.run(line, (more) => {
     output += more;
   });
-  const status = runInSimulatedTime(program, cluster, change ? createEditor(change) : {}, commandLimits);
+  const observed = log ? terminal.observer.log(log, program) : program;
+  const status = runInSimulatedTime(observed, cluster, change ? createEditor(change) : {}, commandLimits);
   return { status, output: toPlainOutput(output) };
 }
 

@@ -1,20 +1,20 @@
 // The diagnosis of the open lab, as `why` shows it.
+import { labAtPage } from '../../labs/index.ts';
 import { withoutAnswer } from '../diagnosis/phrases.ts';
 import type { Diagnosis } from '../diagnosis/types.ts';
 import { gradeOpenLab } from '../labs/grading.ts';
 import { fillOpenedLab } from '../labs/selection.ts';
 import { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import type { Explanation } from './explain.ts';
 
-/** Returns undefined if no lab is open, or if `explanation` says that all checks pass. */
-export function findOpenDiagnosis(store: SessionStore, { state }: Explanation): Diagnosis | undefined {
+/** Returns undefined if no lab is open, or if a check would show no diagnosis. */
+export function findOpenDiagnosis(store: SessionStore): Diagnosis | undefined {
   const { opened } = store.readProgress();
   const template = opened && store.labInUse(opened.lab);
   const reviews = new AttemptReviews(store);
-  if (!opened || !template || template.incident || template.steps || state === 'healthy' || !reviews.mayHaveStarted())
-    return undefined;
-  const { results } = gradeOpenLab(store, fillOpenedLab(template, opened), opened);
+  if (!opened || !template || !(opened.position || reviews.mayHaveStarted())) return undefined;
+  const lab = fillOpenedLab(template, opened);
+  const { results } = gradeOpenLab(store, opened.position ? labAtPage(lab, opened.position.page) : lab, opened);
   const diagnosis = withoutAnswer(reviews.diagnoseOpenLab(results).diagnosis);
   if (diagnosis) reviews.recordDiagnosisShown(diagnosis);
   return diagnosis;

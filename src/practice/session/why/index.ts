@@ -4,7 +4,8 @@ import { workHostOf } from '#cluster/state.ts';
 import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
-import type { Sentence } from '../../why/types.ts';
+import type { Location, Sentence } from '../../why/types.ts';
+import { formatObjectId } from '../diagnosis/compare/objects.ts';
 import { hidesFault } from '../diagnosis/hidden.ts';
 import { summarizeWhy } from '../diagnosis/hints.ts';
 import type { Diagnosis } from '../diagnosis/types.ts';
@@ -152,13 +153,24 @@ function limitLinks(store: SessionStore, report: WhyReport): WhyReport {
   return { ...report, isStepwise: true, ...(isComplete ? {} : { shownLinks: links }) };
 }
 
-/** A task can lack something by design, such as an ingress controller. That is not the cause of the user's mistake. */
+/** A task has one cause at a time. A chain that ends elsewhere than the user's mistake is only listed by its subject. */
 function addDiagnosis(report: WhyReport, diagnosis: Diagnosis | undefined): WhyReport {
-  const { state, base, subject, cause, unmet, others = [] } = report;
-  const isByDesign = diagnosis?.kind === 'mistake' && cause?.where.every((place) => 'text' in place);
-  return isByDesign && unmet && subject
-    ? { state, base, steps: [], cause: undefined, verdict: unmet, others: [subject, ...others], diagnosis }
-    : { ...report, diagnosis };
+  const { base, subject, cause, unmet, origin, others = [] } = report;
+  if (!diagnosis) return report;
+  const isDiagnosed = (place: Location): boolean =>
+    !('text' in place) && diagnosis.subjects.includes('host' in place ? place.path : formatObjectId(place));
+  const agrees = cause?.where.some(isDiagnosed) ?? report.state !== 'healthy';
+  if (agrees || diagnosis.subjects.length === 0) return { ...report, diagnosis };
+  const listed = subject && origin === 'symptom' ? [subject, ...others] : others;
+  return {
+    state: 'failing',
+    base,
+    steps: [],
+    cause: undefined,
+    ...(unmet && { verdict: unmet }),
+    others: listed,
+    diagnosis,
+  };
 }
 
 /** Returns a sentence if the target does not exist. */
@@ -182,8 +194,10 @@ export function explainForUser(
     return { ...found, suggestsRestore, base: workHostOf(state).name };
   });
   if ('key' in chosen) return chosen;
-  const isAboutTask = !target && !(chosen.origin === 'failure' && chosen.cause);
-  const report = addDiagnosis(chosen, isAboutTask ? findOpenDiagnosis(store, chosen) : undefined);
+  // The error of the last command is what the user asks about, so the diagnosis only adds to it.
+  const isAboutCommand = chosen.origin === 'failure' && chosen.cause !== undefined;
+  const diagnosis = target || (isAboutCommand && isInInput(chosen)) ? undefined : findOpenDiagnosis(store);
+  const report = isAboutCommand ? { ...chosen, diagnosis } : addDiagnosis(chosen, diagnosis);
   const shown = showsAll ? report : limitLinks(store, report);
   const words = store.translations?.();
   recordForReview(store, 'why', (words && summarizeWhy(shown, words)) || undefined);

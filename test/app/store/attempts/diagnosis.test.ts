@@ -44,8 +44,8 @@ const readDiagnosis = (fixture: AttemptFixture): string => /\n(.*?)\n*^ +\S+\/\d
 it("leads a check with what differs, and adds the author's sentence for the same mistake", async () => {
   expect(check(await attempt(misplace))).toMatchInlineSnapshot(`
     "Publish the offers
-    Mistake: ConfigMap offers in namespace shop does not exist. You created ConfigMap offers in
-    namespace default instead, with command 1, \`kubectl create cm offers -n default\`.
+    Mistake: ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00,
+    with \`kubectl create cm offers -n default\`.
     You used the default namespace.
 
        0/50 × failed     The ConfigMap exists
@@ -62,8 +62,8 @@ it("leads a check with what differs, and adds the author's sentence for the same
 it("leaves out the author's sentence for another mistake with the same findings", async () => {
   const fixture = await attempt(['kubectl create configmap offer -n shop', answer]);
   expect(readDiagnosis(fixture)).toMatchInlineSnapshot(`
-    "Mistake: ConfigMap offers in namespace shop does not exist. You created ConfigMap offer in namespace
-    shop instead, with command 1, \`kubectl create configmap offer -n shop\`."
+    "Mistake: ConfigMap offers does not exist. You created ConfigMap offer instead, at 0:00, with
+    \`kubectl create configmap offer -n shop\`."
   `);
   await fixture.type(create);
   expect(readDiagnosis(fixture)).toBe('');
@@ -84,7 +84,7 @@ it("diagnoses a lab that is played from the user's own directory", async () => {
 });
 
 it('does not show the fault that a task hides', async () => {
-  expect(readDiagnosis(await attempt([answer], { task: `Fix the shop. ${lab.task}` }))).toBe('');
+  expect(readDiagnosis(await attempt([answer], { hidesFault: true }))).toBe('');
 });
 
 const readHint = (fixture: AttemptFixture): string => {
@@ -104,17 +104,13 @@ it('has three hints for each mistake, and lists them and `why` in the review', a
   expect(hints.join('\n')).toMatchInlineSnapshot(`
     "1 of 1: Use kubectl create.
     1 of 3: Look at ConfigMap offers in namespace shop. Find what is wrong there, with a command of your own.
-    2 of 3: ConfigMap offers in namespace shop does not exist. You created ConfigMap offers in namespace default instead, with command 1, \`kubectl create cm offers -n default\`.
+    2 of 3: ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:02, with \`kubectl create cm offers -n default\`.
 
     You used the default namespace.
-    3 of 3: The solution does this with:
-
-    \`\`\`
+    3 of 3: \`\`\`
     kubectl create configmap offers -n shop
     \`\`\`
-    3 of 3: The solution does this with:
-
-    \`\`\`
+    3 of 3: \`\`\`
     kubectl create configmap offers -n shop
     \`\`\`
     1 of 3: Look at \`answer.txt\`. Find what is wrong there, with a command of your own."
@@ -131,19 +127,17 @@ it('has three hints for each mistake, and lists them and `why` in the review', a
     • 0:00: a hint, after command 2.
       Look at ConfigMap offers in namespace shop. Find what is wrong there, with a command of your own.
     • 0:00: a hint, after command 2.
-      ConfigMap offers in namespace shop does not exist. You created ConfigMap offers in namespace
-      default instead, with command 1, \`kubectl create cm offers -n default\`.
+      ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00, with
+      \`kubectl create cm offers -n default\`.
 
       You used the default namespace.
     • 0:00: a hint, after command 2.
-      The solution does this with:
-
         kubectl create configmap offers -n shop
     • 0:00: a hint, after command 4.
       Look at \`answer.txt\`. Find what is wrong there, with a command of your own.
     • 0:00: why, after command 4.
-      \`answer.txt\` contains \`undone\`, which is not what the task asks for. Caused by command 4, \`echo
-      undone > answer.txt\`.
+      \`answer.txt\` contains \`undone\`, which fails the check "The answer is written". This comes from
+      your \`echo undone > answer.txt\` at 0:00.
     "
   `);
   expect(fixture.session.opened().helped).toBe(false);
@@ -172,6 +166,43 @@ it('does not give a controller that the task lacks by design as the cause of a m
   });
 });
 
+it('discards a hint if another window opens a lab during its search', async () => {
+  const { session } = await attempt(misplace);
+  const { reviews } = session;
+  const diagnose = reviews.diagnoseOpenLab.bind(reviews);
+  reviews.diagnoseOpenLab = (results) => {
+    const found = diagnose(results);
+    session.play({ ...lab, id: 'wl-other' });
+    return found;
+  };
+  expect(() => session.hint()).toThrow('Another window has changed the task. Run `cka-lab hint` again.');
+  expect(session.opened().hintsShown).toEqual([]);
+});
+
+it("names the user's harmful change in a lab with steps, and not the work of an earlier step", async () => {
+  const [offers, , prices] = lab.checks.map((check) => [{ ...check, weight: 100 }]);
+  const steps = [offers, prices].map((checks = []) => ({ title: 'A step', text: 'Keep the prices.', checks }));
+  const fixture = await attempt([create], { steps, checks: [] });
+  fixture.session.check();
+  await fixture.type('kubectl patch configmap prices -n shop -p \'{"data":{"apple":"4"}}\'');
+  expect([readDiagnosis(fixture), ...[1, 2, 3].map(() => readHint(fixture))].join('\n')).toMatchInlineSnapshot(`
+    "Mistake: \`apple\` of ConfigMap prices in namespace shop was changed from \`3\` to \`4\`. Undoing this
+    makes the check "The prices are unchanged" pass.
+    1 of 3: Look at \`apple\` of ConfigMap prices in namespace shop.
+    2 of 3: \`apple\` of ConfigMap prices in namespace shop was changed from \`3\` to \`4\`. Undoing this makes the check "The prices are unchanged" pass.
+    3 of 3: \`\`\`
+    kubectl edit configmap prices -n shop
+    \`\`\`
+
+    \`\`\`diff
+     data:
+    -  apple: "4"
+    +  apple: "3"
+     kind: ConfigMap
+    \`\`\`"
+  `);
+});
+
 it('has the diagnosis in --json and in Korean', async () => {
   const { session } = await attempt([create, 'echo undone > answer.txt']);
   const score = session.reviews.addDiagnosis(session.check());
@@ -186,14 +217,14 @@ it('has the diagnosis in --json and in Korean', async () => {
         "concept": null,
         "kind": "mistake",
         "others": 0,
-        "text": "\`answer.txt\` contains \`undone\`, which is not what the task asks for. Caused by command 2, \`echo undone > answer.txt\`.",
+        "text": "\`answer.txt\` contains \`undone\`, which fails the check "The answer is written". This comes from your \`echo undone > answer.txt\` at 0:00.",
         "where": "\`answer.txt\`",
       },
-      "likelyMistake": "\`answer.txt\` contains \`undone\`, which is not what the task asks for. Caused by command 2, \`echo undone > answer.txt\`.",
+      "likelyMistake": "\`answer.txt\` contains \`undone\`, which fails the check "The answer is written". This comes from your \`echo undone > answer.txt\` at 0:00.",
     }
   `);
   expect(describeDiagnosis(score.diagnosis as Diagnosis, loadTranslations('ko'))).toMatchInlineSnapshot(
-    `"\`answer.txt\` 파일의 내용은 \`undone\`이며, 과제가 요구하는 답이 아닙니다. 원인은 2번 명령(\`echo undone > answer.txt\`)입니다."`,
+    `"\`answer.txt\` 파일의 내용은 \`undone\`입니다. 이 상태로는 "The answer is written" 검사를 통과하지 못합니다. 0:00에 실행한 \`echo undone > answer.txt\` 명령의 결과입니다."`,
   );
 });
 
@@ -214,9 +245,8 @@ it('saves the chain of `why` when an exam task is diagnosed', async () => {
   exam.finish();
   const text = formatReview(fixture.review('1'), style).replace(/cka\d+/g, 'HOST');
   expect(text.slice(text.indexOf('Mistake:'), text.indexOf('\nChecks'))).toMatchInlineSnapshot(`
-    "Mistake: In Pod web in namespace shop, \`spec.nodeSelector\` is \`{a: b}\`, which does not belong there.
-    Caused by command 2, \`kubectl run web -n shop --image=nginx:1.29
-    --overrides='{"spec":{"nodeSelector":{"a":"b...\`.
+    "Mistake: Pod web has \`nodeSelector: {a: b}\`, which fails the check "It runs". You set it at 0:00,
+    with \`kubectl run\`.
     The shortest way to find it:
     1. Pod web is Pending because the scheduler rejects every node.
         HOST$ kubectl describe pod web -n shop
@@ -230,7 +260,7 @@ it('saves the chain of `why` when an exam task is diagnosed', async () => {
       │    enableServiceLinks: true
       │ -  nodeSelector:
       │ -    a: b
-      │    restartPolicy: Always
+      │    preemptionPolicy: PreemptLowerPriority
       $ kubectl replace --force -f fixed.yaml
     "
   `);

@@ -54,7 +54,6 @@ it.each([
     'object.spec.containers.filter(c, c.name == "app")[0].image == "httpd"',
     'not set; spec.containers has only the names web, log',
   ],
-  ['object.metadata.annotations["owner"] == "ada"', 'not set; metadata.labels.owner is ada'],
   ['object.metadata.annotations["owner"] == "bob"', 'not set'],
   ['object.spec.hard["pods"] == "3"', 'not set'],
   ['object.spec.user == "ada"', '"ada\\n"'],

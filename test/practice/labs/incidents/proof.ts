@@ -78,15 +78,13 @@ export function brokenState(lab: Incident): ClusterState {
   return state;
 }
 
-/** The runs of the proofs that all labs have. */
-export function createRuns(lab: Incident): ProofRuns {
+export function prepareIncident(lab: Incident): PreparedLabCluster {
   const state = brokenState(lab);
-  return new ProofRuns(lab, {
-    ...prepareHealthyCluster(lab),
-    state,
-    before: snapshots.get(lab) as PreparedLabCluster['before'],
-  });
+  return { ...prepareHealthyCluster(lab), state, before: snapshots.get(lab) as PreparedLabCluster['before'] };
 }
+
+/** The runs of the proofs that all labs have. */
+export const createRuns = (lab: Incident): ProofRuns => new ProofRuns(lab, prepareIncident(lab));
 
 /** The points, and one line for each finding. */
 export function grade(lab: Incident, cluster: Cluster, checks = lab.checks): { points: number; findings: string[] } {

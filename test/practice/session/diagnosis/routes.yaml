@@ -1,4 +1,4 @@
-# Natural mistakes in the built-in tasks, for routes.test.ts. `repairs` also runs the commands of the last hint.
+# Natural mistakes in the built-in tasks, for routes.test.ts.
 
 an empty API group:
   lab: ca-rbac-subresources
@@ -9,7 +9,6 @@ an empty API group:
 a certificate that is not embedded:
   lab: ca-csr-new-admin
   values: {space: quarry, request: new-mason, days: 14, kind: configmaps}
-  repairs: true
   script: |
     echo "{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: new-mason}, spec: {request: $(base64 -w0 ines.csr), signerName: kubernetes.io/kube-apiserver-client, expirationSeconds: 1209600, usages: [client auth]}}" | sed '1i ---' > csr.yaml
     kubectl apply -f csr.yaml
@@ -38,6 +37,7 @@ a wrong key next to a hidden fault:
     kubectl -n kube-system scale deploy coredns --replicas 2
 
 a join without --control-plane:
+  slow: true
   lab: ca-etcd-member-replace
   values: {node: controlplane2}
   script: |
@@ -57,12 +57,12 @@ an answer without standard error:
 a removed finalizer:
   lab: ts-stuck-terminating
   values: {old: spring-fair, booth: ring-toss, user: report-b, other: report-a}
-  repairs: true
   script: |
     kubectl -n spring-fair patch $(kubectl -n spring-fair get booths -o name) --type merge -p '{"metadata":{"finalizers":null}}'
     kubectl -n fair patch pvc ticket-scans -p '{"metadata":{"finalizers":null}}'
 
 the same wrong request in two containers:
+  slow: true
   lab: wl-requests-share-node
   values: {ns: printshop, app: signature, replicas: 3}
   script: |
@@ -134,7 +134,6 @@ a toleration with the wrong value:
 a PVC with the default class:
   lab: st-static-pv-pod
   values: {space: silo, volume: oats, claim: sack-claim, size: 600Mi, mount: /data, word: weighed}
-  repairs: true
   script: |
     kubectl apply -f - <<EOF
     ---
@@ -154,6 +153,7 @@ a PVC with the default class:
     EOF
 
 providers in the wrong order:
+  slow: true
   lab: ca-encrypt-secrets
   values: {provider: secretbox, key: vintage}
   script: |
@@ -188,31 +188,29 @@ an answer from the wrong column:
     kubectl top po -A -l team=data --sort-by memory --no-headers | head -1 | awk '{print $1}' > memory.txt
 
 an init instead of a join:
+  slow: true
   lab: ca-ha-join-control-plane
   script: separate-cluster.sh
 
 an init with another Pod CIDR:
+  slow: true
   lab: ca-kubeadm-init
   script: default-networks.sh
 
 the wrong draft:
   lab: sn-netpol-choose-file
-  repairs: true
   script: allow-all.sh
 
 a headless Service:
   lab: sn-clusterip-endpoints-file
-  repairs: true
   script: headless.sh
 
 a Job from an earlier template:
   lab: wl-cronjob-controls
-  repairs: true
   script: before-the-limits.sh
 
 a rollback to another revision:
   lab: wl-rollout-undo-revision
-  repairs: true
   script: one-step.sh
 
 a change of the default ServiceAccount:
@@ -308,3 +306,43 @@ a snapshot without certificates:
   values: {name: friday}
   script: |
     ssh controlplane 'sudo etcdctl --command-timeout=5s snapshot save /srv/backup/friday.db; ls /srv/backup'
+
+a package that is not installed:
+  lab: ca-cri-shim-package
+  script: kubectl create configmap notes
+
+a unit that is not enabled:
+  lab: ca-cri-shim-package
+  script: started-not-enabled.sh
+
+an upgrade that has only begun:
+  slow: true
+  lab: ca-upgrade-worker
+  values: {node: node01}
+  script: kubectl drain node01 --ignore-daemonsets --delete-emptydir-data
+
+a recreated Pod that the task protects:
+  lab: ts-egress-policy-dns
+  script: host-alias.sh
+
+a rollback without the upgrade:
+  lab: ca-helm-upgrade-rollback
+  script: helm rollback postcard 2 -n mailroom
+
+an upgrade without the earlier values:
+  lab: ca-helm-upgrade-rollback
+  script: |
+    helm rollback postcard 2 -n mailroom --wait
+    helm repo add post http://charts.lab:8080
+    helm upgrade postcard post/postcard --version 1.4.0 -n mailroom --set replicaCount=2
+
+a free volume name next to a recreated Secret:
+  lab: gen-workloads-3-77041
+  script: |
+    kubectl -n delta create secret generic invoices-auth --from-literal=PASSWORD=elm-82 --from-literal=USERNAME=oak
+    kubectl -n delta patch secret invoices-auth -p '{"immutable":true}'
+    kubectl -n delta patch deploy invoices -p '{"spec":{"template":{"spec":{"volumes":[{"name":"foo","secret":{"secretName":"invoices-auth"}}],"containers":[{"name":"invoices","envFrom":[{"secretRef":{"name":"invoices-auth"}}],"volumeMounts":[{"name":"foo","mountPath":"/etc/invoices","readOnly":true}]}]}}}}'
+    sleep 45
+    kubectl -n delta delete secret invoices-auth
+    kubectl -n delta create secret generic invoices-auth --from-literal=PASSWORD=elm-28 --from-literal=USERNAME=oak
+    kubectl -n delta patch secret invoices-auth -p '{"immutable":true}'

@@ -1,13 +1,20 @@
 // Diagnoses the work of a script, as if a user had typed its commands.
 import { loadTranslations } from '#app/content/translations.ts';
 import type { Lab } from '#practice/labs/index.ts';
+import { formatRepairMarkdown } from '#practice/session/diagnosis/hints.ts';
 import { diagnose } from '#practice/session/diagnosis/index.ts';
+import { isReadOnly } from '#practice/session/diagnosis/lines.ts';
 import { formatPhrases } from '#practice/session/diagnosis/phrases.ts';
-import type { Repair } from '#practice/session/diagnosis/repair.ts';
-import { forkCluster, recordReference, recordScript, type ScriptRun } from '#practice/session/diagnosis/scripts.ts';
-import { isAction } from '#practice/session/diagnosis/steps.ts';
-import { applyDifferences, listFailures } from '#practice/session/diagnosis/trial.ts';
-import type { DiagnosedTask, Diagnosis, Work } from '#practice/session/diagnosis/types.ts';
+import {
+  forkCluster,
+  recordLines,
+  recordReference,
+  recordScript,
+  type ScriptRun,
+  splitScript,
+} from '#practice/session/diagnosis/scripts.ts';
+import { listFailures } from '#practice/session/diagnosis/trial.ts';
+import type { DiagnosedTask, Diagnosis, Phrase, Work } from '#practice/session/diagnosis/types.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { prepareLabCached } from '../../labs/learner.ts';
 
@@ -15,9 +22,25 @@ export interface ScriptDiagnosis {
   diagnosis: Diagnosis | undefined;
   /** The first lines that a user would read. */
   text: string;
-  /** A repair passes all checks and is not the whole solution, or the irreversible command was found. */
-  isProven(): boolean;
-  proof: Repair['proof'] | undefined;
+}
+
+const listKeys = ({ key, params }: Phrase): string[] => [
+  key,
+  ...Object.values(params).flatMap((value) => (typeof value === 'object' ? listKeys(value) : [])),
+];
+
+/** The kind, the sentences, the repair, and the keys of their messages. */
+export function formatDiagnosis(diagnosis: Diagnosis | undefined): string {
+  if (!diagnosis) return 'none';
+  const { isHidden, kind, command = '-', what, repair } = diagnosis;
+  const words = loadTranslations('en');
+  const steps = formatRepairMarkdown(repair, words)
+    .replace(/^```\w*$/gm, '')
+    .split('\n')
+    .filter(Boolean);
+  const keys = new Set([diagnosis.where, ...what, ...repair.flatMap(({ text }) => text ?? [])].flatMap(listKeys));
+  steps.push(`Keys: ${[...keys].join(' ')}`);
+  return [`${isHidden ? 'hidden ' : ''}${kind} ${command}: ${formatPhrases(what, words)}`, ...steps].join('\n  ');
 }
 
 export class ScriptedTask {
@@ -26,11 +49,11 @@ export class ScriptedTask {
 
   constructor(lab: Lab, { state, before } = prepareLabCached(lab)) {
     this.task = { lab, before, start: state };
-    this.solution = recordReference(this.task, lab.solution);
+    this.solution = recordReference(this.task, lab.incident ? '' : lab.solution);
   }
 
   diagnoseScript(script: string): ScriptDiagnosis {
-    return this.diagnoseWork(recordScript(this.task, script));
+    return this.diagnoseWork(recordLines(this.task, splitScript(script)));
   }
 
   /** Returns the work after each command of the solution that changes something, except the last. */
@@ -43,31 +66,29 @@ export class ScriptedTask {
     );
   }
 
-  /** The search may skip checks that a repair cannot break, so the proof grades all of them. */
-  private passesWith({ state }: Work, { comparison, differences }: Repair): boolean {
-    const { cluster } = applyDifferences(state, comparison.reference.state, differences);
-    return listFailures(this.task, cluster).length === 0;
-  }
-
-  diagnoseWork(work: Work): ScriptDiagnosis {
+  diagnoseWork(work: Work, hasRepair = true): ScriptDiagnosis {
     const { task, solution } = this;
-    let repair: Repair | undefined;
     const results = listFailures(task, forkCluster(work.state));
-    const onRepair = (found: Repair): void => {
-      repair = found;
-    };
-    const { diagnosis } = diagnose(task, work, results, { maxWork: maxDiagnosisWork.patient, solution, onRepair });
-    const isProven = (): boolean => {
-      if (diagnosis?.kind === 'irreversible') return diagnosis.command !== undefined;
-      if (repair?.proof === 'edit') return diagnosis !== undefined && this.passesWith(work, repair);
-      const actions = solution.steps.filter((step) => isAction(task, step)).length;
-      return repair?.proof === 'steps' && (actions === 1 || repair.steps.length < actions);
-    };
-    return {
-      diagnosis,
-      text: formatPhrases(diagnosis?.what ?? [], loadTranslations('en')),
-      isProven,
-      proof: repair?.proof,
-    };
+    const { diagnosis } = diagnose(task, work, results, {
+      maxWork: maxDiagnosisWork.patient,
+      solution,
+      isQuick: !hasRepair,
+    });
+    return { diagnosis, text: formatPhrases(diagnosis?.what ?? [], loadTranslations('en')) };
   }
+}
+
+/** Returns a line for each script: the kind of its diagnosis, the command that is named, and the keys of the sentences. */
+export function summarizeWrongScripts(lab: Lab): string {
+  // The search for the author's sentence would only run each script a second time.
+  const scripted = new ScriptedTask({ ...lab, wrong: {} });
+  const lines = Object.entries(lab.wrong).map(([name, script]) => {
+    const work = recordScript(scripted.task, script);
+    const { kind = 'none', command = 0, what = [] } = scripted.diagnoseWork(work, false).diagnosis ?? {};
+    // Only changes are counted, so that the number does not depend on how a solution investigates.
+    const number = work.steps.slice(0, command).filter(({ line }) => !isReadOnly(line)).length;
+    const keys = what.flatMap(listKeys).filter((key) => !/^(subject|step)\./.test(key));
+    return [`${name}:`, kind, number || '-', ...keys].join(' ');
+  });
+  return lines.join('\n');
 }

@@ -89,7 +89,7 @@ function judge(
   const words = loadTranslations('en');
   const [first] = diagnoses;
   const text = formatPhrases(first?.what ?? [], words);
-  const named = (first?.command ?? Number(/command (\d+)/.exec(text)?.[1] ?? 0)) - 1;
+  const named = (first?.command ?? 0) - 1;
   const accusesPrefix = kind === 'prefix' && first !== undefined && first.kind !== 'unfinished';
   return {
     mutation: `${kind}: ${description}`,
@@ -97,7 +97,7 @@ function judge(
     isBlameRight: index !== undefined && isCulprit(mutation, named),
     accusesNoise: accusesPrefix || lines[named]?.isNoise === true || accusedName.test(text),
     outcome,
-    needsRetry: diagnoses.some(({ repair }) => repair[0]?.command?.startsWith('cka-lab ')),
+    needsRetry: diagnoses.some(({ repair }) => repair[0]?.retry !== undefined),
     script: steps.map(({ line, hasFailed }, i) => `${i + 1}${i === index ? '*' : ''}${hasFailed ? '!' : ''} ${line}`),
     hints: diagnoses.map(
       (each) =>

@@ -1,21 +1,26 @@
 // Compares two JSON values or two texts part by part, and applies some of the differences.
 import { diffArrays } from 'diff';
 import { editDistance } from '#lib/formats/editDistance.ts';
-import { deepCopy, deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
-import type { Difference, FieldPath } from './types.ts';
+import { deepCopy, deepEqual, getOwn, isObject } from '#lib/json.ts';
+import { spendWork } from '#lib/sim/index.ts';
+import type { FieldChange, FieldPath, LinesChange } from './difference.ts';
 
-export type ValueDifference = Pick<Difference, 'path' | 'line' | 'mine' | 'reference'>;
+type ValueChange = FieldChange | LinesChange;
 
-type Hunk = { line: number; mine: string[]; reference: string[] };
+export type Hunk = Pick<LinesChange, 'line' | 'mine' | 'reference'>;
 
-export const valueAt = (value: Json, path: FieldPath): Json =>
-  path.reduce((parent, key) => (typeof parent === 'object' && parent ? getOwn(parent, String(key)) : undefined), value);
+const isContainer = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 
-export const subtract = <Item>(items: readonly Item[], others: readonly Item[]): Item[] =>
-  items.filter((item) => !others.includes(item));
+export const valueAt = (value: unknown, path: FieldPath): unknown =>
+  path.reduce<unknown>((parent, key) => (isContainer(parent) ? getOwn(parent, String(key)) : undefined), value);
+
+export function subtract<Item>(items: readonly Item[], others: readonly Item[]): Item[] {
+  const excluded = new Set(others);
+  return items.filter((item) => !excluded.has(item));
+}
 
 /** A value counts twice as much as a key. */
-function listLeaves(value: Json, path = ''): string[] {
+function listLeaves(value: unknown, path = ''): string[] {
   if (typeof value !== 'object' || value === null) return [path, `${path}=${value}`, `${path}==${value}`];
   const inner = Object.entries(value).flatMap(([key, each]) =>
     listLeaves(each, Array.isArray(value) ? path : `${path}.${key}`),
@@ -24,18 +29,18 @@ function listLeaves(value: Json, path = ''): string[] {
 }
 
 /** From 0 for values that have nothing in common to 1 for equal ones. */
-export function measureSimilarity(a: Json, b: Json): number {
+export function measureSimilarity(a: unknown, b: unknown): number {
   const [first, second] = [new Set(listLeaves(a)), new Set(listLeaves(b))];
   const shared = [...first].filter((leaf) => second.has(leaf)).length;
   return shared / (first.size + second.size - shared);
 }
 
 /** Returns the values without their keys, as strings. */
-export const listScalars = (value: Json): string[] =>
+export const listScalars = (value: unknown): string[] =>
   typeof value === 'object' && value !== null ? Object.values(value).flatMap(listScalars) : [String(value)];
 
 /** Whether `mine` has at least half of the values of `reference`, under any keys. */
-export function sharesValues(mine: Json, reference: Json): boolean {
+export function sharesValues(mine: unknown, reference: unknown): boolean {
   const [own, wanted] = [listScalars(mine), listScalars(reference)];
   return wanted.length > 0 && wanted.filter((value) => own.includes(value)).length >= wanted.length / 2;
 }
@@ -43,10 +48,10 @@ export function sharesValues(mine: Json, reference: Json): boolean {
 const minSimilarity = 0.15;
 
 /** Pairs the indexes of the most similar entries, because their names and their order are often the user's choice. */
-export function pairEntries(mine: readonly Json[], reference: readonly Json[]): Map<number, number> {
-  const scoreOf = (a: Json, b: Json): number =>
+export function pairEntries(mine: readonly unknown[], reference: readonly unknown[]): Map<number, number> {
+  const scoreOf = (a: unknown, b: unknown): number =>
     Math.max(measureSimilarity(a, b), sharesValues(a, b) && sharesValues(b, a) ? minSimilarity + 0.01 : 0) +
-    (a.name && a.name === b.name ? 1 : 0);
+    (isObject(a) && a.name && a.name === valueAt(b, ['name']) ? 1 : 0);
   const candidates = mine.flatMap((a, i) => reference.map((b, j) => ({ i, j, score: scoreOf(a, b) })));
   const pairs = new Map<number, number>();
   for (const { i, j, score } of candidates.sort((a, b) => b.score - a.score))
@@ -57,12 +62,12 @@ export function pairEntries(mine: readonly Json[], reference: readonly Json[]): 
 /** The lists whose order has an effect. */
 const orderedLists = ['providers', 'authorizers'];
 
-function compareLists(mine: readonly Json[], reference: readonly Json[], path: FieldPath): ValueDifference[] {
+function compareLists(mine: readonly unknown[], reference: readonly unknown[], path: FieldPath): ValueChange[] {
   const pairs = pairEntries(mine, reference);
   const paired = new Set(pairs.values());
   if (orderedLists.includes(String(path.at(-1))) && pairs.size === mine.length && pairs.size === reference.length) {
     const sorted = [...pairs].sort((a, b) => a[1] - b[1]).map(([i]) => mine[i]);
-    if (!deepEqual(sorted, mine)) return [{ path, mine, reference: sorted }];
+    if (!deepEqual(sorted, mine)) return [{ type: 'field', path, mine, reference: sorted }];
   }
   return [
     ...mine.flatMap((entry, i) => compareValues(entry, reference[pairs.get(i) ?? -1], [...path, i])),
@@ -70,7 +75,7 @@ function compareLists(mine: readonly Json[], reference: readonly Json[], path: F
   ];
 }
 
-export function compareValues(mine: Json, reference: Json, path: FieldPath = []): ValueDifference[] {
+export function compareValues(mine: unknown, reference: unknown, path: FieldPath = []): ValueChange[] {
   if (deepEqual(mine, reference)) return [];
   if (isObject(mine) && isObject(reference))
     return Object.keys({ ...mine, ...reference }).flatMap((key) =>
@@ -79,8 +84,8 @@ export function compareValues(mine: Json, reference: Json, path: FieldPath = [])
   if (Array.isArray(mine) && Array.isArray(reference) && [...mine, ...reference].every(isObject))
     return compareLists(mine, reference, path);
   if (typeof mine === 'string' && typeof reference === 'string' && mine.trim().includes('\n'))
-    return compareLines(mine, reference).map((hunk) => ({ path, ...hunk }));
-  return [{ path, mine, reference }];
+    return compareLines(mine, reference).map((hunk) => ({ type: 'lines', path, ...hunk }));
+  return [{ type: 'field', path, mine, reference }];
 }
 
 /** Whether two lines set the same flag or key, or differ only by a typo. */
@@ -88,15 +93,31 @@ function isSameSetting(a: string, b: string): boolean {
   const keyOf = (line: string): string | undefined => /^[\s#-]*([\w./-]+)\s*[=: ]/.exec(line)?.[1];
   const [first, second] = [a.trim(), b.trim()];
   if (keyOf(a) !== undefined && keyOf(a) === keyOf(b)) return true;
-  return first.length > 8 && Math.abs(first.length - second.length) <= 2 && editDistance(first, second) <= 2;
+  return (
+    first.length > 8 &&
+    first.length < 200 &&
+    Math.abs(first.length - second.length) <= 2 &&
+    editDistance(first, second) <= 2
+  );
 }
 
+/** The time of a comparison grows with the square of this number. Texts that differ in more lines are one hunk. */
+const maxEditLength = 200;
+
 /** With `isPair`, lines that it accepts are differences of their own. */
-function listHunks(mine: string[], reference: string[], offset = 0, isPair?: typeof isSameSetting): Hunk[] {
-  const hunks: Hunk[] = [];
+function listHunks(
+  mine: readonly string[],
+  reference: readonly string[],
+  offset = 0,
+  isPair?: typeof isSameSetting,
+): Hunk[] {
+  spendWork(mine.length + reference.length);
+  const parts = diffArrays([...mine], [...reference], { maxEditLength, ...(isPair && { comparator: isPair }) });
+  if (!parts) return [{ line: offset, mine, reference }];
+  const hunks: { line: number; mine: string[]; reference: string[] }[] = [];
   let [i, j] = [0, 0];
-  let open: Hunk | undefined;
-  for (const { added, removed, count } of diffArrays(mine, reference, isPair && { comparator: isPair })) {
+  let open: (typeof hunks)[number] | undefined;
+  for (const { added, removed, count } of parts) {
     if (added || removed) {
       if (!open) hunks.push({ line: offset + i, mine: [], reference: [] });
       open = hunks.at(-1);
@@ -152,32 +173,41 @@ export const compareLines = (mine: string, reference: string): Hunk[] =>
   );
 
 /** Later lines come first, and a replacement before an insertion at the same line, so that the indexes stay valid. */
-const sortFromEnd = <Part extends Omit<ValueDifference, 'path'>>(differences: readonly Part[]): Part[] =>
-  differences.toSorted(
-    (a, b) => (b.line ?? -1) - (a.line ?? -1) || (b.line === undefined ? 0 : b.mine.length - a.mine.length),
-  );
+const sortFromEnd = <Part extends Hunk>(hunks: readonly Part[]): Part[] =>
+  hunks.toSorted((a, b) => b.line - a.line || b.mine.length - a.mine.length);
 
-export const applyLines = (text: string, hunks: readonly Omit<ValueDifference, 'path'>[]): string =>
-  sortFromEnd(hunks)
-    .reduce(
-      (lines, { line = 0, mine, reference }) => lines.toSpliced(line, mine.length, ...reference),
-      text.split('\n'),
-    )
-    .join('\n');
+export function applyLines(text: string, hunks: readonly Hunk[]): string {
+  let lines = text.split('\n');
+  for (const { line, mine, reference } of sortFromEnd(hunks))
+    lines = lines.slice(0, line).concat(reference, lines.slice(line + mine.length));
+  return lines.join('\n');
+}
+
+/** Returns the map or list that has the last key of a path. The API server omits empty ones, so they are created. */
+function openParent(root: unknown, path: FieldPath): Record<string, unknown> {
+  let parent = root;
+  for (const [i, key] of path.slice(0, -1).entries()) {
+    if (isContainer(parent)) parent[key] ??= typeof path[i + 1] === 'number' ? [] : {};
+    parent = valueAt(parent, [key]);
+  }
+  return isContainer(parent) ? parent : {};
+}
 
 /** Returns a copy that has the reference's values in these places. */
-export function applyValues(value: Json, differences: readonly ValueDifference[]): Json {
+export function applyValues<Value>(value: Value, changes: readonly ValueChange[]): Value {
   const copy = deepCopy(value);
-  const lists = new Set<Json[]>();
-  for (const difference of sortFromEnd(differences)) {
-    const { path, line, mine, reference } = difference;
-    const [parent, key = ''] = [valueAt(copy, path.slice(0, -1)), path.at(-1)];
-    if (typeof parent !== 'object' || parent === null) continue;
-    if (line !== undefined) parent[key] = applyLines(parent[key], [difference]);
-    else if (Array.isArray(parent) && mine === undefined) parent.push(deepCopy(reference));
-    else if (Array.isArray(parent) || reference !== undefined) parent[key] = deepCopy(reference);
-    else delete parent[key];
+  const lists = new Set<unknown[]>();
+  for (const hunk of sortFromEnd(changes.filter((each) => each.type === 'lines')))
+    openParent(copy, hunk.path)[hunk.path.at(-1) ?? ''] = applyLines(String(valueAt(copy, hunk.path)), [hunk]);
+  for (const { path, mine, reference } of changes.filter((each) => each.type === 'field')) {
+    const [parent, key = ''] = [openParent(copy, path), path.at(-1)];
+    const present = parent[key];
     if (Array.isArray(parent)) lists.add(parent);
+    if (mine === undefined && Array.isArray(parent)) parent.push(deepCopy(reference));
+    // The stored list has only entries that are not compared, such as the volume of a token.
+    else if (mine === undefined && Array.isArray(present)) parent[key] = [deepCopy(reference), present].flat();
+    else if (reference !== undefined) parent[key] = deepCopy(reference);
+    else delete parent[key];
   }
   for (const list of lists) list.splice(0, list.length, ...list.filter((entry) => entry !== undefined));
   return copy;

@@ -3,6 +3,8 @@ import { decodeRelease } from '#clients/helm/releases/release.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { deepCopy, type Json, mapValues } from '#lib/json.ts';
+import type { PartDifference, ReleaseSummary } from './difference.ts';
+import { applyValues } from './values.ts';
 
 const derivedKinds = /^(Event|Lease|Endpoints|IPAddress|ControllerRevision|CSINode|VolumeAttachment|RangeAllocation)$/;
 const derivedNames = /^(csr-|bootstrap-token-|cluster-info$|kube-root-ca\.crt$)/;
@@ -12,10 +14,10 @@ const derivedAnnotations =
 export interface ObjectName {
   kind: string;
   name: string;
-  namespace: string | undefined;
+  namespace?: string | undefined;
 }
 
-const formatObjectId = ({ kind, name, namespace = '' }: ObjectName): string => `${kind}/${namespace}/${name}`;
+export const formatObjectId = ({ kind, name, namespace = '' }: ObjectName): string => `${kind}/${namespace}/${name}`;
 
 export function parseObjectId(id: string): ObjectName {
   const [kind = '', namespace, ...name] = id.split('/');
@@ -49,10 +51,21 @@ export const indexObjects = (state: ClusterState): Map<string, KubeObject> =>
       .map((object) => [identifyObject(object), object]),
   );
 
+export type ObjectIndex = ReadonlyMap<string, KubeObject>;
+
+const indexes = new WeakMap<ClusterState, ObjectIndex>();
+
+/** Only for a state that no longer changes. */
+export function objectsOf(state: ClusterState): ObjectIndex {
+  const index = indexes.get(state) ?? indexObjects(state);
+  indexes.set(state, index);
+  return index;
+}
+
 const omitKeys = (record: Json, pattern: RegExp): Json =>
   Object.fromEntries(Object.entries(record ?? {}).filter(([key]) => !pattern.test(key)));
 
-export const hasWritten = ({ metadata }: Json, field: string): boolean =>
+const hasWritten = ({ metadata }: Json, field: string): boolean =>
   metadata.managedFields?.some(({ fieldsV1 }: Json) => fieldsV1?.['f:spec']?.[`f:${field}`]) ?? false;
 
 function stripPod({ spec }: Json, stored: Json): void {
@@ -71,11 +84,15 @@ function stripPod({ spec }: Json, stored: Json): void {
 const isBoundByController = ({ metadata }: Json): boolean =>
   metadata.annotations?.['pv.kubernetes.io/bound-by-controller'] !== undefined;
 
+const isAutomaticTaint = ({ key }: { key: string }): boolean => key.startsWith('node.kubernetes.io/');
+
 const strippers: Readonly<Record<string, (object: Json, stored: Json) => void>> = {
   Pod: stripPod,
   Service({ spec }, stored) {
     if (!hasWritten(stored, 'clusterIP')) delete spec.clusterIP;
     delete spec.clusterIPs;
+    if (!JSON.stringify(stored.metadata.managedFields ?? []).includes('"f:nodePort"'))
+      for (const port of spec.ports ?? []) delete port.nodePort;
   },
   PersistentVolumeClaim({ spec }, stored) {
     if (isBoundByController(stored)) delete spec.volumeName;
@@ -85,7 +102,7 @@ const strippers: Readonly<Record<string, (object: Json, stored: Json) => void>> 
   },
   Node(node) {
     const { unschedulable, taints = [] } = node.spec;
-    const own = taints.filter(({ key }: Json) => !key.startsWith('node.kubernetes.io/'));
+    const own = taints.filter((taint: { key: string }) => !isAutomaticTaint(taint));
     node.spec = { ...(unschedulable && { unschedulable }), taints: own };
   },
   Job({ metadata, spec }) {
@@ -125,6 +142,16 @@ export const toManifest = (object: Json): Json =>
     ? { ...object, data: mapValues(object.data ?? {}, (text) => Buffer.from(text, 'latin1').toString('base64')) }
     : object;
 
+/** Makes edits in an object as the API server returns it, with its status and its allocated values. */
+export function editStored(stored: KubeObject, edits: readonly PartDifference[]): KubeObject {
+  const object: Json = deepCopy(stored);
+  if (object.kind === 'Secret') object.data = toWritten(stored).data;
+  // The indexes of the edits do not count the automatic taints.
+  if (object.kind === 'Node' && object.spec.taints && edits.some(({ path }) => path[1] === 'taints'))
+    object.spec.taints = [...toWritten(stored).spec.taints, ...object.spec.taints.filter(isAutomaticTaint)];
+  return toManifest(applyValues(object, edits));
+}
+
 /** Returns the Secrets in which Helm stores the revisions of a release, oldest first. */
 export const listReleaseRecords = (objects: ReadonlyMap<string, KubeObject>, id: string): KubeObject[] =>
   [...objects.values()]
@@ -135,7 +162,7 @@ export const identifyRelease = ({ metadata: { labels, namespace } }: KubeObject)
   formatObjectId({ kind: 'HelmRelease', name: labels?.name ?? '', namespace });
 
 /** What the user chose for the latest revision. Undefined if there is none, or if it is not in Helm's format. */
-export function summarizeRelease(objects: ReadonlyMap<string, KubeObject>, id: string): Json {
+export function summarizeRelease(objects: ReadonlyMap<string, KubeObject>, id: string): ReleaseSummary | undefined {
   const record = toWritten(listReleaseRecords(objects, id).at(-1));
   try {
     const { chart, config, info, version } = decodeRelease(record.data.release, {});

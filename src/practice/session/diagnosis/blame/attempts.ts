@@ -1,0 +1,182 @@
+// Finds the commands with which the user tried to make a change, but did not. The record says how each one ended, and
+// what it was aimed at. Resemblance to a command of the solution only selects which of these facts are worth stating.
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import type { KubectlInvocation, ObjectTarget } from '#lib/effects.ts';
+import { isInspection } from '../../walkthrough/inspection.ts';
+import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
+import { parseObjectId } from '../compare/objects.ts';
+import { isReadOnly } from '../lines.ts';
+import type { ScriptRun, ScriptStep } from '../scripts.ts';
+import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
+import { isNearSpelling, splitWords } from '../words.ts';
+import { toPlace } from './writers.ts';
+
+/** A pipeline or a list can succeed although one of its programs has failed, and `grep` fails without an error. */
+export const hasError = ({ hasFailed, effects }: WorkStep): boolean =>
+  effects ? effects.error !== undefined : hasFailed;
+
+const listWrites = ({ effects }: WorkStep): KubectlInvocation[] =>
+  effects?.kubectl.filter(({ isWrite }) => isWrite) ?? [];
+
+/** A dry run that prints a manifest is a way to write one. */
+export function isPlainDryRun(step: WorkStep): boolean {
+  const writes = listWrites(step);
+  return writes.length > 0 && writes.every(({ isDryRun, options }) => isDryRun && !options.includes('output'));
+}
+
+/** Whether a step has changed something, or would have if it had succeeded. */
+function isMeantToChange(step: WorkStep): boolean {
+  const { effects, line } = step;
+  if (!effects?.programs.length) return !isReadOnly(line);
+  const { writes, filesWritten, filesRefused, programs, error } = effects;
+  if (listWrites(step).length + writes.length + filesWritten.length + filesRefused.length > 0) return true;
+  const { argv = [] } = error?.program ?? programs.at(-1) ?? {};
+  return (argv[0] !== 'kubectl' || argv.includes('exec')) && !isInspection(argv.map(quoteWord).join(' '));
+}
+
+/** These words say where and how a command runs, and not what it does. */
+const incidentalWords = /^(ssh|sudo|k|kubectl|n|namespace|o|output|EOF)$/;
+
+const maxWords = 200;
+
+function listWords({ line, input = '' }: WorkStep): string[] {
+  const words = splitWords(`${line.replace(/^ssh \S+|\bsleep \d+ *(&&|;)/g, '')} ${input}`);
+  return [...new Set(words)].filter((word) => !incidentalWords.test(word)).slice(0, maxWords);
+}
+
+/** An abbreviation counts as the word itself, and a misspelling nearly so. */
+function matchWord(word: string, others: readonly string[]): number {
+  const isShortFor = (short: string, long: string): boolean => /^(|s|ment)$/.test(long.replace(short, ''));
+  if (others.some((other) => isShortFor(word, other) || isShortFor(other, word))) return 1;
+  return others.some((other) => isNearSpelling(word, other)) ? 0.9 : 0;
+}
+
+/** From 0 for commands without a common word to 1 for two spellings of the same command. */
+function measureResemblance(a: WorkStep, b: WorkStep): number {
+  const [first, second] = [listWords(a), listWords(b)];
+  const [verbs, otherVerbs] = [listWrites(a), listWrites(b)];
+  const hasOtherVerb =
+    otherVerbs.length > 0 &&
+    verbs.length > 0 &&
+    !verbs.some(({ verb }) => otherVerbs.some((other) => other.verb === verb));
+  if (hasOtherVerb) return 0;
+  const matches = [...first.map((word) => matchWord(word, second)), ...second.map((word) => matchWord(word, first))];
+  return matches.reduce((sum, match) => sum + match, 0) / Math.max(1, matches.length);
+}
+
+const minResemblance = { intent: 0.7, repetition: 0.75 };
+
+const isSimilar = (a = '', b = ''): boolean => a === b || isNearSpelling(a, b);
+
+/** Whether kubectl's verb could have made this edit. */
+function canMake(verb: string, edit: Difference): boolean {
+  if (edit.type === 'object')
+    return isExtra(edit) ? verb === 'delete' : /^(create|apply|run|expose|autoscale|replace)/.test(verb);
+  const section = { label: 'labels', annotate: 'annotations', scale: 'replicas', taint: 'taints' }[verb];
+  return section === undefined || pathOf(edit).includes(section);
+}
+
+export class Attempts {
+  /** For each step, the command of the solution that it resembles most. */
+  private readonly intents = new Map<WorkStep, { command: ScriptStep; resemblance: number }>();
+  /** The failed changes and the dry runs that the user has not repeated successfully, oldest first. */
+  readonly unresolved: readonly WorkStep[];
+
+  constructor(
+    private readonly task: DiagnosedTask,
+    private readonly work: Work,
+    solution?: ScriptRun,
+  ) {
+    const changes = work.steps.filter((step) => step.kind === 'command' && isMeantToChange(step));
+    const commands = solution?.steps.filter(({ effects }) => effects) ?? [];
+    for (const step of changes) {
+      const rated = commands.map((command) => ({ command, resemblance: measureResemblance(step, command) }));
+      const [best] = rated.sort((a, b) => b.resemblance - a.resemblance);
+      if (best && best.resemblance >= minResemblance.intent) this.intents.set(step, best);
+    }
+    const isIneffective = (step: WorkStep): boolean => hasError(step) || isPlainDryRun(step);
+    this.unresolved = changes.filter((step, i) => {
+      const intent = this.intents.get(step);
+      // A solution can show an error on purpose.
+      if (!isIneffective(step) || (intent && isIneffective(intent.command))) return false;
+      return !changes.slice(i + 1).some((later) => this.isRepetition(step, later));
+    });
+  }
+
+  /** If the repetition fails too, its error is the one that still matters. */
+  private isRepetition(step: WorkStep, later: WorkStep): boolean {
+    const [first, second] = [this.intents.get(step)?.command, this.intents.get(later)?.command];
+    if (first && second) return first === second;
+    const [name, laterName] = [step, later].map((each) => listWrites(each)[0]?.targets[0]?.name);
+    return (
+      isSimilar(name ?? laterName, laterName ?? name) && measureResemblance(step, later) >= minResemblance.repetition
+    );
+  }
+
+  /** Whether a later request has written each object at which a command was aimed, other than to label it. */
+  isSuperseded(step: WorkStep): boolean {
+    const { steps } = this.work;
+    const written = steps
+      .slice(steps.indexOf(step) + 1)
+      .filter((later) => listWrites(later).some(({ verb }) => verb !== 'label' && verb !== 'annotate'))
+      .flatMap(({ effects }) => effects?.writes.filter(({ outcome }) => outcome === 'accepted') ?? []);
+    const targets = listWrites(step).flatMap((invocation) => invocation.targets);
+    return (
+      targets.length > 0 &&
+      targets.every(({ kind, name }) => written.some((each) => each.kind === kind && isSimilar(each.name, name)))
+    );
+  }
+
+  /** Whether the user has run this command of the solution successfully, in any spelling. */
+  hasRun({ line }: ScriptStep): boolean {
+    return [...this.intents].some(
+      ([step, { command, resemblance }]) =>
+        command.line === line && resemblance === 1 && hasError(step) === hasError(command),
+    );
+  }
+
+  /** Returns the user's last version of each of these commands, if it failed or differs from the solution's. */
+  listVersionsOf(commands: readonly ScriptStep[]): WorkStep[] {
+    return commands.flatMap((command) => {
+      const [step] = [...this.intents].findLast(([, intent]) => intent.command === command) ?? [];
+      return step && !this.hasRun(command) && (this.unresolved.includes(step) || !hasError(step)) ? [step] : [];
+    });
+  }
+
+  /** Returns the unresolved commands whose request was for this place, or for a misspelling of it. */
+  listAimedAt(edit: Difference): WorkStep[] {
+    const { kind, name } = parseObjectId(edit.subject);
+    const isNamed = splitWords(this.task.lab.task).includes(name);
+    const hasFreeName = edit.type === 'object' && !edit.mine && !isNamed;
+    const matches = (target: ObjectTarget): boolean =>
+      target.kind === kind && (hasFreeName || isSimilar(target.name, name));
+    // After another change of the object, a failed command matters only if it names this field.
+    const open = this.unresolved.filter((step) => !this.isSuperseded(step) || listWords(step).includes(keyOf(edit)));
+    return open.filter((step) =>
+      edit.host === undefined
+        ? listWrites(step).some(({ verb, targets }) => canMake(verb, edit) && targets.some(matches))
+        : step.effects?.filesRefused.some((file) => isSameSubject(toPlace(this.work.state, file), edit)),
+    );
+  }
+
+  /**
+   * Returns the unresolved failures that have to do with the task, although no edit is known that they would have made.
+   * If the task `isLost`, a later change of the same object may have come too late.
+   */
+  listRelevantFailures(isLost = false): WorkStep[] {
+    const { task, solution } = this.task.lab;
+    const known = [...new Set(`${task} ${solution}`.split(/[^\w.-]+/))];
+    const isKnown = (name: string | undefined): boolean =>
+      name === undefined || known.some((word) => isSimilar(name, word));
+    return this.unresolved.filter(hasError).filter((step) => {
+      const intent = this.intents.get(step)?.command;
+      if (intent) return !this.hasRun(intent) && (isLost || !this.isSuperseded(step));
+      if (this.isSuperseded(step)) return false;
+      const { kubectl = [], error, filesWritten = [] } = step.effects ?? {};
+      if (kubectl.length === 0) return isKnown(error?.program?.argv[0]);
+      const isAboutTask = ({ verb, targets }: KubectlInvocation): boolean =>
+        (!/^(label|annotate)$/.test(verb) || known.includes(verb)) && targets.every(({ name }) => isKnown(name));
+      return listWrites(step).some(isAboutTask) || filesWritten.some(({ path }) => isKnown(path.split('/').at(-1)));
+    });
+  }
+}

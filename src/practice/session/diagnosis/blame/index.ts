@@ -1,0 +1,144 @@
+// States what the record shows about a place that needs an edit: which command wrote it, or why none did.
+import { workHostOf } from '#cluster/state.ts';
+import { deepEqual } from '#lib/json.ts';
+import {
+  type Difference,
+  isExtra,
+  isMissing,
+  isRestart,
+  isSameSubject,
+  type Place,
+  type Restart,
+} from '../compare/difference.ts';
+import { listStateDifferences } from '../compare/index.ts';
+import { parseObjectId } from '../compare/objects.ts';
+import { compareValues, valueAt } from '../compare/values.ts';
+import { findFile, parseDocuments } from '../files.ts';
+import type { Comparison } from '../search/comparison.ts';
+import { addPreparation } from '../search/preparation.ts';
+import { listReaders } from '../search/restarts.ts';
+import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
+import { hasValue } from '../words.ts';
+import { type Attempts, hasError, isPlainDryRun } from './attempts.ts';
+import { isMisplaced } from './misplaced.ts';
+import {
+  findLastChange,
+  findOwnValue,
+  findSource,
+  findWriter,
+  listScriptWriters,
+  listSources,
+  toPlace,
+} from './writers.ts';
+
+/** `step` is the first command to name. */
+export type Origin =
+  /** The place changed during the step, and has stayed. With `via`, the step wrote the value to a file first. */
+  | { kind: 'wrote'; step: WorkStep; via?: { file: Place; reader: WorkStep } }
+  /** The step made the change, but in the place `actual`. */
+  | { kind: 'misplaced'; step: WorkStep; actual: Difference }
+  /** An `ineffective` step succeeded, and left the place as it was. */
+  | { kind: 'failed' | 'dryRun' | 'ineffective'; step: WorkStep }
+  /** The step changed `configuration`, which a process reads only when it starts. */
+  | { kind: 'reconfigured'; step: WorkStep; configuration: Difference }
+  /** The file has the change, and no command has applied it since. */
+  | { kind: 'unapplied'; step?: undefined; file: Place }
+  | { kind: 'untouched'; step?: undefined };
+
+/** Whether the user did something wrong, rather than not having done something yet. */
+export const isMistake = ({ kind }: Origin): boolean => ['wrote', 'misplaced', 'failed', 'dryRun'].includes(kind);
+
+export interface BlameContext {
+  task: DiagnosedTask;
+  work: Work;
+  attempts: Attempts;
+  comparison: Comparison;
+}
+
+/** Of several attempts, the oldest one may explain the others. */
+export function traceAttempts({ steps }: Work, attempts: readonly WorkStep[]): Origin | undefined {
+  const sorted = steps.filter((step) => attempts.includes(step));
+  const step = sorted.find((each) => hasError(each) || isPlainDryRun(each)) ?? sorted[0];
+  return step && { kind: hasError(step) ? 'failed' : isPlainDryRun(step) ? 'dryRun' : 'ineffective', step };
+}
+
+export function traceWriter(work: Work, edit: Difference): Origin | undefined {
+  const writer = findWriter(work, edit);
+  if (!writer) return undefined;
+  const source = findSource(work, writer, edit);
+  if (source) return { kind: 'wrote', step: source.step, via: { file: source.file, reader: writer } };
+  // A redirection creates its file even if the command fails.
+  const producers = [...listSources(work, writer).map(({ step }) => step), writer];
+  const failed = edit.type === 'file' && producers.find(({ effects }) => effects?.error);
+  return failed ? { kind: 'failed', step: failed } : { kind: 'wrote', step: writer };
+}
+
+function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | undefined {
+  for (const configuration of listStateDifferences(task, work.state, task.start)) {
+    if (isRestart(configuration) || (configuration.type === 'field' && configuration.path[0] === 'metadata')) continue;
+    if (configuration.type === 'file' && configuration.mine?.directory) continue;
+    const isRead = listReaders(work.state, configuration).some((reader) => isSameSubject(reader, restart));
+    const step = isRead && findWriter(work, configuration);
+    if (step) return { kind: 'reconfigured', step, configuration };
+  }
+  return undefined;
+}
+
+function traceMisplaced({ work, comparison }: BlameContext, edit: Difference): Origin | undefined {
+  const { differences, isPending } = comparison;
+  const actual = differences.find(
+    (own) => (isPending(edit) || (isMissing(edit) && isExtra(own))) && isMisplaced(edit, own) && !isPending(own),
+  );
+  const origin = actual && traceWriter(work, actual);
+  return actual && origin?.kind === 'wrote'
+    ? { kind: 'misplaced', step: origin.via?.reader ?? origin.step, actual }
+    : origin;
+}
+
+/** Whether a manifest already has what an edit would write. The cluster adds defaults, which it may lack. */
+function containsEdit(manifest: object, edit: Difference): boolean {
+  const { kind, name } = parseObjectId(edit.subject);
+  if (!deepEqual([kind, name], [valueAt(manifest, ['kind']), valueAt(manifest, ['metadata', 'name'])])) return false;
+  if (edit.type === 'lines') return String(valueAt(manifest, edit.path)).includes(edit.reference.join('\n'));
+  if (edit.type !== 'field') return edit.type === 'object';
+  const value = valueAt(manifest, edit.path);
+  return value !== undefined && compareValues(value, edit.reference).every(({ mine }) => mine === undefined);
+}
+
+function traceUnapplied({ work }: BlameContext, edit: Difference, writer: WorkStep | undefined): Origin | undefined {
+  if (edit.host !== undefined || isExtra(edit)) return undefined;
+  const { name: host, files } = workHostOf(work.state);
+  for (const [subject, { text }] of Object.entries(files)) {
+    if (!/\.(ya?ml|json)$/.test(subject) || !parseDocuments(text).some((each) => containsEdit(each, edit))) continue;
+    const file = { host, subject };
+    const saved = findLastChange(work, (state) => findFile(state, file)?.text);
+    if (!saved) continue;
+    const applies = ({ effects }: WorkStep): boolean =>
+      !!effects?.writes.length && effects.filesRead.some((each) => isSameSubject(toPlace(work.state, each), file));
+    // A file from before the user's change is a backup.
+    if (!work.steps.slice(work.steps.indexOf(saved)).some((step) => step === writer || applies(step)))
+      return { kind: 'unapplied', file };
+  }
+  return undefined;
+}
+
+export function traceOrigin(context: BlameContext, edit: Difference): Origin {
+  const { task, work, attempts, comparison } = context;
+  const { reference, isPending } = comparison;
+  const versions = attempts.listVersionsOf(addPreparation(task, reference, listScriptWriters(reference, edit)));
+  const attempt = traceAttempts(work, [...attempts.listAimedAt(edit), ...versions]);
+  const failure = attempt && isMistake(attempt) ? attempt : undefined;
+  if (isRestart(edit)) return failure ?? traceRestart(context, edit) ?? { kind: 'untouched' };
+  const written = isPending(edit) ? undefined : traceWriter(work, edit);
+  // A default value is not the user's mistake if the command that was to replace it has failed.
+  const isTyped = written?.kind === 'wrote' && (written.via || hasValue(written.step.line, findOwnValue(edit) ?? ''));
+  const isOutdated =
+    written?.step && failure?.step && failure.step.at < written.step.at && attempts.isSuperseded(failure.step);
+  return (
+    traceMisplaced(context, edit) ??
+    (isTyped || isOutdated ? undefined : failure) ??
+    traceUnapplied(context, edit, findWriter(work, edit)) ??
+    written ??
+    attempt ?? { kind: 'untouched' }
+  );
+}

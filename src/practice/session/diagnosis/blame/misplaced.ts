@@ -1,0 +1,54 @@
+// Recognizes work that the user did in another namespace, object, field, file or host than the one that needs it.
+import { isSimilarName } from '#lib/formats/editDistance.ts';
+import { deepEqual } from '#lib/json.ts';
+import {
+  type Difference,
+  type FieldDifference,
+  isExtra,
+  isMissing,
+  isPart,
+  isSameSubject,
+  keyOf,
+} from '../compare/difference.ts';
+import { parseObjectId } from '../compare/objects.ts';
+import { measureSimilarity } from '../compare/values.ts';
+import { baseNameOf } from '../files.ts';
+import { isNearSpelling, splitWords } from '../words.ts';
+
+const isAlike = (found: string, wanted: string): boolean =>
+  isSimilarName(found, wanted) || isNearSpelling(found, wanted);
+
+function isSameCreation(needed: Difference, own: Difference): boolean {
+  if (needed.type === 'file' && own.type === 'file') {
+    if (needed.reference?.directory !== own.mine?.directory) return false;
+    const hasSameText = own.mine?.text !== '' && own.mine?.text === needed.reference?.text;
+    return hasSameText || isAlike(baseNameOf(own.subject), baseNameOf(needed.subject));
+  }
+  const [wanted, found] = [parseObjectId(needed.subject), parseObjectId(own.subject)];
+  if (wanted.name === found.name) return wanted.kind.replace('Cluster', '') === found.kind.replace('Cluster', '');
+  const hasSameContent =
+    needed.type === 'object' &&
+    own.type === 'object' &&
+    measureSimilarity({ ...needed.reference, metadata: 0 }, { ...own.mine, metadata: 0 }) > 0.9;
+  return wanted.kind === found.kind && (hasSameContent || isAlike(found.name, wanted.name));
+}
+
+function isSameSetting(needed: FieldDifference, own: FieldDifference): boolean {
+  const isSibling = isSameSubject(needed, own) && deepEqual(needed.path.slice(0, -1), own.path.slice(0, -1));
+  if (isSibling && typeof needed.path.at(-1) === 'number') return false;
+  const hasSameRole = keyOf(needed) === keyOf(own) || (isSibling && isExtra(own));
+  return hasSameRole && measureSimilarity([needed.reference].flat(), [own.mine].flat()) > 0.7;
+}
+
+/** Whether the user's `own` has what `needed` lacks. */
+export function isMisplaced(needed: Difference, own: Difference): boolean {
+  if (needed === own || isExtra(needed) || isMissing(own)) return false;
+  if (needed.type === 'field') return own.type === 'field' && isSameSetting(needed, own);
+  if (needed.type === 'lines') {
+    if (!isPart(own) || needed.subject !== own.subject) return false;
+    const isElsewhere = needed.host !== own.host || !deepEqual(needed.path, own.path);
+    return isElsewhere && measureSimilarity(splitWords(needed.reference), splitWords(own.mine)) > 0.6;
+  }
+  const isCreated = ['object', 'release', 'file'].includes(needed.type) && own.type === needed.type;
+  return isCreated && isMissing(needed) && isExtra(own) && isSameCreation(needed, own);
+}

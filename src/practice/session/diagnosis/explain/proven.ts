@@ -1,0 +1,185 @@
+// States the first mistake that a proven repair corrects, or else the next piece of work.
+import { printable } from '#lib/formats/printable.ts';
+import { groupBy } from '#lib/groupBy.ts';
+import { type BlameContext, isMistake, type Origin, traceAttempts, traceOrigin } from '../blame/index.ts';
+import {
+  type Difference,
+  isExtra,
+  isMissing,
+  isPart,
+  isRestart,
+  isSameSection,
+  isSameSubject,
+  sectionOf,
+  signatureOf,
+} from '../compare/difference.ts';
+import { isAnswerFile } from '../files.ts';
+import { hidesFault } from '../hidden.ts';
+import { phrase } from '../phrases.ts';
+import { typeRepair } from '../repair/index.ts';
+import { listNecessaryChanges, type Repair } from '../search/commands.ts';
+import { addTypes } from '../search/edits.ts';
+import { addPreparation } from '../search/preparation.ts';
+import { narrowAnswer } from '../text/answers.ts';
+import { findConcept } from '../text/concepts.ts';
+import { findLesson } from '../text/lessons.ts';
+import { describeOrigin } from '../text/origins.ts';
+import { findEvidence } from '../text/patterns.ts';
+import { type DescribedState, hasFreeName, namePlace } from '../text/places.ts';
+import { describeNecessary, describeRecreation, describeWrongNamespace } from '../text/verdicts.ts';
+import { creationOrderOf } from '../trial.ts';
+import type { Phrase, RepairStep } from '../types.ts';
+import type { Necessary, Verifier } from '../verifier.ts';
+import { nameRequirement, type Statement } from './statement.ts';
+
+interface TracedEdit {
+  necessary: Necessary;
+  /** The part of the edit that matters. */
+  edit: Difference;
+  origin: Origin;
+  /** The repair deletes the object only so that a command can create it again. */
+  isRecreation: boolean;
+}
+
+/** The oldest mistake comes first, because later ones may follow from it. Remaining work is in the order of the checks. */
+function rankOf({ task, work }: BlameContext, { necessary, edit, origin, isRecreation }: TracedEdit): number[] {
+  const signs = [origin.kind !== 'misplaced', isRecreation || isRestart(edit), isAnswerFile(task, edit)];
+  return [
+    origin.step && origin.kind !== 'reconfigured' ? work.steps.indexOf(origin.step) : work.steps.length,
+    ...signs.map(Number),
+    task.lab.checks.findIndex(({ id }) => id === necessary.check.id),
+    creationOrderOf(edit),
+    Number(isMissing(edit)),
+    Number(isExtra(edit)),
+  ];
+}
+
+function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): TracedEdit[] {
+  const { proof, commands } = repair;
+  const changed = commands.length > 0 ? listNecessaryChanges(verifier, context, repair) : [];
+  const traced = [...proof.necessary, ...changed].map((necessary): TracedEdit => {
+    const edit = narrowAnswer(verifier, necessary.edit);
+    const isRecreation =
+      commands.length > 0 && proof.edits.includes(edit) && !context.comparison.differences.includes(edit);
+    return { necessary, edit, isRecreation, origin: isRecreation ? { kind: 'untouched' } : traceOrigin(context, edit) };
+  });
+  return traced.sort((a, b) => {
+    const other = rankOf(context, b);
+    return (
+      rankOf(context, a)
+        .map((rank, i) => rank - (other[i] ?? 0))
+        .find(Boolean) ?? 0
+    );
+  });
+}
+
+/** Returns the user's attempt at a command that the repair runs, if it explains more than the `known` origin. */
+function traceCommands(
+  { task, work, attempts, comparison }: BlameContext,
+  { commands }: Repair,
+  known: Origin | undefined,
+): Origin | undefined {
+  const attempt = traceAttempts(work, attempts.listVersionsOf(addPreparation(task, comparison.reference, commands)));
+  if (!known?.step) return attempt;
+  const isEarlier = attempt?.step && work.steps.indexOf(attempt.step) < work.steps.indexOf(known.step);
+  return attempt && isMistake(attempt) && (isEarlier || !isMistake(known)) ? attempt : undefined;
+}
+
+function describeEdit(view: DescribedState, { necessary, edit, isRecreation }: TracedEdit, origin: Origin): Phrase[] {
+  if (origin.kind === 'misplaced') {
+    const moved = describeWrongNamespace(necessary, origin.actual);
+    if (moved) return [moved, ...describeOrigin(view, { kind: 'wrote', step: origin.step }, origin.actual)];
+  }
+  const verdict = isRecreation
+    ? describeRecreation(view, necessary)
+    : describeNecessary(view, necessary, edit, origin.kind === 'wrote');
+  return [verdict, ...describeOrigin(view, origin, edit)];
+}
+
+/** One group has the edits for one command or one object. A restart joins the first group that may need it. */
+function groupEdits(traced: readonly TracedEdit[], edits: readonly Difference[]): Difference[][] {
+  const ordered = [...new Set([...traced.map(({ necessary }) => necessary.edit), ...edits])].filter((edit) =>
+    edits.includes(edit),
+  );
+  const keyOf = (edit: Difference): unknown => {
+    const owner =
+      traced.find((each) => isSameSubject(each.edit, edit) && !isRestart(each.edit) && each.edit.type !== 'unit') ??
+      traced[0];
+    return owner?.origin.step ?? owner;
+  };
+  return [...groupBy(ordered, keyOf).values()];
+}
+
+/** Only the user's own change shows that they know the place of a hidden fault. */
+const isOwnPlace = (edit: Difference, origin: Origin): boolean =>
+  origin.kind === 'misplaced'
+    ? !isPart(edit) || isSameSection(edit, origin.actual)
+    : ['wrote', 'reconfigured'].includes(origin.kind);
+
+export function typeProvenRepair(
+  verifier: Verifier,
+  context: BlameContext,
+  { proof, commands }: Repair,
+  traced: readonly TracedEdit[] = [],
+): RepairStep[] | undefined {
+  const { comparison } = context;
+  const groups = groupEdits(traced, addTypes(proof.edits, comparison));
+  const unapplied = new Map(
+    traced.flatMap(({ edit, origin }) => (origin.kind === 'unapplied' ? [[edit.subject, origin.file]] : [])),
+  );
+  return typeRepair(
+    verifier,
+    { ...context, unapplied, script: comparison.reference, recreated: proof.trial.recreated },
+    groups,
+    commands,
+  );
+}
+
+export function explainRepair(verifier: Verifier, context: BlameContext, repair: Repair): Statement {
+  const traced = traceEdits(verifier, context, repair);
+  const [first] = traced;
+  const linked = traceCommands(context, repair, first?.origin) ?? first?.origin ?? { kind: 'untouched' };
+  const isWrong = isMistake(linked);
+  // A failure that is not linked to the repair is worth knowing, but it is not called the mistake.
+  const origin =
+    (linked.kind === 'untouched' && traceAttempts(context.work, context.attempts.listRelevantFailures())) || linked;
+  const isHidden = hidesFault(context.task.lab) && !(first && isOwnPlace(first.edit, origin));
+  // The check that an edit protects may still pass.
+  const { title = '' } = verifier.failed.find(({ id }) => id === first?.necessary.check.id) ?? verifier.failed[0] ?? {};
+  const next = phrase('next', { title: printable(title) });
+  const mistakes = new Set(
+    traced
+      .filter((each) => ['wrote', 'misplaced'].includes(each.origin.kind) && !isAnswerFile(context.task, each.edit))
+      .map((each) => each.origin.step),
+  );
+  mistakes.delete(origin.step);
+  const statement: Statement = {
+    kind: isWrong ? 'mistake' : 'unfinished',
+    key: `${first ? signatureOf(first.edit) : repair.proof.lines.join()} ${isWrong}`,
+    isHidden,
+    step: origin.step,
+    subjects: traced.map(({ edit }) => edit.subject),
+    others: mistakes.size,
+    where: nameRequirement(title),
+    what: [next, ...describeOrigin(verifier, origin, undefined)],
+    typeRepair: () => typeProvenRepair(verifier, context, repair, traced),
+  };
+  if (!first) return statement;
+  const { edit } = first;
+  const concept = verifier.budget.isSpent
+    ? undefined
+    : findConcept(context, first.necessary.edit, origin, repair.proof.edits);
+  const lesson = concept === undefined && isOwnPlace(edit, origin) && findLesson(edit, origin);
+  const isEvident = origin.kind === 'wrote' || origin.kind === 'misplaced';
+  return {
+    ...statement,
+    ...(!hasFreeName(verifier, edit) && { where: namePlace(verifier, edit, sectionOf(edit), true) }),
+    what: [
+      ...(linked.kind === 'untouched' && !isHidden ? [next] : []),
+      ...describeEdit(verifier, first, origin),
+      ...(lesson ? [lesson] : []),
+    ],
+    concept,
+    evidence: isEvident ? findEvidence(verifier.state, origin.kind === 'misplaced' ? origin.actual : edit) : undefined,
+  };
+}

@@ -1,0 +1,100 @@
+// Drafts the commands with which a user changes a file, a unit or the kernel of a host.
+import type { ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { listResetCommands } from '../compare/bootstrap.ts';
+import {
+  type Difference,
+  type FileDifference,
+  isPart,
+  keyOf,
+  type PartDifference,
+  type Place,
+} from '../compare/difference.ts';
+import { subtract } from '../compare/values.ts';
+import { shortenPath } from '../files.ts';
+import { phrase } from '../phrases.ts';
+import { editText, listStaticReaders } from '../trial.ts';
+import type { DraftStep } from '../typing.ts';
+import { isSameChange } from '../verifier.ts';
+import { asWholeValue } from '../words.ts';
+
+export function runOnHost(state: ClusterState, { host, subject }: Place, line: string, ssh = 'ssh'): DraftStep {
+  const command = subject.startsWith('/home/') ? line : `sudo ${line}`;
+  if (host === workHostOf(state).name) return { command };
+  return { command: `${ssh} ${host} ${/[$']/.test(command) ? quoteWord(command) : command}` };
+}
+
+export const quotePath = (state: ClusterState, file: Place): string => quoteWord(shortenPath(state, file));
+
+export const openEditor = (state: ClusterState, file: Place, change: (text: string) => string): DraftStep => ({
+  ...runOnHost(state, file, `vim ${quotePath(state, file)}`, 'ssh -t'),
+  change,
+});
+
+/** Replaces single values in the user's own layout. Returns undefined unless each has one certain place in the text. */
+export function replaceValues(text: string, edits: readonly PartDifference[]): string | undefined {
+  let result = text;
+  for (const edit of edits) {
+    const [own, wanted] = [[edit.mine].flat(), [edit.reference].flat()];
+    const [from, to, ...others] = [...subtract(own, wanted), ...subtract(wanted, own)];
+    const arePlain = [from, to].every((value) => value !== undefined && /^[\w./:-]+$/.test(String(value)));
+    if (!arePlain || others.length > 0 || own.length !== wanted.length) return undefined;
+    const value = asWholeValue(String(from));
+    const pattern = new RegExp(
+      Array.isArray(edit.mine) ? value : `(?<=${asWholeValue(keyOf(edit))}"?: *["']?)${value}`,
+      'g',
+    );
+    const twins = edits.filter((other) => keyOf(other) === keyOf(edit) && isSameChange(edit, other));
+    if (text.match(pattern)?.length !== twins.length) return undefined;
+    const isMode = /^(defaultMode|mode)$/.test(keyOf(edit)) && typeof to === 'number';
+    result = result.replace(pattern, isMode ? `0${to.toString(8)}` : String(to));
+  }
+  return result;
+}
+
+function editFile(state: ClusterState, first: PartDifference, edits: readonly PartDifference[]): DraftStep[] {
+  return [
+    openEditor(state, first, (text) => (first.type === 'field' && replaceValues(text, edits)) || editText(text, edits)),
+    ...listStaticReaders(state, first).map((name) => ({
+      text: phrase('repair.restart', { name }),
+      ...runOnHost(state, first, `crictl stop $(sudo crictl ps -q --name ${name})`),
+    })),
+  ];
+}
+
+function listFileCommands(state: ClusterState, edit: FileDifference): string[] {
+  const { mine, reference } = edit;
+  const path = quotePath(state, edit);
+  if (!reference) return [mine?.link || mine?.size ? `rm ${path}` : `mv ${path} /tmp/`];
+  if (mine?.text !== reference.text) return [];
+  return [
+    ...(mine.owner === reference.owner ? [] : [`chown ${reference.owner} ${path}`]),
+    ...(mine.mode === reference.mode ? [] : [`chmod ${reference.mode.toString(8)} ${path}`]),
+  ];
+}
+
+/** `edits` have the same type and subject as `first`. Returns no steps if only the solution knows a command. */
+export function changeHost(state: ClusterState, first: Difference, edits: readonly Difference[]): DraftStep[] {
+  const run = (...lines: string[]): DraftStep[] => lines.map((line) => runOnHost(state, first, line));
+  const restart = run('systemctl daemon-reload', `systemctl restart ${first.subject}`);
+  switch (first.type) {
+    case 'field':
+    case 'lines':
+      return editFile(state, first, edits.filter(isPart));
+    case 'file':
+      return run(...listFileCommands(state, first));
+    case 'bootstrap':
+      return listResetCommands(state, first).map((command) => ({ command }));
+    case 'restart':
+      return restart;
+    case 'unit':
+      return first.reference ? restart : run(`systemctl stop ${first.subject}`);
+    case 'kernel':
+      return first.path[0] === 'parameters' && first.reference
+        ? run(`sysctl -w ${first.subject}=${first.reference}`)
+        : [];
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,45 @@
+// Drafts commands of a solution as the user would type them in the present state, with an editor instead of `sed`.
+import { deriveWalkthrough } from '../../walkthrough/derive.ts';
+import type { WalkthroughAction } from '../../walkthrough/types.ts';
+import { isReadOnly } from '../lines.ts';
+import { forkCluster, type ScriptRun, type ScriptStep } from '../scripts.ts';
+import { addPreparation } from '../search/preparation.ts';
+import type { DiagnosedTask, RepairStep } from '../types.ts';
+import { type Draft, waitFor } from '../typing.ts';
+
+/** A value that is copied from an output needs the command that prints it. */
+function addSource({ steps }: ScriptRun, chosen: readonly ScriptStep[]): readonly ScriptStep[] {
+  const first = chosen.find(({ line }) => /^\w+=/.test(line) && isReadOnly(line));
+  const source = first && steps.slice(0, steps.indexOf(first)).findLast((step) => !step.loadBefore());
+  return source && chosen.at(-1)?.line.includes('echo ') ? [source, ...chosen] : chosen;
+}
+
+/** Converting a line runs it, which most lines do not need. */
+const needsConversion = (line: string): boolean => /[$\n]|\b(patch|sed|sleep|printf)\b|2>&1/.test(line);
+
+function toRepairStep(action: WalkthroughAction): RepairStep {
+  if (action.kind === 'wait') return waitFor(action.seconds);
+  const { command, edit, copied } = action;
+  return { command, ...(edit && { edit }), ...(copied && { copied }) };
+}
+
+/** With `isVerbatim`, the commands are shown as the script has them. */
+export function draftCommands(
+  task: DiagnosedTask,
+  script: ScriptRun,
+  chosen: readonly ScriptStep[],
+  isVerbatim: boolean,
+): Draft {
+  const steps = addPreparation(task, script, chosen);
+  if (isVerbatim || !steps.some(({ line }) => needsConversion(line)))
+    return steps.map(({ line }) => ({ command: line }));
+  const lab = {
+    ...task.lab,
+    solution: addSource(script, steps)
+      .map(({ line }) => `${line}\n`)
+      .join(''),
+  };
+  return [
+    (state) => deriveWalkthrough(lab, forkCluster(state))?.steps.flatMap(({ actions }) => actions.map(toRepairStep)),
+  ];
+}

@@ -1,0 +1,185 @@
+// Proposes small corrections of what the user wrote, which may take another route than the solution.
+import type { ClusterState } from '#cluster/index.ts';
+import { groupBy } from '#lib/groupBy.ts';
+import { deepEqual, isObject } from '#lib/json.ts';
+import {
+  type Difference,
+  type FieldDifference,
+  type FieldPath,
+  isPart,
+  type PartDifference,
+} from '../compare/difference.ts';
+import { readDocument } from '../compare/index.ts';
+import { objectsOf, toWritten } from '../compare/objects.ts';
+import { subtract, valueAt } from '../compare/values.ts';
+import { findFile, findHost, isEditable } from '../files.ts';
+import type { DiagnosedTask } from '../types.ts';
+import type { ProvenRepair, Verifier } from '../verifier.ts';
+import { isNearSpelling, replaceWord, splitWords } from '../words.ts';
+import { listReaders } from './restarts.ts';
+
+/** Each correction costs a trial. */
+const maxCorrections = 4;
+const maxValues = 300;
+
+export function listPaths(value: unknown, path: FieldPath): FieldPath[] {
+  const entries = typeof value === 'object' && value !== null ? Object.entries(value) : [];
+  return [
+    path,
+    ...entries.flatMap(([key, each]) => listPaths(each, [...path, Array.isArray(value) ? Number(key) : key])),
+  ];
+}
+
+/** Returns each value in and around a difference, as an edit that changes nothing yet. */
+function listWrittenValues(state: ClusterState, difference: Difference): PartDifference[] {
+  const { host, subject } = difference;
+  const toLines = (lines: readonly string[], path: FieldPath, offset: number): PartDifference[] =>
+    lines.map((text, i) => ({ type: 'lines', host, subject, path, line: offset + i, mine: [text], reference: [text] }));
+  if (difference.type === 'lines') return toLines(difference.mine, difference.path, difference.line);
+  if (difference.type === 'file') {
+    const { text = '' } = difference.mine ?? {};
+    return subject.startsWith('/etc/') && isEditable(subject, text) ? toLines(text.split('\n'), [], 0) : [];
+  }
+  if (difference.type !== 'field' && difference.type !== 'object') return [];
+  const path = difference.type === 'field' ? difference.path : [];
+  const document = readDocument(state, difference);
+  return [...listPaths(difference.mine, path), ...path.map((_, i) => path.slice(0, i))]
+    .filter((each) => each.length > 0 && !/^(kind|apiVersion|metadata(,name|,namespace)?)$/.test(each.join()))
+    .map((each) => ({ type: 'field', host, subject, path: each, mine: valueAt(document, each), reference: undefined }));
+}
+
+/** Replaces a word in a line, a scalar, or the keys of a map. */
+function respell(value: PartDifference, from: string, to: string): PartDifference {
+  if (value.type === 'lines') return { ...value, reference: value.mine.map((line) => replaceWord(line, from, to)) };
+  const { mine } = value;
+  if (!isObject(mine))
+    return { ...value, reference: typeof mine === 'number' ? Number(to) : replaceWord(String(mine), from, to) };
+  const entries = Object.entries(mine).map(([key, inner]) => [replaceWord(key, from, to), inner]);
+  return { ...value, reference: Object.fromEntries(entries) };
+}
+
+function listOwnWords({ type, mine, path }: PartDifference): string[] {
+  if (type === 'lines' || typeof mine !== 'object') return splitWords(mine);
+  // The API server rejects a misspelled field, so only the keys of these maps can be misspelled.
+  return isObject(mine) && /(labels|selector|data|annotations)$/i.test(path.join())
+    ? splitWords(Object.keys(mine))
+    : [];
+}
+
+/** A word that is new in its place is replaced with a similar one from that place, the task or the cluster. */
+function correctTypos({ lab, start }: DiagnosedTask, values: readonly PartDifference[]): PartDifference[] {
+  if (values.length === 0) return [];
+  const intended = new Set(
+    splitWords([lab.task.match(/`[^`]+`/g), lab.solution.replace(/^#.*/gm, ''), lab.incident?.manifest]),
+  );
+  const inCluster = new Set(
+    [...objectsOf(start).values()].flatMap((object) =>
+      splitWords(object.kind === 'Node' ? toWritten(object) : [object.metadata.name, object.metadata.labels]),
+    ),
+  );
+  return values.flatMap((value) => {
+    const old = splitWords(findFile(start, value)?.text ?? readDocument(start, value));
+    const words = subtract(listOwnWords(value), old).filter((word) => !intended.has(word) && !inCluster.has(word));
+    if (words.length === 0) return [];
+    const paths = splitWords(Object.keys(findHost(start, value.host)?.files ?? {}));
+    const known = [...new Set([...old, ...intended, ...inCluster, ...paths])];
+    return words.flatMap((word) =>
+      known
+        .filter((other) => isNearSpelling(word, other))
+        .slice(0, 2)
+        .map((other) => respell(value, word, other)),
+    );
+  });
+}
+
+/** A dash too many splits one entry of a list into two. */
+function mergeEntries(value: FieldDifference): FieldDifference[] {
+  const { mine } = value;
+  if (!Array.isArray(mine) || !mine.every(isObject)) return [];
+  return mine.slice(1).flatMap((second, i) => {
+    const first = mine[i] ?? {};
+    const [key] = Object.keys(first).filter((each) => Object.hasOwn(second, each));
+    if (key !== undefined && !(Object.keys({ ...first, ...second }).length === 1 && Array.isArray(first[key])))
+      return [];
+    const merged = key === undefined ? { ...first, ...second } : { [key]: [first[key], second[key]].flat() };
+    return [{ ...value, reference: mine.toSpliced(i, 2, merged) }];
+  });
+}
+
+/** An entry that refers to an object or a taint takes the other fields of what it refers to. */
+function matchReferent(value: FieldDifference, state: ClusterState): FieldDifference[] {
+  const { mine, path } = value;
+  if (!isObject(mine) || !(mine.kind ?? mine.key)) return [];
+  const referents = [...objectsOf(state).values()].flatMap(
+    ({ kind, metadata: { name, namespace }, spec }): object[] => [
+      ...(kind === mine.kind && name === mine.name ? [{ namespace }] : []),
+      ...(kind === 'Node' ? (spec.taints ?? []).filter(({ key }: { key: string }) => key === mine.key) : []),
+    ],
+  );
+  const edits = referents.map((referent) =>
+    Object.entries(referent)
+      .filter(([key, wanted]) => mine[key] !== undefined && mine[key] !== wanted)
+      .map(([key, reference]) => ({ ...value, path: [...path, key], mine: mine[key], reference })),
+  );
+  return edits.some(({ length }) => length === 0) ? [] : edits.flat();
+}
+
+/** Returns alternative repairs. The same slip in several places is one of them. */
+function toAlternatives(edits: readonly PartDifference[]): PartDifference[][] {
+  const distinct = new Map(edits.map((edit) => [JSON.stringify(edit), edit]));
+  const groups = groupBy([...distinct.values()], ({ subject, mine, reference }) =>
+    JSON.stringify([subject, mine, reference]),
+  );
+  return [...groups.values()].slice(0, maxCorrections);
+}
+
+const listValues = (state: ClusterState, written: readonly Difference[]): PartDifference[] =>
+  written.flatMap((each) => listWrittenValues(state, each)).slice(0, maxValues);
+
+/** Corrects what looks like a slip in the differences that the user has caused. */
+export function listSlipCorrections({ task, state }: Verifier, written: readonly Difference[]): PartDifference[][] {
+  const values = listValues(state, written);
+  const fields = values.filter((each) => each.type === 'field');
+  return toAlternatives([
+    ...fields.flatMap((value) => matchReferent(value, state)),
+    ...fields.flatMap(mergeEntries),
+    ...correctTypos(task, values),
+  ]);
+}
+
+/** Puts in the values of the task that the user's work has nowhere. These are guesses, so they come later. */
+export function listTaskCorrections({ task, state }: Verifier, written: readonly Difference[]): PartDifference[][] {
+  const { lab, start } = task;
+  const stated = [...new Set(lab.task.replace(/^\d\. /gm, '').match(/(?<=`)[\w./-]+(?=`)|\b\d+\b/g))];
+  const known = new Set([...stated, ...splitWords(lab.solution)]);
+  const corrections = listValues(state, written).flatMap((value) => {
+    if (value.type !== 'field' || deepEqual(value.mine, valueAt(readDocument(start, value), value.path))) return [];
+    const { mine } = value;
+    const unused = subtract(stated, splitWords(readDocument(state, value)));
+    const numbers = unused.filter((word) => /^\d+$/.test(word));
+    if (typeof mine === 'number' && !known.has(String(mine))) {
+      const nearest = numbers.map(Number).sort((a, b) => Math.abs(a - mine) - Math.abs(b - mine));
+      return nearest.slice(0, 2).map((reference): FieldDifference => ({ ...value, reference }));
+    }
+    const kept = Array.isArray(mine) ? mine.filter((entry) => known.has(entry)) : [];
+    if (kept.length === 0) return [];
+    const lists = [kept, ...subtract(unused, numbers).map((word) => [...kept, word])];
+    return lists.filter((list) => !deepEqual(list, mine)).map((reference) => ({ ...value, reference }));
+  });
+  return toAlternatives(corrections);
+}
+
+/** Returns the first of these alternative repairs that gains a check. Whatever reads an edited place is restarted. */
+export function tryCorrections(
+  verifier: Verifier,
+  alternatives: readonly (readonly Difference[])[],
+): ProvenRepair | undefined {
+  for (const edits of alternatives) {
+    const readers = edits
+      .slice(0, 1)
+      .flatMap((edit) => (isPart(edit) || edit.type === 'file' ? listReaders(verifier.state, edit) : []));
+    const found = verifier.proveGain([...edits, ...readers]);
+    if (found?.necessary.some(({ edit }) => edits.includes(edit))) return found;
+  }
+  return undefined;
+}

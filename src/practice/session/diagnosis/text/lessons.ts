@@ -1,0 +1,97 @@
+// The table of common traps. Each row selects, by field and by value, a sentence that explains the rule behind a mistake.
+import type { Origin } from '../blame/index.ts';
+import { type Difference, isMissing, pathOf } from '../compare/difference.ts';
+import { parseObjectId } from '../compare/objects.ts';
+import { phrase } from '../phrases.ts';
+import type { Phrase } from '../types.ts';
+import { findReleaseChange, formatValue } from './states.ts';
+
+interface TrapFacts {
+  edit: Difference;
+  origin: Origin;
+  /** The two values in YAML's flow style, or empty if there is none. */
+  mine: string;
+  reference: string;
+}
+
+/** `place` is matched against the type of an edit, its kind or path, and its field: `field Service spec.ports.port`. */
+type Trap = readonly [place: RegExp, applies?: (facts: TrapFacts) => boolean];
+
+const isLeftOut = ({ edit }: TrapFacts): boolean => isMissing(edit);
+
+const isMerged = ({ edit }: TrapFacts): boolean =>
+  edit.type === 'field' &&
+  Array.isArray(edit.mine) &&
+  Array.isArray(edit.reference) &&
+  edit.mine.length > edit.reference.length;
+
+const hasOtherUnit = ({ mine, reference }: TrapFacts): boolean =>
+  Number.parseFloat(mine) === Number.parseFloat(reference);
+
+const hasArgument = ({ step }: Origin, word: string): boolean =>
+  step?.effects?.programs.some(({ argv }) => argv.includes(word)) ?? false;
+
+const losesValues = ({ edit, origin }: TrapFacts): boolean =>
+  edit.type === 'release' &&
+  findReleaseChange(edit)?.mine === undefined &&
+  hasArgument(origin, 'upgrade') &&
+  !hasArgument(origin, '--reuse-values');
+
+const followsChangeOf =
+  (subject: RegExp) =>
+  ({ origin }: TrapFacts): boolean =>
+    origin.kind === 'reconfigured' && subject.test(origin.configuration.subject);
+
+const isInDefault = ({ edit, origin }: TrapFacts): boolean =>
+  origin.kind === 'misplaced' &&
+  !hasArgument(origin, 'default') &&
+  origin.actual.subject.includes('/default/') &&
+  !edit.subject.includes('/default/');
+
+/** The first row that applies is used. */
+const traps: Readonly<Record<string, Trap>> = {
+  octalMode: [/\.(defaultMode|mode)$/, ({ mine, reference }) => Number.parseInt(mine, 8) === Number(reference)],
+  peers: [/ NetworkPolicy .*\.(from|to)$/, isMerged],
+  dash: [/^field /, (facts) => isMerged(facts) && facts.mine.startsWith('[{')],
+  policyTypes: [/ NetworkPolicy spec\.policyTypes$/],
+  peerNamespace: [/ NetworkPolicy .*\.namespaceSelector$/, isLeftOut],
+  newline: [/ Secret data\./, ({ mine, reference }) => mine === JSON.stringify(`${reference}\n`)],
+  encodedTwice: [/ Secret data\./, ({ mine, reference }) => mine === Buffer.from(reference).toString('base64')],
+  helmValues: [/^release /, losesValues],
+  helmHistory: [
+    /^release /,
+    ({ edit }) => edit.type === 'release' && !edit.mine && edit.reference?.status === 'uninstalled',
+  ],
+  memoryUnit: [/\.(memory|storage)$/, hasOtherUnit],
+  cpuUnit: [/\.cpu$/, hasOtherUnit],
+  targetPort: [/ Service spec\.ports\.targetPort$/],
+  selector: [/ Service spec\.selector/],
+  backendPort: [/\.(backend\.service\.port\.number|backendRefs\.port)$/],
+  pathType: [/ Ingress .*\.pathType$/],
+  apiGroup: [/Role rules\.apiGroups$/],
+  subject: [/RoleBinding subjects\.(namespace|kind)$/],
+  storageClass: [/ PersistentVolumeClaim spec\.storageClassName$/],
+  accessModes: [/ PersistentVolume(Claim)? spec\.accessModes$/],
+  toleration: [/\.tolerations(\.(effect|value))?$/],
+  providers: [/ resources\.providers$/],
+  namespace: [/^(object|release) /, isInDefault],
+  daemonReload: [/^restart /, followsChangeOf(/\/systemd\//)],
+  environment: [/^restart /, followsChangeOf(/^(ConfigMap|Secret)\//)],
+  standardError: [
+    /^file /,
+    ({ edit, origin }) =>
+      edit.type === 'file' && edit.mine?.text === '' && hasArgument(origin, 'crictl') && hasArgument(origin, 'logs'),
+  ],
+};
+
+export function findLesson(edit: Difference, origin: Origin): Phrase | undefined {
+  const field = pathOf(edit).filter((key) => typeof key === 'string');
+  const place = `${edit.type} ${edit.host ? edit.subject : parseObjectId(edit.subject).kind} ${field.join('.')}`;
+  const values = edit.type === 'field' ? [edit.mine, edit.reference] : [];
+  const [mine = '', reference = ''] = values.map((value) => (value === undefined ? '' : formatValue(value)));
+  const [name] =
+    Object.entries(traps).find(
+      ([, [pattern, applies]]) => pattern.test(place) && (applies?.({ edit, origin, mine, reference }) ?? true),
+    ) ?? [];
+  return name === undefined ? undefined : phrase(`lesson.${name}`);
+}

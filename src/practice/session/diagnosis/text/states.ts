@@ -1,0 +1,221 @@
+// Describes what the user has in a place, as kubectl or the file shows it. These clauses judge nothing.
+import { deepEqual, isObject } from '#lib/json.ts';
+import { diffEdit } from '../../walkthrough/editDiff.ts';
+import {
+  type Difference,
+  type FieldChange,
+  type FieldDifference,
+  type FileDifference,
+  isMissing,
+  keyOf,
+  type LinesDifference,
+  type ReleaseDifference,
+  type Restart,
+} from '../compare/difference.ts';
+import { readDocument } from '../compare/index.ts';
+import { objectsOf, parseObjectId } from '../compare/objects.ts';
+import { applyLines, compareValues, listScalars, subtract, valueAt } from '../compare/values.ts';
+import { baseNameOf, findFile, isAnswerFile } from '../files.ts';
+import { asCode, phrase } from '../phrases.ts';
+import type { DiagnosedTask, Phrase } from '../types.ts';
+import { hasValue } from '../words.ts';
+import { describeAnswer } from './answers.ts';
+import { type DescribedState, formatPath, hasFreeName, namePlace, nameSubject } from './places.ts';
+
+const maxValueLength = 100;
+
+/** Uses YAML's flow style, and makes visible what a reader would overlook, such as a final newline. */
+export function formatValue(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
+  if (isObject(value))
+    return `{${Object.entries(value)
+      .map(([key, inner]) => `${key}: ${formatValue(inner)}`)
+      .join(', ')}}`;
+  return typeof value === 'string' && /^$|^[ \n]|[ \n]$/.test(value) ? JSON.stringify(value) : String(value);
+}
+
+const quoteValue = (value: unknown): string => asCode(formatValue(value), maxValueLength);
+
+/** Whether the text of the task has this value: a number anywhere, or another scalar as code. */
+export function isStated({ lab }: DiagnosedTask, value: unknown): boolean {
+  if (typeof value === 'number') return hasValue(lab.task.replace(/^ *\d+\. /gm, ''), String(value));
+  return typeof value === 'string' && hasValue((lab.task.match(/`[^`]+`/g) ?? []).join(' '), value);
+}
+
+function describeList(
+  task: DiagnosedTask,
+  mine: unknown[],
+  reference: unknown[],
+  params: Phrase['params'],
+): Phrase | undefined {
+  const [own, wanted] = [mine.map(formatValue), reference.map(formatValue)];
+  const [extra, missing] = [subtract(own, wanted), subtract(wanted, own)];
+  if (extra.length + missing.length === 0 && mine.length === reference.length) return phrase('state.order', params);
+  if (mine.every(isObject) && extra.length === 2 && missing.length === 1) return phrase('state.split', params);
+  if (extra.length > 0 && extra.length < mine.length)
+    return phrase('state.entry', {
+      ...params,
+      value: extra
+        .slice(0, 4)
+        .map((each) => asCode(each, maxValueLength))
+        .join(', '),
+    });
+  if (extra.length > 0) return undefined;
+  const stated = subtract(listScalars(reference), listScalars(mine)).find((value) => isStated(task, value));
+  return stated ? phrase('state.noEntryFor', { ...params, value: asCode(stated) }) : undefined;
+}
+
+function describeValue(
+  task: DiagnosedTask,
+  document: unknown,
+  { path, mine, reference }: FieldChange,
+  subject: Phrase,
+): Phrase {
+  // The correction of a key replaces its whole map.
+  const [renamed] = isObject(mine) && isObject(reference) ? subtract(Object.keys(mine), Object.keys(reference)) : [];
+  if (renamed !== undefined)
+    return describeValue(
+      task,
+      document,
+      { type: 'field', path: [...path, renamed], mine: valueAt(mine, [renamed]), reference: undefined },
+      subject,
+    );
+  const [key = '', parent] = [path.at(-1), path.slice(0, -1)];
+  const params = {
+    subject,
+    field: asCode(formatPath(document, typeof key === 'number' ? parent : path) || 'spec', 120),
+  };
+  if (typeof key === 'number') {
+    if (mine !== undefined) return phrase('state.entry', { ...params, value: quoteValue(mine) });
+    const list = [valueAt(document, parent)].flat();
+    return describeList(task, list, [...list, reference], params) ?? phrase('state.noEntry', params);
+  }
+  const list = Array.isArray(mine) && Array.isArray(reference) && describeList(task, mine, reference, params);
+  if (list) return list;
+  const section = formatPath(document, parent);
+  const code = asCode(mine === undefined ? key : `${key}: ${formatValue(mine)}`, maxValueLength);
+  const setting = section ? phrase('subject.setting', { code, section: asCode(section, 120) }) : code;
+  return phrase(mine === undefined ? 'state.noField' : 'state.field', { subject, setting });
+}
+
+function describeField(view: DescribedState, difference: FieldDifference): Phrase {
+  const { task, state } = view;
+  const { path, reference } = difference;
+  const [subject, document] = [nameSubject(view, difference), readDocument(state, difference)];
+  const { kind, name } = parseObjectId(difference.subject);
+  // The comparison leaves out what the cluster has allocated, but kubectl shows it.
+  const stored = valueAt(objectsOf(state).get(difference.subject), path);
+  const mine = difference.mine ?? (typeof stored === 'object' ? undefined : stored);
+  if (kind === 'Node' && path[1] === 'unschedulable')
+    return phrase(mine ? 'state.cordoned' : 'state.notCordoned', { name });
+  if (kind === 'Secret' && path[0] === 'data' && mine !== undefined)
+    return phrase('state.secret', { subject, key: asCode(keyOf(difference)), value: quoteValue(mine) });
+  const wasGiven = reference !== undefined && deepEqual(valueAt(readDocument(task.start, difference), path), reference);
+  if (!wasGiven || typeof mine === 'object' || typeof path.at(-1) === 'number')
+    return describeValue(task, document, { ...difference, mine }, subject);
+  const params = { place: namePlace(view, difference), old: quoteValue(reference), value: quoteValue(mine) };
+  return phrase(mine === undefined ? 'state.removed' : 'state.changed', params);
+}
+
+export const listOwnLines = ({ mine, reference }: LinesDifference): string[] =>
+  subtract(mine, reference).filter((line) => line.trim() !== '');
+
+function describeLines(view: DescribedState, difference: LinesDifference): Phrase {
+  const { mine, reference } = difference;
+  const [line] = listOwnLines(difference);
+  const subject = namePlace(view, difference);
+  if (line === undefined) {
+    const key = /^[\s-]*?((?:--)?[a-zA-Z][\w./-]*)(?:[=: ]|$)/.exec(subtract(reference, mine)[0] ?? '')?.[1];
+    return phrase(key ? 'state.noLineWith' : 'state.noLine', { subject, key: asCode(key ?? '') });
+  }
+  // A line of a manifest, such as `path: /srv`, says little without its field.
+  const text =
+    (/\.ya?ml$/.test(difference.subject) && !line.includes('--') && findFile(view.state, difference)?.text) || '';
+  const section = text && /^@@ (?:spec\.)?(.+)/.exec(diffEdit(text, applyLines(text, [difference]))[0] ?? '')?.[1];
+  const code = asCode(line, maxValueLength);
+  const params = { subject, line: section ? phrase('subject.setting', { code, section: asCode(section, 120) }) : code };
+  return phrase(reference.some((other) => other.trim() === line.trim()) ? 'state.indentation' : 'state.line', params);
+}
+
+/** For an object, a release or a file that only one side has. */
+function describePresence(view: DescribedState, difference: Difference, subject: Phrase): Phrase {
+  const { start } = view.task;
+  const { host, subject: id } = difference;
+  if (!isMissing(difference))
+    return phrase(objectsOf(start).has(id) || findFile(start, difference) ? 'state.remains' : 'state.exists', {
+      subject,
+    });
+  const nameOnHost = (name: string): Phrase => nameSubject(view, { ...difference, subject: name });
+  if (host && id.includes('.target.wants/')) return phrase('state.notEnabled', { subject: nameOnHost(baseNameOf(id)) });
+  if (!hasFreeName(view, difference)) return phrase('state.missing', { subject });
+  return host
+    ? phrase('state.missingFile', { subject: nameOnHost(id.slice(0, id.lastIndexOf('/') + 1)) })
+    : phrase('state.missingKind', { kind: parseObjectId(id).kind });
+}
+
+function describeFile(view: DescribedState, difference: FileDifference, subject: Phrase): Phrase {
+  const { mine, reference } = difference;
+  if (!mine || !reference) return describePresence(view, difference, subject);
+  if (isAnswerFile(view.task, difference)) return describeAnswer(mine.text, reference.text, subject);
+  if (mine.text === reference.text)
+    return phrase('state.permissions', { subject, mode: mine.mode.toString(8), owner: mine.owner });
+  return phrase(findFile(view.task.start, difference)?.text === mine.text ? 'state.oldContent' : 'state.newContent', {
+    subject,
+  });
+}
+
+/** Returns the first choice in which two revisions of a release differ. */
+export const findReleaseChange = ({ mine, reference }: ReleaseDifference): FieldChange | undefined =>
+  mine && reference && compareValues(mine, reference).find((each) => each.type === 'field');
+
+function describeRelease(view: DescribedState, difference: ReleaseDifference, subject: Phrase): Phrase {
+  const change = findReleaseChange(difference);
+  if (!change) return describePresence(view, difference, subject);
+  if (change.path[0] === 'chartVersion')
+    return phrase('state.chartVersion', { subject, version: quoteValue(change.mine) });
+  return describeValue(view.task, difference.mine, change, subject);
+}
+
+function describeRestart({ method, subject: id }: Restart, subject: Phrase): Phrase {
+  if (method === 'unit') return phrase('state.staleUnit', { subject });
+  return phrase(/^(Pod|Job)\//.test(id) ? 'state.staleObject' : 'state.stalePods', { subject });
+}
+
+export function describeState(view: DescribedState, difference: Difference): Phrase {
+  const subject = nameSubject(view, difference);
+  const { host = '' } = difference;
+  switch (difference.type) {
+    case 'field':
+      return describeField(view, difference);
+    case 'lines':
+      return describeLines(view, difference);
+    case 'file':
+      return describeFile(view, difference, subject);
+    case 'release':
+      return describeRelease(view, difference, subject);
+    case 'restart':
+      return describeRestart(difference, subject);
+    case 'object':
+      return describePresence(view, difference, subject);
+    case 'unit':
+      return phrase(difference.mine ? 'state.running' : 'state.stopped', { subject });
+    case 'kernel': {
+      if (difference.subject === 'swaps' && listScalars(difference.mine ?? []).length > 0)
+        return phrase('state.swap', { host });
+      const path = difference.path.slice(difference.path[0] === 'parameters' ? 1 : 0);
+      return describeValue(view.task, {}, { ...difference, type: 'field', path }, phrase('subject.kernel', { host }));
+    }
+    case 'package': {
+      const { mine, reference } = difference;
+      if (!mine) return phrase('state.notInstalled', { subject });
+      if (mine.version !== reference?.version)
+        return phrase('state.version', { subject, version: asCode(mine.version) });
+      return phrase(mine.held ? 'state.held' : 'state.notHeld', { subject });
+    }
+    case 'bootstrap': {
+      const { mistake } = difference;
+      if (mistake.startsWith('--')) return phrase('state.initFlag', { host, flag: asCode(mistake) });
+      return phrase(mistake === 'worker' ? 'state.worker' : 'state.separateCluster', { host });
+    }
+  }
+}

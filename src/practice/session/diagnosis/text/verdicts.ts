@@ -1,0 +1,78 @@
+// The sentences that call something wrong. Each one takes the verifier's proof that its edit is necessary.
+import { printable } from '#lib/formats/printable.ts';
+import { type Difference, isMissing, isPart, keyOf } from '../compare/difference.ts';
+import { parseObjectId } from '../compare/objects.ts';
+import { subtract } from '../compare/values.ts';
+import { asCode, phrase } from '../phrases.ts';
+import type { DiagnosedTask, Phrase } from '../types.ts';
+import type { Necessary } from '../verifier.ts';
+import { isNearSpelling, splitWords } from '../words.ts';
+import { type DescribedState, nameSubject } from './places.ts';
+import { describeState, findReleaseChange, isStated } from './states.ts';
+
+const splitSettings = (lines: readonly unknown[]): string[] => lines.join(' ').split(/[\s=,;"']+/);
+
+/** Returns the value that an edit writes, if it is a single one. */
+function findNewValue(edit: Difference): unknown {
+  if (edit.type === 'release') return findReleaseChange(edit)?.reference;
+  if (edit.type !== 'kernel' && !isPart(edit)) return undefined;
+  const { mine, reference } = edit;
+  if (/^(defaultMode|mode)$/.test(keyOf(edit)) && typeof reference === 'number') return `0${reference.toString(8)}`;
+  if (!Array.isArray(mine) || !Array.isArray(reference)) return reference;
+  const [own, wanted] = [splitSettings(mine), splitSettings(reference)];
+  const [added, ...others] = subtract(wanted, own);
+  return others.length === 0 && subtract(own, wanted).length > 0 && !isMissing(edit) ? added : undefined;
+}
+
+function findStatedValue(task: DiagnosedTask, edit: Difference): string | undefined {
+  const value = findNewValue(edit);
+  if (!isStated(task, value)) return undefined;
+  return typeof value === 'number' ? String(value) : asCode(String(value));
+}
+
+/** Returns the user's word, if the edit only corrects its letters. */
+function findTypo(edit: Difference): string | undefined {
+  if (!isPart(edit)) return undefined;
+  const [own, wanted] = [splitWords(edit.mine), splitWords(edit.reference)];
+  const [word = '', ...others] = subtract(own, wanted);
+  const isTypo = others.length === 0 && !/\d/.test(word) && subtract(wanted, own).length <= 1;
+  return isTypo && wanted.some((other) => isNearSpelling(word, other)) ? word : undefined;
+}
+
+/** These clauses do not show by themselves that something is left to do. */
+const neutralStates = /^state\.(field|entry|secret|line|version|chartVersion|permissions)$/;
+
+/** `shown` is the edit, or the part of it that matters. */
+export function describeNecessary(
+  view: DescribedState,
+  { check }: Necessary,
+  shown: Difference,
+  isOwn: boolean,
+): Phrase {
+  const state = describeState(view, shown);
+  const [value, typo] = [findStatedValue(view.task, shown), isOwn && findTypo(shown)];
+  if (value && !['state.changed', 'state.removed'].includes(state.key))
+    return phrase('verdict.stated', { state, value });
+  if (typo) return phrase('verdict.typo', { state, word: asCode(typo) });
+  if (isOwn) return phrase('verdict.fails', { state, title: printable(check.title) });
+  return phrase(neutralStates.test(state.key) ? 'verdict.change' : 'verdict.none', { state });
+}
+
+/** For an edit that only undoes the user's change. */
+export const describeUndoing = ({ check }: Necessary): Phrase =>
+  phrase('verdict.undo', { title: printable(check.title) });
+
+/** Returns undefined unless `actual` is the needed object in another namespace. */
+export function describeWrongNamespace({ edit }: Necessary, actual: Difference): Phrase | undefined {
+  const [wanted, found] = [parseObjectId(edit.subject), parseObjectId(actual.subject)];
+  if (isPart(edit) || edit.host || wanted.kind !== found.kind || wanted.name !== found.name) return undefined;
+  const subject = phrase('subject.object', {
+    kind: edit.type === 'release' ? 'Helm release' : found.kind,
+    name: printable(found.name),
+  });
+  return phrase('verdict.namespace', { subject, found: found.namespace ?? '', wanted: wanted.namespace ?? '' });
+}
+
+/** For an object that a repair deletes only so that a command can create it again. */
+export const describeRecreation = (view: DescribedState, { edit }: Necessary): Phrase =>
+  phrase('verdict.none', { state: phrase('state.staleObject', { subject: nameSubject(view, edit) }) });

@@ -1,0 +1,187 @@
+# Tiny tasks for sentences.test.ts. A task passes if `read` prints what it does after the solution, or without `read`, if
+# answer.txt is the same. A mistake is a script, or a text of the solution and its replacement.
+
+Service:
+  task: Use port `80`.
+  solution: |
+    echo '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: shop}, ports: [{port: 80, targetPort: 8080}]}}' > web.yaml
+    kubectl apply -f web.yaml
+  read: kubectl get service web -o jsonpath='{.spec.selector} {.spec.ports}'
+  mistakes:
+    a stated value: ['port: 80,', 'port: 81,']
+    a default value: [', targetPort: 8080', '']
+    a misspelled selector: [shop, shpo]
+    a dry run: [apply, apply --dry-run=server]
+    a manifest that is not applied: [kubectl apply -f, cat]
+    a correction that is not applied:
+      - kubectl apply -f web.yaml
+      - "sed -i s/8080/9090/ web.yaml\nkubectl apply -f web.yaml\nsed -i s/9090/8080/ web.yaml"
+    a failure that another command has resolved:
+      - kubectl apply -f web.yaml
+      - "kubectl create service clusterip web --tpc=80\nsed 's/, targetPort: 8080//' web.yaml | kubectl apply -f -"
+
+Secret:
+  task: Store `oak` in namespace `kube-public`.
+  solution: kubectl create secret generic web -n kube-public --from-literal=key=oak
+  read: kubectl get secret web -n kube-public -o jsonpath='{.data}'
+  mistakes:
+    a newline: [=oak, "=$'oak\\n'"]
+    an encoded value: [=oak, =b2Fr]
+    no namespace: [-n kube-public, '']
+    another name: [web, wbe]
+    an unknown flag: [literal, litreal]
+
+ConfigMap:
+  prepare:
+    - kubectl create configmap web -n kube-public --from-literal=size=3
+  solution: kubectl label configmap web -n kube-public tier=front team=sales
+  read: kubectl get configmap web -n kube-public -o jsonpath='{.data} {.metadata.labels}'
+  mistakes:
+    no namespace: [-n kube-public, '']
+    a missing argument: [team=sales, '']
+    a deletion: kubectl delete configmap web -n kube-public
+    a changed value: kubectl patch configmap web -n kube-public -p '{"data":{"size":"4"}}'
+    a removed value: kubectl patch configmap web -n kube-public -p '{"data":{"size":null},"dtaa":{}}'
+
+Pod template:
+  solution: |
+    kubectl create deployment web --image=nginx:1.29 --replicas=0
+    kubectl set resources deployment web --requests=cpu=100m
+    kubectl patch deployment web -p 'spec: {template: {spec: {volumes: [{name: key, secret: {secretName: key, defaultMode: 0440}}]}}}'
+  read: kubectl get deployment web -o jsonpath='{..resources} {..defaultMode}'
+  mistakes:
+    a decimal mode: ['0440', '440']
+    whole cores: [100m, '100']
+
+environment:
+  prepare:
+    - kubectl create configmap web --from-literal=SIZE=3
+    - kubectl create deployment web --image=nginx:1.29
+    - kubectl set env deployment web --from=configmap/web
+  solution: |
+    kubectl patch configmap web -p '{"data":{"SIZE":"4"}}'
+    kubectl rollout restart deployment web
+    sleep 40
+  read: kubectl exec deployment/web -- printenv SIZE
+  mistakes:
+    no restart: [restart, status]
+    no patience: [sleep 40, '']
+
+Ingress:
+  solution: kubectl create ingress web --rule='shop.example/*=web:80'
+  read: kubectl get ingress -o jsonpath='{.items[*].spec}'
+  mistakes:
+    a second object: [kubectl, "kubectl create ingress old --default-backend=web:80\nkubectl"]
+    an exact path: ['*', '']
+    the port of the container: [':80', ':8080']
+
+NetworkPolicy:
+  solution: |
+    kubectl create -f - <<EOF
+    {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web}, spec: {policyTypes: [Ingress],
+      ingress: [{from: [{namespaceSelector: {}, podSelector: {matchLabels: {app: shop}}}], ports: [{port: 80}, {port: 443}]}]}}
+    EOF
+  read: kubectl get networkpolicy web -o jsonpath='{.spec}'
+  mistakes:
+    both directions: ['[Ingress]', '[Ingress, Egress]']
+    no namespace selector: ['namespaceSelector: {}, ', '']
+    two peers: ['{}, podSelector', '{}}, {podSelector']
+    two rules: ['], ports', ']}, {ports']
+    one port of two: [', {port: 443}', '']
+
+PVC:
+  solution: |
+    kubectl create -f - <<EOF
+    {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: web},
+      spec: {storageClassName: manual, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+    EOF
+  read: kubectl get pvc web -o jsonpath='{.spec}'
+  mistakes:
+    another access mode: [Once, Many]
+    another class: [manual, fast]
+    a decimal unit: [1Gi, 1G]
+
+RBAC:
+  task: Allow `get` and `list`.
+  solution: |
+    kubectl create role reader --verb=get,list --resource=deployments
+    kubectl create rolebinding reader --role=reader --serviceaccount=default:web
+  read: kubectl auth can-i list deployments --as=system:serviceaccount:default:web
+  mistakes:
+    a missing verb: [',list', '']
+    no binding: kubectl create role mine --verb=get,list --resource=deployments
+    another namespace of the subject: ['default:web', 'kube-public:web']
+
+Node:
+  solution: |
+    kubectl label node node01 disk=ssd
+    kubectl cordon node01
+  read: kubectl get nodes -o jsonpath='{range .items[*]}{.spec.unschedulable},{end}'
+  mistakes:
+    no cordon: [cordon, get node]
+    two nodes: [cordon node01, cordon node01 controlplane]
+
+answer:
+  solution: printf 'ash tree\nelm\n' > answer.txt
+  mistakes:
+    a part: echo elm > answer.txt
+    another order: printf 'elm\nash tree\n' > answer.txt
+    a repetition: ['elm\n', 'elm\nelm\n']
+    other spaces: [ash tree, ash   tree]
+    many lines: seq 25000 > answer.txt
+    no match: grep elm /etc/hosts > answer.txt
+
+file:
+  solution: |
+    ssh node01 'printf "shop {\n  size 3\n}\n" | sudo tee /etc/web.conf'
+    ssh node01 sudo chmod 600 /etc/web.conf
+  read: ssh node01 'sudo cat /etc/web.conf; stat -c %a /etc/web.conf'
+  mistakes:
+    another indentation: ['  size', size]
+    a missing setting: ['  size 3\n', '']
+    a missing brace: ['}\n', '']
+    another mode: ['600', '640']
+
+certificate:
+  solution: |
+    kubectl create configmap web
+    ssh controlplane 'cd /etc/kubernetes/pki; sudo cp ca.crt front-proxy-ca.crt'
+  read: ssh controlplane sudo cat /etc/kubernetes/pki/front-proxy-ca.crt
+  mistakes:
+    no copy: kubectl create configmap web
+    another file: [cp ca.crt, cp apiserver.crt]
+
+kernel:
+  solution: ssh node01 sudo sysctl -w vm.swappiness=10
+  read: ssh node01 'sudo sysctl vm.swappiness; cat /proc/swaps; systemctl is-active kubelet'
+  mistakes:
+    another value: ['10', '20']
+    swap: ssh node01 'sudo sysctl -w vm.swappiness=10; sudo fallocate -l 64M /swap; sudo chmod 600 /swap; sudo mkswap /swap; sudo swapon /swap'
+    a stopped unit: ssh node01 sudo systemctl stop kubelet
+
+unit:
+  solution: |
+    ssh node01 'sudo mkdir -p /etc/systemd/system/kubelet.service.d'
+    ssh node01 'printf "[Service]\nEnvironment=KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet//config.yaml\n" | sudo tee /etc/systemd/system/kubelet.service.d/20.conf'
+    ssh node01 'sudo systemctl daemon-reload; sudo systemctl restart kubelet'
+  read: ssh node01 'ps aux' | grep -c 'kubelet/[/]config'
+  mistakes:
+    no reload: [sudo systemctl daemon-reload;, '']
+    no file: ssh node01 sudo mkdir -p /etc/systemd/system/kubelet.service.d
+
+package:
+  solution: |
+    ssh node01 sudo apt-mark unhold kubeadm
+    ssh node01 sudo apt-mark hold containerd
+    ssh node01 sudo systemctl stop kubelet
+  read: ssh node01 'apt-mark showhold; systemctl is-active kubelet'
+  mistakes:
+    a hold that stays: [unhold kubeadm, showhold]
+    no hold: [hold containerd, showhold]
+    a running unit: [stop, status]
+
+one-time task:
+  solution: kubectl create configmap web
+  read: kubectl get configmap web -o name; kubectl get events --field-selector reason=ScalingReplicaSet -o name
+  mistakes:
+    a trace that stays: kubectl create deployment other --image=nginx:1.29
