@@ -108,7 +108,7 @@ describe('an exam', () => {
     const report = type('cka-lab exam report');
     expect(report.split('\nTask 1:')[0]).toBe(screen.split('\nTask 1:')[0]);
     expect(report).toContain('Not done yet: The next requirement is');
-    expect(report).not.toContain('The solution does this');
+    expect(report).not.toContain('Repair:');
     expect(type('kubectl get namespace mine -o name')).toBe('namespace/mine\n');
     expect(JSON.parse(type('cka-lab report --json'))).toMatchObject({
       number: 1,

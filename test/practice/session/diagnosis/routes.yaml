@@ -309,7 +309,7 @@ a snapshot without certificates:
 
 a package that is not installed:
   lab: ca-cri-shim-package
-  script: kubectl create configmap notes
+  script: ssh n2 sudo modprobe br_netfilter
 
 a unit that is not enabled:
   lab: ca-cri-shim-package
@@ -319,7 +319,7 @@ an upgrade that has only begun:
   slow: true
   lab: ca-upgrade-worker
   values: {node: node01}
-  script: kubectl drain node01 --ignore-daemonsets --delete-emptydir-data
+  script: ssh node01 sudo apt-mark unhold kubeadm
 
 a recreated Pod that the task protects:
   lab: ts-egress-policy-dns
@@ -334,7 +334,7 @@ an upgrade without the earlier values:
   script: |
     helm rollback postcard 2 -n mailroom --wait
     helm repo add post http://charts.lab:8080
-    helm upgrade postcard post/postcard --version 1.4.0 -n mailroom --set replicaCount=2
+    helm upgrade postcard post/postcard --version 1.4.0 -n mailroom --set replicaCount=3
 
 a free volume name next to a recreated Secret:
   lab: gen-workloads-3-77041

@@ -35,7 +35,7 @@ function isMeantToChange(step: WorkStep): boolean {
 }
 
 /** These words say where and how a command runs, and not what it does. */
-const incidentalWords = /^(ssh|sudo|k|kubectl|n|namespace|o|output|EOF)$/;
+const incidentalWords = /^(ssh|sudo|k|kubectl|n|namespace|o|output|wait|EOF)$/;
 
 const maxWords = 200;
 

@@ -14,6 +14,7 @@ import { listStateDifferences } from '../compare/index.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { compareValues, valueAt } from '../compare/values.ts';
 import { findFile, parseDocuments } from '../files.ts';
+import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
 import { addPreparation } from '../search/preparation.ts';
 import { listReaders } from '../search/restarts.ts';
@@ -125,7 +126,14 @@ function traceUnapplied({ work }: BlameContext, edit: Difference, writer: WorkSt
 export function traceOrigin(context: BlameContext, edit: Difference): Origin {
   const { task, work, attempts, comparison } = context;
   const { reference, isPending } = comparison;
-  const versions = attempts.listVersionsOf(addPreparation(task, reference, listScriptWriters(reference, edit)));
+  const writers = listScriptWriters(reference, edit);
+  const listVersions = (commands: ScriptStep[]): WorkStep[] =>
+    attempts.listVersionsOf(addPreparation(task, reference, commands));
+  // Only the last writer is meant to leave the final value, so an earlier one matters only if it failed.
+  const versions = [
+    ...listVersions(writers).filter((step) => attempts.unresolved.includes(step)),
+    ...listVersions(writers.slice(-1)),
+  ];
   const attempt = traceAttempts(work, [...attempts.listAimedAt(edit), ...versions]);
   const failure = attempt && isMistake(attempt) ? attempt : undefined;
   if (isRestart(edit)) return failure ?? traceRestart(context, edit) ?? { kind: 'untouched' };

@@ -4,6 +4,7 @@ import { shortenText } from '../../../labs/checks/differences.ts';
 import type { CheckSpec } from '../../../labs/checks/kind.ts';
 import { type CheckResult, isQuickCheck } from '../../../labs/index.ts';
 import { type BlameContext, traceWriter } from '../blame/index.ts';
+import { isAnswerFile } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import { phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
@@ -39,6 +40,8 @@ export function describeFinding({ findings: [finding] }: CheckResult): Phrase {
 function observeChanges({ task, work, comparison }: BlameContext, results: readonly CheckResult[]): Observation[] {
   const [inputs, view] = [new CheckInputs(task, results), { task, state: work.state }];
   return comparison.differences.flatMap((change) => {
+    // Without a proof, the mode or the binary content of a file says nothing.
+    if (change.type === 'file' && change.mine && change.reference && !isAnswerFile(task, change)) return [];
     const origin = inputs.reads(change) && !comparison.isPending(change) ? traceWriter(work, change) : undefined;
     if (!origin?.step) return [];
     const state = phrase('verdict.none', { state: describeState(view, change) });

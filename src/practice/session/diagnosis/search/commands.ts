@@ -163,13 +163,20 @@ export function listNecessaryChanges(
     listStateDifferences(task, verifier.state, state),
     listStateDifferences(task, state, verifier.state),
   ];
+  // A tool's own record comes first, then the user's changes, and then the work that is next in the solution.
   const rankOf = (edit: Difference): number => {
-    const signs = [edit.type === 'release', !isPending(edit) && !isAnswerFile(task, edit), true];
-    return signs.indexOf(true);
+    if (edit.type === 'release') return -2;
+    if (!isPending(edit) && !isAnswerFile(task, edit)) return -1;
+    const isLikely = edit.type === 'package' || comparison.read.includes(edit);
+    return (isLikely && listScriptWriters(comparison.reference, edit).at(-1)?.at) || Number.MAX_SAFE_INTEGER;
   };
+  const ranks = new Map(differences.map((edit) => [edit, rankOf(edit)]));
   const candidates = subtract(differences, proof.edits)
     .filter((each) => !isRestart(each))
-    .sort((a, b) => rankOf(a) - rankOf(b))
+    .sort(
+      (a, b) =>
+        (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0) || Number(b.type === 'package') - Number(a.type === 'package'),
+    )
     // An answer can depend on the time, so it is compared with the one that has passed.
     .flatMap((each) =>
       changes

@@ -44,9 +44,7 @@ function quoteLine(step: WorkStep, value = '', maxLength = maxLengths.line): str
   if (line.length <= maxLength && !/\n|^ssh \S+$/.test(line)) return asCode(line, maxLength);
   const program = nameProgram(step, line, value);
   const words = splitShellWords(line.replace(/<<.*/s, ''));
-  const index = words.includes(value)
-    ? words.indexOf(value)
-    : words.findLastIndex((word) => hasValue(word, value) && word.length <= maxLengths.argument);
+  const index = words.findLastIndex((word) => hasValue(word, value) && word.length <= maxLengths.argument);
   if (index < 0 || hasValue(program, value)) return asCode(program);
   const hasFlag = /^(-[\w-]+|>>?)$/.test(words[index - 1] ?? '') && !words[index]?.startsWith('-');
   return asCode(`${program.replace(/\.{3}$/, '')} … ${words.slice(index - Number(hasFlag), index + 1).join(' ')}`, 100);
@@ -109,7 +107,7 @@ function describeWriter(
       step: nameStep(via.reader),
     });
   if (['object', 'release', 'file'].includes(edit.type) && isExtra(edit))
-    return phrase('origin.created', { action: nameAction(step, baseNameOf(edit.subject)) });
+    return phrase('origin.created', { action: nameAction(step, edit.host && baseNameOf(edit.subject)) });
   if (['object', 'release'].includes(edit.type) && isMissing(edit)) return phrase('origin.deleted', { action });
   const isTyped = value !== undefined && (step.kind === 'save' || hasValue(`${step.line} ${step.input}`, value));
   if (isTyped) return phrase('origin.set', { action });
@@ -121,7 +119,7 @@ function describeMisplaced(view: DescribedState, step: WorkStep, actual: Differe
   if (!isPart(actual))
     return phrase('origin.createdInstead', {
       actual: nameSubject(view, actual),
-      action: nameAction(step, baseNameOf(actual.subject)),
+      action: nameAction(step, actual.host && baseNameOf(actual.subject)),
     });
   const place = isSameSubject(actual, edit)
     ? asCode(formatPath(readDocument(view.state, actual), pathOf(actual)), 120)
