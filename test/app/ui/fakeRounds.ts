@@ -104,6 +104,9 @@ export function fakeExam(labs: readonly Lab[], now: () => number): ExamRunner {
       marks.set(`opened ${n}`, true);
       return running().tasks[n - 1] as ExamTask;
     },
+    display: (n) => void fake.open?.(n),
+    terminal: { id: 'exam', isShared: true } as ExamRunner['terminal'],
+    takeWrongHostWarning: () => undefined,
     notepad: () => notes,
     saveNotepad: (text) => {
       notes = text;
