@@ -1,5 +1,5 @@
 // Builds and translates the phrases of a diagnosis.
-import { printable } from '#lib/formats/printable.ts';
+import { revealInvisible } from '#lib/formats/printable.ts';
 import { mapValues } from '#lib/json.ts';
 import type { Translations } from '../../i18n/index.ts';
 import { shortenText } from '../../labs/checks/differences.ts';
@@ -7,9 +7,16 @@ import type { Diagnosis, Phrase } from './types.ts';
 
 export const phrase = (key: string, params: Phrase['params'] = {}): Phrase => ({ key, params });
 
-/** Marks the user's text as inline code on one line. */
+/** Marks the user's text as inline code on one line. A no-break space stays visible. */
 export const asCode = (text: string, maxLength = 70): string =>
-  `\`${shortenText(printable(text.trim().replace(/\s+/g, ' ')).replaceAll('`', "'"), maxLength) || '""'}\``;
+  `\`${
+    shortenText(
+      revealInvisible(text.replace(/[ \t\r\n]+/g, ' '))
+        .trim()
+        .replaceAll('`', "'"),
+      maxLength,
+    ) || '""'
+  }\``;
 
 export const formatPhrase = ({ key, params }: Phrase, words: Translations): string =>
   words.format(

@@ -180,6 +180,23 @@ package:
     no hold: [hold containerd, showhold]
     a running unit: [stop, status]
 
+Helm:
+  solution: |
+    helm create web
+    helm install web ./web --set replicaCount=0,greeting=hello
+    helm upgrade web ./web --reuse-values --set replicaCount=0,color=red
+  read: helm get values web
+  mistakes:
+    no earlier values: [--reuse-values, '']
+
+Helm history:
+  prepare:
+    - {host: base, run: cd /tmp; helm create web; helm install web ./web --set replicaCount=0}
+  solution: helm uninstall web --keep-history
+  read: helm list --uninstalled -q
+  mistakes:
+    no history: [--keep-history, '']
+
 one-time task:
   solution: kubectl create configmap web
   read: kubectl get configmap web -o name; kubectl get events --field-selector reason=ScalingReplicaSet -o name

@@ -12,7 +12,7 @@ import { listScalars, subtract, valueAt } from '../compare/values.ts';
 import { findFile, findHost } from '../files.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import type { Work, WorkStep } from '../types.ts';
-import { hasValue } from '../words.ts';
+import { asWholeValue, hasValue } from '../words.ts';
 
 /** For a missing field, the result also says whether its parent exists. */
 function readPlace(state: ClusterState, difference: Difference): unknown {
@@ -160,7 +160,8 @@ export function findSource(work: Work, writer: WorkStep, difference: Difference)
   if (value === undefined || hasValue(writer.line, value)) return undefined;
   // A default value can also occur in a manifest under another key.
   const isScalar = difference.type === 'field' && typeof difference.mine !== 'object';
+  const setting = new RegExp(`${asWholeValue(keyOf(difference))}"? *[:=] *["']?${asWholeValue(value)}`);
   const hasKey = ({ file }: Source): boolean =>
-    !isScalar || value.length > 3 || (findFile(work.state, file)?.text ?? '').includes(keyOf(difference));
+    !isScalar || setting.test(findFile(writer.loadBefore() ?? work.state, file)?.text ?? '');
   return listSources(work, writer, value).find((source) => !isSameSubject(source.file, difference) && hasKey(source));
 }

@@ -28,7 +28,7 @@ function nameProgram({ effects }: WorkStep, line: string, value: string): string
   const { programs = [], kubectl = [], error } = effects ?? {};
   const runs = programs.filter(({ argv }) => !/^(ssh|sudo|sleep|sh|bash)$/.test(argv[0] ?? ''));
   const write = kubectl.findLast(({ isWrite }) => isWrite);
-  const known = error?.program ?? runs.find(({ argv }) => hasValue(argv.join(' '), value));
+  const known = error?.program ?? runs.findLast(({ argv }) => hasValue(argv.join(' '), value));
   const main = known ?? (write ? undefined : runs[0]);
   const invocation = kubectl.find(({ status }) => status !== 0) ?? write ?? kubectl[0];
   if (invocation && (main?.argv[0] ?? 'kubectl') === 'kubectl') return `kubectl ${invocation.verb}`;
