@@ -18,15 +18,17 @@ const scripting: readonly [RegExp, string][] = [
 const generatedKind =
   /^\+kind: (Pod|Deployment|Job|CronJob|Service|Ingress|Namespace|ServiceAccount|(Cluster)?Role(Binding)?|ConfigMap|Secret|PriorityClass|ResourceQuota|PodDisruptionBudget)$/;
 
-const maxOutput = { lines: 14, width: 200 };
+/** A verification may need more lines, because a mistake can be in any rule of a policy. */
+const maxOutput = { lines: 14, verificationLines: 24, width: 200 };
 
-function reviewLine({ command, edit = [], output }: TypedLine, { docs }: WalkthroughStep): string[] {
+function reviewLine({ command, edit = [], output }: TypedLine, { title, docs }: WalkthroughStep): string[] {
   const unquoted = command.replace(/'[^']*'|"[^"]*"/g, "''");
   const isNewFile = edit.every((line) => line.startsWith('+'));
   const kind = isNewFile && docs.length === 0 && edit.flatMap((line) => generatedKind.exec(line)?.[1] ?? [])[0];
   const isCut = output.length === maxPlainLines + 1 && output.at(-1) === omission;
   const lines = output.filter((line) => line.trim() !== omission);
-  const isLarge = isCut || lines.length > maxOutput.lines || lines.some(({ length }) => length > maxOutput.width);
+  const maxLines = title.startsWith('Verify') ? maxOutput.verificationLines : maxOutput.lines;
+  const isLarge = isCut || lines.length > maxLines || lines.some(({ length }) => length > maxOutput.width);
   return [
     ...scripting.filter(([pattern]) => pattern.test(unquoted)).map(([, name]) => `shows ${name}`),
     ...(/\bsed -i/.test(command) ? ['shows sed -i'] : []),
