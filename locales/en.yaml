@@ -634,7 +634,7 @@ walkthrough:
   reveal: The next step shows part of the answer, so it counts as seeing the solution. Show it?
 
 alternatives:
-  mistakes: Common mistakes
+  mistakes: 'You lose points if:'
   solutions: Other solutions
 
 review:

@@ -588,7 +588,7 @@ walkthrough:
   reveal: 다음 단계에는 답의 일부가 있어 풀이를 본 것으로 기록됩니다. 볼까요?
 
 alternatives:
-  mistakes: 흔한 실수
+  mistakes: '다음과 같은 경우 감점됩니다:'
   solutions: 다른 풀이
 
 review:

@@ -12,8 +12,11 @@ kubectl exec __POD__ -n __NS__ -- sh -c 'cd /var/run/secrets/kubernetes.io/servi
 kubectl exec __POD__ -n __NS__ -- sh -c 'cd /var/run/secrets/kubernetes.io/serviceaccount; curl -s --cacert ca.crt -H "Authorization: Bearer $(cat token)" https://kubernetes.default.svc/api/v1/namespaces/__NS__/__DENIED__' > denied.json
 
 # Verify that one response is a list, and that the other denies the ServiceAccount
+# The error must name the ServiceAccount, not `system:anonymous`. Its permissions must still cover only the __KIND__s.
 head allowed.json
 #> "kind": "__KIND__List"
 cat denied.json
 #> (User \S+ cannot list resource \S+)
 #> "code": 403
+kubectl auth can-i --list -n __NS__ --as=system:serviceaccount:__NS__:__ACCOUNT__
+#> ^((?:[^ cs]|c[^l]|s[^e]|se[^l])\S*) .*(\[.*\])$

@@ -15,6 +15,7 @@ ssh controlplane "ps -ef | grep kube-apiserver"
 ssh controlplane "kubectl patch service lamps -n signals -p '{\"spec\":{\"ports\":[{\"port\":80,\"nodePort\":__PORT__}]}}'"
 
 # Verify that the port responds, and that kubeadm has recorded the flag
+# In the ConfigMap, the flag must be a list entry with a `name` and a `value`.
 sleep 5
 ssh controlplane curl -sI node01:__PORT__
 #> 200 OK

@@ -28,8 +28,11 @@ spec:
     - __UNIT__
 EOF
 
-# Verify that cert-manager has issued the certificate
+# Verify the certificate and the file
+# Compare the DNS name and the subject with the task. The file must describe the field `subject`.
 sleep 10
 kubectl get certificate __NAME__ -n __SPACE__
 #> True
 kubectl get secret __NAME__-tls -n __SPACE__
+kubectl get certificate __NAME__ -n __SPACE__ -o jsonpath='{.spec}'
+grep FIELD: subject.txt

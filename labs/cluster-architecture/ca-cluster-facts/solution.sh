@@ -24,5 +24,7 @@ pod-cidr=10.244.__SUBNET__.0/24
 static-pod-suffix=-__NODE__
 EOF
 
-# Verify the file
+# Verify the file against the nodes
+# Count the nodes without the header, and compare `pod-cidr` with the row of `__NODE__`.
 ssh controlplane cat cluster-facts.txt
+ssh controlplane kubectl get nodes -o custom-columns=NAME:.metadata.name,CIDR:.spec.podCIDR

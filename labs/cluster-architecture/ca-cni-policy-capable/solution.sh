@@ -19,9 +19,12 @@ ssh controlplane kubectl get pods -n __NS__ -o wide
 
 # Verify the traffic between nodes, and the policy
 # Use the addresses from your own output. `ledger` reaches the `lookout` Pod on `controlplane`, but the policy blocks requests from `lookout` to `ledger`.
+# Only one plugin may have a DaemonSet.
 peer=$(kubectl get pods -n __NS__ -l app=lookout --field-selector spec.nodeName=controlplane -o jsonpath='{.items[0].status.podIP}')
 ledger=$(kubectl get pods -n __NS__ -l app=ledger -o jsonpath='{.items[0].status.podIP}')
 ssh controlplane "kubectl exec deploy/ledger -n __NS__ -- curl -sS -m 3 $peer:8080/hostname"
 #> lookout
 ssh controlplane "kubectl exec ds/lookout -n __NS__ -- curl -sS -m 3 $ledger:8080/hostname 2>&1 || true"
 #> timed out
+ssh controlplane kubectl get daemonsets -A
+#> \b(NAME|READY)\b

@@ -20,4 +20,6 @@ __DEPLOYED__=deployment
 EOF
 
 # Verify that the file lists all eight components
+# Each `daemonset` and `deployment` in the file must be in the list with that kind.
 ssh controlplane cat components.txt
+ssh controlplane kubectl get daemonsets,deployments -n kube-system -o name

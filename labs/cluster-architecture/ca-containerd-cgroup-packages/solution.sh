@@ -23,7 +23,9 @@ ssh __NODE__ sudo apt-get update
 ssh __NODE__ "sudo apt-get install -y kubelet='__PATCH__-*' kubeadm='__PATCH__-*' kubectl='__PATCH__-*'"
 ssh __NODE__ sudo apt-mark hold kubelet kubeadm kubectl
 
-# Verify the active driver, the version and the holds
+# Verify the driver, the version and the holds
+# `crictl info` shows the active setting, and the file shows the one after the next restart. All three packages must be held.
+ssh __NODE__ grep SystemdCgroup /etc/containerd/config.toml
 ssh __NODE__ "sudo crictl info | grep SystemdCgroup"
 #> true
 ssh __NODE__ kubeadm version -o short

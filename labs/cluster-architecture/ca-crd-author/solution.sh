@@ -67,6 +67,8 @@ spec:
 EOF
 
 # Verify the short name, the column and the schema
+# `explain` shows the required fields and the allowed values. Read the scope, the range and the status in the CRD.
 kubectl get __SHORT__ -n __SPACE__
 kubectl explain beacon.spec
 #> color|enum|range
+kubectl get crd beacons.coast.example.com -o yaml | grep -E ' (scope|m..imum|x-\S+|subresources):'

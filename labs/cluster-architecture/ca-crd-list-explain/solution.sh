@@ -12,5 +12,6 @@ kubectl api-versions | grep orchard
 kubectl explain plots.spec.irrigation.__FIELD__ --api-version=orchard.example.com/v1 > field.txt
 
 # Verify both files
+# Every name must end in `.orchard.example.com`, and the line `FIELD` must name `__FIELD__`.
 cat crds.txt
 cat field.txt

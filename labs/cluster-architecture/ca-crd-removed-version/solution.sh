@@ -21,5 +21,8 @@ sed -i -e 's/v1alpha1/v1/' -e 's/boat:/vessel:/' -e 's/everyMinutes.*/timetable:
 kubectl apply -f crossing.yaml
 
 # Verify the object and the files
+# The interval must be in seconds. The list of CRDs shows each scope and storage version.
 kubectl get -f crossing.yaml -o jsonpath='{.spec}'
 cat cluster-scoped.txt storage-version.txt
+kubectl get crds | grep -e NAME -e ferry
+#> (SCOPE|VERSIONS)

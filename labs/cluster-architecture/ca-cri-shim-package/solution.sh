@@ -25,6 +25,7 @@ EOF
 ssh __NODE__ sudo sysctl --system
 
 # Verify the service, its socket and the parameters
+# The service must be `enabled`. Compare each value with the task.
 ssh __NODE__ systemctl is-enabled cri-docker
 ssh __NODE__ "sudo crictl -r unix:///run/cri-dockerd.sock version 2>&1"
 #> RuntimeApiVersion

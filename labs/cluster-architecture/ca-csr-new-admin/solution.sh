@@ -39,9 +39,13 @@ kubectl config --kubeconfig=ines.conf use-context ines
 kubectl create role __KIND__-editor -n __SPACE__ --verb=get,list,watch,create,update,patch,delete --resource=__KIND__
 kubectl create rolebinding ines -n __SPACE__ --role=__KIND__-editor --user=ines
 
-# Verify the kubeconfig and the permissions
+# Verify the kubeconfig, the certificate and the permissions
 # You do not have her key, so impersonate her with `--as`.
+# The request must be `Issued` for __DAYS__ days. Compare the verbs with the task.
 kubectl config view --kubeconfig=ines.conf
 #> -data:|server:|current-context:|client-key:
-kubectl auth can-i delete __KIND__ -n __SPACE__ --as=ines
+kubectl get csr __REQUEST__
+#> (REQUESTEDDURATION|CONDITION)
+kubectl auth can-i --list -n __SPACE__ --as=ines
+#> ^((?:[^ cs]|c[^l]|s[^e]|se[^l])\S*) .*(\[.*\])$
 kubectl auth can-i delete __KIND__ -n default --as=ines || true

@@ -16,9 +16,11 @@ kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --force 2>&1
 #> drained
 
 # Verify that the node is unschedulable, and runs only DaemonSet Pods
+# Every Deployment must still have all of its replicas.
 kubectl rollout status deployment __APP__ -n __SPACE__
 #> successfully rolled out
 kubectl get nodes
 #> (STATUS)
 kubectl get pods -A --field-selector spec.nodeName=__NODE__
 #> \b(NAME|STATUS)\b
+kubectl get deployments -n __SPACE__

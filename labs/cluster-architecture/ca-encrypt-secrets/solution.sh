@@ -35,5 +35,8 @@ ssh controlplane "kubectl get secrets -n vineyard -o json | kubectl replace -f -
 
 # Verify that etcd stores the Secret encrypted
 # The value starts with the provider and the name of the key.
+# The flag must name the file from the task.
 ssh controlplane "sudo etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/secrets/vineyard/cellar-door | strings"
 #> (k8s:enc:__PROVIDER__:v1:__KEY__:)
+ssh controlplane "ps -ef | grep kube-apiserver"
+#> (--encryption-provider-config=\S+)

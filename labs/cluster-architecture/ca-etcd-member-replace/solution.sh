@@ -24,6 +24,7 @@ ssh __NODE__ "sudo $command --control-plane --certificate-key $key 2>&1"
 #> This node has joined
 
 # Verify the nodes and the etcd members
+# All three nodes must have the role `control-plane`, and all three members must be healthy.
 sleep 30
 ssh controlplane kubectl get nodes
 #> (STATUS|ROLES)

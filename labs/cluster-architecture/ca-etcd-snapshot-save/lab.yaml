@@ -67,6 +67,8 @@ checks:
       - that: '"/srv/backup/revision.txt" in host.files && revision.stdout != "" && host.files["/srv/backup/revision.txt"].lines == [revision.stdout]'
         expect: only the revision of __NAME__.db in /srv/backup/revision.txt
         found: '!("/srv/backup/revision.txt" in host.files) ? "the file does not exist" : revision.stdout == "" ? "there is no valid snapshot to compare it with" : (host.files["/srv/backup/revision.txt"].lines + ["the file is empty"])[0] + (host.files["/srv/backup/revision.txt"].lines.size() > 1 ? " (and more lines)" : "")'
+exemptions:
+  - {proof: verification, scripts: [file-copied.sh], reason: Only a restore detects the missing checksum.}
 explanation: |
   Since etcd 3.6, `snapshot status` and `snapshot restore` are available only in `etcdutl`. A copy of
   `/var/lib/etcd/member/snap/db` is not a snapshot. It has no checksum and can miss changes that are still only in the

@@ -15,6 +15,7 @@ ssh controlplane sudo etcdutl snapshot status /srv/backup/__NAME__.db -w table
 # Without `-w table`, it is the second comma-separated field. You can also copy the number. The directory belongs to root, so use `sudo tee`.
 ssh controlplane "sudo etcdutl snapshot status /srv/backup/__NAME__.db | cut -d, -f2 | tr -d ' ' | sudo tee /srv/backup/revision.txt"
 
-# Verify both files
-ssh controlplane sudo ls /srv/backup
+# Verify the snapshot and its revision
+# The file must have the number in the column REVISION.
+ssh controlplane sudo etcdutl snapshot status /srv/backup/__NAME__.db -w table
 ssh controlplane sudo cat /srv/backup/revision.txt

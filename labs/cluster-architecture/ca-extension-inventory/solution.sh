@@ -22,4 +22,6 @@ csi=files.csi.harbor.example
 EOF
 
 # Verify the file
+# Each `csi` line must name a CSIDriver object, not a StorageClass or its provisioner.
 cat plugins.txt
+kubectl get csidrivers -o name

@@ -22,7 +22,9 @@ ssh node01 "echo br_netfilter | sudo tee /etc/modules-load.d/br_netfilter.conf"
 kubectl rollout restart daemonset kube-flannel-ds -n kube-flannel
 
 # Verify that Flannel and CoreDNS are available
+# The module is loaded after a reboot only if a `.conf` file names it.
 kubectl rollout status daemonset kube-flannel-ds -n kube-flannel
 #> successfully rolled out
 kubectl rollout status deployment coredns -n kube-system
 #> successfully rolled out
+ssh node01 grep -r br_netfilter /etc/modules-load.d

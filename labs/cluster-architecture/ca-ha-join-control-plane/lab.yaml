@@ -113,6 +113,8 @@ checks:
       - that: objects.all(n, taints(n).exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule"))
         expect: the taint node-role.kubernetes.io/control-plane:NoSchedule
         found: 'objects.filter(n, !taints(n).exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule")).map(n, n.metadata.name + " does not have that taint")'
+exemptions:
+  - {proof: verification, scripts: [worker-bypasses-load-balancer.sh], reason: The script changes a node that the task is not about.}
 explanation: |
   etcd commits a write only when a majority of its members have stored it. Two members tolerate no failure and three
   tolerate one, which is why control planes have an odd number of nodes. Without `--control-plane`, `kubeadm join` adds

@@ -22,7 +22,11 @@ spec:
   seal: __SEAL__
 EOF
 
-# Verify that the operator reports it as Ready
+# Verify the release and the secret store
+# Compare the chart version, the members and the seal with the task.
 sleep 30
 kubectl get vaultlet payroll -n __NS__
 #> Ready
+kubectl get vaultlet payroll -n __NS__ -o jsonpath='{.spec}'
+helm list -n keeper-system
+#> (STATUS|CHART)

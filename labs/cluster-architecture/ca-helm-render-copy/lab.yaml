@@ -103,6 +103,8 @@ checks:
     fields: [spec]
     objects:
       - {namespace: hotel}
+exemptions:
+  - {proof: verification, scripts: [relabeled.sh], reason: The script forges the label that shows the version.}
 explanation: |
   `helm template` renders a chart locally and stores no release. It knows nothing about `lobby`, so without `--version`
   and the values it would render the newest chart with its defaults. The release name and `-n` become part of the

@@ -10,6 +10,9 @@ helm template flagship dock/flagship --version __VERSION__ -n __SPACE__ --set cr
 helm install flagship dock/flagship --version __VERSION__ -n __SPACE__ --create-namespace --set crds.install=false
 
 # Verify the release, and that the file has no CustomResourceDefinition
+# The release must have only the value for the CRDs. `diff` prints nothing if the file has the same manifests.
 helm list -n __SPACE__
 #> (NAMESPACE|REVISION|STATUS|CHART)
 grep ^kind: flagship.yaml
+helm get values flagship -n __SPACE__
+helm get manifest flagship -n __SPACE__ | diff -B - flagship.yaml

@@ -14,9 +14,17 @@ ssh n1 'sudo chown $(id -u):$(id -g) $HOME/.kube/config'
 ssh n1 "grep '\"Network\"' /opt/network/kube-flannel.yml"
 ssh n1 kubectl apply -f /opt/network/kube-flannel.yml
 
-# Verify that the node is Ready, and that CoreDNS is available
+# Verify the node, the add-ons and the settings
+# Compare the three settings with the task.
+# The Service `kubernetes` must have the first address of the Service CIDR.
 sleep 60
 ssh n1 kubectl get nodes
 #> n1 +Ready
 ssh n1 kubectl get deployment coredns -n kube-system
 #> 2/2
+ssh n1 kubectl get daemonsets -A
+#> \b(NAME|READY)\b
+ssh n1 kubectl describe configmap kubeadm-config -n kube-system
+#> Subnet:|controlPlaneEndpoint:
+ssh n1 kubectl get service kubernetes
+#> (CLUSTER-IP)

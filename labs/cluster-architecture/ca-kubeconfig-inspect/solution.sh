@@ -12,5 +12,8 @@ openssl x509 -in user.crt -noout -subject
 echo __USERNAME__ > username.txt
 
 # Verify the files
+# Compare the names with the table, and the username with the CN of the certificate.
+kubectl config get-contexts --kubeconfig vineyard.conf
 cat contexts.txt
 cat current.txt username.txt
+openssl x509 -in user.crt -noout -subject

@@ -49,6 +49,7 @@ kubectl delete configmap __APP__-scaler -n __APP__-stage
 kubectl delete configmap __APP__-scaler -n __APP__-prod
 
 # Verify the autoscalers, the Deployments and the ConfigMaps
+# Compare each maximum with the task. `kubectl diff` prints nothing if the cluster matches the files.
 sleep 30
 kubectl get hpa -A
 #> \b(NAME|MINPODS|MAXPODS)\b
@@ -56,3 +57,4 @@ kubectl get deployments -A
 #> (__APP__) +(2/2)
 kubectl get configmaps -A
 #> ^__APP__
+kubectl diff -k overlays/prod

@@ -41,8 +41,10 @@ kubectl apply -k overlays/prod
 #> created
 
 # Verify that the Pods have the label, and that the Service routes to them
+# `kubectl diff` prints nothing if the cluster matches the overlay.
 kubectl rollout status deployment __PREFIX__press -n __SPACE__
 #> successfully rolled out
 kubectl get pods -n __SPACE__ -l tier=prod -o wide
 #> (READY|IP)\b
 kubectl describe service __PREFIX__press -n __SPACE__ | grep Endpoints
+kubectl diff -k overlays/prod

@@ -9,5 +9,8 @@ kubectl get __RESOURCE__ -A | grep ^team- | cut -d' ' -f1 | uniq -c
 echo __CROWDED__ __COUNT__ > crowded.txt
 
 # Verify both files
-head -3 namespaced.txt
+# The first two counts must be equal. The number in `crowded.txt` must not include the header.
+kubectl api-resources --namespaced -o name | wc -l
+wc -l namespaced.txt
+kubectl get __RESOURCE__ -n __CROWDED__ -o name | wc -l
 cat crowded.txt

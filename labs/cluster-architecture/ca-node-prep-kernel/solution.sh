@@ -22,7 +22,9 @@ net.bridge.bridge-nf-call-iptables = 1
 EOF
 ssh __NODE__ sudo sysctl --system
 
-# Verify the parameter, and that the checks report no error or swap warning
+# Verify the current settings, and those for the next boot
+# The checks must report no error or swap warning. The module and both parameters must be in `.conf` files, and `/etc/fstab` must have no swap entry.
 ssh __NODE__ sudo sysctl net.bridge.bridge-nf-call-iptables
 ssh __NODE__ sudo kubeadm init phase preflight
 #> \[(?:preflight\] (?:Running|Pulling)|WARNING|ERROR)
+ssh __NODE__ "grep -rE '^[^#]*(br_|bridge|ip_forward|swap)' /etc/modules-load.d /etc/sysctl.d /etc/fstab"

@@ -18,8 +18,11 @@ kubectl explain vaultlet.spec
 sed -i 's/members: 1/members: 3\n  seal: __SEAL__/' demo.yaml
 kubectl apply -f demo.yaml
 
-# Verify that all members are ready
+# Verify the members and the permissions
 # The operator retries its failed requests by itself.
+# Only the row for StatefulSets may be new, and it must not have `delete` or `*`.
 sleep 75
 kubectl get vaultlet -n strongroom
 #> 3/3
+kubectl auth can-i --list --as=system:serviceaccount:keeper-system:keeper
+#> ^((?:[^ cs]|c[^l]|s[^e]|se[^l])\S*) .*(\[.*\])$

@@ -20,7 +20,11 @@ kubectl describe deployment trimmer -n lantern | grep annotate
 kubectl create role trimmer -n __NS__ --verb=get,list,patch --resource=pods
 kubectl create rolebinding trimmer -n __NS__ --role=trimmer --serviceaccount=lantern:trimmer
 
-# Verify that the controller annotates the Pods
+# Verify the annotations and the permissions
+# The log must show that the controller annotates the Pods itself. Its ServiceAccount must be the only subject, with only `get`, `list` and `patch` on Pods.
 sleep 20
-kubectl describe pods -n __NS__ | grep -E '^Name:|__MARK__:'
-#> Name|__MARK__: yes
+kubectl logs deploy/trimmer -n lantern --tail=1
+kubectl auth can-i --list -n __NS__ --as=system:serviceaccount:lantern:trimmer
+#> ^((?:[^ cs]|c[^l]|s[^e]|se[^l])\S*) .*(\[.*\])$
+kubectl get rolebindings -n __NS__ -o wide
+#> (ROLE|USERS|GROUPS|SERVICEACCOUNTS)

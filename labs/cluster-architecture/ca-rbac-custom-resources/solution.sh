@@ -20,5 +20,6 @@ kubectl apply -f role.yaml
 kubectl create rolebinding __ROLE__ -n folio --role=__ROLE__ --serviceaccount=folio:__ACCOUNT__
 
 # Verify the permissions of the ServiceAccount
+# Compare the plural names, the groups and the verbs. Every account also has the rows for `selfsubject` reviews and URLs.
 kubectl auth can-i --list -n folio --as=system:serviceaccount:folio:__ACCOUNT__
-#> (\S+folio.example) .* (\[\w.*\])
+#> ^((?:[^ cs]|c[^l]|s[^e]|se[^l])\S*) .*(\[.*\])$

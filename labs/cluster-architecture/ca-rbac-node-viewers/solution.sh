@@ -5,8 +5,10 @@ kubectl create clusterrole __ROLE__ --verb=get,list,watch --resource=nodes,__SEC
 # Both resources are cluster-scoped, so a RoleBinding would not let anyone list them.
 kubectl create clusterrolebinding __ROLE__ --clusterrole=__ROLE__ --group=__GROUP__
 
-# Verify that a member can read, but not delete
+# Verify the binding, and the permissions of a future member
 # `--as-group` requires a username, and any name works.
-kubectl auth can-i list nodes -A --as=ole --as-group=__GROUP__
-kubectl auth can-i watch __SECOND__ -A --as=ole --as-group=__GROUP__
-kubectl auth can-i delete nodes -A --as=ole --as-group=__GROUP__ || true
+# The group must be the only subject, with only the three verbs on the two resources.
+kubectl get clusterrolebindings -o wide | grep -wE 'NAME|__ROLE__'
+#> (ROLE|USERS|GROUPS|SERVICEACCOUNTS)
+kubectl auth can-i --list --as=anyone --as-group=__GROUP__
+#> ^((?:[^ cs]|c[^l]|s[^e]|se[^l])\S*) .*(\[.*\])$

@@ -8,6 +8,9 @@ kubectl create clusterrole __ROLE__ --verb=create --resource=deployments,statefu
 kubectl create rolebinding __ACCOUNT__ -n __SPACE__ --clusterrole=__ROLE__ --serviceaccount=__SPACE__:__ACCOUNT__
 
 # Verify that the permissions apply in __SPACE__, and not elsewhere
+# The binding must name the ClusterRole and one subject. The only verb is `create`, on three resources of the group `apps`.
+kubectl get rolebindings -n __SPACE__ -o wide
+#> (ROLE|USERS|GROUPS|SERVICEACCOUNTS)
 kubectl auth can-i --list -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__
-#> ^(\w+\.apps) .*(\[create\])
+#> ^((?:[^ cs]|c[^l]|s[^e]|se[^l])\S*) .*(\[.*\])$
 kubectl auth can-i create deployments -n default --as=system:serviceaccount:__SPACE__:__ACCOUNT__ || true

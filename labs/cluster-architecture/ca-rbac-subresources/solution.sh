@@ -12,8 +12,8 @@ kubectl patch role __ACCOUNT__ -n __SPACE__ --type=json -p '[
   {"op": "add", "path": "/rules/-", "value": {"apiGroups": [""], "resources": ["pods/exec"], "verbs": ["create"]}}
 ]'
 
-# Verify the three permissions
-# Use `--subresource`, because `can-i` would read `pods/log` as a Pod named `log`.
-kubectl auth can-i patch deployments --subresource=scale -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__
-kubectl auth can-i get pods --subresource=log -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__
-kubectl auth can-i create pods --subresource=exec -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__
+# Verify the Role, and that it grants nothing else
+# The Role must have its old rules and the three subresources. Deleting Pods must still be denied.
+kubectl describe role __ACCOUNT__ -n __SPACE__
+#> ^ +(\S+) .*(\[.*\])$
+kubectl auth can-i delete pods -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__ || true

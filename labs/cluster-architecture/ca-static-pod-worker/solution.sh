@@ -30,7 +30,10 @@ kubectl get pods
 #> beacon-__NODE__
 kubectl expose pod beacon-__NODE__ --name=beacon-svc --type=NodePort --port=80
 
-# Verify that the Service has a node port, and responds
+# Verify the mirror Pod, and that the Service responds
+# There must be one Pod, which is controlled by the node.
+kubectl describe pods
+#> ^Name:|^Controlled By:|Image:|^ +Port:|cpu:
 kubectl get service beacon-svc
 #> (TYPE|PORT\(S\))
 kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 beacon-svc

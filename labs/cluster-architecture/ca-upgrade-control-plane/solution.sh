@@ -31,6 +31,8 @@ ssh controlplane kubectl uncordon controlplane
 
 # Verify the versions and the holds
 # `SchedulingDisabled` would mean that the node is still cordoned.
+# VERSION is only that of the kubelet, so also read the images. `kubeadm upgrade plan` has listed their target versions.
 sleep 15
 ssh controlplane kubectl get nodes
 ssh controlplane apt-mark showhold
+ssh controlplane "kubectl describe pods -n kube-system | grep Image: | sort -u"

@@ -24,11 +24,15 @@ ssh __NODE__ "sudo apt-get install -y kubelet='__K8S_VERSION__-*' kubectl='__K8S
 ssh __NODE__ sudo apt-mark hold kubelet kubectl
 ssh __NODE__ sudo systemctl daemon-reload
 ssh __NODE__ sudo systemctl restart kubelet
-ssh __NODE__ apt-mark showhold
 
 # Uncordon the node
 kubectl uncordon __NODE__
 
 # Verify that the node is Ready with the new version
+# The node must not be cordoned, and all three packages must be held.
+# The Pod capacity must equal `maxPods` in the cluster's kubelet configuration.
 sleep 15
 kubectl get nodes
+ssh __NODE__ apt-mark showhold
+kubectl describe configmap kubelet-config -n kube-system | grep maxPods
+kubectl get node __NODE__ -o jsonpath='{.status.capacity.pods}'

@@ -12,7 +12,11 @@ kubectl rollout restart deployment coredns -n kube-system
 kubectl rollout status deployment coredns -n kube-system
 #> successfully
 
-# Verify a name in the zone and a cluster name
+# Verify the Corefile, the backup and the lookups
+# Only `__ZONE__` may be forwarded to the new server, and the backup must not have that line.
+kubectl describe configmap coredns -n kube-system
+#> :53 \{|forward
+grep '  forward' coredns-before.yaml
 kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- nslookup ramp.__ZONE__ 2>&1
 #> ^Name:|^Address: [\d.]+$
 kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- nslookup kubernetes.default.svc.cluster.local 2>&1

@@ -8,8 +8,9 @@ kubectl rollout restart deployment coredns -n kube-system
 kubectl rollout status deployment coredns -n kube-system
 #> successfully
 
-# Verify that both names resolve to the same address
-kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- nslookup web.garden.svc.__OLD__ 2>&1
+# Verify that both names of a Service resolve to the same address
+# Test another Service than the one in the task, because the rule must cover all of them.
+kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- nslookup kubernetes.default.svc.__OLD__ 2>&1
 #> ^Name:|^Address: [\d.]+$
-kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- nslookup web.garden.svc.cluster.local 2>&1
+kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- nslookup kubernetes.default.svc.cluster.local 2>&1
 #> ^Name:|^Address: [\d.]+$

@@ -30,6 +30,8 @@ $dashed.__NS__.pod.cluster.local
 EOF
 
 # Verify that the names resolve
+# The file must have exactly the names that you look up.
+cat names.txt
 sleep 10
 kubectl exec switchboard -n __NS__ -- nslookup __NEW__.trunks.exchange.svc.cluster.local
 #> ^Name:|^Address: [\d.]+$

@@ -43,6 +43,7 @@ EOF
 
 # Verify both rules at the Gateway's address
 # The hostname is not in DNS, so send it in the `Host` header.
+# The listener must have the hostname too.
 sleep 20
 kubectl get gateway bistro-gw -n bistro
 #> True
@@ -51,3 +52,5 @@ curl -s -H 'Host: __HOST__' $address/__PATH__/today
 #> menu
 curl -s -H 'Host: __HOST__' $address/other
 #> drinks
+kubectl describe gateway bistro-gw -n bistro
+#> Hostname:|Port:|Protocol:

@@ -28,10 +28,11 @@ spec:
     name: stock
 EOF
 
-# Verify the conditions and the request
+# Verify both restrictions, and the request
+# The request also succeeds if you allow too much. The listener must have the selector, and the grant must name `stock`.
+kubectl get gateway town-gw -n infra -o jsonpath='{..allowedRoutes}'
+kubectl get referencegrants -n store -o jsonpath='{..spec}'
 sleep 10
-kubectl describe httproute supply -n ward
-#> Reason:
 kubectl get gateway town-gw -n infra
 address=$(kubectl get gateway town-gw -n infra -o jsonpath='{.status.addresses[0].value}')
 curl -s -H 'Host: ward.lab' $address

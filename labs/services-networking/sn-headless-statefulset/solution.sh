@@ -25,6 +25,9 @@ $addresses
 EOF
 
 # Verify that the Service's name resolves to exactly these addresses
+# DNS returns them in any order. The file must have the order of the Pods.
 kubectl exec usher -n __NS__ -- nslookup __SET__.__NS__.svc.cluster.local
 #> ^Address: [\d.]+$
 cat members.txt
+kubectl get pods -n __NS__ -l part=__PART__ -o wide
+#> (IP) +NODE

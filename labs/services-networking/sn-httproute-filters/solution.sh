@@ -61,6 +61,7 @@ EOF
 
 # Verify the redirect, the rewrite and the copy
 # `--resolve` connects to the Gateway's address, and uses the hostname for TLS too.
+# The route must match only on the path.
 sleep 5
 curl -sI -H 'Host: museum.lab' $address/__OLD__/7
 #> ^HTTP|(?i)^location
@@ -68,3 +69,4 @@ curl -sk --resolve museum.lab:443:$address https://museum.lab/__OLD__/7
 #> /__NEW__/7
 kubectl logs deploy/catalog-next -n museum --tail=1
 #> ("GET [^"]*")
+kubectl get httproute catalog -n museum -o jsonpath='{..matches}'

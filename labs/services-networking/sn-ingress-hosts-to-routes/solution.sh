@@ -59,15 +59,20 @@ spec:
       port: 8080
 EOF
 
-# Delete the Ingress
+# Test the routes, and then delete the Ingress
+# `--resolve` connects to the Gateway's address, and uses the hostname for TLS too.
+sleep 5
+curl -sk --resolve api.__DOMAIN__:443:$address https://api.__DOMAIN__/{tickets,tides}
+#> ticket office|high tide
 kubectl delete ingress visitors -n __NS__
 
 # Verify the three paths and the redirect
-# `--resolve` connects to the Gateway's address, and uses the hostname for TLS too.
-sleep 5
+# Each host needs its own route, or it would also serve the paths of the other.
 curl -sk --resolve www.__DOMAIN__:443:$address https://www.__DOMAIN__/
 #> opening hours
 curl -sk --resolve api.__DOMAIN__:443:$address https://api.__DOMAIN__/{tickets,tides}
 #> ticket office|high tide
 curl -sI -H 'Host: www.__DOMAIN__' $address
 #> 301
+kubectl get httproutes -n __NS__
+#> (HOSTNAMES)

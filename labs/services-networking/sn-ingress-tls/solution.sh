@@ -10,6 +10,8 @@ kubectl patch ingress reader -n __NS__ -p '{"spec":{"tls":[{"hosts":["__HOST__"]
 kubectl annotate ingress reader -n __NS__ edge.example/force-https=true
 
 # Verify the Secret and the Ingress
+# The type must be `kubernetes.io/tls`, the TLS line must name the host, and the backend must have endpoints.
 kubectl get secret __SECRET__ -n __NS__
 kubectl describe ingress reader -n __NS__
 #> ^TLS:|terminates|force-https:
+#> ^ +/

@@ -72,6 +72,9 @@ curl -sk --resolve __HOST__:443:$address https://__HOST__/parcels
 kubectl delete ingress parcel -n post
 
 # Verify that only the Gateway serves the host
+# Compare each match and backend with the rules of the Ingress.
 kubectl get ingresses -n post 2>&1
 curl -sk --resolve __HOST__:443:$address https://__HOST__/letters
 #> a letter
+kubectl describe httproute parcel-route -n post
+#> ^ {6,8}(?:Name: +[lp]\w+$|Port|Method|Value)|^ {8}Type

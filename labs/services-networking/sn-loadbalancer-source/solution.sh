@@ -14,5 +14,9 @@ address=$(kubectl get service kiosk-lb -n square -o jsonpath='{.status.loadBalan
 echo $address > lb.txt
 
 # Verify that the application sees this host's address
+# The policy must be `Local`, and the file must have the address of the load balancer.
+kubectl describe service kiosk-lb -n square
+#> ^(?:Type|LoadBalancer Ingress|External Traffic Policy):
+cat lb.txt
 hostname -I
 curl -s $address/clientip

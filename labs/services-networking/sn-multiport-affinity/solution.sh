@@ -23,6 +23,9 @@ spec:
 " | kubectl apply -f -
 
 # Verify the affinity and both ports
+# There must be one Service, of type `ClusterIP` and without an external IP. The timeout is in seconds.
+kubectl get services -n __NS__
+#> (TYPE|EXTERNAL-IP|PORT\(S\))
 kubectl get service __APP__ -n __NS__ -o yaml | grep -A 3 'sessionAffinity: '
 kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 __APP__.__NS__:80 2>&1
 #> page of

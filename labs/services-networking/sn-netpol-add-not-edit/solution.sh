@@ -53,9 +53,10 @@ spec:
       port: __PORT__
 EOF
 
-# Verify that only the __SCANNER__ Pod can connect
-kubectl get pods -n __AUDIT__ --show-labels
-#> (LABELS)
+# Verify the rules and the connection
+# Each new policy must have one direction, one port, and one peer with both selectors.
+kubectl describe networkpolicy -n __NS__
+#> ^Name:|^    [^<]|Policy Types
+kubectl describe networkpolicy -n __AUDIT__
+#> ^Name:|^      \w|To Port|Policy Types
 kubectl exec __SCANNER__ -n __AUDIT__ -- wget -qO- -T 3 __APP__.__NS__:__PORT__
-kubectl exec helper -n __AUDIT__ -- wget -qO- -T 3 __APP__.__NS__:__PORT__ 2>&1 || true
-#> timed out

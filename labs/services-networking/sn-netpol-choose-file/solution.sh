@@ -17,6 +17,9 @@ grep -A 6 from: __FITS__.yaml
 kubectl apply -f __FITS__.yaml
 
 # Verify that only the usher Pod can connect
+# The rule must have one port, and both selectors under one `From`.
+kubectl describe networkpolicy -n __BACK__
+#> ^Name:|^    [^<]
 kubectl get pods -n __FRONT__ --show-labels
 #> (LABELS)
 kubectl exec usher -n __FRONT__ -- wget -qO- -T 3 props.__BACK__

@@ -36,9 +36,10 @@ kubectl get pods -A -l role -L role
 #> (NAME|ROLE)\b
 ip=$(kubectl get pod books -n __NS__ -o jsonpath='{.status.podIP}')
 
-# Verify that a client needs both the role and the namespace
+# Verify the rule, an allowed client and a denied one
+# A request cannot show what else is allowed, so compare each selector, port and policy type with the task. Both selectors must be under one `From`.
+kubectl describe networkpolicy __POLICY__ -n __NS__
+#> ^  [^N]
 kubectl exec __ROLE__ -n __DESK__ -- wget -qO- -T 3 $ip:__PORT__
-kubectl exec visitor -n __DESK__ -- wget -qO- -T 3 $ip:__PORT__ 2>&1 || true
-#> timed out
 kubectl exec __ROLE__ -n __LOBBY__ -- wget -qO- -T 3 $ip:__PORT__ 2>&1 || true
 #> timed out

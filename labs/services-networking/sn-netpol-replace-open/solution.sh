@@ -19,8 +19,9 @@ kubectl apply -f __RIGHT__.yaml
 kubectl delete networkpolicy __OPEN__ -n clinic
 
 # Verify that only the backup Pod can connect
-kubectl get services -n clinic
-#> (PORT\(S\))
+# The new policy must have one port, and one peer with the namespace `offsite` and the label `app=backup`.
+kubectl describe networkpolicy __RIGHT__ -n clinic
+#> ^  [^N]
 kubectl exec backup -n offsite -- wget -qO- -T 3 charts.clinic:8080
 kubectl run test --rm -i --restart=Never --image=busybox:1.37 -n offsite -- wget -qO- -T 3 charts.clinic:8080 2>&1 || true
 #> timed out

@@ -28,11 +28,9 @@ kubectl get pods -n __NS__ -l job=shelf -o wide
 #> (IP) +NODE
 ip=$(kubectl get pod shelf -n __NS__ -o jsonpath='{.status.podIP}')
 
-# Verify that a client needs both the label and the port
-# Test from temporary Pods: first as allowed, then on the other port, and then without the label.
+# Verify the rule, and an allowed connection
+# A request cannot show what else is allowed, so compare each selector, port and policy type with the task.
+kubectl describe networkpolicy __POLICY__ -n __NS__
+#> ^  [^N]
 kubectl run test --rm -i --restart=Never --image=busybox:1.37 -n __NS__ -l job=__CLIENT__ -- wget -qO- -T 3 $ip:__PORT__ 2>&1
 #> flour
-kubectl run test --rm -i --restart=Never --image=busybox:1.37 -n __NS__ -l job=__CLIENT__ -- wget -qO- -T 3 $ip:9100 2>&1 || true
-#> timed out
-kubectl run test --rm -i --restart=Never --image=busybox:1.37 -n __NS__ -- wget -qO- -T 3 $ip:__PORT__ 2>&1 || true
-#> timed out

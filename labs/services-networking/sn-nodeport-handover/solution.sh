@@ -16,9 +16,10 @@ kubectl expose deployment seeds -n __NS__ --type=NodePort --port=80 --target-por
 kubectl patch --local -f service.yaml -o yaml -p '{"spec":{"ports":[{"port":80,"nodePort":__PORT__}]}}' | kubectl apply -f -
 
 # Verify both Services
+# The older Service must have endpoints, but no node port or external IP. The new one needs the Deployment's whole selector.
+kubectl describe service __OLD__ -n __OLDNS__
+#> ^(?:Type|External IPs|NodePort|Endpoints):
 sleep 5
-kubectl get service __OLD__ -n __OLDNS__
-#> (TYPE|PORT\(S\))
 kubectl describe service seeds -n __NS__
 #> ^(?:Selector|NodePort|Endpoints):
 curl -s node01:__PORT__

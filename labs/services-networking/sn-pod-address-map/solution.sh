@@ -28,6 +28,8 @@ kubectl exec probe -n __NS__ -- nc -zv -w 2 $ip __PORT__ 2>&1
 # Write the name of the Pod that refuses connections
 echo __APP__-__SILENT__ > silent.txt
 
-# Verify the other two files
+# Verify the three files
+# Expect six Pods, a range with a prefix length for each node, and the Pod that refused the connection.
+cat addresses.txt
 cat cidrs.txt
 cat silent.txt

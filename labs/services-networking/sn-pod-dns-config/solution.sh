@@ -20,3 +20,4 @@ kubectl exec deploy/__APP__ -n __NS__ -- nslookup mailbox 2>&1 || true
 #> ^Name:|^Address: [\d.]+$
 kubectl exec __HOST__ -n __NS__ -- nslookup roost 2>&1 || true
 #> ^Name:|^Address: [\d.]+$
+kubectl get pod __HOST__ -n __NS__ -o yaml | grep -E ' (hostNetwork|dnsPolicy):'

@@ -39,6 +39,7 @@ endpoints:
 EOF
 
 # Verify that the Service has both endpoints and accepts connections
+# Both addresses must be listed with port 443, and the selector must be `<none>`.
 kubectl describe service __NAME__ -n __NS__
 #> ^(?:Selector|Port|Endpoints):
 kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- nc -zv -w 3 __NAME__.__NS__ __PORT__ 2>&1

@@ -33,9 +33,12 @@ spec:
 '
 
 # Verify that the PVC is bound, and that the replicas run on different nodes
+# The access mode must be RWX, and the mount must be writable.
 kubectl rollout status deployment __APP__ -n __SPACE__
 #> successfully rolled out
 kubectl get pvc __CLAIM__ -n __SPACE__
 #> (STATUS|VOLUME|ACCESS MODES)\b
 kubectl get pods -n __SPACE__ -o wide
 #> (READY|STATUS)| {2}(NODE) {2}
+kubectl describe deployment __APP__ -n __SPACE__
+#> from \S+ \(r|ClaimName:|ReadOnly:

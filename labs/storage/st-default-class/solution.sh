@@ -16,6 +16,7 @@ EOF
 # Kubernetes does not do this for you.
 kubectl annotate storageclass slowdisk storageclass.kubernetes.io/is-default-class=false --overwrite
 
-# Verify that only __CLASS__ is marked as the default
-kubectl get storageclass
-#> (PROVISIONER|VOLUMEBINDINGMODE)
+# Verify that only __CLASS__ is a default
+# Use `describe`, because the table of `kubectl get` can mark only the newest of several defaults.
+kubectl describe storageclass
+#> ^(?:Name|IsDefaultClass|Provisioner|VolumeBindingMode):

@@ -43,8 +43,13 @@ spec:
           claimName: __CLAIM__
 '
 
-# Verify that the Pod runs, and that its volume is retained
+# Verify the class, the volume and the mount
+# Compare the three settings of the class and the mount path with the task.
+kubectl get storageclass __CLASS__
+#> (RECLAIMPOLICY|VOLUMEBINDINGMODE|ALLOWVOLUMEEXPANSION)
 kubectl rollout status deployment diary -n __SPACE__
 #> successfully rolled out
 kubectl get pv
 #> (Retain) +(Bound)
+kubectl describe deployment diary -n __SPACE__
+#> from \S+ \(r|ClaimName:|ReadOnly:

@@ -35,6 +35,8 @@ spec:
 EOF
 
 # Verify that the same volume is bound to the new PVC
+# There must be one volume with the policy `Retain`, and nothing left in `__OLD__`.
 sleep 15
 kubectl get pv
-#> (Bound) +(__NEW__/archive)
+#> (RECLAIM POLICY|STATUS|CLAIM)\b
+kubectl get deployments,pvc -n __OLD__ 2>&1

@@ -40,8 +40,10 @@ spec:
 ' | kubectl apply -f -
 
 # Verify that the claim has the __TIER__ volume, and that the Pod runs
+# A PVC can get the right volume by chance, so also read its selector.
 sleep 10
 kubectl get pv -L tier
 #> (Bound) +(\S+) .* (__TIER__)$
 kubectl get pod keeper -n __SPACE__
 #> 1/1 +Running
+kubectl get pvc __CLAIM__ -n __SPACE__ -o jsonpath='{.spec.selector}'

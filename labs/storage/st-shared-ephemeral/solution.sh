@@ -40,9 +40,12 @@ kubectl apply -f pod.yaml
 
 # Verify both volumes from the container tap
 # `batch.txt` was written by `mash`, so the directory is shared.
+# Compare the mounts of each container, the medium and the limit with the task.
 sleep 10
 kubectl get pod brewer -n __SPACE__
 #> 2/2 +Running
 kubectl exec brewer -n __SPACE__ -c tap -- ls __SCRATCH__
 #> batch.txt
 kubectl exec brewer -n __SPACE__ -c tap -- ls /etc/brew
+kubectl describe pod brewer -n __SPACE__
+#> ^  (?:mash|tap):| from [^k]\S* \(|Medium:|SizeLimit:

@@ -31,7 +31,9 @@ kubectl get pvc -n __SPACE__
 kubectl scale statefulset abacus -n __SPACE__ --replicas=1
 
 # Verify that only one Pod and its PVC remain
+# Compare the size, the class and both retention settings with the task. The PVC must come from a template.
 sleep 15
 kubectl get pods -n __SPACE__
 kubectl get pvc -n __SPACE__
-#> (Bound)
+#> (STATUS|CAPACITY|ACCESS MODES|STORAGECLASS)
+kubectl get statefulset abacus -n __SPACE__ -o yaml | grep -E ' (when|volumeClaimTemplates)'

@@ -51,8 +51,11 @@ spec:
       claimName: __CLAIM__
 ' | kubectl apply -f -
 
-# Verify the binding and the file
+# Verify the binding, the mount and the file
+# The container's own command must write the file below the mount path, and then keep running.
 sleep 15
 kubectl get pvc __CLAIM__ -n __SPACE__
 #> (Bound) +(__VOLUME__)
 kubectl exec miller -n __SPACE__ -- cat __MOUNT__/first.txt
+kubectl describe pod miller -n __SPACE__
+#> sleep|echo| from [^k]\S* \(|ClaimName:

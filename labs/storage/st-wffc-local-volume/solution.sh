@@ -53,8 +53,11 @@ spec:
 ' | kubectl apply -f -
 
 # Verify that the PVC is bound, and that the Pod runs on __NODE__
+# The volume must be local and have a node affinity. Only the scheduler records the Event `Scheduled`.
 sleep 20
-kubectl get pvc __CLAIM__ -n __SPACE__
-#> (Bound) +(__VOLUME__)
-kubectl get pod quarry-db -n __SPACE__ -o wide
-#> (1/1) +(Running) .* (__NODE__)
+kubectl get storageclass local-fast
+#> (PROVISIONER|VOLUMEBINDINGMODE)
+kubectl describe pv __VOLUME__
+#> ^(?:Status|Claim|Reclaim Policy|Capacity|Node Affinity|Source):|Term|Type:|Path:
+kubectl describe pod quarry-db -n __SPACE__
+#> ^Status:|Image:|/data from|(Scheduled) .*(Successfully assigned .*)

@@ -29,8 +29,10 @@ kubectl rollout status deployment __APP__ -n __NS__
 #> successfully
 
 # Verify that both replicas stay up and have the value
+# The variable must refer to the key of the ConfigMap.
 sleep 15
 kubectl get deployment __APP__ -n __NS__
 #> 2/2
 kubectl logs deploy/__APP__ -n __NS__ 2>&1
 #> departures from
+kubectl set env deployment __APP__ -n __NS__ --list

@@ -17,5 +17,9 @@ ssh __NODE__ "echo $id io.containerd.runc.v2 > /opt/report/container.txt"
 ssh __NODE__ "sudo crictl logs $id > /opt/report/container.log 2>&1"
 
 # Verify both files
+# The ID must be the one in the column CONTAINER, not POD ID. The file must have every line that `crictl logs` prints.
 ssh __NODE__ cat /opt/report/container.txt
-ssh __NODE__ cat /opt/report/container.log
+ssh __NODE__ sudo crictl ps --name gauge
+#> (POD ID) +(POD)
+ssh __NODE__ "sudo crictl logs $id 2>&1 | wc -l"
+ssh __NODE__ wc -l /opt/report/container.log

@@ -42,7 +42,8 @@ spec:
       port: 53
 EOF
 
-# Verify that the request succeeds, and that other traffic is still blocked
+# Verify the rules, and that the request succeeds
+# The new rule must have both protocols, and both selectors under one `To`.
+kubectl describe networkpolicy -n __NS__
+#> ^Name:|^    [^<]
 kubectl exec __APP__ -n __NS__ -c main -- curl -sS -m 5 http://__SERVICE__.__MINE__:8080/
-kubectl exec __APP__ -n __NS__ -c main -- curl -sSk -m 3 https://kubernetes.default 2>&1 || true
-#> ^curl:

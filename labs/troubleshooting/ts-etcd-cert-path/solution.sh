@@ -21,7 +21,9 @@ ssh controlplane sudo mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/
 
 # Verify that the control plane runs with the existing data
 # The namespaces are older than the repair.
+# etcd must still require client certificates.
 sleep 60
 ssh controlplane kubectl get pods -n kube-system -l tier=control-plane
 #> (READY|STATUS)
 ssh controlplane kubectl get namespaces
+ssh controlplane "sudo grep -E ' --(key-file|trusted|client-cert)' /etc/kubernetes/manifests/etcd.yaml"

@@ -15,8 +15,10 @@ ssh controlplane sudo ls -lh /var/lib/etcd/member/snap/db /var/lib/__FOLDER__/me
 ssh controlplane "sudo sed -i 's,path: /var/lib/__FOLDER__,path: /var/lib/etcd,' /etc/kubernetes/manifests/etcd.yaml"
 
 # Verify that the nodes and the Deployment are back
+# All three paths must be `/var/lib/etcd`.
 sleep 60
 ssh controlplane kubectl get nodes
 #> (STATUS|AGE)
 ssh controlplane kubectl get deployment globe -n atlas
 #> 2/2
+ssh controlplane sudo grep /var/lib /etc/kubernetes/manifests/etcd.yaml

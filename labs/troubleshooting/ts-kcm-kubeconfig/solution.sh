@@ -17,8 +17,11 @@ ssh controlplane "sudo grep -F .conf /etc/kubernetes/manifests/kube-controller-m
 ssh controlplane "sudo sed -i 's,__FILE__,controller-manager.conf,' /etc/kubernetes/manifests/kube-controller-manager.yaml"
 
 # Verify that the controllers have caught up
+# Every flag and the volume must name `controller-manager.conf`, and nothing may be left in `attic`.
 sleep 60
 ssh controlplane kubectl get deployment poster -n ledger
 #> __REPLICAS__/__REPLICAS__
 ssh controlplane kubectl get namespace attic 2>&1 || true
 #> NotFound
+ssh controlplane "kubectl get all,configmaps -n attic 2>&1"
+ssh controlplane "sudo grep -F .conf /etc/kubernetes/manifests/kube-controller-manager.yaml"

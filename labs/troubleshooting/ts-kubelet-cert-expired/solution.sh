@@ -18,6 +18,7 @@ scp controlplane:kubelet.conf .
 scp kubelet.conf __NODE__:
 
 # Install it, delete the expired certificate, and restart the kubelet
+# The new file embeds a certificate that is valid for one year. Outside the exam, point it to `kubelet-client-current.pem` again afterward, so that it follows the rotation.
 ssh __NODE__ sudo cp kubelet.conf /etc/kubernetes/kubelet.conf
 ssh __NODE__ sudo rm /var/lib/kubelet/pki/kubelet-client-current.pem
 ssh __NODE__ sudo systemctl restart kubelet

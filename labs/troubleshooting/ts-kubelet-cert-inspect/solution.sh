@@ -18,4 +18,6 @@ server-usage=TLS Web Server Authentication
 EOF
 
 # Verify the file
+# The cluster CA issues only the client certificate. The kubelet signs its server certificate with a CA of its own.
 ssh __NODE__ cat kubelet-certs.txt
+ssh __NODE__ sudo openssl x509 -noout -issuer -in /var/lib/kubelet/pki/kubelet.crt

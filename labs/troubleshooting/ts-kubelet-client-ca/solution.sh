@@ -14,8 +14,10 @@ ssh __NODE__ ls /etc/kubernetes/pki
 ssh __NODE__ "sudo sed -i 's,__TYPO__,ca.crt,' /var/lib/kubelet/config.yaml && sudo systemctl restart kubelet"
 
 # Verify the node, kubectl logs and kubectl exec
+# The setting must name the original `ca.crt`.
 sleep 20
 kubectl get node __NODE__
 #> __NODE__ +Ready
 kubectl logs lamp -n pier
 kubectl exec lamp -n pier -- hostname
+ssh __NODE__ sudo grep clientCAFile /var/lib/kubelet/config.yaml

@@ -28,7 +28,9 @@ kubectl describe secret dispatch -n __NS__
 KUBE_EDITOR="sed -i 's/^  radio_token:/  radio-token:/'" kubectl edit secret dispatch -n __NS__
 
 # Verify both files and the dispatch Pod
+# The decoded token must be plain text, not base64 again.
 sleep 20
 cat container.txt exit-code.txt
 kubectl get pods -n __NS__ -l app=dispatch
 #> 1/1 +Running
+kubectl get secret dispatch -n __NS__ -o jsonpath='{.data.radio-token}' | base64 -d

@@ -23,9 +23,12 @@ ssh controlplane "sudo sed -i 's,__BINARY__,/usr/bin/kubelet,' __DIRECTORY__/10-
 ssh controlplane "sudo systemctl daemon-reload && sudo systemctl restart kubelet"
 
 # Verify that the kubelet starts at boot, and that the control plane runs
+# The unit must run `/usr/bin/kubelet`, which package upgrades replace.
 sleep 60
 ssh controlplane systemctl is-enabled kubelet
 ssh controlplane kubectl get nodes
 #> controlplane +Ready
 ssh controlplane kubectl get pods -n kube-system -l tier=control-plane
 #> (READY|STATUS)
+ssh controlplane "systemctl cat kubelet | grep ExecStart | tail -1"
+#> ^(ExecStart=\S+)

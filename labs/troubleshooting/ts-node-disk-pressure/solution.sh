@@ -21,8 +21,10 @@ ssh node01 sudo systemctl restart kubelet
 kubectl delete pods -n batch --field-selector status.phase=Failed
 
 # Verify that the pressure is gone, and that only running Pods remain
+# The disk itself must have free space again.
 sleep 40
 kubectl describe node node01
 #> ^ +(DiskPressure +False)
 kubectl get pods -n batch -o wide
 #> (READY +STATUS).*(NODE) +NOMINATED
+ssh node01 df -h /

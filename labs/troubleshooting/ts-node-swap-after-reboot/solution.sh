@@ -15,6 +15,8 @@ ssh __NODE__ cat /etc/fstab
 ssh __NODE__ "sudo swapoff -a && sudo sed -i '/ swap /d' /etc/fstab && sudo systemctl restart kubelet"
 
 # Verify that swap is off, and that the node is Ready
+# `/etc/fstab` must have the root filesystem, and no swap entry.
+ssh __NODE__ cat /etc/fstab
 sleep 20
 ssh __NODE__ free -h
 #> ^Swap

@@ -19,6 +19,7 @@ sleep 15
 kubectl get events -n __NS__ --field-selector involvedObject.name=$kept > container-stopped.log
 
 # Verify both files
+# The first file must name two Pods, and the second only one.
 cat pod-deleted.log
 #> (REASON|OBJECT)
 cat container-stopped.log

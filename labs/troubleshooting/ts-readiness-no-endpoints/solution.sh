@@ -19,6 +19,8 @@ kubectl rollout status deployment __APP__ -n __NS__
 #> successfully
 
 # Verify that the Service has three endpoints and responds
+# The probe must be an `http-get` of the health endpoint.
+kubectl describe deployment __APP__ -n __NS__ | grep Readiness
 kubectl describe service __APP__ -n __NS__
 #> ^Endpoints:
 kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 __APP__.__NS__ 2>&1

@@ -14,6 +14,8 @@ echo 'kubectl get __RESOURCE__ -A --sort-by=.metadata.creationTimestamp' > by-ag
 echo 'kubectl get pods -n __NS__ --field-selector spec.nodeName=__NODE__ -o name' > on-node.sh
 
 # Verify both scripts with bash
+# Each file must contain a kubectl command, and AGE must decrease from top to bottom.
+cat by-age.sh on-node.sh
 bash by-age.sh
 #> ^(?:__NS__|default) +(\S+) .* (\S+)$
 bash on-node.sh

@@ -29,8 +29,12 @@ kubectl rollout status deployment kiln -n __NS__
 #> successfully
 
 # Verify that a rolling update now completes
+# The memory left on the node should be just enough for one more Pod.
 kubectl rollout restart deployment kiln -n __NS__
 kubectl rollout status deployment kiln -n __NS__ --timeout=60s
 #> successfully
 kubectl get deployment kiln -n __NS__
 #> 3/3
+sleep 10
+kubectl describe node node02
+#> ^ +\S+ +(kiln\S+) .*? (\d+Mi \(\d+%\))|^ +(memory +\d+Mi \(\d+%\))

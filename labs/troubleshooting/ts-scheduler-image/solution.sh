@@ -14,8 +14,10 @@ ssh controlplane "sudo grep -h image: /etc/kubernetes/manifests/kube-*.yaml"
 ssh controlplane "sudo sed -i 's/kube-scheduler:.*/kube-scheduler:v__K8S_VERSION__/' /etc/kubernetes/manifests/kube-scheduler.yaml"
 
 # Verify that the scheduler runs and has placed the Pods
+# The three Kubernetes components must have the same tag.
 sleep 60
 ssh controlplane kubectl get pod kube-scheduler-controlplane -n kube-system
 #> 1/1 +Running
 ssh controlplane kubectl get deployment trays -n __NS__
 #> 3/3
+ssh controlplane sudo grep -rh image: /etc/kubernetes/manifests

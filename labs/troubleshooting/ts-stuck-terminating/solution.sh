@@ -18,8 +18,11 @@ kubectl describe pvc ticket-scans -n fair
 kubectl delete pod __USER__ -n fair
 
 # Verify that the namespace and the PVC are gone
+# A forced deletion would leave the Booth or the Pod `__USER__` behind.
 sleep 15
 kubectl get namespace __OLD__ 2>&1 || true
 #> NotFound
 kubectl get pvc -n fair
 #> (STATUS)
+kubectl get booths -n __OLD__ 2>&1
+kubectl get pods -n fair 2>&1

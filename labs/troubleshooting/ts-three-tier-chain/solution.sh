@@ -43,6 +43,8 @@ kubectl describe configmap store-config -n __NS__
 kubectl patch service store -n __NS__ -p '{"spec":{"ports":[{"port":80,"targetPort":__PORT__}]}}'
 
 # Verify that the page shows the items
+# The host must be the full name of `store`, and the password must come from the Secret.
 sleep 5
 kubectl exec deploy/web -n __NS__ -- curl -s web.__NS__
 #> for sale
+kubectl set env deployment api -n __NS__ --list

@@ -17,8 +17,9 @@ ssh controlplane kubectl rollout restart deployment tollgate -n __NS__
 ssh controlplane kubectl rollout status deployment tollgate -n __NS__
 #> successfully
 
-# Verify that TLS 1.2 and TLS 1.3 work, and that TLS 1.1 does not
+# Verify that TLS 1.2 and TLS 1.3 work, and that no older version is allowed
+# A failed request with TLS 1.1 proves nothing, because current clients refuse that version themselves. Read the directive of the `server` block instead.
 sleep 5
 ssh controlplane curl -sSk --tls-max 1.2 https://controlplane:__PORT__
 ssh controlplane curl -sSk --tlsv1.3 https://controlplane:__PORT__
-ssh controlplane curl -sSk --tls-max 1.1 https://controlplane:__PORT__ 2>&1 || true
+ssh controlplane "kubectl describe configmap tollgate-site -n __NS__ | grep ssl_protocols"

@@ -8,5 +8,6 @@ kubectl top pods -A -l line=__LINE__ --sort-by=cpu
 pod=$(kubectl top pods -A -l line=__LINE__ --sort-by=cpu --no-headers | head -n 1 | awk '{print $2}')
 echo "$pod" > hot-pod.txt
 
-# Verify that the file has only the name
+# Verify that the file has only the name in the first row
+kubectl top pods -A -l line=__LINE__ --sort-by=cpu | head -3
 cat hot-pod.txt

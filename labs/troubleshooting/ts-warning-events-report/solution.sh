@@ -13,5 +13,9 @@ kubectl get events -n __NS__ --field-selector type=Warning --sort-by=.metadata.c
 sort -u -k 1,2 warnings.txt | wc -l > warn-count.txt
 
 # Verify both files
+# The file must begin with the same events as the sorted list. The count is that of the objects, so it is lower than the number of lines.
+kubectl get events -n __NS__ --field-selector type=Warning --sort-by=.metadata.creationTimestamp | head -7
+#> (REASON|OBJECT)
 head -6 warnings.txt
 cat warn-count.txt
+wc -l warnings.txt

@@ -44,8 +44,10 @@ spec:
                 - solar
 '
 
-# Verify that all Pods are ready, and that previewer runs next to the cache
+# Verify both rules, and that all Pods are ready
+# Pods can be on the right node by chance, and `describe` omits affinity. Compare the kind of each rule, its labels and its weights with the task.
 sleep 20
-kubectl get deployments -n studio
 kubectl get pods -n studio -o wide
 #> (READY|STATUS)| {2}(NODE) {2}
+kubectl get deployment previewer renderer -n studio -o yaml | grep -A 16 ' affinity:'
+#> Affinity:|Execution:|app:|topologyKey:|key:|weight:|- (?:nvme|solar)

@@ -37,6 +37,7 @@ spec:
 
 # Verify the variable and the files in a container
 # The files are symbolic links, so `ls` needs `-L` to show their mode.
+# The password must have the size of `pantry.pass`.
 kubectl rollout status deployment __APP__ -n __NS__
 #> successfully rolled out
 kubectl exec deploy/__APP__ -n __NS__ -- printenv FAN
@@ -44,3 +45,4 @@ kubectl exec deploy/__APP__ -n __NS__ -- ls __FOLDER__
 #> fan|oven
 kubectl exec deploy/__APP__ -n __NS__ -- ls -lL /etc/pantry/password
 #> ^-r--
+wc -c pantry.pass

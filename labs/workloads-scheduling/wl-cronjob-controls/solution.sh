@@ -17,8 +17,11 @@ kubectl patch --local -f cronjob.yaml -o yaml --type=json -p '
 # Create a Job from the CronJob
 kubectl create job __JOB__-now -n __NS__ --from=cronjob/__JOB__
 
-# Verify that the Job completes and prints its message
+# Verify the settings, and that the Job completes
+# Compare each value with the task. The Job must be controlled by the CronJob, and have its deadline and retry limit.
 sleep 15
-kubectl get job __JOB__-now -n __NS__
-#> Complete
 kubectl logs job/__JOB__-now -n __NS__
+kubectl describe cronjob __JOB__ -n __NS__
+#> ^(?:Schedule|Concurrency Policy|.* History Limit):
+kubectl describe job __JOB__-now -n __NS__
+#> ^(?:Controlled By|Backoff Limit|Active Deadline Seconds|Pods Statuses):

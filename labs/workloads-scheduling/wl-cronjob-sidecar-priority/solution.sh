@@ -19,7 +19,10 @@ kubectl patch cronjob almanac -n __NS__ --type=json -p '[
 kubectl create job almanac-trial -n __NS__ --from=cronjob/almanac
 
 # Verify that the Job completes, and that its Pod has the priority
+# The preemption policy must be `Never`.
 sleep 30
 kubectl get job almanac-trial -n __NS__
 #> Complete
 kubectl describe pod -l job-name=almanac-trial -n __NS__ | grep Priority
+kubectl get priorityclass __CLASS__
+#> (VALUE|GLOBAL-DEFAULT|PREEMPTIONPOLICY)

@@ -34,7 +34,10 @@ spec:
 EOF
 
 # Verify that one Pod is ready on each node
+# Compare the container's name, image, command and requests with the task.
 kubectl rollout status daemonset __APP__ -n __NS__
 #> successfully rolled out
 kubectl get pods -n __NS__ -l duty=__DUTY__ -o wide
 #> (READY|STATUS)| {2}(NODE) {2}
+kubectl describe daemonset __APP__ -n __NS__
+#> ^   \w+:$|Image:|Command:|Requests:|^ {6}\S

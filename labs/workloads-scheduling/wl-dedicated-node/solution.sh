@@ -22,7 +22,10 @@ spec:
 kubectl taint node __NODE__ __KEY__=__VALUE__:NoExecute
 
 # Verify that all Deployments are available, and that only __APP__ runs on __NODE__
+# The Pods need the node selector, and a toleration without a time limit.
 sleep 30
 kubectl get deployments -n __NS__
 kubectl get pods -n __NS__ -o wide
 #> (READY|STATUS)| {2}(NODE) {2}
+kubectl describe deployment __APP__ -n __NS__
+#> Node-Selectors:|Tolerations:

@@ -28,8 +28,11 @@ spec:
 "
 
 # Verify that the new container prints the log
+# A sidecar is listed under `Init Containers`. The command must follow the file, and write to standard output.
 kubectl rollout status deployment gauge -n estuary
 #> successfully rolled out
 sleep 10
 kubectl logs deploy/gauge -n estuary -c __NAME__ --tail=1
 #> water level
+kubectl describe deployment gauge -n estuary
+#> Containers:|^   (?:gauge|__NAME__):$|tail |cat | from \S+ \(r

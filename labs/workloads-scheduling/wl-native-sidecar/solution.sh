@@ -28,8 +28,11 @@ spec:
 
 # Verify that both containers are ready, and that the sidecar prints the log
 # A sidecar counts toward the READY column.
+# It must be listed under `Init Containers`, and the volume must be an `EmptyDir`.
 sleep 30
 kubectl get pods -n __NS__
 #> 2/2 +Running
 kubectl logs -l app=scribe -n __NS__ -c __HELPER__ --tail=1
 #> wrote page
+kubectl describe deployment scribe -n __NS__
+#> Containers:|^   \S+:$| from \S+ \(|Volumes:|^ +Type:

@@ -19,6 +19,8 @@ spec:
 ' | kubectl apply -f -
 
 # Verify that each worker node runs one Pod, and that the rest are Pending
+# The rule must be required, and select the Pods of every revision, so it has no `matchLabelKeys`.
 sleep 15
 kubectl get pods -n airfield -o wide
 #> (READY|STATUS)| {2}(NODE) {2}
+kubectl get deployment __APP__ -n airfield -o jsonpath='{..affinity}'

@@ -25,6 +25,9 @@ spec:
 
 # Verify that new Pods are admitted, and run as user __UID__
 # The rollout can only complete if the new Pods pass admission.
+# The label must be `enforce=restricted`, without an older `enforce-version`.
+kubectl describe namespace __NS__
+#> (pod-security\S+)
 kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m
 #> successfully rolled out
 kubectl exec deploy/__APP__ -n __NS__ -- id -u

@@ -41,7 +41,9 @@ sed -i 's/value: economy/value: __RATE__/' stamper.yaml
 kubectl replace --force -f stamper.yaml
 
 # Verify the Pods and the variable
+# The last command must count no `nodeName` in the template.
 sleep 10
 kubectl get pods -n post-office -L app,tier
 #> (READY|STATUS|APP|TIER)
 kubectl exec stamper -n post-office -- printenv RATE
+kubectl get deployment sorter -n post-office -o yaml | grep -c ' nodeName:' || true

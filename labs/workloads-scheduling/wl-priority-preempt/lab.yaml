@@ -27,12 +27,13 @@ task: |
 
   **Task**
 
-  1. Create a PriorityClass named `__CLASS__`, with a value that is one less than the highest existing user-defined PriorityClass value.
+  1. Create a PriorityClass named `__CLASS__`. Of the classes that are not built in, only the most important one may outrank it.
+     Give it the largest value that still ranks below that class.
   2. Update `__APP__` to use this PriorityClass, and ensure that its Pod is running. It must be able to preempt Pods with a lower priority.
 
   Do not make `__CLASS__` the global default. Do not modify the other Deployments or the existing PriorityClasses.
 hints:
-  - List the PriorityClasses with `kubectl get priorityclasses --sort-by=.value`. Not all of them are user-defined.
+  - List the PriorityClasses with `kubectl get priorityclasses --sort-by=.value`. A larger value is more important.
   - PriorityClasses whose names start with `system-` are built in. Create yours with `kubectl create priorityclass NAME --value=N`.
   - '`priorityClassName` is a Pod field, so set it in the Deployment''s `spec.template.spec`.'
 prepare:
@@ -50,7 +51,7 @@ checks:
     name: __CLASS__
     conditions:
       - that: object.value == __TOP__ - 1
-        expect: a value one less than the highest user-defined value
+        expect: the largest value that ranks below the most important class that is not built in
         main: true
       - that: '!object.?globalDefault.orValue(false)'
         expect: a PriorityClass that is not the global default
@@ -77,7 +78,7 @@ checks:
         expect: 1 updated and available replica
         found: describeRollout(object)
       - that: size(ownedPods(object, pods)) == 1 && ownedPods(object, pods)[0].spec.priority == __TOP__ - 1
-        expect: one Pod, with a priority one less than the highest user-defined value
+        expect: one Pod, with the priority that __CLASS__ must have
         found: ownedPods(object, pods).map(p, "priority " + string(p.spec.priority))
   - id: others-kept
     kind: unchanged

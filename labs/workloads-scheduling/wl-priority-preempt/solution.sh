@@ -1,5 +1,5 @@
-# Find the highest user-defined value
-# The two `system-` classes are built in, so the highest user-defined class is `gale`.
+# Find the class that must stay ahead
+# The two `system-` classes are built in, so the most important of the others is `gale`.
 kubectl get priorityclasses --sort-by=.value
 #> (VALUE)
 
@@ -12,9 +12,13 @@ kubectl create priorityclass __CLASS__ --value=$value
 #docs Pod priority
 kubectl patch deployment __APP__ -n __NS__ -p '{"spec":{"template":{"spec":{"priorityClassName":"__CLASS__"}}}}'
 
-# Verify that the Pod runs
+# Verify the class, and that the Pod runs with it
 # It has preempted a `hold` Pod, whose replacement is now Pending.
+# The new class must come directly before `gale`, and must not be the global default.
+kubectl get priorityclasses --sort-by=.value
+#> (VALUE|GLOBAL-DEFAULT|PREEMPTIONPOLICY)
 kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m
 #> successfully rolled out
 kubectl get pods -n __NS__
 #> __APP__.*Running|hold.*Pending
+kubectl describe pod -l app=__APP__ -n __NS__ | grep ^Priority

@@ -40,7 +40,11 @@ used=$((4 * __CPU__))
 left=$((1000 - used))
 echo ${left}m > left.txt
 
-# Verify the replicas and the file
+# Verify the defaults, the replicas and the file
+# The quota must show four times the defaults, and the Deployment's own resources must be empty.
+kubectl describe limitrange,quota -n __NS__
+#> ^(?:Type|Container|Resource|requests\.\w+) 
+kubectl get deployment __APP__ -n __NS__ -o jsonpath='{..resources}'
 kubectl get deployment __APP__ -n __NS__
 #> 4/4
 cat left.txt

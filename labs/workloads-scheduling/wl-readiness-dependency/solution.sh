@@ -30,6 +30,9 @@ kubectl get pods -n theater
 kubectl scale deployment __BACK__ -n theater --replicas=1
 
 # Verify that box-office becomes ready
+# The only probe must be a readiness probe that sends an HTTP request to `__BACK__`.
 kubectl rollout status deployment box-office -n theater --timeout=1m
 #> successfully rolled out
 kubectl get deployments -n theater
+kubectl describe deployment box-office -n theater
+#> (?:Liveness|Readiness|Startup):

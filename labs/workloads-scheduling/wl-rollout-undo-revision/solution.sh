@@ -15,7 +15,7 @@ current=$(kubectl rollout history deployment __APP__ -n __NS__ | awk '$3 == "__W
 # Write the new number
 echo $current > revision.txt
 
-# Verify that the file matches the Deployment's revision
-kubectl describe deployment __APP__ -n __NS__
-#> (deployment.kubernetes.io/revision: 6)
+# Verify the last revision and the file
+# The last row must have the change cause `edition __WANTED__`, and the number in the file.
+kubectl rollout history deployment __APP__ -n __NS__
 cat revision.txt

@@ -25,6 +25,7 @@ spec:
 '
 
 # Verify the IDs, and that only the volume is writable
+# Compare the capabilities with the task.
 kubectl rollout status deployment meter -n waterworks --timeout=1m
 #> successfully rolled out
 sleep 5
@@ -33,3 +34,4 @@ kubectl exec deploy/meter -n waterworks -- touch /tmp/test 2>&1 || true
 #> Read-only
 kubectl exec deploy/meter -n waterworks -- ls /var/spool/meter
 #> last-reading
+kubectl get deployment meter -n waterworks -o jsonpath='{..capabilities}'

@@ -33,8 +33,11 @@ spec:
 '
 
 # Verify that each zone has two Pods
+# The Pods can also be spread by chance. The constraint must have `DoNotSchedule`, and both rules must select these Pods.
 kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m
 #> successfully rolled out
 sleep 10
 kubectl get pods -n __NS__ -o wide
 #> (READY|STATUS)| {2}(NODE) {2}
+kubectl describe deployment __APP__ -n __NS__ | grep Topology
+kubectl get deployment __APP__ -n __NS__ -o jsonpath='{..podAntiAffinity}'

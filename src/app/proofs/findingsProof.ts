@@ -2,10 +2,9 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { isObject, type Json, mapValues } from '#lib/json.ts';
 import { type FieldDifference, listDifferences } from '#practice/labs/checks/differences.ts';
-import type { ProofExemption } from '#practice/labs/exemptions.ts';
-import { parseGeneratedId } from '#practice/labs/generated/id.ts';
 import type { Finding } from '#practice/labs/index.ts';
 import type { ProofRun, ProofRuns } from './runs.ts';
+import { isScriptExempt, reportUnneededExemptions } from './scriptExemptions.ts';
 import {
   ensureScriptRun,
   type LabProofResult,
@@ -140,17 +139,6 @@ function findVagueFindings({ lab, start }: ProofRuns, solved: ProofRun, run: Pro
   return namesDifference(run.listFindings(), differences) ? [] : run.listFindings();
 }
 
-const covers = ({ scripts }: ProofExemption, name: string): boolean =>
-  scripts?.includes(name.replace('wrong/', '')) ?? true;
-
-/** Each script that an exemption lists must need it. `vague` has the scripts whose findings name no difference. */
-function describeUnneeded({ scripts, reason }: ProofExemption, vague: readonly string[]): string[] {
-  if (!scripts) return vague.length > 0 ? [] : [`no wrong script needs the exemption "${reason}"`];
-  return scripts
-    .filter((name) => !vague.includes(`wrong/${name}`))
-    .map((name) => `wrong/${name} does not need the exemption "${reason}"`);
-}
-
 export function* proveFindings(runs: ProofRuns, options: ProofOptions): Generator<LabProofResult> {
   const { lab } = runs;
   const scripts = scriptsOf(lab).filter(({ kind }) => kind === 'wrong');
@@ -160,19 +148,14 @@ export function* proveFindings(runs: ProofRuns, options: ProofOptions): Generato
     const [finding] = findVagueFindings(runs, solved, ensureScriptRun(runs, script, options));
     return finding ? { name: script.name, finding } : [];
   });
-  const exemptions = (lab.exemptions ?? []).filter(({ proof }) => proof === 'findings');
   const details = vague
-    .filter(({ name }) => !exemptions.some((exemption) => covers(exemption, name)))
+    .filter(({ name }) => !isScriptExempt(lab, 'findings', name))
     .map(
       ({ name, finding }) =>
         `no finding of ${name} names a key or a value that differs from the solution: Expected: ${finding.expected}. Found: ${finding.found}`,
     );
   const expected = 'the findings name what differs';
   yield { name: 'findings', isAdvisory: true, passed: details.length === 0, note: expected, expected, details };
-  // An exemption may belong to another step, or to another seed of a generated task.
-  if (lab.steps || parseGeneratedId(lab.id)) return;
   const names = vague.map(({ name }) => name);
-  const unneeded = exemptions.flatMap((exemption) => describeUnneeded(exemption, names));
-  if (unneeded.length > 0)
-    yield { name: 'exemptions', isAdvisory: true, passed: false, expected: 'no unused exemption', details: unneeded };
+  yield* reportUnneededExemptions(lab, 'findings', names);
 }

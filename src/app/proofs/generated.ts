@@ -5,10 +5,11 @@ import { proveProtection } from './protectionProof.ts';
 import type { ProofRuns } from './runs.ts';
 import type { LabProofResult, ProofOptions } from './scriptProof.ts';
 import { proveStability } from './stabilityProof.ts';
+import { proveVerification } from './verificationProof.ts';
 import { proveWidening } from './widening/index.ts';
 
 export interface GeneratedProof {
-  kind: 'widening' | 'protection' | 'findings' | 'stability' | 'coverage';
+  kind: 'widening' | 'protection' | 'findings' | 'verification' | 'stability' | 'coverage';
   name: string;
   /** Yields nothing if the proof does not apply to the lab. */
   run(runs: ProofRuns, options: ProofOptions): Iterable<LabProofResult>;
@@ -19,6 +20,7 @@ export const generatedProofs: readonly GeneratedProof[] = [
   { kind: 'widening', name: 'a widened solution loses points', run: proveWidening },
   { kind: 'protection', name: 'a forbidden change to a container loses points', run: proveProtection },
   { kind: 'findings', name: 'the findings name what differs', run: proveFindings },
+  { kind: 'verification', name: 'the Verify step reveals each mistake', run: proveVerification },
   { kind: 'stability', name: 'the score survives two hours and test objects', run: proveStability },
   { kind: 'coverage', name: 'each check can fail', run: proveCoverage },
 ];

@@ -5,6 +5,7 @@ const exemptProofs = [
   'widening',
   'other-changes',
   'findings',
+  'verification',
   'waiting',
   'test-pods',
   'test-objects',
@@ -35,7 +36,7 @@ export interface ProofExemption {
   object?: string;
   /** Limits a `widening` exemption to these lists. */
   lists?: readonly WidenedField[];
-  /** Limits a `findings` exemption to these wrong answers, by name. */
+  /** Limits a `findings` or `verification` exemption to these wrong answers, by name. */
   scripts?: readonly string[];
   reason: string;
 }
@@ -63,7 +64,7 @@ export const exemptionsField: JsonSchema = {
         type: 'array',
         minItems: 1,
         items: { type: 'string', minLength: 1 },
-        description: 'The scripts in wrong/ whose findings cannot name a difference; defaults to all',
+        description: 'The scripts in wrong/ that a findings or verification exemption covers; defaults to all',
       },
       reason: { type: 'string', minLength: 1, description: 'Why the task makes this result correct' },
     },

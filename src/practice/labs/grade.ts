@@ -121,7 +121,7 @@ export const unopenedScore = ({ checks }: Lab): LabScore => ({
   results: checks.map((spec) => ({ ...resultOf(spec, [], false), points: 0, passed: false })),
 });
 
-const protects = (spec: CheckSpec): boolean => getCheckKind(spec.kind).protects?.(spec) ?? false;
+export const protects = (spec: CheckSpec): boolean => getCheckKind(spec.kind).protects?.(spec) ?? false;
 
 const maxFoundLength = 320;
 

@@ -119,6 +119,7 @@ kubectl get service gate -n orchard -o jsonpath='{.spec.clusterIP}' > gate.txt
 # Verify the replicas and the file
 kubectl rollout status deployment press -n orchard
 #> successfully
+kubectl get service gate -n orchard
 cat gate.txt
 `,
   'also/patch.sh': `kubectl patch deployment press -n orchard -p '{"spec":{"replicas":__COUNT__}}'

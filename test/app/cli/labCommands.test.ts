@@ -114,7 +114,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
 
     // The solution is followed by the explanation and the common mistakes.
     const [solution, mistakes, related] = type('cka-lab solution').split(
-      /\n\n(?:Common mistakes|Related documentation:)\n/,
+      /\n\n(?:You lose points if:|Related documentation:)\n/,
     );
     const asItems = (scripts: string[]): string => collapseWhitespace(scripts.join(' ').replace(/(^| )# /g, ' • '));
     expect(solution?.match(/^\d\/3 .*/gm)).toEqual([

@@ -1,5 +1,5 @@
 # You guessed from the number of Pods instead of checking their owners.
-cat > components.txt <<'EOF'
+ssh controlplane "cat > components.txt" <<'EOF'
 kubelet=systemd
 etcd=static-pod
 kube-scheduler=static-pod

@@ -1,5 +1,5 @@
 # You assumed that kube-proxy is a static Pod like the control plane components.
-cat > components.txt <<'EOF'
+ssh controlplane "cat > components.txt" <<'EOF'
 kubelet=systemd
 etcd=static-pod
 kube-scheduler=static-pod

@@ -1,4 +1,4 @@
-# kubeadm and kubectl are held, but the next system upgrade would update the kubelet.
+# You held only kubeadm and kubectl, so the next system upgrade would update the kubelet.
 ssh __NODE__ "sudo mkdir -p /etc/containerd && containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/' | sudo tee /etc/containerd/config.toml > /dev/null"
 ssh __NODE__ sudo systemctl restart containerd
 ssh __NODE__ 'echo "runtime-endpoint: unix:///run/containerd/containerd.sock" | sudo tee /etc/crictl.yaml'

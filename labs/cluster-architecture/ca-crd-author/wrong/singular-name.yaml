@@ -1,4 +1,4 @@
-description: The API server rejects a CRD that is not named PLURAL.GROUP.
+description: The CRD is not named PLURAL.GROUP, so the API server rejects it.
 replace:
   - from: "name: beacons."
     to: "name: beacon."

@@ -1,4 +1,4 @@
-description: A manually created PersistentVolume binds this PVC only.
+description: You created a PersistentVolume manually, which binds only this PVC.
 replace:
   - from: kubectl get csinodes
     to: |-

@@ -1,4 +1,4 @@
-description: The kubelet signer does not issue user certificates.
+description: You named the kubelet signer, which does not issue user certificates.
 replace:
   - from: kube-apiserver-client
     to: kubelet-serving

@@ -1,3 +1,3 @@
-# --disable-eviction deletes Pods without checking the budget.
+# You used --disable-eviction, which deletes Pods without checking the budget.
 kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --force --disable-eviction
 kubectl rollout status deployment __APP__ -n __SPACE__

@@ -1,4 +1,4 @@
-description: The first provider is used for writing, so nothing is encrypted.
+description: You listed identity first, so it is used for writing and nothing is encrypted.
 replace:
   - from: "      - identity: {}\n"
     to: ""

@@ -1,4 +1,4 @@
-description: Without the identity provider, the Secrets that are still unencrypted cannot be read.
+description: You omitted the identity provider, so the Secrets that are still unencrypted cannot be read.
 replace:
   - from: "      - identity: {}\n"
     to: ""

@@ -1,4 +1,4 @@
-# Not every provisioner is a CSI driver, and the kubelet version is not the runtime version.
+# You listed every provisioner as a CSI driver, and the kubelet version as the runtime version.
 {
   kubectl get node __NODE__ -o jsonpath='runtime=containerd://{.status.nodeInfo.kubeletVersion}{"\n"}'
   echo cni=flannel

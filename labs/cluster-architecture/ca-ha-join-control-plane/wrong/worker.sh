@@ -1,3 +1,3 @@
-# Without a certificate key, the printed command joins a worker node.
+# You ran the printed command without --control-plane and a certificate key, which joins a worker node.
 ssh __NODE__ "sudo $(ssh controlplane sudo kubeadm token create --print-join-command)"
 sleep 30

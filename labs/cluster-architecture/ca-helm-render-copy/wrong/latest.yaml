@@ -1,4 +1,4 @@
-description: Without --version, Helm renders the latest chart version.
+description: You omitted --version, so Helm renders the latest chart version.
 replace:
   - from: " --version __VERSION__"
     to: ""

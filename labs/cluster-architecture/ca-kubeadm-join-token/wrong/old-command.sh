@@ -1,4 +1,4 @@
-# The token in the old command has expired.
+# You used the old command, whose token has expired.
 ssh __NODE__ sudo kubeadm reset --force
 ssh __NODE__ "sudo $(ssh controlplane sudo cat /root/join.sh)"
 kubectl label node __NODE__ role=__ROLE__

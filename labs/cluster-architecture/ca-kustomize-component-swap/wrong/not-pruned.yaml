@@ -1,4 +1,4 @@
-description: kubectl apply does not delete the ConfigMap that was removed from the base.
+description: You removed the ConfigMap only from the base. kubectl apply does not delete it from the cluster.
 replace:
   - from: |
       kubectl delete configmap __APP__-scaler -n __APP__-stage

@@ -1,4 +1,4 @@
-description: An autoscaler does not scale a Deployment up from 0 replicas.
+description: You left the staging Deployment at 0 replicas, from which an autoscaler does not scale it up.
 after: |
   kubectl scale deployment __APP__ -n __APP__-stage --replicas=0
   sleep 10

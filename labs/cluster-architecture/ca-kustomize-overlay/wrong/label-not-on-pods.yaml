@@ -1,4 +1,4 @@
-description: Without includeTemplates, the Pods do not get the label.
+description: You omitted includeTemplates, so the Pods do not get the label.
 replace:
   - from: "    includeTemplates: true\n"
     to: ""

@@ -1,2 +1,2 @@
-description: Without its ConfigMap, the staging Deployment cannot start another Pod.
+description: You deleted the ConfigMap of the staging Deployment, which then cannot start another Pod.
 after: kubectl delete $(kubectl get configmap -n stage-line -o name | grep press) -n stage-line

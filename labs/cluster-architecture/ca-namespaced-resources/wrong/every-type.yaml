@@ -1,4 +1,4 @@
 description: You included the cluster-scoped resource types.
 replace:
-  - from: " --namespaced"
-    to: ""
+  - from: " --namespaced -o name >"
+    to: " -o name >"

@@ -1,4 +1,4 @@
-# The operator does not manage a manually created StatefulSet.
+# You created the StatefulSet manually, so the operator does not manage it.
 kubectl apply -f operator
 cat <<'EOF' | kubectl apply -f -
 apiVersion: keeper.example.com/v1

@@ -1,4 +1,4 @@
-# The log reports the list permission first, but read access alone is not enough.
+# You granted only read access, because the log reports the list permission first.
 kubectl apply -f operator
 kubectl patch clusterrole keeper --type=json -p '[{"op":"add","path":"/rules/-","value":{"apiGroups":["apps"],"resources":["statefulsets"],"verbs":["get","list","watch"]}}]'
 cat <<'EOF' | kubectl apply -f -

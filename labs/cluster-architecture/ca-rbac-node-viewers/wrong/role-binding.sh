@@ -1,3 +1,3 @@
-# A RoleBinding does not grant cluster-wide access.
+# You used a RoleBinding, which does not grant cluster-wide access.
 kubectl create clusterrole __ROLE__ --verb=get,list,watch --resource=nodes,__SECOND__
 kubectl create rolebinding __ROLE__ --clusterrole=__ROLE__ --group=__GROUP__

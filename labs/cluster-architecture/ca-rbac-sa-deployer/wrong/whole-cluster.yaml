@@ -1,4 +1,4 @@
-description: A ClusterRoleBinding grants the permissions in every namespace.
+description: You used a ClusterRoleBinding, which grants the permissions in every namespace.
 replace:
   - from: rolebinding __ACCOUNT__ -n __SPACE__
     to: clusterrolebinding __ACCOUNT__

@@ -1,4 +1,4 @@
-description: kubeadm upgrade apply is for the control plane, so the kubelet configuration is not updated.
+description: You ran kubeadm upgrade apply, which is for the control plane, so the kubelet configuration is not updated.
 replace:
   - from: upgrade node
     to: upgrade apply v__K8S_VERSION__ --yes

@@ -32,6 +32,10 @@ repair: |
   # `sysctl -w` alone would last only until the next reboot.
   ssh __NODE__ "sudo sed -i 's/ip_forward = 0/ip_forward = 1/' /etc/sysctl.d/k8s.conf"
   ssh __NODE__ sudo sysctl --system
+verification: |
+  # Verify that forwarding stays on after a reboot
+  # The file must set it to 1.
+  ssh __NODE__ grep -r ip_forward /etc/sysctl.d
 temporary:
   - ssh __NODE__ sudo sysctl -w net.ipv4.ip_forward=1
 explanation: >-

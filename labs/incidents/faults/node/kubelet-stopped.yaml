@@ -26,6 +26,10 @@ repair: |
   # Enable and start the kubelet
   ssh __NODE__ sudo systemctl enable --now kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+verification: |
+  # Verify that the kubelet starts at boot
+  # It must be `enabled`.
+  ssh __NODE__ systemctl is-enabled kubelet
 temporary:
   - ssh __NODE__ sudo systemctl start kubelet
 explanation: >-

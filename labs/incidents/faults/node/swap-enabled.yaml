@@ -38,6 +38,10 @@ repair: |
   ssh __NODE__ sudo swapoff -a
   ssh __NODE__ "sudo sed -i '/ swap /d' /etc/fstab"
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+verification: |
+  # Verify that swap stays off after a reboot
+  # The file must have no swap entry.
+  ssh __NODE__ cat /etc/fstab
 temporary:
   - ssh __NODE__ sudo swapoff -a
 explanation: >-

@@ -26,6 +26,10 @@ repair: |
   # Enable and start containerd
   ssh __NODE__ sudo systemctl enable --now containerd
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
+verification: |
+  # Verify that containerd starts at boot
+  # It must be `enabled`.
+  ssh __NODE__ systemctl is-enabled containerd
 temporary:
   - ssh __NODE__ sudo systemctl start containerd
 explanation: >-

@@ -1,4 +1,4 @@
-description: A headless Service has no cluster IP, so the port is not translated.
+description: The Service is headless, so it has no cluster IP and the port is not translated.
 replace:
   - from: '--tcp'
     to: '--clusterip=None --tcp'

@@ -1,4 +1,4 @@
-description: Without a sectionName, the catalog is also served over plain HTTP.
+description: You omitted sectionName, so the catalog is also served over plain HTTP.
 replace:
   - from: "    sectionName: https\n"
     to: ''

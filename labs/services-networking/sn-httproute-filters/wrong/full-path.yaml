@@ -1,4 +1,4 @@
-description: ReplaceFullPath discards the rest of the path. The requests are still mirrored.
+description: You used ReplaceFullPath, which discards the rest of the path.
 replace:
   - from: ReplacePrefixMatch
     to: ReplaceFullPath

@@ -1,4 +1,4 @@
-description: A podSelector on its own only matches Pods in the policy's namespace.
+description: You used a podSelector on its own, which matches only Pods in the policy's namespace.
 replace:
   - from: "namespaceSelector:\n        matchLabels:\n          team: desk\n      podSelector"
     to: podSelector

@@ -1,4 +1,4 @@
-description: An empty from list allows all sources.
+description: The from list is empty, which allows all sources.
 replace:
   - from: "from:\n    - podSelector:\n        matchLabels:\n          job: __CLIENT__"
     to: 'from: []'

@@ -1,2 +1,2 @@
-# Released volumes are not bound to new PVCs.
+# You left the volumes Released, so they are not bound to new PVCs.
 kubectl apply -f gazetteer.yaml

@@ -1,3 +1,3 @@
-# Restoring the backup loses the new request timeout.
+# You restored the backup, which loses the new request timeout.
 ssh controlplane "sudo cp /root/kube-apiserver.yaml.before /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 40

@@ -1,2 +1,2 @@
-# Flushing the chain also unblocks the TCP port.
+# You flushed the chain, which also unblocks the TCP port.
 ssh __MACHINE__ sudo iptables -F INPUT

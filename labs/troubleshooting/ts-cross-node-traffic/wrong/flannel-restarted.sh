@@ -1,4 +1,4 @@
-# flannel is healthy, so restarting it changes nothing.
+# You only restarted flannel, which was healthy.
 kubectl rollout restart daemonset kube-flannel-ds -n kube-flannel
 kubectl rollout restart deployment coredns -n kube-system
 sleep 60

@@ -1,3 +1,3 @@
-# A reboot discards all unsaved rules, including the intended one.
+# You rebooted the node, which discards all unsaved rules, including the intended one.
 ssh __MACHINE__ sudo reboot
 sleep 120

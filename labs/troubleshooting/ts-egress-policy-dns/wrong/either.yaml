@@ -1,4 +1,4 @@
-description: Two entries in "to" are alternatives, so this allows port 53 on every Pod in kube-system.
+description: You put the selectors in two entries of "to", which allows port 53 on every Pod in kube-system.
 replace:
   - from: '      podSelector:'
     to: '    - podSelector:'

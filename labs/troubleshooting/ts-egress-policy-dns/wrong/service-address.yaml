@@ -1,4 +1,4 @@
-description: NetworkPolicies see the Pod's IP address, not the Service's cluster IP.
+description: You allowed the Service's cluster IP, although NetworkPolicies see the Pod's IP address.
 replace:
   - from: "namespaceSelector:\n        matchLabels:\n          kubernetes.io/metadata.name: kube-system\n      podSelector:\n        matchLabels:\n          k8s-app: kube-dns"
     to: 'ipBlock: {cidr: 10.96.0.10/32}'

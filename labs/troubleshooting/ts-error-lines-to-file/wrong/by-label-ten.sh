@@ -1,2 +1,2 @@
-# With a selector, kubectl shows only the last 10 lines.
+# You used a selector, with which kubectl shows only the last 10 lines.
 kubectl logs -n __NS__ -l app=__POD__ -c __CHECKER__ | grep '__CODE__' > failures.log

@@ -1,2 +1,2 @@
-# Without -c, kubectl shows the first container.
+# You omitted -c, so kubectl shows the first container.
 kubectl logs -n __NS__ __POD__ | grep '__CODE__' > failures.log

@@ -1,4 +1,4 @@
-# A manually created EndpointSlice does not include future Pods.
+# You created an EndpointSlice manually, which does not include future Pods.
 kubectl scale deployment coredns -n kube-system --replicas=2
 kubectl rollout status deployment coredns -n kube-system --timeout=2m
 kubectl create -f - <<END

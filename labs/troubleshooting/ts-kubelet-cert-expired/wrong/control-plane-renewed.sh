@@ -1,4 +1,4 @@
-# kubeadm certs renew does not renew kubelet certificates.
+# You ran kubeadm certs renew, which does not renew kubelet certificates.
 ssh controlplane "sudo kubeadm certs renew all"
 ssh __NODE__ "sudo systemctl restart kubelet"
 sleep 60

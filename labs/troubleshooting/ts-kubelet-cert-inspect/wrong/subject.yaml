@@ -4,3 +4,4 @@ replace:
     to: client-issuer=system:node:__NODE__
   - from: '-issuer -in'
     to: '-subject -in'
+    all: true

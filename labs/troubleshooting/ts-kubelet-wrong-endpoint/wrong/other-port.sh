@@ -1,3 +1,3 @@
-# Moving the API server to the wrong port breaks all other clients.
+# You moved the API server to the wrong port, which breaks all other clients.
 ssh controlplane "sudo sed -i 's,--secure-port=6443,--secure-port=__PORT__,' /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 60

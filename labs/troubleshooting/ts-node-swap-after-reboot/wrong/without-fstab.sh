@@ -1,3 +1,3 @@
-# Deleting /etc/fstab also removes the root filesystem's entry.
+# You deleted /etc/fstab, which also removes the root filesystem's entry.
 ssh __NODE__ "sudo swapoff -a && sudo rm /etc/fstab"
 kubectl wait --for=condition=Ready node/__NODE__ --timeout=60s

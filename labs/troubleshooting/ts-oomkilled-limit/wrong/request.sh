@@ -1,2 +1,2 @@
-# A higher request does not raise the limit.
+# You raised the request instead of the limit.
 kubectl set resources deployment __APP__ -n __NS__ --requests=memory=128Mi

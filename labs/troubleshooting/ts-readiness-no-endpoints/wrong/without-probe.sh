@@ -1,3 +1,3 @@
-# Without a probe, unhealthy Pods receive traffic too.
+# You removed the probe, so unhealthy Pods receive traffic too.
 kubectl patch deployment __APP__ -n __NS__ --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'
 kubectl rollout status deployment __APP__ -n __NS__ --timeout=3m

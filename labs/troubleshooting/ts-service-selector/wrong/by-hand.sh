@@ -1,4 +1,4 @@
-# A manually created EndpointSlice does not include future Pods.
+# You created an EndpointSlice manually, which does not include future Pods.
 kubectl create -f - <<END
 apiVersion: discovery.k8s.io/v1
 kind: EndpointSlice

@@ -1,2 +1,2 @@
-# The ReplicaSet replaces the relabeled Pods with Pods that have the new label.
+# You relabeled the Pods, so the ReplicaSet replaces them with Pods that have the new label.
 kubectl label pods -n __NS__ -l app=__APP__ release=__OLD__ --overwrite

@@ -1,4 +1,4 @@
-description: A single term matches only the nodes that have both labels.
+description: You used a single term, which matches only the nodes that have both labels.
 replace:
   - from: "          - weight: __LOW__\n            preference:\n              matchExpressions:\n"
     to: ""

@@ -1,4 +1,4 @@
-description: startingDeadlineSeconds limits how late a Job may start, not how long it may run.
+description: You set startingDeadlineSeconds, which limits how late a Job may start, not how long it may run.
 replace:
   - from: jobTemplate/spec/activeDeadlineSeconds
     to: startingDeadlineSeconds

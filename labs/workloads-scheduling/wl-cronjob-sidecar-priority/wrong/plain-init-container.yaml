@@ -1,4 +1,4 @@
-description: Without restartPolicy, forwarder blocks compile from starting.
+description: You omitted restartPolicy, so forwarder blocks compile from starting.
 replace:
   - from: |-
       ,

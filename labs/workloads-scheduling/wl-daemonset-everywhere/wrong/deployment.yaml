@@ -1,4 +1,4 @@
-description: A Deployment with three replicas does not place one Pod on each node.
+description: You created a Deployment with three replicas, which does not place one Pod on each node.
 replace:
   - from: "kind: DaemonSet"
     to: "kind: Deployment"

@@ -1,4 +1,4 @@
-description: NoSchedule does not evict Pods that are already running.
+description: You used NoSchedule, which does not evict Pods that are already running.
 replace:
   - from: NoExecute
     to: NoSchedule

@@ -1,4 +1,4 @@
-description: Without a taint, other Pods can still run on the node.
+description: You did not taint the node, so other Pods can still run on it.
 replace:
   - from: "kubectl taint node __NODE__ __KEY__=__VALUE__:NoExecute\n"
     to: ""

@@ -1,4 +1,4 @@
-description: nodeName bypasses the scheduler and ignores the label.
+description: You set nodeName, which bypasses the scheduler and ignores the label.
 replace:
   - from: |-
       nodeSelector:

@@ -1,4 +1,4 @@
-description: Without a policy, all surplus Pods are removed at once after the window.
+description: You set no policy, so all surplus Pods are removed at once after the window.
 replace:
   - from: "      policies:\n      - type: Pods\n        value: 1\n        periodSeconds: __PERIOD__\n"
     to: ""

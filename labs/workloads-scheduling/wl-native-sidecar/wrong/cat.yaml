@@ -1,4 +1,4 @@
-description: cat exits at the end of the file, so the sidecar keeps restarting.
+description: You used cat, which exits at the end of the file, so the sidecar keeps restarting.
 replace:
   - from: tail -n +1 -F
     to: cat

@@ -1,4 +1,4 @@
-description: A hostPath volume outlives the Pod and is shared by all Pods on the node.
+description: You used a hostPath volume, which outlives the Pod and is shared by all Pods on the node.
 replace:
   - from: "emptyDir: {}"
     to: "hostPath: {path: /var/scribe, type: DirectoryOrCreate}"

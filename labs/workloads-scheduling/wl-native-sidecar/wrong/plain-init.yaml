@@ -1,4 +1,4 @@
-description: A regular init container must exit before scribe can start.
+description: You added a regular init container, which must exit before scribe can start.
 replace:
   - from: "        restartPolicy: Always\n"
     to: ""

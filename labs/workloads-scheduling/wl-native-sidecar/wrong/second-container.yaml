@@ -1,4 +1,4 @@
-description: A regular container is not guaranteed to start first.
+description: You added a regular container, which is not guaranteed to start first.
 replace:
   - from: "      containers:\n"
     to: ""

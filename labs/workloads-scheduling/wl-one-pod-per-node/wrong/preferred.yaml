@@ -1,4 +1,4 @@
-description: A preferred rule lets the additional replicas share a node.
+description: You used a preferred rule, which lets the additional replicas share a node.
 replace:
   - from: |-
       requiredDuringSchedulingIgnoredDuringExecution:

@@ -1,4 +1,4 @@
-# Version 1.20 of the standard predates some of its checks, such as the ones for capabilities and runAsUser.
+# You enforced version 1.20 of the standard, which predates checks such as those for capabilities and runAsUser.
 kubectl patch deployment __APP__ -n __NS__ --type=json -p '[
   {"op":"replace","path":"/spec/template/spec/containers/0/securityContext","value":{"runAsUser":__UID__,"runAsNonRoot":true,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"seccompProfile":{"type":"RuntimeDefault"}}}]'
 kubectl label namespace __NS__ pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.20

@@ -1,4 +1,4 @@
-description: The warn mode does not reject Pods.
+description: You used the warn mode, which does not reject Pods.
 replace:
   - from: enforce=restricted
     to: warn=restricted

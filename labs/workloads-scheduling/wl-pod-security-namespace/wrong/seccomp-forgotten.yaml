@@ -1,4 +1,4 @@
-description: Without a seccomp profile, replacement Pods are rejected.
+description: You omitted the seccomp profile, so replacement Pods are rejected.
 replace:
   - from: "          seccompProfile:\n            type: RuntimeDefault\n"
     to: ""

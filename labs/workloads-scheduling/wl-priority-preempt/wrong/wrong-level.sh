@@ -1,3 +1,3 @@
-# priorityClassName belongs in the Pod template, not in the Deployment spec.
+# You put priorityClassName in the Deployment spec instead of the Pod template.
 kubectl create priorityclass __CLASS__ --value="$((__TOP__ - 1))"
 kubectl patch deployment __APP__ -n __NS__ -p '{"spec":{"priorityClassName":"__CLASS__"}}'

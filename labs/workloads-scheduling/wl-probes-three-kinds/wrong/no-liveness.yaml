@@ -1,4 +1,4 @@
-description: Without a liveness probe, a hang goes undetected.
+description: You removed the liveness probe, so a hang goes undetected.
 replace:
   - from: |-
       livenessProbe:

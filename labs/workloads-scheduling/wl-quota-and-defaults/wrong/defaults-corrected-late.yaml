@@ -1,4 +1,4 @@
-description: Defaults apply only to new Pods, so the running Pods keep the first, wrong request.
+description: You corrected the defaults after the Pods were created, so they keep the first, wrong request.
 replace:
   - from: "cpu: __CPU__m"
     to: "cpu: 100m"

@@ -1,4 +1,4 @@
-description: The additional liveness probe restarts the container during an outage.
+description: You also added a liveness probe, which restarts the container during an outage.
 before: kubectl scale deployment __BACK__ -n theater --replicas=1
 replace:
   - {from: "sleep 15\n", to: ""}

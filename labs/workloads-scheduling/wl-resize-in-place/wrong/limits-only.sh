@@ -1,4 +1,4 @@
-# Raising only the limits would change the QoS class, so the API server rejects the resize.
+# You raised only the limits. That would change the QoS class, so the API server rejects the resize.
 kubectl patch pod forecast -n weather --subresource=resize --patch '
 spec:
   containers:

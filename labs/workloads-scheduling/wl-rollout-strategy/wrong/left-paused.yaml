@@ -1,4 +1,4 @@
-description: The rollout does not start until the Deployment is resumed.
+description: You left the Deployment paused, so the rollout does not start.
 replace:
   - from: |
       kubectl rollout resume deployment __APP__ -n __NS__

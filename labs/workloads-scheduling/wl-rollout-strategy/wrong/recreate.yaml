@@ -1,4 +1,4 @@
-description: The Recreate strategy deletes all old Pods first.
+description: You used the Recreate strategy, which deletes all old Pods first.
 replace:
   - from: '"rollingUpdate":{"maxSurge":1,"maxUnavailable":0}'
     to: '"type":"Recreate","rollingUpdate":null'

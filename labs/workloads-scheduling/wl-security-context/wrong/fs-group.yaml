@@ -1,4 +1,4 @@
-description: fsGroup adds a supplementary group, and does not set the primary group.
+description: You set fsGroup, which adds a supplementary group and does not set the primary group.
 replace:
   - from: "          runAsGroup: __GROUP__\n"
     to: ""

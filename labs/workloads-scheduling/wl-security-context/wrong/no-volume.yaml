@@ -1,4 +1,4 @@
-description: Without a writable volume, the container crashes.
+description: You added no writable volume, so the container crashes.
 replace:
   - from: |2
               volumeMounts:

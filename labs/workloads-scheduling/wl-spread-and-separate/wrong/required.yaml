@@ -1,4 +1,4 @@
-description: With two nodes, a required anti-affinity leaves two Pods Pending.
+description: You used a required anti-affinity, which leaves two Pods Pending on two nodes.
 replace:
   - from: |-
       preferredDuringSchedulingIgnoredDuringExecution:

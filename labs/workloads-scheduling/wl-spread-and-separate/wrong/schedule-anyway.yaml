@@ -1,4 +1,4 @@
-description: ScheduleAnyway makes the constraint a preference.
+description: You used ScheduleAnyway, which makes the constraint a preference.
 replace:
   - from: DoNotSchedule
     to: ScheduleAnyway

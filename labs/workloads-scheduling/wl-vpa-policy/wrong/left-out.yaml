@@ -1,4 +1,4 @@
-description: A container without a policy is still scaled.
+description: You gave the second container no policy, so it is still scaled.
 replace:
   - from: "    - containerName: __AGENT__\n      mode: \"Off\"\n"
     to: ""

@@ -1,4 +1,4 @@
-// The sections "Common mistakes" and "Other solutions", which follow a solution in the app and in the commands.
+// The sections "You lose points if:" and "Other solutions", which follow a solution in the app and in the commands.
 import { printable } from '#practice/session/index.ts';
 import type { LabAlternatives } from '#practice/session/review/index.ts';
 import { splitInlineCode } from './inlineCode.ts';

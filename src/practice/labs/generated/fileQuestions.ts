@@ -14,6 +14,8 @@ export interface FileQuestion
   step: string;
   /** Explains the command in the walkthrough. */
   note?: string;
+  /** Commands that show what to compare the file with. Defaults to those of `inspect`. */
+  source?: string;
   /** Hides `run`: the user copies its result from the output of `inspect`. The note can show it as `${value}`. */
   isCopied?: boolean;
   /** A noun phrase for the content, which does not reveal it. */
@@ -61,6 +63,7 @@ export function listAnswerConditions({ answer, subject }: Pick<FileQuestion, 'an
 
 export function askForFile(question: FileQuestion): Subtask {
   const { file, step, subject, why, as, hint, explanation } = question;
+  const source = question.source ?? question.inspect?.replace(/^#(?!>).*\n/gm, '');
   const id = file.replace(/\..*/, '');
   const redirect = (command: string): string => `${command.trimEnd()} > ${file}`;
   const print = as === 'column' ? "printf '%s\\n' $value" : 'echo $value';
@@ -88,7 +91,7 @@ export function askForFile(question: FileQuestion): Subtask {
       stepComment(`Write ${subject} to ${file}`, question.note),
       question.isCopied ? script(`value=$(${question.run})`, redirect(print)) : redirect(question.run),
     ),
-    verify: question.verify ?? `cat ${file}`,
+    verify: question.verify ?? script(source, `cat ${file}`),
     also: redirectAll(question.also),
     wrong: redirectAll(question.wrong),
     hint,

@@ -43,10 +43,15 @@ type SharedContent = Omit<TaskText, 'steps'> &
     violations?: OptionalItems<TaskScript>;
   };
 
+const verifyResult = stepComment(
+  'Verify the result',
+  'Compare each value with the task, and each answer file with its source.',
+);
+
 /** The shared hints and links precede those of the subtasks. */
 export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent): TaskContent {
   const { context = [], lead, constraints = [], checks = [], mistakes = [], violations, ...rest } = shared;
-  const { inspect, verify = stepComment('Verify the result'), ...fields } = rest;
+  const { inspect, verify = verifyResult, ...fields } = rest;
   const subtasks = presentItems(items);
   const changes = script(...subtasks.map(({ run }) => run));
   const substitute = (list: 'also' | 'wrong'): TaskScript[] =>

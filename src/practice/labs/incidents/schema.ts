@@ -102,6 +102,7 @@ export const faultSchema = objectSchema(
     also: stringListField('Other correct repairs'),
     wrong: stringListField('Incomplete or harmful repairs, which must score less than 66'),
     temporary: stringListField('Repairs that last only until the next reboot, which must lose only its points'),
+    verification: stringField('A last step of the solution, which reveals the temporary repairs'),
     candidates: {
       ...objectSchema({}, Object.fromEntries(candidateKinds.map((kind) => [kind, verdict]))),
       description: 'Verdicts on the repairs that the proofs derive from the fault',

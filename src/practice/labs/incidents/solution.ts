@@ -100,7 +100,8 @@ const findFrontNode = lines(
   '#> ^__FRONT__-.* Running .* (node0\\d)',
   `node=$(kubectl get pods -n __NS__ -l app=__FRONT__ --field-selector status.phase=Running -o jsonpath='{.items[0].spec.nodeName}')`,
 );
-const trialDrain = 'kubectl drain $node --ignore-daemonsets --delete-emptydir-data --dry-run=server --timeout=5s';
+const trialDrain =
+  'kubectl drain $node --ignore-daemonsets --delete-emptydir-data --force --dry-run=server --timeout=5s';
 
 const stepsByObservation: Readonly<Record<ObservationName, ObservationSteps>> = {
   'api-unavailable': {
@@ -197,12 +198,12 @@ const stepsByObservation: Readonly<Record<ObservationName, ObservationSteps>> = 
   },
   'eviction-refused': {
     confirm: lines(
-      '# Choose a node that runs the application. A server-side dry run requests each eviction without performing it.',
+      '# Choose a node that runs the application. A server-side dry run requests each eviction without performing it, so `--force`, which includes Pods without a controller, is safe.',
       findFrontNode,
       `${trialDrain} 2>&1 || true`,
       '#> ^(error when evicting \\S+) .*?: (.*(?:budget|Budget).*)',
     ),
-    verify: lines('sleep 10', findFrontNode, `${trialDrain} 2>&1`, '#> drained'),
+    verify: lines('sleep 10', findFrontNode, `${trialDrain} 2>&1`, '#> ^node/\\S+ drained'),
   },
 };
 
@@ -251,21 +252,27 @@ const verify = (fault: Fault): string =>
     lines(`# Verify that ${verifiedStates[fault.symptom]}`, stepsByObservation[fault.observed.as].verify, ''),
   );
 
-/** Many investigations read logs, metrics need their node, and a Pod shows why it cannot start only once it is scheduled. */
+/** Many investigations read logs, and a Pod shows why it cannot start only once it is scheduled. */
 const blocksInvestigation = (fault: Fault, other: Fault): boolean =>
   (fault.symptom === 'logs' && other.symptom !== 'api' && other.symptom !== 'node') ||
-  (fault.symptom === 'node' && other.symptom === 'metrics') ||
   (fault.observed.as === 'pod-pending' && other.observed.as === 'pods-not-starting');
+
+/** metrics-server is a workload: it needs the nodes and the Pod network, and no other repair needs it. */
+const isMetricsFault = ({ symptom }: Fault): boolean => symptom === 'metrics';
 
 export function orderRepairs(faults: readonly Fault[]): Fault[] {
   const ordered: Fault[] = [];
-  for (const fault of faults) {
+  for (const fault of faults.filter((each) => !isMetricsFault(each))) {
     const index = ordered.findIndex((other) => blocksInvestigation(fault, other));
     ordered.splice(index < 0 ? ordered.length : index, 0, fault);
   }
-  return ordered;
+  return [...ordered, ...faults.filter(isMetricsFault)];
 }
 
 /** The faults are in the order of diagnosis. */
 export const composeIncidentSolution = (faults: readonly Fault[]): string =>
-  lines(...orderRepairs(faults).map(investigate), ...new Set(faults.map(verify)));
+  lines(
+    ...orderRepairs(faults).map(investigate),
+    ...new Set(faults.map(verify)),
+    ...faults.flatMap((fault) => fault.verification ?? []),
+  );

@@ -88,6 +88,8 @@ export interface Fault {
   wrong: readonly string[];
   /** Repairs that last only until the next reboot. */
   temporary: readonly string[];
+  /** A last step of the solution, which reveals the temporary repairs. */
+  verification?: string;
   /** The verdicts on derived repairs that no general rule decides. */
   candidates: Partial<Record<CandidateKind, CandidateVerdict>>;
   explanation: string;

@@ -8,7 +8,7 @@ import type { DocsLink, Lab } from '../../labs/index.ts';
 import { EndlessWait } from '../scripts/driver.ts';
 import { type Conversion, convertEdit } from './edits.ts';
 import { isInspection } from './inspection.ts';
-import { type OutlinedStep, outlineScript } from './outline.ts';
+import { type OutlinedCommand, type OutlinedStep, outlineScript } from './outline.ts';
 import { ScriptShell } from './shell.ts';
 import { listCommands, listHereDocs, printHereDoc, sourceOf, stagesOf, wordsOf } from './syntax.ts';
 import { Transcript } from './transcript.ts';
@@ -129,6 +129,14 @@ function listUnseenValues(
     .map(([name, value]) => `no output or note shows the value of $${name}: ${value}`);
 }
 
+/** Adds a command to the transcript's last step. Returns false if one of its patterns matches nothing. */
+export function convertCommand(part: OutlinedCommand, shell: ScriptShell, transcript: Transcript): boolean {
+  if (part.isBackground) transcript.type(shell, `${shell.substitute(part)} &`);
+  else convertPart({ part, shell, transcript });
+  const patterns = part.patterns.map((pattern) => fillVariables(pattern, shell));
+  return patterns.length === 0 || transcript.select(patterns);
+}
+
 function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, transcript: Transcript): void {
   const { steps, problems } = transcript;
   const { title, note, docs, commands } = outlined;
@@ -137,12 +145,7 @@ function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, trans
   for (const name of docs)
     if (!findLink(lab, name)?.search) problems.push(`no link in docs has "${name}" and a search term`);
   let isAsExpected = true;
-  for (const part of commands) {
-    if (part.isBackground) transcript.type(shell, `${shell.substitute(part)} &`);
-    else convertPart({ part, shell, transcript });
-    const patterns = part.patterns.map((pattern) => fillVariables(pattern, shell));
-    if (patterns.length > 0 && !transcript.select(patterns)) isAsExpected = false;
-  }
+  for (const part of commands) if (!convertCommand(part, shell, transcript)) isAsExpected = false;
   // In an incident, another fault can change an output. The note would then describe something that is not there.
   Object.assign(step, { title: fillVariables(title, shell), note: isAsExpected ? fillVariables(note, shell) : '' });
   problems.push(...listUnseenValues(lab, outlined, shell, steps));

@@ -2,7 +2,7 @@
 import { parse } from 'unbash';
 import { endOf, type ScriptPart } from './syntax.ts';
 
-interface OutlinedCommand extends ScriptPart {
+export interface OutlinedCommand extends ScriptPart {
   isBackground: boolean;
   /** The `#>` patterns that follow the command. */
   patterns: string[];

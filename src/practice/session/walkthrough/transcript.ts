@@ -19,7 +19,7 @@ export class Transcript {
   readonly problems: string[] = [];
   private readonly terminal: UserTerminal;
   /** The whole output of each line. */
-  private readonly outputs = new Map<TypedLine, string>();
+  readonly outputs = new Map<TypedLine, string>();
   /** What each file contained when its editor opened. */
   private readonly openedTexts = new Map<TypedLine, string>();
   /** The names of the values that the user copies from an output, by value. */

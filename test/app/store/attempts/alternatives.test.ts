@@ -45,7 +45,7 @@ it('lists first the mistakes that fail the same checks as the attempt', async ()
   await fixture.type('kubectl create cm offers -n default', answer);
   expect(listMarks(fixture)).toEqual([true, false, false]);
   fixture.session.solution();
-  expect(formatAlternatives(fixture.review())).toBe(`Common mistakes
+  expect(formatAlternatives(fixture.review())).toBe(`You lose points if:
 • Creates the ConfigMap in the default namespace.
 • Deletes the prices.
 • Waits for a file that never appears.
@@ -78,7 +78,7 @@ it('prints three mistakes, and keeps all of them for --json', async () => {
     { description: 'E.', failsSameChecks: false },
   ]);
   expect(formatAlternatives(review)).toContain(
-    'Common mistakes\n• Creates the ConfigMap in the default namespace.\n• F.\n• Deletes the prices.\n\n',
+    'You lose points if:\n• Creates the ConfigMap in the default namespace.\n• F.\n• Deletes the prices.\n\n',
   );
 });
 

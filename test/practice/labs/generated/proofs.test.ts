@@ -24,6 +24,7 @@ import {
 import { prepareLabCluster } from '#practice/session/index.ts';
 import { shareCount } from '../../../../build/tiers.mjs';
 import { ciTier, fullTier, type Tier } from '../../../sampling.ts';
+import { expectSavedVerification } from '../generatedProofs.ts';
 import { proveAfterIdleTime } from '../idle.ts';
 import { initialClusterState, sharedRunsOf } from '../learner.ts';
 import { runRecorded } from '../recordedRun.ts';
@@ -83,7 +84,10 @@ function defineProofs(options: GeneratedOptions, tier: Tier, laterTier: Tier = t
     lab ??= fillTask(options);
     return sharedRunsOf(lab);
   };
-  it(`${name} passes all proofs`, tier, () => expectProved(getRuns(), scriptKinds));
+  it(`${name} passes all proofs`, tier, () => {
+    expectProved(getRuns(), scriptKinds);
+    expectSavedVerification(getRuns());
+  });
   it(`${name} has a walkthrough that can be typed`, laterTier, () => expectProved(getRuns(), ['walkthrough']));
   it(`${name} works with the hostnames of an exam`, laterTier, () =>
     expectProved(prepareAsExamTask(options), ['solution'], onTaskHost),

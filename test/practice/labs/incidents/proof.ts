@@ -21,6 +21,7 @@ import { findOpenFault, findVisibleFault } from '#practice/session/incidents/hin
 import { injectIncident, scheduleJobs } from '#practice/session/incidents/injection.ts';
 import { type PreparedLabCluster, prepareLabCluster } from '#practice/session/labs/prepare.ts';
 import { scoreLab } from '#practice/session/labs/score.ts';
+import { findRevealingCommands, runVerification } from '#practice/session/walkthrough/verification.ts';
 import { copyClusterState } from '#practice/session/world.ts';
 import { settledClusterState } from '../../../initialClusters.ts';
 import { listNotices } from '#cluster/notices.ts';
@@ -108,6 +109,16 @@ export function gradeAfter(lab: Incident, state: ClusterState, script: string): 
 export const listGoals = ({ checks }: Incident): Lab['checks'] =>
   checks.filter((check) => !('kept' in check && check.kept));
 
+/** A temporary repair removes the symptom, so the fault needs its own `verification`. */
+function isRevealed(lab: Incident, state: ClusterState, repair: string): boolean {
+  const verifyAfter = (script: string): ReturnType<typeof runVerification> => {
+    const cluster = new Cluster(copyClusterState(state), false);
+    runScript(cluster, script);
+    return runVerification(lab, cluster.state);
+  };
+  return findRevealingCommands(lab, verifyAfter(lab.solution), verifyAfter(repair)).length > 0;
+}
+
 /** Returns the problems of the other repairs of an incident with one fault. */
 function proveOtherRepairs(lab: Incident, state: ClusterState): string[] {
   const { also = [], wrong = [], temporary = [] } = lab.incident.faults[0] ?? {};
@@ -120,6 +131,7 @@ function proveOtherRepairs(lab: Incident, state: ClusterState): string[] {
     ...expectPoints(also, (points) => points === 100),
     ...expectPoints(wrong, (points) => points < passingScore),
     ...expectPoints(temporary, (points) => points === 90),
+    ...temporary.flatMap((script) => (isRevealed(lab, state, script) ? [] : `no Verify step reveals: ${script}`)),
   ];
 }
 

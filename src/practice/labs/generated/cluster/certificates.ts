@@ -83,7 +83,13 @@ function renewCertificate({ certificate: { name, file, role } }: CertificatesSpe
       stepComment('Find the certificate that expires soon', `kubeadm names ${role} ${code(name)}.`),
       showExpiration(name),
     ),
-    run: script(stepComment('Renew only that certificate'), onHost(host, `sudo kubeadm certs renew ${name}`)),
+    run: script(
+      stepComment(
+        'Renew only that certificate',
+        'The task does not require a restart. Otherwise, restart the component afterward, because not all of them reload their certificates.',
+      ),
+      onHost(host, `sudo kubeadm certs renew ${name}`),
+    ),
     verify: showExpiration(name),
     wrong: [
       taskScript(
@@ -252,7 +258,11 @@ function reportCertificate(spec: CertificatesSpec): Subtask {
       },
     ],
     run: readCertificate(spec, path),
-    verify: onHost(host, `cat ${path}`),
+    verify: onHost(
+      host,
+      `sudo openssl x509 -noout -${isExpiry ? 'enddate' : 'issuer'} -in ${pki}/${file}`,
+      `cat ${path}`,
+    ),
     wrong: [
       taskScript(
         'field',

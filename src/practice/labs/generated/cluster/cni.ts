@@ -89,8 +89,12 @@ function solveInstallation(spec: CniSpec): string {
 
 const verifyNetwork = ({ namespace }: CniSpec): string =>
   script(
-    stepComment('Verify the nodes, CoreDNS and the addresses of the Pods'),
+    stepComment(
+      'Verify the nodes, CoreDNS and the addresses of the Pods',
+      'Only the required plugin may have a DaemonSet, and the addresses must be in the Pod CIDR.',
+    ),
     'sleep 75',
+    withOutput(onHost(hosts[0], 'kubectl get daemonsets -A'), tableColumns('NAME', 'READY')),
     withOutput(onHost(hosts[0], 'kubectl get nodes'), tableColumns('STATUS')),
     onHost(hosts[0], 'kubectl get deployment coredns -n kube-system'),
     withOutput(onHost(hosts[0], `kubectl get pods -n ${namespace} -o wide`), tableColumns('STATUS', 'IP', 'NODE')),

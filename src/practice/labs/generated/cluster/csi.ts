@@ -203,7 +203,10 @@ function createClass(spec: CsiSpec): Subtask {
     verify: script(
       showRollout(spec),
       withOutput(`kubectl get pvc -n ${spec.namespace}`, tableColumns('STATUS', 'STORAGECLASS')),
-      withOutput('kubectl get storageclass', tableColumns('PROVISIONER', 'RECLAIMPOLICY')),
+      withOutput(
+        'kubectl describe storageclass',
+        '^(?:Name|IsDefaultClass|Provisioner|Parameters|ReclaimPolicy|VolumeBindingMode):',
+      ),
     ),
     wrong: [
       taskScript(
@@ -266,7 +269,10 @@ function buildCsiTask(spec: CsiSpec): TaskContent {
   const files = listDriverFiles(spec);
   return composeTask([installDriver(spec), createClass(spec), isDefault && makeDefault(spec)], {
     namespace,
-    verify: stepComment('Verify that the driver is registered and has provisioned the volume'),
+    verify: stepComment(
+      'Verify that the driver is registered and has provisioned the volume',
+      'Compare the settings of the new class with the task. Only one class may be the default.',
+    ),
     pages: ['extension-interfaces', 'storage-classes'],
     files,
     given: Object.keys(files),

@@ -156,9 +156,7 @@ function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec):
       stepComment('Save the snapshot', undefined, etcdLink('Backing up an etcd cluster')),
       withOutput(onHost(host, `sudo ${etcdctl} ${endpoint} snapshot save ${path} 2>&1`), '^Snapshot saved'),
     ),
-    verify: report
-      ? onHost(host, `sudo ls -lh ${path}`)
-      : withOutput(onHost(host, `sudo etcdutl snapshot status ${path} -w table`), tableOfStatus),
+    verify: withOutput(onHost(host, `sudo etcdutl snapshot status ${path} -w table`), tableOfStatus),
     also: [
       taskScript(
         'client',
@@ -176,7 +174,13 @@ function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec):
   };
   return composeTask([save, report && reportStatus(path, report)], {
     profile: 'solo',
-    verify: stepComment(`Verify the ${report ? 'files' : 'snapshot'}`),
+    exemptions: [
+      { proof: 'verification', scripts: ['snapshot-copy.sh'], reason: 'Only a restore detects the missing checksum.' },
+    ],
+    verify: stepComment(
+      `Verify the ${report ? 'files' : 'snapshot'}`,
+      report && 'The number in the file must be the one in the requested column.',
+    ),
     host,
     context: ['A current backup of the cluster state is required before maintenance.', toolsSentence],
     docs: [etcdLink('Backing up an etcd cluster')],

@@ -68,7 +68,11 @@ function configureKernel({ host, parameters }: HostSpec): Subtask {
       stepComment('Set the kernel parameters', 'The file applies at boot, and `sysctl --system` applies it now.'),
       onHost(host, save, 'sudo sysctl --system'),
     ),
-    verify: onHost(host, `sudo sysctl ${parameters.map(({ name }) => name).join(' ')}`),
+    verify: onHost(
+      host,
+      `sudo sysctl ${parameters.map(({ name }) => name).join(' ')}`,
+      `grep -r "^[a-z]" /etc/sysctl.d${modules.length > 0 ? ' /etc/modules-load.d' : ''}`,
+    ),
     wrong: [
       taskScript(
         'temporary',
@@ -107,7 +111,7 @@ const disableSwap = ({ host }: HostSpec): Subtask => ({
     stepComment('Disable swap, now and at boot'),
     onHost(host, 'sudo swapoff -a', 'sudo sed -i /swap/d /etc/fstab'),
   ),
-  verify: withOutput(onHost(host, 'free -m'), 'total', '^Swap'),
+  verify: script(withOutput(onHost(host, 'free -m'), 'total', '^Swap'), onHost(host, 'cat /etc/fstab')),
   wrong: [
     taskScript(
       'temporary',
@@ -164,7 +168,11 @@ function configureContainerd({ host }: HostSpec): Subtask {
       ),
       onHost(host, generate, edit, restart),
     ),
-    verify: onHost(host, 'sudo containerd config dump | grep SystemdCgroup', 'systemctl is-active containerd'),
+    verify: onHost(
+      host,
+      'sudo containerd config dump | grep SystemdCgroup',
+      'sudo crictl info 2>&1 | grep SystemdCgroup',
+    ),
     wrong: [
       taskScript(
         'no-restart',
@@ -273,7 +281,10 @@ function buildHostTask(spec: HostSpec): TaskContent {
     steps.map((step) => create[step](spec)),
     {
       profile: 'bare',
-      verify: stepComment('Verify the host'),
+      verify: stepComment(
+        'Verify the host',
+        'Check each setting twice: as it is now, and in the file or unit that restores it at boot.',
+      ),
       exemptions: [
         { proof: 'findings', scripts: ['kernel-modules.sh'], reason: 'The difference appears only after a reboot.' },
       ],

@@ -174,7 +174,10 @@ function joinWorker(spec: JoinSpec): Subtask {
     ],
     run: script(repairs, formatJoin(node), waitForNode(node)),
     worked: solveJoin(spec),
-    verify: `kubectl get node ${node}`,
+    verify: script(
+      `kubectl get node ${node}`,
+      mustPersist && onHost(node, 'systemctl is-enabled containerd', 'grep -r ip_forward /etc/sysctl.d'),
+    ),
     wrong: [
       taskScript(
         'expired',
@@ -205,7 +208,10 @@ function buildWorkerTask(spec: JoinSpec): TaskContent {
   const subtask = joinWorker(spec);
   return composeTask([subtask, mark && markNode(spec)], {
     host: node,
-    verify: stepComment('Verify the node'),
+    verify: stepComment(
+      'Verify the node',
+      'It must be Ready. A fix on the host lasts only if it is in a file or an enabled unit.',
+    ),
     hosts: ['controlplane'],
     context: [
       `The host ${code(node)} has a container runtime and the Kubernetes packages installed. The join command in \`/root/join.sh\` on \`controlplane\` no longer works.`,

@@ -58,6 +58,7 @@ function listQuestions({ contexts, clusters, users, servers }: KubeconfigSpec): 
       why,
       as: 'word',
       answer: servers[2] ?? '',
+      source: `${config} view --minify --context ${contexts[1]} | grep server`,
       note: '`--minify` keeps only the entries that one context uses.',
       run: view(` --minify --context ${contexts[1]}`, '{.clusters[0].cluster.server}'),
       wrong: [
@@ -79,6 +80,7 @@ function listQuestions({ contexts, clusters, users, servers }: KubeconfigSpec): 
       as: 'column',
       answer: { names: contexts.filter((_, i) => i % 2 === 0) },
       isCopied: true,
+      source: `${config} get-contexts`,
       note: 'The column AUTHINFO shows the user of each context.',
       run: view('', `{range .contexts[?(@.context.user=="${users[0]}")]}{.name}{"\\n"}{end}`),
       wrong: [

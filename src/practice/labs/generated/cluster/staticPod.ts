@@ -5,16 +5,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Manifest, toYaml } from '../manifests.ts';
 import { clientNames, neutralNames } from '../names.ts';
-import {
-  applyCommand,
-  heredoc,
-  onHost,
-  script,
-  stepComment,
-  tableColumns,
-  taskScript,
-  withOutput,
-} from '../scripts.ts';
+import { applyCommand, heredoc, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, plainText } from '../text.ts';
 
@@ -251,10 +242,17 @@ function buildStaticPodTask(spec: StaticPodSpec): TaskContent {
     host: node,
     ...(exists && { inspect: findManifest(spec) }),
     verify: script(
-      stepComment(`Verify that the mirror Pod ${action === 'remove' ? 'is gone' : `runs on ${node}`}`),
+      stepComment(
+        `Verify that the mirror Pod ${action === 'remove' ? 'is gone' : `runs on ${node}`}`,
+        action !== 'remove' && 'A mirror Pod is controlled by its node. Compare its settings with the task.',
+      ),
       action === 'remove'
         ? 'kubectl get pods 2>&1'
-        : withOutput('kubectl get pods -o wide', tableColumns('STATUS', 'NODE')),
+        : withOutput(
+            'kubectl describe pods',
+            '^(?:Name|Labels|Status|Controlled By):',
+            '^ +(?:Image|Port|cpu|memory):',
+          ),
     ),
     ...(action === 'move' && { hosts: [otherNode] }),
     context: [

@@ -247,6 +247,11 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
       'sleep 15',
       withOutput(kubectlFor(spec, 'get nodes'), tableColumns('STATUS', 'VERSION')),
       isMain && withOutput(kubectlFor(spec, 'version'), '^Server'),
+      !isControlPlane(spec) &&
+        script(
+          'kubectl describe configmap kubelet-config -n kube-system | grep maxPods',
+          onHost(node, 'sudo grep maxPods /var/lib/kubelet/config.yaml'),
+        ),
       onHost(node, 'apt-mark showhold'),
     ),
     wrong: [
@@ -290,7 +295,14 @@ function buildUpgradeTask(spec: UpgradeSpec): TaskContent {
       keeps && (keeps === 'etcd' ? 'Do not upgrade etcd.' : 'Do not renew the control plane certificates.'),
     ],
     docs: [upgradeDocs(spec)],
-    verify: stepComment('Verify the versions and the holds'),
+    verify: stepComment(
+      'Verify the versions and the holds',
+      paragraph(
+        'The node must have the new version without `SchedulingDisabled`, and all three packages must be held.',
+        !isControlPlane(spec) &&
+          'A setting such as `maxPods` shows whether it has the kubelet configuration of the cluster.',
+      ),
+    ),
     hints: [
       isMinor
         ? 'If `apt-cache madison kubeadm` does not list the version, look at `/etc/apt/sources.list.d/kubernetes.list`.'

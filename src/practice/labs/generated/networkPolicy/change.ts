@@ -1,7 +1,7 @@
 // The goals that start from existing policies: extend one, repair one, and revoke access.
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { script, stepComment, taskScript } from '../scripts.ts';
 import { code, codeList, paragraph } from '../text.ts';
 import { createPolicyCheck, createTrafficChecks, policyResource } from './checks.ts';
 import {
@@ -24,6 +24,7 @@ import {
   editPolicy,
   findTargetPorts,
   listConnections,
+  listPolicies,
   peerLines,
   portLines,
   showPolicy,
@@ -281,7 +282,7 @@ function solveRevocation({ policy, revoked, initial, hasOwnRule }: RevocationSpe
       'Find every rule that allows the connection',
       'Policies are additive, so read all that select these Pods.',
     ),
-    withOutput(`kubectl get networkpolicies -n ${policy.namespace}`, tableColumns('POD-SELECTOR')),
+    listPolicies(policy),
     ...initial.map((each) => showPolicy(each, peerLines)),
     hasOwnRule
       ? stepComment('Remove the whole rule', 'A rule without peers would match every peer.')
@@ -295,6 +296,7 @@ function solveRevocation({ policy, revoked, initial, hasOwnRule }: RevocationSpe
         ...others.map(deletePolicy),
       ),
     verifyTraffic(policy, [], listConnections(before, false)),
+    listPolicies(policy),
   );
 }
 

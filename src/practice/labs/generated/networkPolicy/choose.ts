@@ -17,7 +17,7 @@ import {
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
 import { describeRules, type Policy, policyManifest } from './policy.ts';
 import { defaultDenyOf, drawPolicy } from './rules.ts';
-import { findTargetPorts, verifyTraffic } from './steps.ts';
+import { findTargetPorts, listPolicies, verifyTraffic } from './steps.ts';
 
 interface ChoiceSpec {
   correct: Policy;
@@ -61,6 +61,7 @@ const solveChoice = ({ correct, rejected }: ChoiceSpec): string =>
     stepComment('Apply the remaining draft'),
     apply(correct),
     verifyTraffic(correct),
+    listPolicies(correct),
   );
 
 export const chooseGoal = defineGoal<ChoiceSpec>({

@@ -193,7 +193,7 @@ export const isolateGoal = defineGoal<IsolationSpec>({
           script(findTargetPorts(policy), writePolicy(`Write the exception ${policy.name}`, policy)),
         ),
         last?.direction === 'ingress'
-          ? verifyTraffic(last, exceptions.slice(0, -1))
+          ? verifyTraffic(last, [deny, ...exceptions.slice(0, -1)])
           : verifyDefaultDeny(deny, exceptions),
       ),
       also: [last && expressionsScript(...all)],

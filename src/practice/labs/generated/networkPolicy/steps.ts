@@ -1,6 +1,6 @@
 // The steps of solutions that write and edit policies, and test connections between the Pods of a task.
 import { patchCommand, runInTestPod, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
-import { paragraph, presentItems } from '../text.ts';
+import { paragraph } from '../text.ts';
 import { applyPolicies, dnsLabelNote, explainRules, policyDocs } from './content.ts';
 import { type PodPeer, type Policy, policySpec, type Rule } from './policy.ts';
 import { adminPort, bystander, podPeersOf } from './setup.ts';
@@ -53,6 +53,9 @@ export const showPolicy = ({ name, namespace }: Policy, ...patterns: string[]): 
 export const peerLines = '^ +(?:From|To):|^ {6,}(?:\\w+Selector|CIDR|Except):';
 export const portLines = '^ +To Port';
 
+/** A denied connection times out even if nothing listens, whereas an allowed one would be refused. */
+const anyPort = 80;
+
 const firstPortOf = ({ ports }: Rule): number => ports.find(({ protocol }) => protocol === 'TCP')?.port ?? adminPort;
 
 function connectPeer(policy: Policy, other: PodName, port: number, isAllowed: boolean): Connection {
@@ -76,7 +79,7 @@ function findDeniedConnection(policy: Policy): Connection {
   const rule = policy.rules.find((each) => podPeersOf(each).length > 0);
   const [peer] = rule ? podPeersOf(rule) : [];
   const app = peer?.scope === 'named' || peer?.scope === 'team' ? podOf(peer).app : bystander;
-  return connectPeer(policy, { namespace: policy.namespace, app }, rule ? firstPortOf(rule) : adminPort, false);
+  return connectPeer(policy, { namespace: policy.namespace, app }, rule ? firstPortOf(rule) : anyPort, false);
 }
 
 const findAddress = ({ namespace, app }: PodName): string =>
@@ -110,28 +113,35 @@ const testDns = ({ namespace, app = bystander, rules }: Policy): string | false 
   rules.some(({ isDns }) => isDns) &&
   withOutput(execInPod({ namespace, app }, 'nslookup kubernetes.default.svc.cluster.local'), '^Name:');
 
-/** `denied` defaults to a connection that resembles an allowed one. `others` may have further rules for DNS. */
+const readBack = (policy: Policy): string => showPolicy(policy, '^  (?:Po|  [^ ]|   +(?:\\w+Selector|CIDR|Except))');
+
+const readBackNote =
+  'A request cannot show what else is allowed, so compare each selector, port and policy type with the task.';
+
+/** For a task in which another policy could allow the traffic too. */
+export const listPolicies = ({ namespace }: Policy): string =>
+  withOutput(`kubectl get networkpolicies -n ${namespace}`, tableColumns('POD-SELECTOR'));
+
+/** No task states the port with which a rule without ports is tested. */
+const showServedPort = ({ to, port }: Connection): string | false =>
+  port === adminPort && withOutput(`kubectl describe pod ${to.app} -n ${to.namespace}`, `^ +Port: +${port}`);
+
+/** `denied` defaults to a connection that resembles an allowed one. `others` are the solution's other policies. */
 export function verifyTraffic(
   policy: Policy,
   others: readonly Policy[] = [],
   denied = [findDeniedConnection(policy)],
 ): string {
-  const connections = [...listConnections(policy), ...denied];
-  const hasTeam = policy.rules.some(({ peers }) => peers.some(({ scope }) => scope === 'team'));
-  const hasRange = policy.rules.some(({ peers }) => peers.some(({ scope }) => scope === 'cidr'));
+  const allowed = listConnections(policy).slice(0, 1);
+  const connections = [...allowed, ...denied];
   return script(
     stepComment(
       'Verify what is allowed and what is denied',
-      paragraph(
-        hasRange && 'No Pod has an address in the IP range, so read that rule instead of testing it.',
-        testPodNote,
-        'Each is named after its `app` label. The last request must time out, because no rule matches it.',
-      ),
+      paragraph(readBackNote, testPodNote, 'The last request must time out, because no rule matches it.'),
     ),
-    hasRange && showPolicy(policy, portLines, '^ +(?:CIDR|Except):'),
-    hasTeam && withOutput('kubectl get namespaces -l team -L team', tableColumns('TEAM')),
+    ...[...others, policy].map(readBack),
     showPods(connections.flatMap(({ from, to }) => [from, to])),
-    ...presentItems([policy, ...others].map(testDns)),
+    ...allowed.map(showServedPort),
     testConnections(connections),
   );
 }
@@ -144,15 +154,17 @@ export function verifyDefaultDeny(deny: Policy, exceptions: readonly Policy[]): 
     stepComment(
       `Verify that ${exceptions.length > 0 ? 'only DNS is allowed' : 'the traffic is denied'}`,
       paragraph(
+        readBackNote,
         (deniesEgress || exceptions.length > 0) && testPodNote,
-        'A denied connection times out.',
+        'A denied connection times out on any port, whereas a closed port refuses it.',
         deniesEgress && '10.96.0.1 is the Service of the API server.',
       ),
     ),
-    showPods([pod]),
+    ...[deny, ...exceptions].map(readBack),
+    (deny.hasBothTypes || !deniesEgress) && showPods([pod]),
     ...exceptions.map(testDns),
     deniesEgress && withOutput(`${execInPod(pod, 'wget -qO- -T 2 10.96.0.1:443')} 2>&1 || true`, 'timed out'),
     (deny.hasBothTypes || !deniesEgress) &&
-      script(findAddress(pod), runInTestPod('default', `wget -qO- -T 2 $ip:${adminPort} 2>&1 || true`, 'timed out')),
+      script(findAddress(pod), runInTestPod('default', `wget -qO- -T 2 $ip 2>&1 || true`, 'timed out')),
   );
 }

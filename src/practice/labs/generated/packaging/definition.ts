@@ -265,17 +265,19 @@ const definitionDocs = kubernetesDocs(
   'Create a CustomResourceDefinition',
 );
 
-const verifyDefinition = ({ custom, group, features: own }: DefinitionSpec): string =>
+const verifyDefinition = ({ custom, group }: DefinitionSpec): string =>
   script(
-    stepComment('Verify that the API server serves the kind with its schema'),
+    stepComment(
+      'Verify that the API server serves the kind with its schema',
+      'Compare the names, the scope, and the type and limits of each field with the task.',
+    ),
     'sleep 8',
     `kubectl api-resources --api-group=${group}`,
     withOutput(`kubectl explain ${custom.plural}.spec`, `^ +(?:${custom.choice.field}|${custom.amount.field}|enum:)`),
-    own.some((feature) => ['range', 'default', 'column'].includes(feature)) &&
-      withOutput(
-        `kubectl get crd ${custom.plural}.${group} -o yaml`,
-        '^[ -]+(?:minimum|maximum|default|additionalPrinterColumns|jsonPath):',
-      ),
+    withOutput(
+      `kubectl get crd ${custom.plural}.${group} -o yaml | grep -E ' (scope|m..imum|default|rule|jsonPath):'`,
+      '(\\w.*)',
+    ),
   );
 
 function buildDefinitionTask(spec: DefinitionSpec): TaskContent {

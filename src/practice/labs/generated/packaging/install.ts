@@ -6,7 +6,7 @@ import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
-import { script, stepComment, taskScript } from '../scripts.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph, plainText, presentItems } from '../text.ts';
 import {
@@ -206,7 +206,10 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
   };
   return composeTask([subtask], {
     ...shared,
-    verify: stepComment('Verify the version, the values and the Pods'),
+    verify: stepComment(
+      'Verify the version, the values and the Pods',
+      'CHART has the chart version. The values must be exactly those that the task requires.',
+    ),
     constraints,
     docs: [helmLink('install')],
     setup: [hasNamespace && namespaceManifest(release.namespace)],
@@ -344,8 +347,7 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     run: command('template', '').replace(`${addRepository}\n`, ''),
     note: '`helm template` takes the same arguments as `helm install`, but only prints the manifests.',
     verify: script(
-      `grep ^kind: ${file}`,
-      `grep -m 1 helm.sh/chart ${file}`,
+      withOutput(`grep -E '^kind:|namespace:|chart:|image:' ${file} | sort -u`, '(\\S.*)'),
       ...release.values.map(({ line }) => line !== '' && `grep -m 1 -w ${line.replace(/ .*/, '')} ${file}`),
     ),
     also: [taskScript('direct', 'Passes the repository with `--repo`.', directCommand('template', release))],
@@ -360,7 +362,10 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     [{ ...question, run: script(inspectChart(spec), question.run), steps: [...question.steps, values] }],
     {
       ...shared,
-      verify: stepComment('Verify the kinds, the version and the values in the file'),
+      verify: stepComment(
+        'Verify the kinds, the version and the values in the file',
+        'Compare the namespace too. Every value that the task does not name must have its default.',
+      ),
       constraints: ['Do not install the chart.', ...constraints],
       docs: [helmLink('template')],
       prepare: ['settle'],

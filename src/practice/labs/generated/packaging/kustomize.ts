@@ -184,9 +184,13 @@ const verifyOverlay = (spec: OverlaySpec): string =>
   script(
     stepComment(
       'Verify that the cluster runs the overlay',
-      '`kubectl diff` prints nothing if the live objects match it.',
+      'Compare each entry of the file with the task. `kubectl diff` prints nothing if the live objects match it.',
     ),
     showRollout({ ...spec, app: prefixOf(spec) + spec.app }),
+    withOutput(
+      `cat ${overlayPath(spec)}/kustomization.yaml`,
+      '^[ -]*((?:namespace|namePrefix|count|newTag|owner|team|include\\w+|behavior|path|memory|value): .*|LOG_LEVEL.*)',
+    ),
     `kubectl diff -k ${overlayPath(spec)}`,
   );
 

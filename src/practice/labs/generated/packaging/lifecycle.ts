@@ -142,7 +142,10 @@ function buildUpgradeTask(spec: UpgradeSpec): TaskContent {
   const subtask = upgradeRelease(spec);
   return composeTask([subtask], {
     profile: 'solo',
-    verify: stepComment('Verify the version, the values and the Pods'),
+    verify: stepComment(
+      'Verify the version, the values and the Pods',
+      'CHART has the chart version. The values must be exactly those that the task requires.',
+    ),
     namespace: initial.namespace,
     context: [describeRelease(initial), 'It was installed with custom values.'],
     constraints: ['Do not uninstall the release.', version === 'keep' && 'Do not change its chart version.'],

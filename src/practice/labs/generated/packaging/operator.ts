@@ -14,6 +14,7 @@ import {
   helmCommand,
   helmLink,
   type HelmRelease,
+  listReleases,
   prepareRelease,
   repository,
 } from './release.ts';
@@ -47,6 +48,7 @@ function installOperator({ release }: OperatorSpec): Subtask {
       `Install version ${code(release.version)} of the chart as the release ${code(release.name)} in the new namespace ${code(release.namespace)}.`,
     ],
     checks: [createVersionCheck(release)],
+    verify: listReleases(`-n ${release.namespace}`),
     run: script(
       stepComment('Install the operator', '`--wait` returns when its Pod is ready.'),
       install(release.version),
@@ -167,7 +169,11 @@ function ensureReady(spec: OperatorSpec): Subtask {
       },
     ],
     run: isDown ? startOperator(spec) : '',
-    verify: script('sleep 45', `kubectl get vaultlets -n ${namespace}`),
+    verify: script(
+      'sleep 45',
+      `kubectl get vaultlets -n ${namespace}`,
+      `kubectl get vaultlet ${name} -n ${namespace} -o jsonpath='{.spec}'`,
+    ),
     wrong: [
       isDown &&
         taskScript(
@@ -187,7 +193,10 @@ function buildOperatorTask(spec: OperatorSpec): TaskContent {
   const isMissing = operator === 'missing';
   return composeTask([isMissing && installOperator(spec), configureStore(spec), ensureReady(spec)], {
     profile: 'solo',
-    verify: stepComment('Verify that the store becomes Ready'),
+    verify: stepComment(
+      'Verify that the store becomes Ready',
+      'It also becomes Ready with other settings, so compare them with the task.',
+    ),
     namespace,
     context: [
       isMissing

@@ -129,7 +129,7 @@ function askForFact(spec: CrictlSpec, fact: Fact): Subtask {
     ],
     run: save(query(container)),
     worked: lookUpFact(spec, fact, path),
-    verify: onHost(node, `cat ${path}`),
+    verify: onHost(node, `${query(container)} 2>&1`, `cat ${path}`),
     wrong: [
       { ...mistake, run: save(mistake.run, false) },
       fact === 'sandbox'
@@ -177,7 +177,10 @@ function buildCrictlTask(spec: CrictlSpec): TaskContent {
         withOutput(onHost(node, 'sudo crictl ps'), `Running +(${container}|${sidecar}) .* (${pod}) `),
         `id=$(${onHost(node, `sudo crictl ps -q --name ${container}`)} | cut -c1-13)`,
       ),
-      verify: stepComment('Verify the report'),
+      verify: stepComment(
+        'Verify the report',
+        'Each file must match the output before it. The beginning of an ID is enough.',
+      ),
       context: [
         `An audit requires details of the container ${code(container)} in the Pod ${code(pod)} in namespace ${code(namespace)}. The Pod runs on ${code(node)}, where \`crictl\` is installed.`,
       ],

@@ -218,7 +218,7 @@ function askForScript(spec: EventsSpec): Subtask {
       ),
       save(command),
     ),
-    verify: withOutput('bash events.sh', tableColumns('TYPE', 'REASON', 'OBJECT')),
+    verify: script('cat events.sh', withOutput('bash events.sh', tableColumns('TYPE', 'REASON', 'OBJECT'))),
     also: [
       taskScript(
         'events',

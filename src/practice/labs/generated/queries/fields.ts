@@ -171,6 +171,7 @@ function buildFieldsTask(spec: FieldsSpec): TaskContent {
     const question = describeFields(spec)[field];
     return askForFile({
       ...question,
+      source: question.run,
       inspect: inspectField(spec, field),
       note: String(question.explanation),
       explanation:

@@ -226,7 +226,9 @@ function buildLogsTask(spec: LogsSpec): TaskContent {
     inspect: script(stepComment('Find the log, and look at its format', note), inspectSource(spec, logs)),
     note: filter.note,
     run: `${logs} | ${filter.pipe}`,
-    ...(!isCount && { verify: script('wc -l extract.log', 'tail -n 4 extract.log') }),
+    verify: isCount
+      ? script(`${logs} | ${filter.pipe}`, 'cat count.txt')
+      : script(`${logs} | ${filter.pipe} | wc -l`, 'wc -l extract.log', 'tail -n 2 extract.log'),
     also: [
       spec.filter === 'tail' &&
         taskScript('flag', 'Lets kubectl select the last lines.', `${logs} --tail=${spec.tail}`),

@@ -159,6 +159,7 @@ function askForTable(spec: TableSpec): Subtask {
   const template = `{range .items[*]}{.metadata.name}${columns.map(({ path }) => ` {${path}}`).join('')}{"\\n"}{end}`;
 
   return askForFile({
+    source: '',
     file: 'report.txt',
     step: describeTable(spec),
     subject: 'the requested rows and columns',

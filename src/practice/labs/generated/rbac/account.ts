@@ -36,7 +36,7 @@ import {
   createRole,
   rbacDocs,
 } from './roles.ts';
-import { createRoleSteps, testAccesses } from './steps.ts';
+import { createRoleSteps, listPermissions, testAccesses } from './steps.ts';
 
 interface AccountSpec extends TaskApp {
   subject: Subject;
@@ -159,16 +159,16 @@ function solveAccount(spec: AccountSpec, account: string, setAccount: string): s
     stepComment('Run the Pods with the ServiceAccount', note, token !== 'default' && tokenDocs(spec)),
     token === 'default' ? setAccount : patchApp(spec, templateOf(spec)),
     stepComment(
-      `Verify the account and the token${hasToken ? ', and the permissions' : ''}`,
+      'Verify the account, the token and the permissions',
       hasToken
-        ? 'The last request is for another namespace, and must be denied.'
-        : 'The directory of the API token must be missing.',
+        ? 'Compare the resources and the verbs with the task. The last request is for another namespace, and must be denied.'
+        : 'The directory of the API token must be missing, and the list must have only the rows that every account has.',
     ),
     awaitNewPods(spec),
     showApp(spec, 'Service Account:'),
     `${execInApp(spec, `ls ${defaultMount}`)}${hasToken ? '' : ' 2>&1 || true'}`,
     token === 'projected' && execInApp(spec, `ls ${tokenDirectory}`),
-    hasToken && testAccesses(subject, accesses, [namespace]),
+    hasToken ? testAccesses(subject, accesses, [namespace]) : listPermissions(subject, namespace),
   );
 }
 

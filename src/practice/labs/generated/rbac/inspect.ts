@@ -274,7 +274,10 @@ const solveAudit = ({ namespace, access, accounts, isInverted }: AuditSpec, answ
       .map((name) => askCanI({ kind: 'ServiceAccount', name, namespace }, access, namespace)),
     stepComment(`Write the names for which the answer is ${isInverted ? 'no' : 'yes'}`),
     heredoc('cat > accounts.txt', answer.join('\n')),
-    stepComment('Verify the file'),
+    stepComment(
+      'Verify the file',
+      'Compare the names with the answers above. If every answer was no, check the spelling of `--as`.',
+    ),
     'cat accounts.txt',
   );
 

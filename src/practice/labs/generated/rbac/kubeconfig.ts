@@ -111,7 +111,10 @@ function writeKubeconfig(spec: KubeconfigSpec, contextNamespace = spec.namespace
 
 const verifyKubeconfig = (spec: KubeconfigSpec): string =>
   script(
-    stepComment('Verify the identity and the context'),
+    stepComment(
+      'Verify the identity and the context',
+      'Compare the username, the groups and the namespace with the task.',
+    ),
     withOutput(onHost(host, `kubectl --kubeconfig=${pathOf(spec)} auth whoami`), '^(?:Username|Groups)'),
     onHost(
       host,
@@ -305,6 +308,9 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
       ],
       checks: createKubeconfigChecks(spec),
       solution: script(writeKubeconfig(spec), verifyKubeconfig(spec)),
+      exemptions: [
+        { proof: 'verification', scripts: ['short-lived.sh'], reason: 'No short command shows when a token expires.' },
+      ],
       wrong: [
         taskScript(
           'admin-copy',

@@ -37,7 +37,15 @@ import {
   roleManifest,
   withAllVerbs,
 } from './roles.ts';
-import { askCanI, createRoleSteps, explainImpersonation, showBindings, showRules, testAccesses } from './steps.ts';
+import {
+  askCanI,
+  createRoleSteps,
+  explainImpersonation,
+  listPermissions,
+  showBindings,
+  showRules,
+  verifyAccesses,
+} from './steps.ts';
 
 interface ReductionSpec {
   namespace: string;
@@ -137,10 +145,13 @@ function solveNarrowing(spec: NarrowingSpec): string {
   const { namespace, subject, accesses, source } = spec;
   const { role, own, unbind, shortcut } = planNarrowing(spec);
   const isClusterWide = source === 'cluster-binding';
-  const excess = accesses.slice(0, 1).map((access) => ({ ...access, verbs: ['deletecollection'] }));
+
   return script(
-    stepComment('Find the bindings of the subject', 'Check both kinds. `-o wide` adds the subjects.'),
-    showBindings(subject, namespace, { local: !isClusterWide, cluster: isClusterWide }),
+    stepComment(
+      'Find the bindings of the subject',
+      'Check both kinds, in all namespaces. `-o wide` adds the subjects.',
+    ),
+    showBindings(subject),
     stepComment('Read the rules of its role', narrowingReasons[source]),
     showRules(role),
     source === 'own-role' && stepComment('List only the required verbs'),
@@ -153,16 +164,7 @@ function solveNarrowing(spec: NarrowingSpec): string {
         stepComment('Bind the new Role'),
         createBinding({ ...own, role: own, subjects: [subject] }),
       ),
-    stepComment(
-      'Verify the permissions',
-      paragraph(
-        `The last request ${isClusterWide ? 'is for another namespace' : 'has another verb'}, and must now be denied.`,
-        explainImpersonation(subject),
-      ),
-    ),
-    isClusterWide
-      ? testAccesses(subject, accesses, [namespace])
-      : script(...[...accesses, ...excess].map((access) => askCanI(subject, access, namespace))),
+    verifyAccesses(subject, accesses, [namespace]),
   );
 }
 
@@ -222,6 +224,13 @@ export const narrowGoal = defineGoal<NarrowingSpec>({
               applyRole(role, accesses),
             )
           : taskScript('other-subject', 'You also granted permissions to another subject.', replace, bindAdmin(peer)),
+      ],
+      exemptions: [
+        {
+          proof: 'verification',
+          scripts: ['other-subject.sh'],
+          reason: 'The script changes a subject that the task is not about.',
+        },
       ],
       explanation: [
         'RBAC has no deny rules, so adding a narrow role removes nothing. Before you edit a role or a binding, check which other subjects depend on it.',
@@ -290,21 +299,31 @@ const createRevocationChecks = ({ namespace, subject, accesses, revoked, paths }
   ]);
 
 function solveRevocation(
-  { namespace, subject, accesses, revoked, paths }: RevocationSpec,
+  { namespace, subject, revoked }: RevocationSpec,
   plans: readonly ReturnType<typeof planPath>[],
   daily: RbacName | false,
 ): string {
   const roles = presentItems([daily, ...plans.map(({ binding }) => binding.role)]);
   return script(
-    stepComment('Find the bindings of the subject', 'Check both kinds. `-o wide` adds the subjects.'),
-    showBindings(subject, namespace, { local: true, cluster: paths.some(({ path }) => path === 'cluster-binding') }),
+    stepComment(
+      'Find the bindings of the subject',
+      'Check both kinds, in all namespaces. `-o wide` adds the subjects.',
+    ),
+    showBindings(subject),
     stepComment(`See which of their roles allow access to ${revoked.noun}`),
     ...roles.map((role) => showRules(role)),
     ...plans.map(({ binding, fix, reason }) =>
       script(stepComment(`Remove the access through ${binding.name}`, reason), fix),
     ),
-    stepComment(`Verify that only the access to ${revoked.noun} is gone`, explainImpersonation(subject)),
-    ...[revoked, ...accesses].map((access) => askCanI(subject, access, namespace)),
+    stepComment(
+      `Verify that only the access to ${revoked.noun} is gone`,
+      paragraph(
+        'The list must still have the other permissions, and the request for all namespaces must be denied.',
+        explainImpersonation(subject),
+      ),
+    ),
+    listPermissions(subject, namespace),
+    askCanI(subject, revoked, undefined),
   );
 }
 

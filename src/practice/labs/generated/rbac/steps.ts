@@ -4,6 +4,11 @@ import { paragraph } from '../text.ts';
 import { type Access, impersonate, ruleOf, type Subject } from './access.ts';
 import { createRole, type GrantScope, rbacDocs, type RbacName, roleKindOf } from './roles.ts';
 
+const bindingColumns = '\\b(NAME|ROLE|USERS|GROUPS|SERVICEACCOUNTS)\\b';
+
+const searchBindings = (list: string, { name }: Subject): string =>
+  `kubectl get ${list} -o wide | grep -wE 'NAME|${name}'`;
+
 export const showApiResource = (word: string): string =>
   withOutput(`kubectl api-resources | grep -E 'NAME|${word}'`, tableColumns('APIVERSION', 'KIND'));
 
@@ -55,32 +60,36 @@ export function askCanI(subject: Subject, { verbs, resource, name }: Access, nam
 export const explainImpersonation = ({ kind }: Subject): string | false =>
   kind === 'Group' && '`--as-group` also needs `--as`, with any username.';
 
-/** Tests each permission, and then the first one in another namespace or with another verb. */
-export function testAccesses(
-  subject: Subject,
-  accesses: readonly Access[],
-  [namespace, ...others]: GrantScope,
-): string {
-  const first = accesses.slice(0, 1);
-  const withOtherVerb = (access: Access): Access => ({
-    ...access,
-    verbs: [access.verbs.includes('update') ? 'delete' : 'update'],
-  });
+/** Omits the rows that every account has: URLs, `selfsubject` reviews and ClusterTrustBundles. */
+export const listPermissions = (subject: Subject, namespace: string | undefined): string =>
+  withOutput(
+    `kubectl auth can-i --list${namespace ? ` -n ${namespace}` : ''} ${impersonate(subject)}`,
+    '^(?:[^ cs]|c[^l]|cluster[^t]|s[^e]|se[^l]).*\\]$',
+  );
+
+/** Lists the permissions in each namespace of the scope, and then tests the first one outside it. */
+export function testAccesses(subject: Subject, accesses: readonly Access[], scope: GrantScope): string {
   return script(
-    ...accesses.map((access) => askCanI(subject, access, namespace)),
-    ...others.flatMap((other) => first.map((access) => askCanI(subject, access, other))),
-    ...first.map((access) => askCanI(subject, namespace ? access : withOtherVerb(access), namespace && 'default')),
+    ...scope.map((namespace) => listPermissions(subject, namespace)),
+    ...accesses.slice(0, 1).map((access) => askCanI(subject, access, scope[0] && 'default')),
   );
 }
 
 export const verifyAccesses = (subject: Subject, accesses: readonly Access[], scope: GrantScope): string =>
   script(
     stepComment(
-      'Verify the permissions',
+      'Verify the subjects and the permissions',
       paragraph(
-        `The last request ${scope[0] ? 'is for another namespace' : 'has another verb'}, and must be denied.`,
+        'Compare the resources and the verbs with the task. Ignore the `selfsubject` reviews and the URLs, which every account has.',
+        scope[0]
+          ? 'The last request is for another namespace, and must be denied.'
+          : 'The last request is for all namespaces, and must be allowed.',
         explainImpersonation(subject),
       ),
+    ),
+    withOutput(
+      scope[0] ? `kubectl get rolebindings -n ${scope[0]} -o wide` : searchBindings('clusterrolebindings', subject),
+      bindingColumns,
     ),
     testAccesses(subject, accesses, scope),
   );
@@ -92,15 +101,10 @@ export const showRules = (role: RbacName): string =>
     '\\[.*\\]$',
   );
 
-/** `kinds` tells which of the two lists have a binding of the subject. */
-export function showBindings(subject: Subject, namespace: string, kinds: { local: boolean; cluster: boolean }): string {
-  const columns = tableColumns('ROLE', 'USERS', 'GROUPS', 'SERVICEACCOUNTS');
-  return script(
-    kinds.local
-      ? withOutput(`kubectl get rolebindings -n ${namespace} -o wide`, columns)
-      : `kubectl get rolebindings -n ${namespace} 2>&1`,
-    kinds.cluster
-      ? withOutput(`kubectl get clusterrolebindings -o wide | grep -wE 'NAME|${subject.name}'`, columns)
-      : `kubectl get clusterrolebindings -o wide | grep -w ${subject.name} || true`,
+/** A RoleBinding in any namespace can name the subject. */
+export const showBindings = (subject: Subject): string =>
+  script(
+    ...['rolebindings -A', 'clusterrolebindings'].map((list) =>
+      withOutput(searchBindings(list, subject), bindingColumns),
+    ),
   );
-}

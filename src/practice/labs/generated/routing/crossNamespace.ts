@@ -20,7 +20,7 @@ import {
   siteManifest,
 } from './objects.ts';
 import { drawSite, type Site } from './site.ts';
-import { verifySite } from './steps.ts';
+import { explainRequest, findAddress, requestRules } from './steps.ts';
 
 interface Reference {
   from: { kind: 'HTTPRoute' | 'Gateway'; namespace: string };
@@ -165,7 +165,7 @@ const grantDocs = {
   section: 'Example',
 };
 
-const solveSharing = ({ site, access }: SharingSpec, obstacles: readonly Obstacle[]): string =>
+const solveSharing = ({ site, access, references }: SharingSpec, obstacles: readonly Obstacle[]): string =>
   script(
     stepComment('Read why the route does not work', 'The conditions in the status name what is not permitted.'),
     withOutput(`kubectl describe httproute ${site.name} -n ${site.namespace}`, '^ +Reason:'),
@@ -173,7 +173,18 @@ const solveSharing = ({ site, access }: SharingSpec, obstacles: readonly Obstacl
     ...obstacles.map(({ title, note, fix }, i) =>
       script(stepComment(title, note, access && i === 0 ? accessDocs : grantDocs), fix),
     ),
-    verifySite(site, 20),
+    stepComment(
+      'Verify what is shared, and send a request',
+      paragraph(
+        'The request also succeeds if you allow too much, so compare the namespaces and the names with the task.',
+        explainRequest(site),
+      ),
+    ),
+    'sleep 20',
+    access && `kubectl get gateway ${site.parent.name} -n ${gatewayNamespace} -o jsonpath='{..allowedRoutes}'`,
+    ...references.map(({ to }) => `kubectl get referencegrants -n ${to.namespace} -o jsonpath='{..spec}'`),
+    findAddress(site),
+    requestRules(site),
   );
 
 const listViolations = (site: Site, solution: string): TaskScript[] => [

@@ -19,7 +19,7 @@ import {
   siteManifest,
 } from './objects.ts';
 import { controllerClass, describeRule, drawSite, explainSite, shapeOfSite, type Site } from './site.ts';
-import { createSite, findServicePorts, verifySite } from './steps.ts';
+import { createSite, explainRequest, findAddress, findServicePorts, requestRules, verifySite } from './steps.ts';
 
 interface GatewaySpec {
   site: Site;
@@ -150,8 +150,23 @@ function solveGateway(spec: GatewaySpec, cleanup?: string): string {
         ),
         applyCommand(redirectManifest(site, 301)),
       ),
-    cleanup && script(stepComment('Delete the Ingress'), cleanup),
-    verifySite(site, 20),
+    cleanup &&
+      script(
+        stepComment(
+          'Test the Gateway, and then delete the Ingress',
+          paragraph('The Ingress must serve the clients until its replacement works.', explainRequest(site)),
+        ),
+        'sleep 20',
+        findAddress(site),
+        requestRules(site),
+        cleanup,
+      ),
+    verifySite(site, cleanup ? 5 : 20, cleanup !== undefined),
+    withOutput(
+      `kubectl describe gateway ${site.parent.name} -n ${site.namespace}`,
+      '^ {4}((?:Hostname|Port|Protocol):.*)',
+    ),
+    cleanup && `kubectl get ingresses -n ${site.namespace} 2>&1`,
     redirects && withOutput(`curl -sSI -H 'Host: ${site.host}' $address`, '^HTTP/|^[Ll]ocation:'),
   );
 }

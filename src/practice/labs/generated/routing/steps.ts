@@ -104,22 +104,44 @@ export function requestRule({ kind, secret }: Site, { host, path, isExact, condi
   return `curl -sS${flags} ${target}${header} ${query ? `"${url}"` : url}`;
 }
 
+export const requestRules = (site: Site): string =>
+  script(
+    ...site.rules.map((rule) =>
+      withOutput(requestRule(site, rule), `^${rule.backend.name}${rule.canary ? `|^${rule.canary.backend.name}` : ''}`),
+    ),
+  );
+
 export const explainRequest = ({ secret }: Site): string =>
   `The host has no DNS record, so ${secret ? '`--resolve` supplies the address. `-k` accepts the self-signed certificate' : 'send its name in the `Host` header'}.`;
+
+/** Shows what a successful request does not: path types, filters, the listener, the Secret, and further objects. */
+const readBackSite = ({ kind, namespace }: Site): string =>
+  kind === 'Ingress'
+    ? script(
+        withOutput(`kubectl describe ingress -n ${namespace}`, '^(?:Name|Ingress Class|TLS|Annotations):| terminates '),
+        withOutput(`kubectl get ingress -n ${namespace} -o yaml | grep -E ' path(Type)?:'`, 'path'),
+      )
+    : withOutput(
+        `kubectl describe httproutes -n ${namespace}`,
+        '^(Name:.*)|^ {4}(Section Name:.*)|^ +(Headers:|Query Params:)',
+        '(Type: +(?:Exact|PathPrefix|URLRewrite)|Value:.*|Weight: +(?:\\d\\d|[2-9]))',
+      );
 
 export const verifySite = (site: Site, seconds = 10, isAddressKnown = false): string =>
   script(
     stepComment(
-      'Verify each rule with a request',
+      'Verify the rules, and send a request for each',
       paragraph(
+        'A rule that matches too much also responds, so compare each path and its type with the task.',
         !isAddressKnown && explainRequest(site),
         'Each backend responds with its name.',
         site.rules.some(({ canary }) => canary) && 'Repeat the request for the split rule to see both backends.',
       ),
     ),
     `sleep ${seconds}`,
+    readBackSite(site),
     !isAddressKnown && findAddress(site),
-    ...site.rules.map((rule) => withOutput(requestRule(site, rule), `^${rule.backend.name}`)),
+    requestRules(site),
     ...site.rules
       .slice(0, 1)
       .map((rule) => site.defaultBackend && requestRule(site, { ...rule, path: '/other', isExact: true })),

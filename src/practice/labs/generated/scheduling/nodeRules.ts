@@ -30,8 +30,8 @@ import {
   placementDocs,
   type PlacementSpec,
   protectNodes,
-  showPlacement,
   startOnOtherNode,
+  verifyPlacement,
 } from './placement.ts';
 
 export const requireNodes = (terms: NodeRule['terms']) => ({
@@ -167,8 +167,11 @@ function solveNodeRule(spec: NodeRuleSpec, comment: string, pod: object): string
     ),
     comment,
     patchApp(spec, pod),
-    stepComment(`Verify that the new ${spec.replicas === 1 ? 'Pod runs' : 'Pods run'} on ${spec.target}`),
-    showPlacement(spec),
+    verifyPlacement(
+      spec,
+      `Verify that the new ${spec.replicas === 1 ? 'Pod runs' : 'Pods run'} on ${spec.target}`,
+      'affinity' in pod,
+    ),
   );
 }
 

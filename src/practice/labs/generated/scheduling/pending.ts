@@ -18,7 +18,7 @@ import {
   type PlacementSpec,
   protectNodes,
   recreatedApp,
-  showPlacement,
+  verifyPlacement,
 } from './placement.ts';
 import { createConfinementCheck, flipEffect, type Taint, taintDocs, taintNode, tolerate } from './taints.ts';
 
@@ -153,8 +153,8 @@ export const pendingGoal = defineGoal<PendingSpec>({
         investigatePending(spec),
         stepComment('Fix the Pod template'),
         edit(fixed),
-        stepComment(`Verify that the Pods run on ${target}`),
-        showPlacement(spec),
+        verifyPlacement(spec, `Verify that the Pods run on ${target}, without a nodeName in the template`),
+        `kubectl get ${appArguments(spec)} -o yaml | grep -c ' nodeName:' || true`,
       ),
       wrong: [
         taskScript(

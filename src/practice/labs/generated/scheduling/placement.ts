@@ -4,10 +4,12 @@ import type { CheckCondition } from '../../checks/condition.ts';
 import type { ProtectedSelection } from '../../checks/protection/spec.ts';
 import { expectNone, protectObjects, type TaskCheck } from '../checks.ts';
 import {
+  appArguments,
   appManifest,
   createRolloutCheck,
   drawTaskApp,
   expectOfPods,
+  showApp,
   showRollout,
   type TaskApp,
 } from '../deployment.ts';
@@ -15,8 +17,8 @@ import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import type { TaskContent } from '../family.ts';
 import { type Manifest, namespaceManifest, toYaml } from '../manifests.ts';
-import { script, tableColumns, withOutput } from '../scripts.ts';
-import { type OptionalItems, presentItems } from '../text.ts';
+import { script, stepComment, tableColumns, withOutput } from '../scripts.ts';
+import { type OptionalItems, paragraph, presentItems } from '../text.ts';
 
 export interface PlacementSpec extends TaskApp {
   /** The node on which the Pods must end up. */
@@ -103,6 +105,25 @@ export const showNodesOfPods = ({ app, namespace }: TaskApp): string =>
   withOutput(`kubectl get pods -n ${namespace} -l app=${app} -o wide`, tableColumns('READY', 'STATUS', 'NODE'));
 
 export const showPlacement = (spec: TaskApp): string => script(showRollout(spec), showNodesOfPods(spec));
+
+/** The last step of a task on scheduling rules. */
+export const verifyPlacement = (spec: TaskApp, title: string, hasAffinity = false): string =>
+  script(
+    stepComment(
+      title,
+      paragraph(
+        'Pods can be on the right node by chance, so compare the rules with the task.',
+        hasAffinity && '`describe` omits the affinity.',
+      ),
+    ),
+    showApp(spec, 'Node-Selectors:|Tolerations:|Topology Spread|^ {19}\\S+(?::No|:Prefer| op=|=)'),
+    hasAffinity &&
+      withOutput(
+        `kubectl get ${appArguments(spec)} -o yaml | yq .spec.template.spec.affinity`,
+        'Affinity:|Execution:|: \\S|- \\S|^null',
+      ),
+    showPlacement(spec),
+  );
 
 export const controlPlaneRole = 'node-role.kubernetes.io/control-plane';
 

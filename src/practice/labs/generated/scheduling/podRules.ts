@@ -26,8 +26,8 @@ import {
   protectNodes,
   schedulingRules,
   showNodesOfPods,
-  showPlacement,
   startOnOtherNode,
+  verifyPlacement,
 } from './placement.ts';
 
 export const hostname = 'kubernetes.io/hostname';
@@ -159,8 +159,7 @@ function solveAffinity(spec: AffinitySpec, note: string): string {
   return script(
     stepComment(`Add a Pod ${relation === 'near' ? '' : 'anti-'}affinity to the Pod template`, note, affinityDocs),
     patchApp(spec, affinityOf(spec)),
-    stepComment(`Verify that the Pods run ${outcomes[relation]}`),
-    showPlacement(spec),
+    verifyPlacement(spec, `Verify that the Pods run ${outcomes[relation]}`, true),
     relation !== 'one-per-node' && showNodesOfPods(anchor),
   );
 }

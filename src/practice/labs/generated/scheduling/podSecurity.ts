@@ -2,7 +2,15 @@
 import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
 import { protectObjects, type TaskCheck } from '../checks.ts';
-import { createRolloutCheck, describeApp, drawTaskApp, patchApp, showRollout, type TaskApp } from '../deployment.ts';
+import {
+  appArguments,
+  createRolloutCheck,
+  describeApp,
+  drawTaskApp,
+  patchApp,
+  showRollout,
+  type TaskApp,
+} from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
@@ -145,8 +153,12 @@ const solveSecurity = (spec: SecuritySpec, note: string): string =>
     withOutput(`${labelNamespace(spec.namespace, labelsOf(spec))} 2>&1`, '^Warning: .*\\): '),
     stepComment('Fix these violations in the Pod template', note, spec.standard === 'restricted' && contextDocs),
     `${complyWith(spec)} 2>&1`,
-    stepComment('Verify the labels, and that the new Pods are admitted'),
+    stepComment(
+      'Verify the labels, and that the new Pods are admitted',
+      'Running Pods are never rejected, so only a new rollout tests the template.',
+    ),
     withOutput(`kubectl describe namespace ${spec.namespace}`, `(${securityLabel}/\\S+)`),
+    `kubectl rollout restart ${appArguments(spec)} 2>&1`,
     showRollout(spec),
   );
 

@@ -34,12 +34,12 @@ interface PrioritySpec extends TaskApp {
 /** The solution calculates the value as the text describes it, so it fails if the check expects another one. */
 const references = {
   highest: {
-    text: 'a value that is one less than that of the highest existing user-defined PriorityClass',
+    text: 'the largest value at which its Pods still yield to those of the most important class that is not built in',
     filter: 'tail -n 1',
     offset: '- 1',
   },
   lowest: {
-    text: 'a value that is one more than that of the lowest existing PriorityClass',
+    text: 'the smallest value at which its Pods outrank those of the least important class',
     filter: 'head -n 1',
     offset: '+ 1',
   },
@@ -131,7 +131,7 @@ function defineClass(spec: PrioritySpec): Subtask {
     }),
     run: createClass(spec),
     verify: withOutput(
-      `kubectl get priorityclass ${name}`,
+      'kubectl get priorityclasses --sort-by=.value',
       tableColumns('VALUE', 'GLOBAL-DEFAULT', 'PREEMPTIONPOLICY'),
     ),
     wrong: listClassMistakes(spec),
@@ -215,7 +215,10 @@ export const priorityGoal = defineGoal<PrioritySpec>({
   build: (spec) =>
     composeTask([defineClass(spec), assignClass(spec)], {
       namespace: spec.namespace,
-      verify: stepComment('Verify the class and the priority of the Pods'),
+      verify: stepComment(
+        'Verify the class and the priority of the Pods',
+        'Compare the row of the new class with the task. Every Pod must have its value.',
+      ),
       setup: [namespaceManifest(spec.namespace), ...spec.classes.map(priorityManifest), appManifest(spec)],
       constraints: [
         !spec.isDefault && `Do not make ${code(spec.name)} the global default.`,

@@ -241,7 +241,7 @@ export const limitsGoal = defineGoal<LimitsSpec>({
     composeTask([spec.quota.length > 0 && setQuota(spec), spec.range && setRange(spec.namespace, spec.range)], {
       namespace: spec.namespace,
       setup: [namespaceManifest(spec.namespace)],
-      verify: stepComment('Verify the limits'),
+      verify: stepComment('Verify the limits', 'Each value of the task must be in its own row and column.'),
       constraints: ['Do not set any other limits or defaults in the namespace.'],
       hints: [
         paragraph(

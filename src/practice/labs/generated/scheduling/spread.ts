@@ -13,8 +13,8 @@ import {
   type PlacementSpec,
   protectNodes,
   schedulingRules,
-  showPlacement,
   startOnOtherNode,
+  verifyPlacement,
 } from './placement.ts';
 import { distinctNodes, hostname } from './podRules.ts';
 
@@ -165,8 +165,7 @@ export const spreadGoal = defineGoal<SpreadSpec>({
       solution: script(
         stepComment('Add the constraint to the Pod template', notes, spreadDocs),
         edit(),
-        stepComment('Verify that the Pods are spread'),
-        showPlacement(spec),
+        verifyPlacement(spec, 'Verify that the Pods are spread'),
         isZonal && withOutput(`kubectl get nodes -L ${topologyKey}`, tableColumns('ZONE')),
       ),
       wrong: [

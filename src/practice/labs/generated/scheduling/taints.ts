@@ -19,8 +19,8 @@ import {
   type PlacementSpec,
   podTemplate,
   protectNodes,
-  showPlacement,
   startOnOtherNode,
+  verifyPlacement,
 } from './placement.ts';
 
 export interface Taint {
@@ -158,8 +158,7 @@ function solveTaint(spec: TaintSpec, pod: object): string {
       taintDocs,
     ),
     patchApp(spec, pod),
-    stepComment(`Verify that the Pods run on ${target}`),
-    showPlacement(spec),
+    verifyPlacement(spec, `Verify that the Pods run on ${target}`),
     mode === 'reserve' && withOutput(`kubectl describe node ${target}`, '^Taints:'),
   );
 }

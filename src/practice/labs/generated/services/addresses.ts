@@ -129,7 +129,10 @@ function solveAddresses(spec: AddressSpec): string {
       const { why, typed, command } = answerOf(spec, question);
       return script(stepComment(titles[question], why), `${typed ?? command} > ${question}.txt`);
     }),
-    stepComment('Verify the files, and that the names resolve'),
+    stepComment('Verify the files, and that the names resolve', 'An address in a file must be that of the right Pod.'),
+    questions.includes('pod-ip') && withOutput(`kubectl get pod ${name} -n ${namespace} -o wide`, tableColumns('IP')),
+    questions.includes('response') &&
+      withOutput(`kubectl get pod ${client.name} -n ${client.namespace} -o wide`, tableColumns('IP')),
     ...questions.map((question) => script(`cat ${question}.txt`, lookUp(question))),
   );
 }

@@ -84,16 +84,21 @@ export function verifyService({ name, namespace, type, nodePort, features }: Exp
     ),
   };
   return script(
-    stepComment('Verify the endpoints, and send a request'),
+    stepComment(
+      'Verify the endpoints, and send a request',
+      'Compare the type and the ports with the task. There must be one endpoint for each Pod of the Deployment.',
+    ),
     'sleep 10',
+    withOutput(`kubectl get deployment ${name} -n ${namespace} -o wide`, tableColumns('READY', 'SELECTOR')),
     withOutput(
       `kubectl describe ${service}`,
-      '^(?:Port|TargetPort|Endpoints):',
+      '^(?:Selector|Type|Port|TargetPort|Endpoints):',
       type === 'NodePort' && '^NodePort:',
       features.includes('affinity') && '^Session Affinity:',
       features.includes('source-ip') && '^External Traffic Policy:',
       features.includes('node-local') && '^Internal Traffic Policy:',
     ),
+    features.includes('affinity') && `kubectl get ${service} -o jsonpath='{.spec.sessionAffinityConfig}'`,
     requests[type],
     features.includes('metrics') && runInTestPod(namespace, `wget -qO- ${name}:9100`, '^metrics$'),
   );

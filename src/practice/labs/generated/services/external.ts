@@ -159,7 +159,10 @@ function solveSlice(spec: ExternalSpec, note: string): string {
         ),
     stepComment('Write the EndpointSlice', note, docs),
     applyCommand(sliceManifest(spec)),
-    stepComment('Verify that the Service has the endpoints'),
+    stepComment(
+      'Verify that the Service has the endpoints',
+      'Every address of the task must be listed, with the port of the servers.',
+    ),
     show,
   );
 }

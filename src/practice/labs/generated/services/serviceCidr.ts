@@ -250,7 +250,10 @@ function buildServiceCidrTask(spec: ServiceCidrSpec): TaskContent {
       ],
       constraints: ['Do not delete the ServiceCIDR `kubernetes`, or modify other Services.'],
       docs: listDocs(spec),
-      verify: stepComment('Verify the ranges, and that the Service responds'),
+      verify: stepComment(
+        'Verify the ranges, and that the Service responds',
+        'The cluster IP must be in the new range.',
+      ),
       hints: ['`kubectl get servicecidr kubernetes -o yaml` shows the existing range, and can serve as a template.'],
       checks: [
         protectObjects(

@@ -148,8 +148,12 @@ const solveSelection = (spec: SelectionSpec, own: Claim): string =>
       tableColumns('ACCESS MODES', 'STORAGECLASS', own.isBlock && 'VOLUMEMODE', own.selector && 'LABELS'),
     ),
     writeClaim(own, selectionNotes[spec.criterion]),
-    stepComment('Verify that the PVC is bound to that volume'),
+    stepComment(
+      'Verify that the PVC is bound to that volume',
+      'A PVC can get the right volume by chance, so also read how it selects one.',
+    ),
     'sleep 5',
+    `kubectl get pvc ${own.name} -n ${own.namespace} -o jsonpath='{.spec.selector} {.spec.volumeName}'`,
     showClaim(own),
   );
 

@@ -143,11 +143,15 @@ const solveClass = (spec: ClassSpec): string =>
         markDefault(spec.name, true),
       ),
     spec.isUsed && script(writeClaim(spec.claim, 'It stays Pending until a Pod uses it.'), mountClaimStep(spec)),
-    stepComment(`Verify the class${spec.isUsed ? ' and the mounted volume' : ' and the default'}`),
+    stepComment(
+      `Verify the class${spec.isUsed ? ' and the mounted volume' : ' and the default'}`,
+      'Compare each column with the task. The table can mark only the newest of several defaults, whereas `describe` shows all.',
+    ),
     withOutput(
       'kubectl get storageclass',
       tableColumns('RECLAIMPOLICY', 'VOLUMEBINDINGMODE', spec.expands && 'ALLOWVOLUMEEXPANSION'),
     ),
+    `kubectl describe storageclass | grep -E '^(Name|IsDefault)'`,
     spec.isUsed && showMountedClaim(spec),
   );
 

@@ -152,7 +152,7 @@ const retainOwnVolume = (spec: ReclaimSpec): Subtask => ({
     findVolume(spec.claim),
     retainVolume,
   ),
-  verify: script('sleep 5', withOutput('kubectl get pv "$volume"', tableColumns('RECLAIM POLICY', 'STATUS', 'CLAIM'))),
+  verify: script('sleep 5', withOutput('kubectl get pv', tableColumns('RECLAIM POLICY', 'STATUS', 'CLAIM'))),
   wrong: [
     taskScript(
       'both-volumes',
@@ -301,7 +301,10 @@ export const reclaimGoal = defineGoal<ReclaimSpec>({
         `Do not modify the StorageClass, other volumes, or ${sequel === 'nothing' ? 'any' : 'other'} PVCs and Deployments in namespace ${code(namespace)}.`,
       ],
       hints: ['The Deployment names its PVC under `volumes`, and `kubectl get pvc` shows the volume of each PVC.'],
-      verify: stepComment('Verify the reclaim policy and the status of the volume'),
+      verify: stepComment(
+        'Verify the reclaim policy and the status of the volume',
+        'Only the volume of this application may have changed to `Retain`.',
+      ),
       checks: [protectOthers(spec)],
       mistakes: [
         taskScript('data-lost', 'You deleted the PVC while the reclaim policy is still `Delete`.', removeApp(spec)),

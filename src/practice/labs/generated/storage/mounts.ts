@@ -219,13 +219,19 @@ const solveMounts = (spec: MountSpec, plans: readonly MountPlan[], docs: readonl
       spec.isShared
         ? 'Verify that the second container can read the files, but not write'
         : 'Verify that the new Pod can write to the volume',
+      'Compare each mount and the settings of its volume with the task.',
     ),
     awaitNewPods(spec),
     ...plans
       .slice(0, 1)
       .map(({ mount: { mountPath } }) =>
         script(
-          showApp(spec, ...plans.map(({ mount }) => `${mount.mountPath} from`), spec.isShared && `${readerPath} from`),
+          showApp(
+            spec,
+            ...plans.map(({ mount }) => `${mount.mountPath} from`),
+            spec.isShared && `${readerPath} from`,
+            '^  Volumes:|^ +(?:Type|Medium|SizeLimit|Path|HostPathType|ClaimName):',
+          ),
           execInApp(spec, `touch ${mountPath}/test`, spec.isShared ? spec.app : undefined),
           spec.isShared ? execInApp(spec, `ls ${readerPath}`, reader) : execInApp(spec, `ls ${mountPath}`),
           spec.isShared &&

@@ -187,7 +187,15 @@ function solveStatic(spec: StaticSpec, own: Claim): string {
     applyCommand(volumeManifest(volumeOf(spec))),
     writeClaim(own, `Use the class and the access mode of the volume${rival ? ', and name it in `volumeName`' : ''}.`),
     isMounted && mountClaimStep(spec),
-    stepComment(`Verify that the PVC is bound${isMounted ? ' and mounted' : ''}`),
+    stepComment(
+      `Verify that the PVC is bound${isMounted ? ' and mounted' : ''}`,
+      'Compare the settings of the volume with the task.',
+    ),
+    withOutput(
+      `kubectl describe pv ${volumeOf(spec).name}`,
+      '^(?:StorageClass|Reclaim Policy|Access Modes|Capacity|Node Affinity|Source):',
+      '^ +(?:Term \\d|Type|Server|Path):',
+    ),
     isMounted ? showMountedClaim(spec) : script('sleep 5', showClaim(claim)),
   );
 }

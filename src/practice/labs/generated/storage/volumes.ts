@@ -170,7 +170,10 @@ export const mountClaimStep = (spec: StorageApp): string =>
   );
 
 export const showClaim = ({ name, namespace }: Claim): string =>
-  withOutput(`kubectl get pvc ${name} -n ${namespace}`, tableColumns('STATUS', 'VOLUME'));
+  withOutput(
+    `kubectl get pvc ${name} -n ${namespace}`,
+    tableColumns('STATUS', 'VOLUME', 'CAPACITY', 'ACCESS MODES', 'STORAGECLASS'),
+  );
 
 export const showMountedClaim = (spec: StorageApp): string =>
   script(showRollout(spec), showClaim(spec.claim), showApp(spec, `${spec.mountPath} from`, 'ClaimName:'));

@@ -255,8 +255,10 @@ function solveAutoscale(spec: AutoscaleSpec, request: string | false): Pick<Subt
     verify: script(
       'sleep 50',
       withOutput(`kubectl get ${target}`, tableColumns('TARGETS', 'MINPODS', 'MAXPODS', 'REPLICAS')),
-      behaviors.length > 0 &&
-        withOutput(`kubectl describe ${target}`, 'Scale (?:Up|Down):|Stabilization Window|Type: '),
+      withOutput(
+        `kubectl describe ${target}`,
+        '^Reference:|^Behavior:|Scale (?:Up|Down):|Stabilization Window|Select Policy|Type: ',
+      ),
     ),
   };
 }

@@ -111,6 +111,7 @@ const explainRefresh = ({ usesSubPath }: ConfigFileSpec, isRefreshed: boolean): 
 function testChange(spec: ConfigFileSpec, { id, value, verify: [options, path] }: DirectiveChange): string {
   const curl = (flags: string): string => formatCurl(spec, [flags, path]).replace('-k', '-sSk');
   if (value === 'TLSv1.3') return script(`${curl(options)} 2>&1 || true`, curl('--tlsv1.3 '));
+  if (id === 'tls') return script(curl('--tls-max 1.2 '), curl('--tlsv1.3 '));
   return withOutput(curl(options), id === 'cache' && 'Cache-Control');
 }
 
@@ -310,7 +311,7 @@ function buildConfigFileTask(spec: ConfigFileSpec): TaskContent {
       spec.changed.includes('tls') &&
         (spec.directives.tls.value === 'TLSv1.3'
           ? 'A client that is limited to TLS 1.2 must fail, and one with TLS 1.3 must succeed.'
-          : 'The request is limited to a TLS version that the server refused before.'),
+          : 'Both TLS 1.2 and TLS 1.3 must succeed.'),
     ),
     namespace,
     setup: [namespaceManifest(namespace)],

@@ -15,6 +15,7 @@ import {
   pausedScript,
   podFields,
   scaledScript,
+  showApp,
   type TaskApp,
 } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
@@ -280,7 +281,11 @@ function solveConfiguration(
       stepComment('Use it in the Deployment', explanation, ...usages.map((usage) => docsOf(kind, usage))),
       patchCommand(appArguments(spec), fields),
     ),
-    verify: script(awaitNewPods(spec), ...usages.map((usage) => execInApp(spec, tests[usage]))),
+    verify: script(
+      awaitNewPods(spec),
+      showApp(spec, '^ +(?:Environment.*|Mounts):|^ {6}\\S'),
+      ...usages.map((usage) => execInApp(spec, tests[usage])),
+    ),
   };
 }
 
@@ -329,7 +334,10 @@ export const configureGoal = (kind: Kind): TaskGoal =>
       };
       return composeTask([subtask], {
         profile: 'solo',
-        verify: stepComment('Verify what the container sees'),
+        verify: stepComment(
+          'Verify what the container sees',
+          'A variable must refer to its key instead of having a copy of the value. `(ro)` marks a read-only mount.',
+        ),
         namespace,
         docs: usages.map((usage) => docsOf(kind, usage)),
         files,

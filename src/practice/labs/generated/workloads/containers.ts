@@ -207,12 +207,14 @@ function solveSidecar(spec: SidecarSpec): string {
     addHelper(spec, role),
     stepComment(
       role === 'init' ? 'Verify that the main container sees the file' : 'Verify that the new container prints the log',
+      'Compare the list that has the new container, its image and both mounts with the task.',
     ),
     awaitNewPods(spec),
+    showApp(spec, 'Containers:|Image:| from \\S+ \\(r'),
     `kubectl get pods -n ${namespace}`,
     role === 'init'
       ? execInApp(spec, `cat ${directoryOf(spec)}/status`, app)
-      : withOutput(`kubectl logs deploy/${app} -n ${namespace} -c ${helperName}`, '^request'),
+      : withOutput(`kubectl logs deploy/${app} -n ${namespace} -c ${helperName} --tail=2`, '^request'),
   );
 }
 

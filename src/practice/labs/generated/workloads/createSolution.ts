@@ -93,18 +93,26 @@ export function verifyWorkload(spec: CreationSpec, settings: readonly Setting[])
     Job: 'the Job completes',
     CronJob: 'a Job from the CronJob completes',
   };
-  const fields = [
-    ...settings.map(({ path, value }) => `^ +${path.split('.').at(-1)}: ${value}$`),
-    ...(extras.includes('port') ? ['^[ -]+containerPort:', '^ +name: http$'] : []),
-  ];
+  const fields = presentItems([
+    'image',
+    ...settings.map(({ path }) => path.split('.').at(-1)),
+    kind === 'CronJob' && '\\w+HistoryLimit',
+    extras.includes('port') && 'containerPort',
+  ]);
   return script(
     stepComment(
       `Verify that ${outcomes[kind] ?? 'the Pods run'}`,
-      kind === 'CronJob' && 'A Job that you create from it runs at once, without waiting for the schedule.',
+      paragraph(
+        'Compare the image, with its tag, and each setting with the task.',
+        kind === 'CronJob' && 'A Job that you create from it runs at once, without waiting for the schedule.',
+      ),
     ),
     showWorkload(spec),
     variables.length > 0 &&
       `kubectl exec ${kind === 'Pod' ? '' : `${kind.toLowerCase()}/`}${app} -n ${namespace}${extras.includes('second-container') ? ` -c ${app}` : ''} -- printenv ${variables.join(' ')}`,
-    fields.length > 0 && withOutput(`kubectl get ${kind.toLowerCase()} ${app} -n ${namespace} -o yaml`, ...fields),
+    withOutput(
+      `kubectl get ${kind.toLowerCase()} ${app} -n ${namespace} -o yaml | grep -E ' (${[...new Set(fields)].join('|')}):'`,
+      '(\\S.*)',
+    ),
   );
 }

@@ -148,7 +148,10 @@ export const probesGoal = defineGoal<TaskApp & { probes: ProbeChoice[] }>({
       namespace,
       docs,
       verify: script(
-        stepComment('Verify that the new Pod becomes ready'),
+        stepComment(
+          'Verify that the new Pod becomes ready',
+          'Compare the action and the timing of each probe with the task.',
+        ),
         awaitNewPods(spec),
         showApp(spec, '^ +(?:Liveness|Readiness|Startup):'),
         `kubectl get pods -n ${namespace}`,

@@ -239,7 +239,10 @@ export const updateGoal = defineGoal<UpdateSpec>({
       ],
       {
         profile: 'solo',
-        verify: stepComment('Verify the rollout'),
+        verify: stepComment(
+          'Verify the rollout',
+          'Compare the replicas, the image with its tag, and each setting with the task.',
+        ),
         namespace,
         docs: [docsOf(strategy ? 'Strategy' : 'Updating a Deployment')],
         setup: listApplicationObjects(spec),

@@ -266,6 +266,7 @@ function solveVertical(spec: VerticalSpec, apply: string): Pick<Subtask, 'run' |
     ),
     verify: script(
       withOutput(`kubectl get vpa ${name} -n ${namespace}`, tableColumns('MODE')),
+      `kubectl get vpa ${name} -n ${namespace} -o jsonpath='{.spec.targetRef}'`,
       withOutput(
         `kubectl get vpa ${name} -n ${namespace} -o yaml`,
         '^ +(?:- )?(?:containerName|m..Allowed|cpu|memory|mode|controlled\\w+)\\b',
@@ -303,7 +304,7 @@ function buildVerticalTask(spec: VerticalSpec): TaskContent {
     docs: [resourcePolicyDocs],
     verify: stepComment(
       'Verify the stored settings',
-      'There are no recommendations until the controllers are installed.',
+      'Compare the target, the mode and the bounds with the task. There are no recommendations until the controllers are installed.',
     ),
     hints: ['`kubectl explain vpa.spec --recursive` lists the fields, and `kubectl explain` describes each of them.'],
     checks: [

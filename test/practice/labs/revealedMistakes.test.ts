@@ -1,0 +1,14 @@
+// Tests the saved result of the verification proof as a whole. The proofs of each task compare its entry with a new run.
+import { expect, it } from 'vitest';
+import { revealedMistakes } from '#practice/labs/revealedMistakes.ts';
+import { listSurveyedTasks } from './revealedMistakes.ts';
+
+it('has every lab, and every goal at each level', { tags: 'long' }, () => {
+  const ids = listSurveyedTasks().map(({ id }) => id);
+  expect(Object.keys(revealedMistakes).sort(), 'run `npm run verifications -- ID`').toEqual(ids.sort());
+});
+
+it('reveals at least 95% of the mistakes', () => {
+  const positions = Object.values(revealedMistakes).flatMap((mistakes) => Object.values(mistakes));
+  expect(positions.filter((position) => position !== null).length / positions.length).toBeGreaterThanOrEqual(0.95);
+});
