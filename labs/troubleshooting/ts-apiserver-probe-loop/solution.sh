@@ -19,8 +19,10 @@ ssh controlplane "sudo sed -i 's/port: __PORT__/port: probe-port/' /etc/kubernet
 
 # Verify that the container stays running
 # Wait longer than it lasted before. The edit created a new Pod, so ATTEMPT must stay at 0.
+# The kubelet would also load a backup in the manifest directory.
 sleep 140
 ssh controlplane sudo crictl ps --name kube-apiserver
 #> (CREATED|STATE|NAME|ATTEMPT)\b
 ssh controlplane kubectl get nodes
 #> controlplane +Ready
+ssh controlplane sudo ls /etc/kubernetes/manifests

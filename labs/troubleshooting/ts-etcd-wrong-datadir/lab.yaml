@@ -31,7 +31,7 @@ task: |
 hints:
   - The admin user's permissions are stored in etcd too. `sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf get ns` bypasses RBAC. Look at the age of the namespaces.
   - etcd initializes a new cluster if its data directory is empty. Compare `sudo ls -ld /var/lib/etcd*` with the volumes in `/etc/kubernetes/manifests/etcd.yaml`.
-  - In `/etc/kubernetes/manifests/etcd.yaml`, set the `hostPath` of the volume `etcd-data` to `/var/lib/etcd`.
+  - In `/etc/kubernetes/manifests/etcd.yaml`, set the `hostPath` of the volume `etcd-data` to `/var/lib/etcd`. Stop the other control plane components while you do so.
 prepare:
   - kubectl create -f atlas.yaml
   - settle

@@ -11,8 +11,18 @@ ssh controlplane sudo grep /var/lib /etc/kubernetes/manifests/etcd.yaml
 # Check that the original data still exists
 ssh controlplane sudo ls -lh /var/lib/etcd/member/snap/db /var/lib/__FOLDER__/member/snap/db
 
+# Stop the API server, the controller manager and the scheduler
+# As in a restore, their caches would keep the objects of the other database.
+ssh controlplane "sudo mv /etc/kubernetes/manifests/kube-*.yaml /etc/kubernetes/"
+sleep 20
+
 # Point the volume to the original directory
 ssh controlplane "sudo sed -i 's,path: /var/lib/__FOLDER__,path: /var/lib/etcd,' /etc/kubernetes/manifests/etcd.yaml"
+sleep 20
+
+# Start the components again, and restart the kubelet
+ssh controlplane "sudo mv /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/"
+ssh controlplane sudo systemctl restart kubelet
 
 # Verify that the nodes and the Deployment are back
 # All three paths must be `/var/lib/etcd`.

@@ -1,2 +1,2 @@
-# etcdutl refuses to restore into a directory that is not empty.
+# You tried to restore into a directory that is not empty, which etcdutl refuses.
 ssh controlplane "sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/etcd"

@@ -195,7 +195,7 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
       ),
     }),
     run: formatRestore(spec, newer),
-    verify: onHost(host, `kubectl get configmap ${spec.configMap} -n ${spec.namespace}`),
+    verify: onHost(host, `kubectl get configmap ${spec.configMap} -n ${spec.namespace} -o jsonpath={.data}`),
     also: [
       dataDirectory !== undefined &&
         taskScript(
@@ -224,7 +224,10 @@ function buildRestoreTask(spec: RestoreSpec): TaskContent {
   const subtask = restoreSnapshot(spec);
   return composeTask([subtask], {
     profile: 'solo',
-    verify: stepComment('Verify that the ConfigMap is back'),
+    verify: stepComment(
+      'Verify that the ConfigMap is back',
+      'Read its data too, because an older snapshot has an older edition.',
+    ),
     host,
     context: [
       `The ConfigMap ${code(configMap)} in namespace ${code(namespace)} was deleted by accident.`,

@@ -246,7 +246,7 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
     verify: script(
       'sleep 15',
       withOutput(kubectlFor(spec, 'get nodes'), tableColumns('STATUS', 'VERSION')),
-      isMain && withOutput(kubectlFor(spec, 'version'), '^Server'),
+      isControlPlane(spec) && onHost(node, 'sudo grep -rh image: /etc/kubernetes/manifests'),
       !isControlPlane(spec) &&
         script(
           'kubectl describe configmap kubelet-config -n kube-system | grep maxPods',
@@ -299,8 +299,9 @@ function buildUpgradeTask(spec: UpgradeSpec): TaskContent {
       'Verify the versions and the holds',
       paragraph(
         'The node must have the new version without `SchedulingDisabled`, and all three packages must be held.',
-        !isControlPlane(spec) &&
-          'A setting such as `maxPods` shows whether it has the kubelet configuration of the cluster.',
+        isControlPlane(spec)
+          ? 'VERSION is only that of the kubelet, so read the images too.'
+          : 'A setting such as `maxPods` shows whether it has the kubelet configuration of the cluster.',
       ),
     ),
     hints: [

@@ -64,7 +64,7 @@ export const explainImpersonation = ({ kind }: Subject): string | false =>
 export const listPermissions = (subject: Subject, namespace: string | undefined): string =>
   withOutput(
     `kubectl auth can-i --list${namespace ? ` -n ${namespace}` : ''} ${impersonate(subject)}`,
-    '^(?:[^ cs]|c[^l]|cluster[^t]|s[^e]|se[^l]).*\\]$',
+    '^Resources |^(?:[^ cs]|c[^l]|cluster[^t]|s[^e]|se[^l]).*\\]$',
   );
 
 /** Lists the permissions in each namespace of the scope, and then tests the first one outside it. */

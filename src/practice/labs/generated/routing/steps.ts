@@ -124,7 +124,7 @@ const readBackSite = ({ kind, namespace }: Site): string =>
     : withOutput(
         `kubectl describe httproutes -n ${namespace}`,
         '^(Name:.*)|^ {4}(Section Name:.*)|^ +(Headers:|Query Params:)',
-        '(Type: +(?:Exact|PathPrefix|URLRewrite)|Value:.*|Weight: +(?:\\d\\d|[2-9]))',
+        '(Type: +(?:Exact|PathPrefix|URLRewrite)|Value:.*)',
       );
 
 export const verifySite = (site: Site, seconds = 10, isAddressKnown = false): string =>
@@ -135,11 +135,17 @@ export const verifySite = (site: Site, seconds = 10, isAddressKnown = false): st
         'A rule that matches too much also responds, so compare each path and its type with the task.',
         !isAddressKnown && explainRequest(site),
         'Each backend responds with its name.',
-        site.rules.some(({ canary }) => canary) && 'Repeat the request for the split rule to see both backends.',
+        site.rules.some(({ canary }) => canary) &&
+          'One request cannot show a split, so read the weight of each backend.',
       ),
     ),
     `sleep ${seconds}`,
     readBackSite(site),
+    ...site.rules.map(
+      ({ canary }, i) =>
+        canary &&
+        `kubectl get httproute ${site.name} -n ${site.namespace} -o jsonpath='{.spec.rules[${i}].backendRefs}'`,
+    ),
     !isAddressKnown && findAddress(site),
     requestRules(site),
     ...site.rules
