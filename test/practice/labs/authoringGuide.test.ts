@@ -40,6 +40,7 @@ it('the example passes verification', { tags: 'long' }, () => {
       ...(n === 1
         ? [
             'ok findings, values 1 undefined',
+            'ok verification, values 1 undefined',
             'ok after two hours, with test Pods, with test objects, values 1 100',
             'ok coverage, values 1 undefined',
           ]

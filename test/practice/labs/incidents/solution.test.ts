@@ -60,6 +60,13 @@ it('repairs a node before its metrics', () => {
   `);
 });
 
+it('repairs the Pod network before metrics-server', () => {
+  const repairs = ['Restore the name of the plugin', 'Declare the port on which the program listens'];
+  expect(listTitles('metrics-server-port', 'cni-plugin-missing')?.filter((title) => repairs.includes(title))).toEqual(
+    repairs,
+  );
+});
+
 it('follows the request at once if both faults leave the same trace', () => {
   expect(listTitles('kube-dns-port', 'egress-dns')).toMatchInlineSnapshot(`
     [
