@@ -9,6 +9,8 @@ interface ResourcePressure {
 }
 
 export interface HostKubeletState {
+  /** In tests and exams, a new static Pod of the API server takes as long to start as a real one. */
+  hasSlowApiServer?: true;
   /** Set while the kubelet reports the node condition. */
   diskPressure?: ResourcePressure;
   memoryPressure?: ResourcePressure;
@@ -23,4 +25,6 @@ export interface HostKubeletState {
   /** What older versions stored instead of `apiError`. `lostServer` is the address that the kubelet read at startup. */
   apiFailure?: string;
   lostServer?: string;
+  /** The UIDs of the Pods whose `immutable` objects are in the kubelet's cache. */
+  immutableHolders?: string[];
 }
