@@ -72,16 +72,20 @@ const recordBackgroundStep = (lease: RecordedLease, { machine }: UserTerminal): 
 /** Ends the step with the program, and saves its effects also if the program is stopped. */
 function* finishStep<Result>(
   program: DriverProgram<Result>,
-  { observer }: UserTerminal,
+  terminal: UserTerminal,
   recorder: StepRecorder | undefined,
 ): DriverProgram<Result> {
   if (!recorder) return yield* program;
+  const { observer, depth } = terminal;
+  const previousStatus = terminal.hasExited ? undefined : terminal.status;
   let result: Result | undefined;
   try {
     result = yield* observer.log(recorder.effects, program);
     return result;
   } finally {
-    recorder.end(typeof result === 'number' ? result : undefined);
+    // A shell exits with the status of its previous command, which is no failure of `exit`.
+    const isLogout = terminal.depth < depth && result === previousStatus;
+    recorder.end(typeof result !== 'number' ? undefined : isLogout ? 0 : result);
   }
 }
 

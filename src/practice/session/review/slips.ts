@@ -8,8 +8,8 @@ import type { Slip } from './types.ts';
 /** The grade before each step, followed by the grade after the last one. */
 export type GradeSeries = readonly (StateGrade | undefined)[];
 
-/** The statuses of a command that was interrupted with Ctrl-C, had its pipe closed, or was suspended with Ctrl-Z. */
-const stoppedStatuses = new Set([130, 141, 148]);
+/** The statuses of a command that was interrupted with Ctrl-C, had its pipe closed, was terminated, or was suspended. */
+const stoppedStatuses = new Set([130, 141, 143, 148]);
 
 export const isFailureStatus = (status: number | null | undefined): boolean =>
   status ? !stoppedStatuses.has(status) : false;

@@ -1,6 +1,6 @@
 // The record of what each command did, whatever its spelling.
 import { SecretMask } from '#practice/session/review/secretMask.ts';
-import { findSlips } from '#practice/session/review/slips.ts';
+import { findSlips, isFailureStatus } from '#practice/session/review/slips.ts';
 import type { CommandEffects, FileAccess, ObjectTarget } from '#lib/effects.ts';
 import { expect, test } from 'vitest';
 import { DiskAttemptStore } from '#app/store/attempts/store.ts';
@@ -215,4 +215,9 @@ test('masks the values in failed commands on Secrets', async () => {
       "k create secret docker-registry a --docker-password <omitted> --docker-server=b",
     ]
   `);
+});
+
+test('counts neither a logout nor a terminated command as failed', async () => {
+  const steps = await recordSteps(['ssh node01', 'false', 'exit', "bash -c 'exit 143'"]);
+  expect(steps.map(({ end }) => isFailureStatus(end?.status))).toEqual([false, true, false, false]);
 });
