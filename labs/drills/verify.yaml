@@ -53,7 +53,7 @@ drills:
       - ['kubectl get no __NODE__ > /opt/drill/out.txt']
   - id: dr-describe-service
     skills: [endpoints, services]
-    title: describe service
+    title: describe svc
     par_seconds: 22
     goal: Save output that shows the selector, the target port and the endpoints of the Service `__APP__` in namespace `__SPACE__` to `/opt/drill/out.txt`.
     tip: 'An empty `Endpoints` line means that the selector matches no ready Pod.'
@@ -76,7 +76,7 @@ drills:
       - ['kubectl get svc __APP__ -n __SPACE__ > /opt/drill/out.txt']
   - id: dr-describe-policy
     skills: [network-policies]
-    title: describe networkpolicy
+    title: describe netpol
     par_seconds: 21
     goal: Save kubectl's readable description of the NetworkPolicy `__APP__` in namespace `__SPACE__` to `/opt/drill/out.txt`.
     tip: 'Each `From:` is one peer. Selectors under the same `From:` must all match, and separate ones are alternatives.'

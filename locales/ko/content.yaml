@@ -242,6 +242,7 @@ pageSummaries:
   topology-spread: '레플리카를 노드나 영역에 분산합니다.'
 # A title that consists of words of the drill's solution, such as `rollout undo`, needs no entry.
 drills:
+  dr-crd-explain: explain CRD.필드
   dr-run-pod-command: run -- 명령
   dr-dryrun-variable: --dry-run용 변수
   dr-ingress: create ingress

@@ -40,9 +40,9 @@ it('stops, disables and restarts the kubelet', async () => {
      CGroup: /system.slice/kubelet.service
              └─128 /usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --
 
+Mar 02 08:45:00 node01 kubelet[128]: I0302 08:45:00.<n>     128 status_manager.go:277] "Starting 
 Mar 02 08:45:00 node01 kubelet[128]: I0302 08:45:00.<n>     128 kubelet.go:2637] "Starting kubele
 Mar 02 08:45:00 node01 kubelet[128]: E0302 08:45:00.<n>     128 kubelet.go:2661] "Skipping pod sy
-Mar 02 08:45:03 node01 kubelet[128]: I0302 08:45:03.<n>     128 prober.go:120] "Probe failed" pro
 0
 candidate@node01:~$ systemctl stop kubelet; echo $?
 Failed to stop kubelet.service: Interactive authentication required.
@@ -327,7 +327,6 @@ candidate@base:~$ sleep 40; kubectl get node node01 --no-headers | awk '{print $
 NotReady
 candidate@base:~$ ssh node01 "systemctl is-active kubelet; journalctl -u kubelet | grep -o 'dial tcp [^\\\\]*' | sort -u"
 active
-dial tcp 10.244.1.3:10250: connect: connection refused"
 dial tcp 172.30.1.2:6553: connect: connection refused" interval="7s"
 dial tcp 172.30.1.2:6553: connect: connection refused" node="node01"
 candidate@base:~$ ssh node01 "sudo sed -i s/:6553/:6443/ /etc/kubernetes/kubelet.conf; sudo systemctl restart kubelet"

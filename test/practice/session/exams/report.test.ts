@@ -101,7 +101,7 @@ const labs = [
   labOf('nodes', 'ssh node01 sudo systemctl enable kubelet\n'),
   ...['web', 'disk', 'late'].map((id) => labOf(id, `kubectl get ${id}\n`)),
 ];
-const drills = [{ id: 'dr-role', group: 'rbac', par: 20, skills: ['roles'] }] as unknown as Drill[];
+const drills = [{ id: 'dr-role', group: 'rbac', par: 20, solution: [], skills: ['roles'] }] as unknown as Drill[];
 const pages = [
   {
     id: 'nodes',
