@@ -229,6 +229,7 @@ function reportCertificate(spec: CertificatesSpec): Subtask {
   const subject = isExpiry ? 'expiration date' : "issuer's common name (CN)";
   const read = (own: string, option: string): string =>
     `sudo openssl x509 -noout -${option} -in ${pki}/${own} | sed "s/.*= *//"`;
+  const print = `sudo openssl x509 -noout -${isExpiry ? 'enddate' : 'issuer'} -in ${pki}/${file}`;
   const save = (own: string, option: string): string => onHost(host, `${read(own, option)} > ${path}`);
   const expected = isExpiry ? 'actual.stdout.trim().split(" ").filter(word, word != "")' : `["${issuer}"]`;
   return {
@@ -258,11 +259,7 @@ function reportCertificate(spec: CertificatesSpec): Subtask {
       },
     ],
     run: readCertificate(spec, path),
-    verify: onHost(
-      host,
-      `sudo openssl x509 -noout -${isExpiry ? 'enddate' : 'issuer'} -in ${pki}/${file}`,
-      `cat ${path}`,
-    ),
+    verify: onHost(host, print, `cat ${path}`),
     wrong: [
       taskScript(
         'field',

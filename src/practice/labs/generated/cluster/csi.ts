@@ -269,10 +269,7 @@ function buildCsiTask(spec: CsiSpec): TaskContent {
   const files = listDriverFiles(spec);
   return composeTask([installDriver(spec), createClass(spec), isDefault && makeDefault(spec)], {
     namespace,
-    verify: stepComment(
-      'Verify that the driver is registered and has provisioned the volume',
-      'Compare the settings of the new class with the task. Only one class may be the default.',
-    ),
+    verify: stepComment('Verify the driver and the volume', 'Compare the class with the task, and count the defaults.'),
     pages: ['extension-interfaces', 'storage-classes'],
     files,
     given: Object.keys(files),

@@ -128,6 +128,9 @@ const disableSwap = ({ host }: HostSpec): Subtask => ({
   explanation: 'By default, the kubelet does not start on a host that has swap enabled.',
 });
 
+/** The driver in the configuration file, and the one that is active. */
+const showDrivers = ['containerd config dump', 'crictl info 2>&1'].map((show) => `sudo ${show} | grep SystemdCgroup`);
+
 function configureContainerd({ host }: HostSpec): Subtask {
   const read =
     'crictl --runtime-endpoint unix:///run/containerd/containerd.sock info | jq .config.containerd.runtimes.runc.options.SystemdCgroup';
@@ -168,11 +171,7 @@ function configureContainerd({ host }: HostSpec): Subtask {
       ),
       onHost(host, generate, edit, restart),
     ),
-    verify: onHost(
-      host,
-      'sudo containerd config dump | grep SystemdCgroup',
-      'sudo crictl info 2>&1 | grep SystemdCgroup',
-    ),
+    verify: onHost(host, ...showDrivers),
     wrong: [
       taskScript(
         'no-restart',

@@ -140,6 +140,8 @@ const solveJoin = ({ node, obstacles: own }: JoinSpec): string =>
     waitForNode(node),
   );
 
+const showBootSettings = ['systemctl is-enabled containerd', 'grep -r ip_forward /etc/sysctl.d'];
+
 function joinWorker(spec: JoinSpec): Subtask {
   const { node } = spec;
   const present = spec.obstacles.map((id) => obstacles[id]);
@@ -174,10 +176,7 @@ function joinWorker(spec: JoinSpec): Subtask {
     ],
     run: script(repairs, formatJoin(node), waitForNode(node)),
     worked: solveJoin(spec),
-    verify: script(
-      `kubectl get node ${node}`,
-      mustPersist && onHost(node, 'systemctl is-enabled containerd', 'grep -r ip_forward /etc/sysctl.d'),
-    ),
+    verify: script(`kubectl get node ${node}`, mustPersist && onHost(node, ...showBootSettings)),
     wrong: [
       taskScript(
         'expired',

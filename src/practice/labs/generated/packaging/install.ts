@@ -28,6 +28,7 @@ import {
   showRelease,
   showValueKeys,
   showVersions,
+  verifyReleaseStep,
 } from './release.ts';
 
 interface InstallSpec {
@@ -206,10 +207,7 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
   };
   return composeTask([subtask], {
     ...shared,
-    verify: stepComment(
-      'Verify the version, the values and the Pods',
-      'CHART has the chart version. The values must be exactly those that the task requires.',
-    ),
+    verify: verifyReleaseStep,
     constraints,
     docs: [helmLink('install')],
     setup: [hasNamespace && namespaceManifest(release.namespace)],
@@ -362,10 +360,7 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     [{ ...question, run: script(inspectChart(spec), question.run), steps: [...question.steps, values] }],
     {
       ...shared,
-      verify: stepComment(
-        'Verify the kinds, the version and the values in the file',
-        'Compare the namespace too. Every value that the task does not name must have its default.',
-      ),
+      verify: stepComment('Verify the file', 'Compare the kinds, the namespace, the version and the values.'),
       constraints: ['Do not install the chart.', ...constraints],
       docs: [helmLink('template')],
       prepare: ['settle'],

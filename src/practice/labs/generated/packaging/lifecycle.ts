@@ -24,6 +24,7 @@ import {
   showRelease,
   showValueKeys,
   showVersions,
+  verifyReleaseStep,
 } from './release.ts';
 
 const describeRelease = ({ name, namespace, chart }: HelmRelease): string =>
@@ -142,10 +143,7 @@ function buildUpgradeTask(spec: UpgradeSpec): TaskContent {
   const subtask = upgradeRelease(spec);
   return composeTask([subtask], {
     profile: 'solo',
-    verify: stepComment(
-      'Verify the version, the values and the Pods',
-      'CHART has the chart version. The values must be exactly those that the task requires.',
-    ),
+    verify: verifyReleaseStep,
     namespace: initial.namespace,
     context: [describeRelease(initial), 'It was installed with custom values.'],
     constraints: ['Do not uninstall the release.', version === 'keep' && 'Do not change its chart version.'],

@@ -4,7 +4,7 @@ import { expectNone, expectThat, normalizeQuantity, type TaskCheck } from '../ch
 import { showRollout } from '../deployment.ts';
 import type { TaskDraw } from '../draw.ts';
 import { namespaceNames, serverNames, teamNames } from '../names.ts';
-import { adminKubectl, script, tableColumns, withOutput, yamlPath } from '../scripts.ts';
+import { adminKubectl, script, stepComment, tableColumns, withOutput, yamlPath } from '../scripts.ts';
 import { code, plainText } from '../text.ts';
 
 export const repository = 'http://charts.lab:8080';
@@ -106,6 +106,11 @@ export const showValueKeys = (chart: string, version: string, values: readonly C
     `helm show values lab/${chart} --version ${version}`,
     ...new Set(values.flatMap(({ key }) => yamlPath(key.replace(/^(resources|podLabels)\..*/, '$1')))),
   );
+
+export const verifyReleaseStep = stepComment(
+  'Verify the version, the values and the Pods',
+  'CHART has the chart version. The values must be exactly those that the task requires.',
+);
 
 export const showRelease = ({ name, namespace, chart }: HelmRelease): string =>
   script(

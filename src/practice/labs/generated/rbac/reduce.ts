@@ -4,7 +4,7 @@ import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
-import { code, paragraph, plainText, presentItems } from '../text.ts';
+import { code, plainText, presentItems } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -37,15 +37,7 @@ import {
   roleManifest,
   withAllVerbs,
 } from './roles.ts';
-import {
-  askCanI,
-  createRoleSteps,
-  explainImpersonation,
-  listPermissions,
-  showBindings,
-  showRules,
-  verifyAccesses,
-} from './steps.ts';
+import { createRoleSteps, showBindings, showRules, verifyAccesses, verifyRevocation } from './steps.ts';
 
 interface ReductionSpec {
   namespace: string;
@@ -315,15 +307,7 @@ function solveRevocation(
     ...plans.map(({ binding, fix, reason }) =>
       script(stepComment(`Remove the access through ${binding.name}`, reason), fix),
     ),
-    stepComment(
-      `Verify that only the access to ${revoked.noun} is gone`,
-      paragraph(
-        'The list must still have the other permissions, and the request for all namespaces must be denied.',
-        explainImpersonation(subject),
-      ),
-    ),
-    listPermissions(subject, namespace),
-    askCanI(subject, revoked, undefined),
+    verifyRevocation(subject, revoked, namespace),
   );
 }
 

@@ -94,6 +94,19 @@ export const verifyAccesses = (subject: Subject, accesses: readonly Access[], sc
     testAccesses(subject, accesses, scope),
   );
 
+export const verifyRevocation = (subject: Subject, revoked: Access, namespace: string): string =>
+  script(
+    stepComment(
+      `Verify that only the access to ${revoked.noun} is gone`,
+      paragraph(
+        'The list must still have the other permissions, and the request for all namespaces must be denied.',
+        explainImpersonation(subject),
+      ),
+    ),
+    listPermissions(subject, namespace),
+    askCanI(subject, revoked, undefined),
+  );
+
 export const showRules = (role: RbacName): string =>
   withOutput(
     `kubectl describe ${roleKindOf(role).toLowerCase()} ${role.name}${role.namespace ? ` -n ${role.namespace}` : ''}`,
