@@ -2,6 +2,9 @@
 // `npm install` there. That nested install inherits `--global`, so it replaces the package's global directory with a
 // link to the clone. npm then runs `prepare` again, extracts the package through the link, and deletes the clone, which
 // leaves a dangling link.
+//
+// The link also replaces the dependencies that npm has extracted. They are bundled, so nothing needs them, but the install
+// script of esbuild then fails. package.json therefore lists esbuild as optional.
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 

@@ -13,6 +13,7 @@ if (process.argv[2] === 'strip') {
   const content = JSON.parse(readFileSync(manifest, 'utf8'));
   delete content.scripts.prepare;
   delete content.dependencies;
+  delete content.optionalDependencies;
   renameSync(manifest, original);
   writeFileSync(manifest, `${JSON.stringify(content, null, 2)}\n`);
 }
