@@ -195,7 +195,11 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
       ),
     }),
     run: formatRestore(spec, newer),
-    verify: onHost(host, `kubectl get configmap ${spec.configMap} -n ${spec.namespace} -o jsonpath={.data}`),
+    verify: onHost(
+      host,
+      `kubectl get configmap ${spec.configMap} -n ${spec.namespace} -o jsonpath={.data}`,
+      `ls -d ${originalDirectory}*`,
+    ),
     also: [
       dataDirectory !== undefined &&
         taskScript(
@@ -226,7 +230,7 @@ function buildRestoreTask(spec: RestoreSpec): TaskContent {
     profile: 'solo',
     verify: stepComment(
       'Verify that the ConfigMap is back',
-      'Read its data too, because an older snapshot has an older edition.',
+      'Read its data too, because an older snapshot has an older edition. The previous data directory must still exist.',
     ),
     host,
     context: [
