@@ -168,6 +168,7 @@ function installPlugin(spec: CniSpec): Subtask {
 
 const loadModule: Subtask = {
   id: 'module',
+  verify: onHost(hosts[1], 'grep -r br_netfilter /etc/modules-load.d'),
   steps: ['Fix any problem on a node that keeps the plugin from running. The fix must persist across reboots.'],
   checks: [
     {

@@ -134,7 +134,10 @@ function addUser({ clusters, newUser }: KubeconfigSpec): Subtask {
       credentials,
       context,
     ),
-    verify: `${config} get-contexts`,
+    verify: script(
+      `${config} get-contexts ${newUser}`,
+      `${config} view --raw --minify --context ${newUser} | grep token`,
+    ),
     wrong: [
       taskScript(
         'path',

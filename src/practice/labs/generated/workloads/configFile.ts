@@ -156,11 +156,7 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
         ),
     ],
     wrong: [
-      taskScript(
-        'not-restarted',
-        'You changed the ConfigMap, but the running Pods still use the configuration that they started with.',
-        edit,
-      ),
+      taskScript('not-restarted', 'You changed the ConfigMap, but the running Pods keep the old settings.', edit),
       immutable === 'already' &&
         taskScript(
           'rolling-restart',

@@ -269,7 +269,7 @@ function solveVertical(spec: VerticalSpec, apply: string): Pick<Subtask, 'run' |
       `kubectl get vpa ${name} -n ${namespace} -o jsonpath='{.spec.targetRef}'`,
       withOutput(
         `kubectl get vpa ${name} -n ${namespace} -o yaml`,
-        '^ +(?:- )?(?:containerName|m..Allowed|cpu|memory|mode|controlled\\w+)\\b',
+        '^ +(?:- )?(?:containerName|minReplicas|m..Allowed|cpu|memory|mode|controlled\\w+)\\b',
       ),
     ),
     explanation: requireMode(spec).explanation,
