@@ -240,7 +240,7 @@ it('a drill counts as missed if abandoned midway, but not if only viewed', { tag
   expect(end('')).toBe('cronjob: no drills attempted.\n=> 1\n');
   expect(type('cka-lab drills')).not.toContain('missed');
   expect(end('kubectl get cj\n')).toBe(
-    'cronjob: 0 of 1 done, 0 within target\nMissed: dr-cronjob\nThese come first in the next round. To retry now, run `cka-lab drill missed`.\n=> 1\n',
+    'cronjob: 0 of 1 done, 0 within target\n0 of 1 right the first time\nMissed: dr-cronjob\nThese come first in the next round. To retry now, run `cka-lab drill missed`.\n=> 1\n',
   );
   expect(type('cka-lab drills')).toMatch(/dr-cronjob .* missed\n/);
   expect(type('cka-lab drill --list cron')).toBe(type('cka-lab drills cron'));
