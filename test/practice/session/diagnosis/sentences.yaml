@@ -191,7 +191,7 @@ Helm:
 
 Helm history:
   prepare:
-    - {host: base, run: cd /tmp; helm create web; helm install web ./web --set replicaCount=0}
+    - ssh controlplane "helm create web; helm install web ./web --set replicaCount=0"
   solution: helm uninstall web --keep-history
   read: helm list --uninstalled -q
   mistakes:

@@ -141,8 +141,9 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const linked = traceCommands(context, repair, first?.origin) ?? first?.origin ?? { kind: 'untouched' };
   const isWrong = isMistake(linked);
   // A failure that is not linked to the repair is worth knowing, but it is not called the mistake.
+  const failures = context.attempts.listRelevantFailures().filter(({ at }) => at > (linked.step?.at ?? -1));
   const origin =
-    (linked.kind === 'untouched' && traceAttempts(context.work, context.attempts.listRelevantFailures())) || linked;
+    (['untouched', 'ineffective'].includes(linked.kind) && traceAttempts(context.work, failures)) || linked;
   const isHidden = hidesFault(context.task.lab) && !(first && isOwnPlace(first.edit, origin));
   // The check that an edit protects may still pass.
   const { title = '' } = verifier.failed.find(({ id }) => id === first?.necessary.check.id) ?? verifier.failed[0] ?? {};
