@@ -154,13 +154,17 @@ function limitLinks(store: SessionStore, report: WhyReport): WhyReport {
 }
 
 /** A task has one cause at a time. A chain that ends elsewhere than the user's mistake is only listed by its subject. */
-function addDiagnosis(report: WhyReport, diagnosis: Diagnosis | undefined): WhyReport {
+function addDiagnosis(store: SessionStore, report: WhyReport, diagnosis: Diagnosis | undefined): WhyReport {
   const { base, subject, cause, unmet, origin, others = [] } = report;
   if (!diagnosis) return report;
   const isDiagnosed = (place: Location): boolean =>
     !('text' in place) && diagnosis.subjects.includes('host' in place ? place.path : formatObjectId(place));
-  const agrees = cause?.where.some(isDiagnosed) ?? report.state !== 'healthy';
-  if (agrees || diagnosis.subjects.length === 0) return { ...report, diagnosis };
+  if (cause?.where.some(isDiagnosed) || diagnosis.subjects.length === 0) return { ...report, diagnosis };
+  if (origin !== 'symptom' && others.length > 0) {
+    const symptoms = store.withCluster(({ state }) => runCancelable(() => verifyChain(state, explainSymptoms(state))));
+    if (symptoms.cause?.where.some(isDiagnosed)) return { ...symptoms, base, origin: 'symptom', diagnosis };
+  }
+  if (!cause && report.state !== 'healthy') return { ...report, diagnosis };
   const listed = subject && origin === 'symptom' ? [subject, ...others] : others;
   return {
     state: 'failing',
@@ -197,7 +201,7 @@ export function explainForUser(
   // The error of the last command is what the user asks about, so the diagnosis only adds to it.
   const isAboutCommand = chosen.origin === 'failure' && chosen.cause !== undefined;
   const diagnosis = target || (isAboutCommand && isInInput(chosen)) ? undefined : findOpenDiagnosis(store);
-  const report = isAboutCommand ? { ...chosen, diagnosis } : addDiagnosis(chosen, diagnosis);
+  const report = isAboutCommand ? { ...chosen, diagnosis } : addDiagnosis(store, chosen, diagnosis);
   const shown = showsAll ? report : limitLinks(store, report);
   const words = store.translations?.();
   recordForReview(store, 'why', (words && summarizeWhy(shown, words)) || undefined);

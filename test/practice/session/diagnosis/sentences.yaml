@@ -39,6 +39,8 @@ ConfigMap:
   mistakes:
     no namespace: [-n kube-public, '']
     a missing argument: [team=sales, '']
+    a failure that the same line corrects: kubectl lable configmap web a=b; kubectl label configmap web -n kube-public tier=front
+    a failure next to another command: kubectl label cm web a=b; kubectl get ns
     a deletion: kubectl delete configmap web -n kube-public
     a changed value: kubectl patch configmap web -n kube-public -p '{"data":{"size":"4"}}'
     a removed value: kubectl patch configmap web -n kube-public -p '{"data":{"size":null},"dtaa":{}}'

@@ -1,7 +1,7 @@
 // Finds the commands with which the user tried to make a change, but did not. The record says how each one ended, and
 // what it was aimed at. Resemblance to a command of the solution only selects which of these facts are worth stating.
 import { quoteWord } from '#lib/formats/stringFormat.ts';
-import type { KubectlInvocation, ObjectTarget } from '#lib/effects.ts';
+import type { CommandEffects, KubectlInvocation, ObjectTarget } from '#lib/effects.ts';
 import { isInspection } from '../../walkthrough/inspection.ts';
 import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
@@ -11,9 +11,18 @@ import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
 import { isNearSpelling, splitWords } from '../words.ts';
 import { toPlace } from './writers.ts';
 
+/** Whether the line itself went on to make the change for which kubectl had failed. An unknown verb has no invocation. */
+function hasRecovered({ error, kubectl }: CommandEffects): boolean {
+  const last = kubectl.findLast(({ isWrite }) => isWrite);
+  if (error?.program?.argv[0] !== 'kubectl' || last?.status !== 0) return false;
+  const isRepeated = ({ verb, targets }: KubectlInvocation): boolean =>
+    verb === last.verb && targets.every(({ name }) => last.targets.some((other) => isSimilar(name, other.name)));
+  return kubectl.filter(({ status }) => status !== 0).every(isRepeated);
+}
+
 /** A pipeline or a list can succeed although one of its programs has failed, and `grep` fails without an error. */
 export const hasError = ({ hasFailed, effects }: WorkStep): boolean =>
-  effects ? effects.error !== undefined : hasFailed;
+  effects ? effects.error !== undefined && !hasRecovered(effects) : hasFailed;
 
 const listWrites = ({ effects }: WorkStep): KubectlInvocation[] =>
   effects?.kubectl.filter(({ isWrite }) => isWrite) ?? [];

@@ -1,8 +1,10 @@
 // The sentences that name a command. Each one takes an origin, which is a fact from the record.
+import type { ProgramRun } from '#lib/effects.ts';
 import { formatClockDuration } from '#lib/formats/calendar.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
 import { shortenText } from '../../../labs/checks/differences.ts';
+import { hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
 import { findOwnValue } from '../blame/writers.ts';
 import { type Difference, isExtra, isMissing, isPart, isSameSubject, pathOf } from '../compare/difference.ts';
@@ -23,14 +25,19 @@ function unwrapSsh(line: string): string {
   return rest.length === 1 ? unwrapSsh(unquoteWord(rest.join())) : line.replace(/^ssh +\S+ +/, '');
 }
 
+const listRuns = ({ effects }: WorkStep): ProgramRun[] =>
+  effects?.programs.filter(({ argv }) => !/^(ssh|sudo|sleep|sh|bash)$/.test(argv[0] ?? '')) ?? [];
+
 /** Returns the main program of a line with its subcommand, such as `kubectl create cronjob`. */
-function nameProgram({ effects }: WorkStep, line: string, value: string): string {
-  const { programs = [], kubectl = [], error } = effects ?? {};
-  const runs = programs.filter(({ argv }) => !/^(ssh|sudo|sleep|sh|bash)$/.test(argv[0] ?? ''));
+function nameProgram(step: WorkStep, line: string, value: string): string {
+  const { kubectl = [] } = step.effects ?? {};
+  const [runs, error] = [listRuns(step), hasError(step) ? step.effects?.error : undefined];
   const write = kubectl.findLast(({ isWrite }) => isWrite);
   const known = error?.program ?? runs.findLast(({ argv }) => hasValue(argv.join(' '), value));
   const main = known ?? (write ? undefined : runs[0]);
-  const invocation = kubectl.find(({ status }) => status !== 0) ?? write ?? kubectl[0];
+  const invocation = error
+    ? kubectl.find(({ status, verb }) => status !== 0 && main?.argv.includes(verb.split(' ')[0] ?? ''))
+    : (write ?? kubectl[0]);
   if (invocation && (main?.argv[0] ?? 'kubectl') === 'kubectl') return `kubectl ${invocation.verb}`;
   // The record does not say which program of a pipeline matters.
   if (!known && runs.length > 1) return shortenText(line.split('\n')[0] ?? '', maxLengths.line);
@@ -76,8 +83,10 @@ function quoteMessage(text: string): string {
 
 export function describeFailure(step: WorkStep): Phrase {
   const { error } = step.effects ?? {};
+  // The other programs of the line may have succeeded.
+  const maxLength = error?.program && listRuns(step).length > 1 ? 0 : undefined;
   return phrase(error ? 'origin.error' : 'origin.failed', {
-    step: nameStep(step),
+    step: nameStep(step, maxLength),
     error: quoteMessage(error?.text ?? ''),
   });
 }
@@ -99,7 +108,11 @@ function describeWriter(
   edit: Difference,
 ): Phrase {
   const value = findOwnValue(edit);
-  const action = nameAction(step, value);
+  // Of several programs, the one that has the value need not be the one that wrote the file.
+  const runs = listRuns(step).map(({ argv }) => argv.join(' '));
+  const isAmbiguous =
+    isPart(edit) && runs.length > 1 && runs.some((run) => run.includes(edit.subject) && !hasValue(run, value ?? ''));
+  const action = nameAction(step, isAmbiguous ? edit.subject : value);
   if (via)
     return phrase('origin.viaFile', {
       action,

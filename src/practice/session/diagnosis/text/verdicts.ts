@@ -1,8 +1,10 @@
 // The sentences that call something wrong. Each one takes the verifier's proof that its edit is necessary.
 import { printable } from '#lib/formats/printable.ts';
-import { type Difference, isMissing, isPart, keyOf } from '../compare/difference.ts';
+import { type Difference, isMissing, isPart, keyOf, pathOf } from '../compare/difference.ts';
+import { readDocument } from '../compare/index.ts';
 import { parseObjectId } from '../compare/objects.ts';
-import { subtract } from '../compare/values.ts';
+import { subtract, valueAt } from '../compare/values.ts';
+import { findFile } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { DiagnosedTask, Phrase } from '../types.ts';
 import type { Necessary } from '../verifier.ts';
@@ -26,7 +28,10 @@ function findNewValue(edit: Difference): unknown {
 
 function findStatedValue(task: DiagnosedTask, edit: Difference): string | undefined {
   const value = findNewValue(edit);
-  if (!isStated(task, value)) return undefined;
+  // A task can mention the original value of a line without asking for it.
+  const original = findFile(task.start, edit)?.text ?? String(valueAt(readDocument(task.start, edit), pathOf(edit)));
+  const isOriginal = edit.type === 'lines' && subtract(edit.reference, original.split('\n')).length === 0;
+  if (isOriginal || !isStated(task, value)) return undefined;
   return typeof value === 'number' ? String(value) : asCode(String(value));
 }
 

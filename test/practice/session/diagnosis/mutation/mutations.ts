@@ -60,7 +60,9 @@ function listSubstitutions(
   return Object.entries(substitutions).flatMap(([kind, { pattern, replace }]) =>
     [...text.matchAll(pattern)].flatMap(({ 0: from, index: at }) => {
       const to = replace(from, task) ?? from;
-      const changed = { text: text.slice(0, at) + to + text.slice(at + from.length) };
+      // A line can have a stray failure next to the accepted mistake.
+      const stray = kind === 'number' && at % 2 === 0 && text.startsWith('kubectl ') ? 'kubectl lable nodes; ' : '';
+      const changed = { text: stray + text.slice(0, at) + to + text.slice(at + from.length) };
       return to === from
         ? []
         : { kind, lines: lines.with(index, changed), index, description: `${from.trim()} -> ${to}` };
