@@ -37,7 +37,7 @@ export interface ReleaseSummary {
 export type FieldDifference = Place & FieldChange;
 export type LinesDifference = Place & LinesChange;
 export type PartDifference = FieldDifference | LinesDifference;
-export type ObjectDifference = Place & Change<'object', KubeObject | undefined>;
+type ObjectDifference = Place & Change<'object', KubeObject | undefined>;
 export type FileDifference = Place & Change<'file', Omit<HostFile, 'at'> | undefined>;
 
 /** `records` are the Secrets that store the reference's revisions. */

@@ -40,7 +40,7 @@ export const listScalars = (value: unknown): string[] =>
   typeof value === 'object' && value !== null ? Object.values(value).flatMap(listScalars) : [String(value)];
 
 /** Whether `mine` has at least half of the values of `reference`, under any keys. */
-export function sharesValues(mine: unknown, reference: unknown): boolean {
+function sharesValues(mine: unknown, reference: unknown): boolean {
   const [own, wanted] = [listScalars(mine), listScalars(reference)];
   return wanted.length > 0 && wanted.filter((value) => own.includes(value)).length >= wanted.length / 2;
 }

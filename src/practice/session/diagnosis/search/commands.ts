@@ -7,6 +7,7 @@ import { type Difference, isExtra, isPart, isRestart, isSameSubject, pathOf } fr
 import { listStateDifferences } from '../compare/index.ts';
 import {
   identifyObject,
+  isReleaseRecord,
   listStoredObjects,
   objectsOf,
   parseObjectId,
@@ -134,7 +135,7 @@ export function listUndoings(context: BlameContext): Difference[][] {
     ({ effects }) => effects?.writes.filter(({ verb }) => verb === 'create') ?? [],
   );
   const deletions = listStoredObjects(work.state)
-    .filter(({ kind, metadata }) => !given.has(metadata.uid) && kind !== 'Namespace')
+    .filter((object) => !given.has(object.metadata.uid) && object.kind !== 'Namespace' && !isReleaseRecord(object))
     .map(toDeletion)
     .filter((deletion) => creations.some((write) => isTarget(write, deletion)));
   // An object with an owner is not compared. It keeps the template that its owner had.

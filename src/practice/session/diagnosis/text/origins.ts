@@ -95,7 +95,7 @@ export function describeFailure(step: WorkStep): Phrase {
 const routineWarning =
   /last-applied|stable CLI|Permanently added|DaemonSet-managed|Immediate deletion|deprecated|^W\d{4} /;
 
-export function describeWarning(step: WorkStep): Phrase[] {
+function describeWarning(step: WorkStep): Phrase[] {
   const { text } = step.effects?.warning ?? {};
   return text && !routineWarning.test(text)
     ? [phrase('origin.warning', { step: nameStep(step), warning: quoteMessage(text) })]
