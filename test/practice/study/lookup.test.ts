@@ -8,7 +8,7 @@ import { Student } from './student.ts';
 it('offers a lookup drill after the course, and postpones only the one that is skipped', () => {
   const catalog = readBuiltInCatalog();
   const student = new Student({}, catalog);
-  student.progress.setGoal({ experience: 'new', minutes: 45 });
+  student.progress.setGoal({ experience: 'new', minutes: 90 });
   for (const { id } of catalog.tutorials) student.complete({ kind: 'tutorial', id });
   const findOffer = (): string | undefined =>
     student.progress.plan().items.find((item) => isPending(item) && item.cause.kind === 'lookup-drill')?.id;
