@@ -58,6 +58,15 @@ const objectLookupsOf = ({ checks }: Lab): Lab['checks'] =>
     .filter((check) => 'resource' in check && 'name' in check)
     .map((check) => ({ ...check, kind: 'object', conditions: [] }));
 
+/** The diagnosis would take most of the time, and `diagnosis/proofs.test.ts` pins it for the same scripts. */
+function reviewWithoutDiagnosis(reviews: AttemptReviews, id: number): AttemptReview {
+  const staged = reviews.open(id);
+  const diagnosis = { key: '', diagnosis: undefined, hasStarted: true, isComplete: true };
+  for (let job = staged.nextJob(); job; job = staged.nextJob())
+    staged.accept(job, job.target === 'diagnosis' ? { diagnosis } : staged.run(job));
+  return staged.read();
+}
+
 /** The grade of the starting state, which the scripts of a lab share, by lab and checks. */
 const initialGrades = new Map<string, ReturnType<DiskAttemptStore['readGrades']>>();
 
@@ -98,7 +107,7 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
     // The first saved state is the starting state, unless the script waited before its first change.
     const isShared = new RecordedAttempt(store, attempts, id).timeline.steps[0]?.change !== undefined;
     if (isShared) attempts.saveGrades(id, initialGrades.get(key) ?? {});
-    const result = finish(new AttemptReviews(store).review(id));
+    const result = reviewWithoutDiagnosis(new AttemptReviews(store), id);
     if (isShared) initialGrades.set(key, Object.fromEntries(Object.entries(attempts.readGrades(id)).slice(0, 1)));
     expect(result.notices).toEqual([]);
     return result;
