@@ -42,6 +42,8 @@ export interface ProgramRun {
   argv: readonly string[];
   host?: string | undefined;
   status: number;
+  /** The files that it read and then wrote, as `sed -i` does. Undefined if there are none. */
+  filesEdited?: readonly string[];
 }
 
 export interface ProgramMessage {
@@ -124,6 +126,8 @@ export class EffectLog {
   };
   private error: ProgramMessage | undefined;
   private warning: ProgramMessage | undefined;
+  /** The files that were read since a program last started or ended, and whether they were then written. */
+  private readonly openedFiles = new Map<string, boolean>();
   private isChangeLast = false;
   private hasContainerOutput = false;
   /** The standard error of the whole line, which also has the messages of the shell. */
@@ -135,6 +139,9 @@ export class EffectLog {
 
   addFile(list: FileList, file: FileAccess): void {
     if (isIncidentalFile(file.path)) return;
+    if (list === 'filesRead' && this.openedFiles.size < maxEntries && !this.openedFiles.has(file.path))
+      this.openedFiles.set(file.path, false);
+    if (list === 'filesWritten' && this.openedFiles.has(file.path)) this.openedFiles.set(file.path, true);
     // The shell reads each program that it starts, and each file to which it appends output.
     const isInput = !/^\/usr\/s?bin\//.test(file.path) && !this.lists.filesWritten.has(JSON.stringify(file));
     if (list === 'filesRead' && !isInput) return;
@@ -166,10 +173,14 @@ export class EffectLog {
 
   startProgram(): void {
     this.isChangeLast = false;
+    this.openedFiles.clear();
   }
 
   endProgram(run: ProgramRun, output: ErrorOutput): void {
-    const program = { ...run, argv: run.argv.slice(0, maxArguments).map(shorten) };
+    const argv = run.argv.slice(0, maxArguments).map(shorten);
+    const filesEdited = [...this.openedFiles].flatMap(([path, isWritten]) => (isWritten ? shorten(path) : []));
+    const program = { ...run, argv, ...(filesEdited.length > 0 && { filesEdited }) };
+    this.openedFiles.clear();
     const quote = (text: string | undefined): ProgramMessage | undefined =>
       text === undefined ? undefined : { program, text: shorten(text) };
     this.add('programs', program);

@@ -11,8 +11,11 @@ function diagnoseIncident(fault: string, script: string): string {
   return formatDiagnosis(new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(lines).diagnosis);
 }
 
+const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+
+/** The backup on the same line must not be named as the cause. */
 const editApiServer = (change: string): string =>
-  `ssh controlplane sudo sed -i ${change} /etc/kubernetes/manifests/kube-apiserver.yaml`;
+  `ssh controlplane sudo cp ${manifest} /tmp/; ssh controlplane sudo sed -i ${change} ${manifest}`;
 
 it.each([
   ['a misspelled flag value', 'node-authorizer', editApiServer('s/mode=RBAC/mode=Nodes,RBAC/')],

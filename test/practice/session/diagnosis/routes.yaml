@@ -346,3 +346,17 @@ a free volume name next to a recreated Secret:
     kubectl -n delta delete secret invoices-auth
     kubectl -n delta create secret generic invoices-auth --from-literal=PASSWORD=elm-28 --from-literal=USERNAME=oak
     kubectl -n delta patch secret invoices-auth -p '{"immutable":true}'
+
+a user instead of a ServiceAccount:
+  lab: ca-rbac-sa-deployer
+  values: { space: drydock, account: hoist-bot, role: deployer }
+  script: |
+    kubectl create sa hoist-bot -n drydock
+    kubectl create clusterrole deployer --verb=create --resource=deploy,sts,ds
+    kubectl create rolebinding hoist-bot -n drydock --clusterrole=deployer --user=hoist-bot
+
+a static Pod on the wrong node:
+  lab: ca-static-pod-worker
+  values: { node: node01, image: 'nginx:1.29' }
+  script: |
+    ssh controlplane 'kubectl run beacon --image=nginx:1.29 --port=80 --dry-run=client -o yaml | sudo tee /etc/kubernetes/manifests/my.yaml'

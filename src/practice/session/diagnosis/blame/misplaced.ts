@@ -11,18 +11,26 @@ import {
   keyOf,
 } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
-import { measureSimilarity } from '../compare/values.ts';
-import { baseNameOf } from '../files.ts';
+import { measureSimilarity, valueAt } from '../compare/values.ts';
+import { baseNameOf, parseDocuments } from '../files.ts';
 import { isNearSpelling, splitWords } from '../words.ts';
 
 const isAlike = (found: string, wanted: string): boolean =>
   isSimilarName(found, wanted) || isNearSpelling(found, wanted);
 
+/** Returns the kind and the name of the object in a manifest. Any other file is identified by its text. */
+function identifyContent(text = ''): string {
+  const [document] = parseDocuments(text);
+  const name = valueAt(document, ['metadata', 'name']);
+  return name === undefined ? text : `${valueAt(document, ['kind'])}/${name}`;
+}
+
 function isSameCreation(needed: Difference, own: Difference): boolean {
   if (needed.type === 'file' && own.type === 'file') {
     if (needed.reference?.directory !== own.mine?.directory) return false;
-    const hasSameText = own.mine?.text !== '' && own.mine?.text === needed.reference?.text;
-    return hasSameText || isAlike(baseNameOf(own.subject), baseNameOf(needed.subject));
+    const content = identifyContent(own.mine?.text);
+    const hasSameContent = content !== '' && content === identifyContent(needed.reference?.text);
+    return hasSameContent || isAlike(baseNameOf(own.subject), baseNameOf(needed.subject));
   }
   const [wanted, found] = [parseObjectId(needed.subject), parseObjectId(own.subject)];
   if (wanted.name === found.name) return wanted.kind.replace('Cluster', '') === found.kind.replace('Cluster', '');

@@ -18,6 +18,10 @@ export interface FoundRepair extends Repair {
 
 const maxOtherRoutes = 3;
 
+/** The fields of one entry of a list, such as the kind and the namespace of a subject, are corrected together. */
+const entryOf = (edit: Difference): unknown =>
+  edit.type === 'field' && typeof edit.path.at(-2) === 'number' ? [edit.subject, edit.path.slice(0, -1)].join() : edit;
+
 export class RepairSearch {
   /** The differences that the user has caused, and that a failed check may read. */
   private readonly written: Difference[];
@@ -83,7 +87,7 @@ export class RepairSearch {
     if (edits.some((edit) => isWrittenByTool(context, edit)))
       return tryWithinBudget(() => this.withCommands()) ?? found;
     // Several edits may replace the user's approach, where one would correct it.
-    const isSmall = edits.filter((edit) => !isRestart(edit)).length < 2;
+    const isSmall = new Set(edits.filter((edit) => !isRestart(edit)).map(entryOf)).size < 2;
     if (isSmall || !edits.some((edit) => this.written.includes(edit))) return found;
     return tryWithinBudget(() => this.correct(listTaskCorrections) ?? this.followOtherRoute(edits.length - 1)) ?? found;
   }

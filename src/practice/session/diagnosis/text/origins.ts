@@ -3,6 +3,7 @@ import type { ProgramRun } from '#lib/effects.ts';
 import { formatClockDuration } from '#lib/formats/calendar.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { shortenText } from '../../../labs/checks/differences.ts';
 import { hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
@@ -10,7 +11,7 @@ import { findOwnValue } from '../blame/writers.ts';
 import { type Difference, isExtra, isMissing, isPart, isSameSubject, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { parseObjectId } from '../compare/objects.ts';
-import { baseNameOf, shortenPath } from '../files.ts';
+import { baseNameOf, isAnswerFile, shortenPath } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase, WorkStep } from '../types.ts';
 import { hasValue } from '../words.ts';
@@ -102,17 +103,21 @@ function describeWarning(step: WorkStep): Phrase[] {
     : [];
 }
 
-function describeWriter(
-  view: DescribedState,
-  { step, via }: Extract<Origin, { kind: 'wrote' }>,
-  edit: Difference,
-): Phrase {
+/** Of the programs in a line, keeps only the one that edited the file. Of several, that is the one with the value. */
+function narrowToEditor(step: WorkStep, { host, subject }: Difference, value = ''): WorkStep {
+  const runs = listRuns(step);
+  const editors = runs.filter((run) => run.host === host && run.filesEdited?.includes(subject));
+  const [editor, other] = editors.length > 1 ? editors.filter(({ argv }) => hasValue(argv.join(' '), value)) : editors;
+  if (!step.effects || !editor || other || runs.length === 1) return step;
+  const effects = { ...step.effects, programs: [editor], kubectl: [], error: undefined };
+  return { ...step, line: editor.argv.map(quoteWord).join(' '), effects };
+}
+
+function describeWriter(view: DescribedState, origin: Extract<Origin, { kind: 'wrote' }>, edit: Difference): Phrase {
+  const { via } = origin;
   const value = findOwnValue(edit);
-  // Of several programs, the one that has the value need not be the one that wrote the file.
-  const runs = listRuns(step).map(({ argv }) => argv.join(' '));
-  const isAmbiguous =
-    isPart(edit) && runs.length > 1 && runs.some((run) => run.includes(edit.subject) && !hasValue(run, value ?? ''));
-  const action = nameAction(step, isAmbiguous ? edit.subject : value);
+  const step = isPart(edit) && !isAnswerFile(view.task, edit) ? narrowToEditor(origin.step, edit, value) : origin.step;
+  const action = nameAction(step, value);
   if (via)
     return phrase('origin.viaFile', {
       action,

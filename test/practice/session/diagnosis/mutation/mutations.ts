@@ -43,6 +43,8 @@ const substitutions: Readonly<Record<string, Substitution>> = {
     replace: () => '',
   },
   missingField: { pattern: /\n +(?!name:|namespace:|kind:|image:)\w+: [^\n|{[]+(?=\n)/g, replace: () => '' },
+  subjectKind: { pattern: /--serviceaccount=[\w-]+:/g, replace: () => '--user=' },
+  wrongHost: { pattern: /(?<=^ssh )node0[12](?= )/g, replace: (host) => (host === 'node01' ? 'node02' : 'node01') },
   missingNamespace: {
     pattern: /(?<=(kubectl|helm)[^|\n]*) (-n |--namespace=)[\w-]+|(?<=metadata:\n {2}name: \S+)\n {2}namespace: \S+/g,
     replace: () => '',
