@@ -30,7 +30,7 @@ const start = (home: string, ...words: string[]): ChildProcess =>
   spawn(process.execPath, [program, home, ...words], { env: cleanProcessEnv, stdio: 'ignore' });
 const ended = (child: ChildProcess): Promise<number | null> => new Promise((done) => child.on('close', done));
 const names = (home: string): string[] =>
-  execFileSync(process.execPath, [program, home, 'list'], { env: cleanProcessEnv, encoding: 'utf8' })
+  execFileSync(process.execPath, [program, home, 'list'], { env: cleanProcessEnv, encoding: 'utf8', stdio: 'pipe' })
     .split('\n')
     .filter(Boolean);
 const newHome = (): string => mkdtempSync(join(folder, 'home-'));
