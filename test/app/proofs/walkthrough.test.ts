@@ -95,4 +95,5 @@ it('expands a script that is written as a difference, and refuses one that no lo
     );
   expect(expand('mill')).toBe('# A typo.\nkubectl create ns mil\nls\n');
   expect(() => expand('barn')).toThrow('must occur once in solution.sh, but occurs 0 times');
+  expect(() => expand('c')).toThrow('must occur once in solution.sh, but occurs 2 times');
 });

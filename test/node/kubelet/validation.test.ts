@@ -26,6 +26,10 @@ it.each([
     'imageGCHighThresholdPercent: 60',
     'invalid configuration: imageGCLowThresholdPercent (--image-gc-low-threshold) 80 must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) 60',
   ],
+  [
+    'imageGCHighThresholdPercent: 80',
+    'invalid configuration: imageGCLowThresholdPercent (--image-gc-low-threshold) 80 must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) 80',
+  ],
   ['registerWithTaints: [{key: a, value: b, effect: Noschedule}, {key: c}]', 'invalid taint: {a b Noschedule <nil>}'],
   [
     'memorySwap: {swapBehavior: UnlimitedSwap}',
