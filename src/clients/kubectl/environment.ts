@@ -84,8 +84,8 @@ export interface KubectlEnvironment {
   /** Called for each object of a manifest. Provided by kubectl itself if `effects` is set. */
   noteManifest?(target: ObjectTarget): void;
   /**
-   * Enables the discovery cache in `~/.kube/cache`. `list` caches only the group list to save space; the other
-   * documents are fetched each time.
+   * Enables the discovery cache in `~/.kube/cache`. `list` caches only the group list and third-party groups to save
+   * space; the other documents are fetched each time.
    */
   keepsDiscovery?: 'whole' | 'list';
   /** Returns how long the server has been running since `from`. Defaults to the full elapsed time. */

@@ -72,6 +72,13 @@ const locateInput = ({ command }: CommandTrace): Location =>
     ? { text: sentence('requests.command') }
     : inCommand;
 
+/** The types of an aggregated API are unknown, so they count as served. */
+const isServed = (group: string, version: string, resource: string, { cluster, client }: WhyContext): boolean =>
+  Boolean(
+    cluster.server.resourceAt(group, version, resource) ??
+      client.find('apiservices.apiregistration.k8s.io', `${version}.${group}`)?.spec?.service,
+  );
+
 export const explainRequest: Explainer<'request'> = ({ exchange, trace }, context) => {
   const { request, response } = exchange;
   const status = response.body;
@@ -80,6 +87,9 @@ export const explainRequest: Explainer<'request'> = ({ exchange, trace }, contex
     steps: [],
     cause: { text: sentence(`requests.${key}`, params), where },
   });
+  // kubectl's discovery cache keeps a type after its CRD is deleted.
+  if (response.code === 404 && group && resource && !isServed(group, version, resource, context))
+    return blame('noType', { type: `${resource}.${version}.${group}` }, locateInput(trace));
   if (status.reason === 'NotFound' && status.details?.name) {
     const answer = explainNotFound(exchange, locateInput(trace), context);
     // An object that does not exist is not a place to look at.

@@ -136,6 +136,15 @@ kubectl create configmap settings --from-literal=MODE=other`,
     'kubectl create clusterrole nodes --verb=list --resource=nodes\nkubectl create rolebinding bob --clusterrole=nodes --user=bob',
     run('kubectl get nodes --as bob'),
   ],
+  'a deleted CRD that kubectl has cached': [
+    `${object(
+      'apiextensions.k8s.io/v1',
+      'CustomResourceDefinition',
+      'crates.example.com',
+      'spec: {group: example.com, scope: Namespaced, names: {plural: crates, kind: Crate}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}',
+    )}kubectl get crates\nkubectl delete crd crates.example.com`,
+    run('kubectl get crates'),
+  ],
   'a binding for another user': [
     'kubectl create role reader --verb=list --resource=pods\nkubectl create rolebinding reader --role=reader --user=alice',
     run('kubectl get pods --as bob'),

@@ -11,7 +11,7 @@ export type FetchDiscoveryDocument = (path: string) => Json | undefined;
 export interface DiscoveryCache {
   directory: string;
   files: Pick<KubectlFileSystem, 'readFile' | 'writeFile' | 'mkdir'>;
-  /** Whether all documents are cached. Otherwise only the group list is, which records that discovery has run. */
+  /** Whether all documents are cached. Otherwise only the group list and third-party groups are. */
   isWhole: boolean;
   now(): number;
   /**
@@ -34,6 +34,9 @@ const cacheFileOf = (path: string): string =>
 
 const pathOfVersion = (groupVersion: string): string =>
   groupVersion.includes('/') ? `/apis/${groupVersion}` : `/api/${groupVersion}`;
+
+/** These groups come and go with their CRDs, so users see the effects of a stale cache. */
+const isThirdPartyGroup = (name: string): boolean => name.includes('.') && !name.endsWith('.k8s.io');
 
 const coreGroup = {
   name: '',
@@ -90,8 +93,8 @@ export class DiscoveryDocuments {
     const list = this.fetchDocument('/apis');
     if (!core || !list) return path === '/apis' ? list : core;
     this.known.set('/api/v1', core).set('/apis', list);
-    if (this.cache.isWhole)
-      for (const group of list.groups as Json[])
+    for (const group of list.groups as Json[])
+      if (this.cache.isWhole || isThirdPartyGroup(group.name))
         for (const { groupVersion } of group.versions)
           this.known.set(pathOfVersion(groupVersion), this.fetchDocument(pathOfVersion(groupVersion)));
     this.writeCache(this.cache, list);
@@ -105,8 +108,10 @@ export class DiscoveryDocuments {
       files.writeFile(`${directory}/${file}`, JSON.stringify(document), 0o660);
     };
     try {
-      if (isWhole)
-        for (const [path, document] of this.known) if (path !== '/apis' && document) write(cacheFileOf(path), document);
+      for (const [path, document] of this.known) {
+        const [, , group = ''] = path.split('/');
+        if (path !== '/apis' && document && (isWhole || isThirdPartyGroup(group))) write(cacheFileOf(path), document);
+      }
       // Written last, so that its timestamp exists only for a complete cache.
       write(groupsFile, { ...list, groups: [coreGroup, ...list.groups], fetched: new Date(now()).toISOString() });
     } catch {
