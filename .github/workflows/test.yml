@@ -64,6 +64,18 @@ jobs:
     if: github.event_name == 'schedule'
     uses: ./.github/workflows/proofs.yml
 
+  control-plane:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - uses: mamba-org/setup-micromamba@v2
+      - run: npm run control-plane
+
   platforms:
     strategy:
       fail-fast: false
