@@ -11,7 +11,7 @@ import {
   readSkills,
   readTutorials,
 } from '#app/content/labs.ts';
-import { loadSession } from './recorded/session.mjs';
+import { loadSession } from './recorded/session.ts';
 
 const root = join(import.meta.dirname, '..');
 const readText = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -28,15 +28,20 @@ const readme = 'README.md';
 const guide = 'docs/guide.md';
 const measurements = 'docs/measurements.md';
 
-it('the number of matching responses is that of the recordings', () => {
+it.each([
+  ['kubectl and Helm', false],
+  ['nodes and containers', true],
+])('the number of matching commands for %s is that of the recordings', (subject, isNodeSet) => {
   const directory = join(import.meta.dirname, 'recorded');
+  const isInSet = (path: string): boolean => path.startsWith('nodes') === isNodeSet;
   const compared = readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.session'))
+    .filter((path) => path.endsWith('.session') && isInSet(path))
     .flatMap((path) => loadSession(join(directory, path)).steps)
     .filter((step) => step.kind === 'run' && !step.unstable).length;
-  const failing = Object.values(JSON.parse(readText('test/recorded/failing.json'))).flat().length;
-  expect(findFigures(measurements, 'a real cluster | N of N |')).toEqual([compared - failing, compared]);
-  expect(findFigures(readme, 'reproduces N of N responses')).toEqual([compared - failing, compared]);
+  const known: Record<string, number[]> = JSON.parse(readText('test/recorded/failing.json'));
+  const failing = Object.entries(known).flatMap(([path, numbers]) => (isInSet(path) ? numbers : [])).length;
+  expect(findFigures(measurements, `${subject} | N of N |`)).toEqual([compared - failing, compared]);
+  expect(findFigures(readme, `N of N commands for ${subject}`)).toEqual([compared - failing, compared]);
 });
 
 it('the README has the number of labs that docs/measurements.md has', () => {

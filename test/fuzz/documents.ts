@@ -5,7 +5,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Json } from '#lib/json.ts';
 import { json, noise } from './words.ts';
-import { loadSession } from '../recorded/session.mjs';
+import { loadSession } from '../recorded/session.ts';
 
 const recorded = join(import.meta.dirname, '../recorded');
 

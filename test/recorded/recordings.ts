@@ -1,13 +1,16 @@
 // Replays sessions recorded on a real cluster and checks the results against the list of known failures.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
-import { sampleCases } from '../sampling.ts';
-import { mask } from './mask.mjs';
+import { releaseOf } from '#releases/index.ts';
+import { ciTier, fullTier, sampledTier, type Tier } from '../sampling.ts';
+import { HostUser } from './hostUser.ts';
+import { type Mask, maskClientOutput, maskNodeOutput } from './mask.ts';
+import { matchesRecording } from './match.ts';
 import { SimulatedUser, type UserCommandResult } from './user.ts';
-import { loadSession, type Step } from './session.mjs';
+import { formatStep, loadSession, type RunStep, splitLines } from './session.ts';
 
 const folder = import.meta.dirname;
 export const recordingStartTime = Date.parse('2026-03-02T10:00:00Z');
@@ -19,11 +22,19 @@ export type KnownFailures = Record<string, number[]>;
 
 const readKnownFailures = (): KnownFailures => JSON.parse(readFileSync(join(folder, 'failing.json'), 'utf8'));
 
-export const topics = (): string[] =>
-  readdirSync(folder, { withFileTypes: true })
+const listDirectories = (path: string): string[] =>
+  readdirSync(join(folder, path), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map((entry) => entry.name)
     .sort();
+
+/** The topics of each set of recordings. */
+export const topics = {
+  clients: listDirectories('.').filter((name) => name !== 'nodes'),
+  nodes: listDirectories('nodes').map((name) => `nodes/${name}`),
+};
+
+const isNodeSession = (session: string): boolean => session.startsWith('nodes/');
 
 export const sessionsOf = (topic: string): string[] =>
   readdirSync(join(folder, topic))
@@ -31,73 +42,60 @@ export const sessionsOf = (topic: string): string[] =>
     .sort()
     .map((name) => `${topic}/${name}`);
 
-const stateByProfile = new Map<ProfileName, string>();
+const initialStates = new Map<string, string>();
 
-/** Returns the session's cluster profile, given in its header as `# profile: kubeadm`. */
-export const profileOf = (session: string): ProfileName =>
-  (/^# profile: (\w+)$/m.exec(readFileSync(join(folder, session), 'utf8'))?.[1] ?? 'plain') as ProfileName;
+/** Returns the value of a line such as `# profile: kubeadm`. */
+const readHeader = (session: string, key: string): string | undefined =>
+  new RegExp(`^# ${key}: (\\S+)$`, 'm').exec(readFileSync(join(folder, session), 'utf8'))?.[1];
+
+export const profileOf = (session: string): ProfileName => (readHeader(session, 'profile') ?? 'plain') as ProfileName;
 
 /** Returns a cluster in the state in which the recording started. */
 function clusterOf(session: string): ClusterState {
   const profile = profileOf(session);
-  let text = stateByProfile.get(profile);
+  const release = releaseOf(readHeader(session, 'kubernetes'));
+  const key = `${profile} ${release.name}`;
+  let text = initialStates.get(key);
   if (text === undefined) {
-    const cluster = new Cluster(Cluster.create({ profile, now: recordingStartTime }), false);
+    const cluster = new Cluster(Cluster.create({ profile, release, now: recordingStartTime }), false);
     // Advance in two steps, because history is compacted only after the interval has elapsed twice.
     for (const part of [0.5, 1]) cluster.advance(recordingStartTime + part * age);
     text = JSON.stringify(cluster.state);
-    stateByProfile.set(profile, text);
+    initialStates.set(key, text);
   }
   return JSON.parse(text);
 }
 
-const linesOf = (text: string): string[] => {
-  const lines = text.split('\n');
-  if (lines.at(-1) === '') lines.pop();
-  return lines;
-};
-
-type Run = Extract<Step, { kind: 'run' }>;
-
 interface Verdict {
   number: number;
+  matches: boolean;
   recorded: string;
   here: string;
 }
 
-const formatTranscript = (
-  command: string,
-  stdout: readonly string[],
-  stderr: readonly string[],
-  status: number,
-): string =>
-  [
-    `$ ${command}`,
-    mask(stdout),
-    ...mask(stderr)
-      .split('\n')
-      .filter(Boolean)
-      .map((line) => `2> ${line}`),
-    `=> ${status}`,
-  ].join('\n');
-
-const pictureOf = (command: string, { stdout, stderr, status }: UserCommandResult): string =>
-  formatTranscript(command, linesOf(stdout), linesOf(stderr), status);
+function compareStep(step: RunStep, result: UserCommandResult, mask: Mask): Omit<Verdict, 'number'> {
+  const actual = { ...step, ...result, stdout: splitLines(result.stdout), stderr: splitLines(result.stderr) };
+  const format = (run: RunStep): string =>
+    formatStep({ ...run, stdout: splitLines(mask(run.stdout)), stderr: splitLines(mask(run.stderr)) });
+  return { matches: matchesRecording(step, actual, mask), recorded: format(step), here: format(actual) };
+}
 
 /** Runs the commands of a recording. */
 export interface ReplayDriver {
   type(line: string): UserCommandResult | Promise<UserCommandResult>;
+  typeOnHost?(host: string, line: string): UserCommandResult;
   wait(seconds: number): void;
-  leave(): void;
+  leave?(): void;
 }
 
 /** Replays a session and returns the recorded and actual output of each compared command. */
 export async function replay(
   session: string,
   createDriver = (files: Readonly<Record<string, string>>): ReplayDriver =>
-    new SimulatedUser(clusterOf(session), files),
+    new (isNodeSession(session) ? HostUser : SimulatedUser)(clusterOf(session), files),
 ): Promise<Verdict[]> {
   const { steps, files } = loadSession(join(folder, session));
+  const mask = isNodeSession(session) ? maskNodeOutput : maskClientOutput;
   const driver = createDriver(files);
   const verdicts: Verdict[] = [];
   let number = 0;
@@ -106,36 +104,42 @@ export async function replay(
       if (step.kind === 'wait') driver.wait(step.seconds);
       if (step.kind !== 'run') continue;
       number++;
-      const here = await driver.type(step.command);
-      if (!step.unstable)
-        verdicts.push({ number, recorded: recordedPicture(step), here: pictureOf(step.command, here) });
+      const result = step.host ? driver.typeOnHost?.(step.host, step.command) : await driver.type(step.command);
+      if (!result) throw new Error(`${session} has commands for a node, so it belongs in nodes/`);
+      if (!step.unstable) verdicts.push({ number, ...compareStep(step, result, mask) });
     }
   } finally {
-    driver.leave();
+    driver.leave?.();
   }
   return verdicts;
 }
 
-const recordedPicture = ({ command, stdout, stderr, status }: Run): string =>
-  formatTranscript(command, stdout, stderr, status);
-
 /** Asserts that every output matches the recording, except for known failures. */
 export function expectRecorded(session: string, verdicts: readonly Verdict[]): void {
   const known = readKnownFailures()[session] ?? [];
-  for (const { number, recorded, here } of verdicts) if (!known.includes(number)) expect(here).toBe(recorded);
+  for (const { number, matches, recorded, here } of verdicts) {
+    if (known.includes(number) || matches) continue;
+    assert.fail(here, recorded, `command ${number} differs from the recording`);
+  }
+}
+
+/** CI has time for only half of the recordings of nodes. */
+function tierOf(session: string, index: number): Tier {
+  if (!isNodeSession(session)) return sampledTier(6, index);
+  return index % 2 === 0 ? ciTier : fullTier(session);
 }
 
 /** Defines the tests for one topic. */
 export function testTopic(topic: string): void {
   const failing = readKnownFailures();
   describe(topic, () => {
-    for (const [session, tier] of sampleCases(6, sessionsOf(topic))) {
-      it(session, tier, async () => {
+    for (const [index, session] of sessionsOf(topic).entries()) {
+      it(session, tierOf(session, index), async () => {
         const verdicts = await replay(session);
         const known = failing[session] ?? [];
         expectRecorded(session, verdicts);
         const repaired = verdicts
-          .filter(({ number, recorded, here }) => known.includes(number) && here === recorded)
+          .filter(({ number, matches }) => matches && known.includes(number))
           .map(({ number }) => number);
         expect(repaired, 'these agree now: npm run recordings takes them off the list').toEqual([]);
       });

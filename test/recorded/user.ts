@@ -35,7 +35,7 @@ interface ProgramCall {
 }
 
 /** Approximate duration of a real command in milliseconds. helm makes many API requests and waits between them. */
-const commandTime = (line: string): number => (/\bhelm\b/.test(line) ? 5000 : 150);
+export const commandTime = (line: string): number => (/\bhelm\b/.test(line) ? 5000 : 150);
 
 /** Bash stub for kubectl and helm: forwards its arguments to this process and prints the responses in order. */
 const client = `#!/bin/bash

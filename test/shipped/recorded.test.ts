@@ -7,9 +7,7 @@ import { ShippedUser } from './user.ts';
 
 // Sampling interval. A process per command is 50 times slower than running in-process.
 const every = 10;
-const sessions = topics()
-  .flatMap(sessionsOf)
-  .filter((_, i) => i % every === 0);
+const sessions = topics.clients.flatMap(sessionsOf).filter((_, i) => i % every === 0);
 
 describe('replayed against the built kubectl', () => {
   /** One template user per profile, each with a fresh cluster. */

@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
-import { loadSession, type Step } from '../../recorded/session.mjs';
+import { loadSession, type Step } from '../../recorded/session.ts';
 import { runHelmOffline } from './offline.ts';
 
 const folder = join(import.meta.dirname, 'charts');

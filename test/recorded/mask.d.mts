@@ -1,2 +1,0 @@
-// Types of mask.mjs.
-export function mask(lines: readonly string[]): string;

@@ -1,0 +1,4 @@
+// @module-tag long
+import { testTopic } from '../recordings.ts';
+
+testTopic('nodes/containers');
