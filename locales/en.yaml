@@ -491,7 +491,8 @@ work:
   replaced: The cluster was replaced in another window, so this terminal was closed.
   sandbox: >-
     Use this cluster to experiment. Your changes are saved and are not graded. Run `ssh node01` to connect to a node. To
-    reset the cluster, run `cka-lab cluster new` outside this app.
+    reset the cluster, press Ctrl-G r.
+  resetSandbox: Delete the sandbox cluster and its files, and create a new one?
   labels:
     test: 'TEST'
     exam: 'EXAM'
@@ -857,6 +858,9 @@ actions:
   describe:
     label: Describe
     help: 'Run `kubectl describe` on the selection'
+  resetSandbox:
+    label: Reset
+    help: Replace the sandbox with a new cluster of the same profile
   why:
     label: Hint
     help: Explain the last command that failed, or what is unhealthy

@@ -453,8 +453,8 @@ work:
   exited: 셸을 종료하여 터미널이 닫혔습니다.
   replaced: 다른 창에서 클러스터가 교체되어 이 터미널이 닫혔습니다.
   sandbox: >-
-    이 클러스터에서 자유롭게 실험하세요. 변경 사항은 저장되며 채점되지 않습니다. 노드에 접속하려면 `ssh node01` 명령을 실행하세요. 클러스터를 초기화하려면 앱 밖에서 `cka-lab cluster
-    new` 명령을 실행하세요.
+    이 클러스터에서 자유롭게 실험하세요. 변경 사항은 저장되며 채점되지 않습니다. 노드에 접속하려면 `ssh node01` 명령을 실행하세요. 클러스터를 초기화하려면 Ctrl-G r을 누르세요.
+  resetSandbox: 샌드박스 클러스터와 파일을 삭제하고 새로 만들까요?
   labels:
     test: '테스트'
     exam: '시험'
@@ -802,6 +802,9 @@ actions:
   describe:
     label: 상세 정보
     help: '선택한 항목에 `kubectl describe` 실행'
+  resetSandbox:
+    label: 초기화
+    help: 샌드박스를 같은 프로필의 새 클러스터로 교체
   why:
     label: 힌트
     help: 마지막으로 실패한 명령이나 비정상 상태를 설명합니다

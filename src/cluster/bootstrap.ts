@@ -7,7 +7,12 @@ import type { ClusterState } from './state.ts';
 import { createLoopbackClient } from './apiServers.ts';
 import { adoptLeaders } from './election/candidates.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { type InitialObject, controlPlaneInitialObjects, apiServerInitialObjects } from './profiles/index.ts';
+import {
+  type InitialObject,
+  controllerManagerInitialObjects,
+  controlPlaneInitialObjects,
+  apiServerInitialObjects,
+} from './profiles/index.ts';
 import { postStartHookName, reconcileDefaultObject } from './postStartHook.ts';
 
 /** The parts of a cluster that bootstrapping uses. */
@@ -32,11 +37,14 @@ export function createInitialObjects(server: Transport, objects: readonly Initia
   }
 }
 
-/** Creates the objects that an API server bootstraps in an empty etcd. */
+/** Creates the objects that a control plane bootstraps in an empty etcd. */
 export const seedEmptyEtcd = ({ server, state }: Pick<BootstrapTarget, 'server' | 'state'>): void =>
   createInitialObjects(
     server,
-    controlPlaneInitialObjects(state.profile, state.pki, state.sim.now, server.release(), state.hosts),
+    [
+      ...controlPlaneInitialObjects(state.profile, state.pki, state.sim.now, server.release(), state.hosts),
+      ...controllerManagerInitialObjects(server.release()),
+    ],
     state.sim.now,
   );
 

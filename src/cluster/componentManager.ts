@@ -24,7 +24,7 @@ import {
   listWatchers,
   type Watcher,
 } from './components.ts';
-import { recordReconcileResult } from './election/deniedRequests.ts';
+import { logProvisionerDenial, recordReconcileResult } from './election/deniedRequests.ts';
 import { memoizeByNodeNames } from './hostLifecycle.ts';
 import { listComponentInstances } from './instances.ts';
 import { recordDefect } from './notices.ts';
@@ -150,6 +150,8 @@ export class ComponentManager {
     if (this.state.apiClients?.retryAt !== undefined && isControllerDisconnected(part, this.state.hosts))
       return undefined;
     const context = this.contextIn(part);
+    if (program === 'local-path-provisioner')
+      return logProvisionerDenial(this.state.hosts, key, context.now, () => component.reconcile(key, context));
     if (!isRateLimited(program)) return component.reconcile(key, context);
     const { limiter, simulation } = this.deps;
     context.shouldYield = () => {

@@ -102,6 +102,10 @@ export function listComponentInstances(
         set memory(value) {
           run.memory = value;
         },
+        recordRefusal(message) {
+          if (message === undefined) delete run.refusal;
+          else run.refusal = message;
+        },
         log(text) {
           run.asked = [...(run.asked ?? []), { at: now, text, stream: 'stderr' }];
         },

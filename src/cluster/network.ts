@@ -10,6 +10,7 @@ import {
   findRunOfProgram,
   captureExchange,
   type HostState,
+  interfaceAddressOf,
   isCapturing,
   canDropPackets,
   findPacketDrop,
@@ -92,7 +93,9 @@ export function networkIn({ server, state, listening, version }: ClusterNetworkS
     inPod: (pod, port, at) => listening.inPod(pod, port, at),
     onNode: (node, port, at, isLoopback) => listening.onNode(node, port, at, isLoopback),
     hostNameAt(ip) {
-      const host = state.hosts.find(({ facts }) => facts.address === ip);
+      const host =
+        state.hosts.find(({ facts }) => facts.address === ip) ??
+        state.hosts.find((each) => ['flannel.1', 'cni0'].some((link) => interfaceAddressOf(each, link) === ip));
       return host && nodeNameOf(host);
     },
     staleRulesOn: (node) => findHostOfNode(state.hosts, node)?.portals as readonly ServiceProxyRule[] | undefined,

@@ -78,6 +78,12 @@ export function resetCluster(lease: LabLease, profile: LabProfile, release?: Rel
   replaceCluster(lease, { state: createClusterState(profile, Date.now(), release) });
 }
 
+/** Replaces the cluster with a new one of the same profile and release. Call this in a transaction. */
+export function recreateCluster(lease: LabLease): void {
+  lease.includeCluster();
+  replaceCluster(lease, { state: createSandboxLike(lease.cluster.state) });
+}
+
 /** The file in which `cka-lab serve` records its port while it is listening. */
 export const servePortPath = (directory: string): string => join(directory, 'serve.port');
 

@@ -44,6 +44,7 @@ export const describeUserComputer = (state: ClusterState, cwd: string) =>
     version: selectedReleaseOf(state).kubectlBuild.gitVersion,
     ...(process.argv[1] ? { program: process.argv[1] } : {}),
     fetch: download,
+    isSandbox: state.isSandbox,
   }) satisfies Partial<KubectlEnvironment>;
 
 /** Keeps what `cka-lab why` needs to explain the command if it fails. */

@@ -120,7 +120,8 @@ export function scp(args: readonly string[]): Promise<number> {
   };
   const open = (user: string): InteractiveShell =>
     openShell(createBaseState(user, process.cwd()), { ...localFiles, read });
-  const usual = open('candidate');
+  // Only root can log in as root.
+  const usual = open(args.some((arg) => /^root@[^/:]+:/.test(arg)) ? 'root' : 'candidate');
   const shell = usual.login ? open(usual.login.user) : usual;
   return run(shell, ['scp', ...args].map(singleQuoted).join(' '), recorded);
 }

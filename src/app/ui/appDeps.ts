@@ -104,8 +104,8 @@ export interface AppDeps {
   openDashboard(changed: () => void): Pick<Dashboard, 'overview' | 'error' | 'now' | 'describe' | 'close'>;
   /** Calls `changed` with the task's objects, or undefined if they cannot be read. Returns a function that stops it. */
   watchObjects(query: ObjectQuery, changed: (roots: readonly ObjectNode[] | undefined) => void): () => void;
-  /** Replaces the user's cluster with a new one. */
-  newCluster(): void;
+  /** Replaces the user's cluster with a new one, which is the standard one unless it keeps its profile and version. */
+  newCluster(options?: { keepsProfile: boolean }): void;
   /** Watches the tutorial until closed. `changed` is called when the step's status changes. */
   watchTutorial(changed: () => void): Pick<TutorialWatcher, 'recheck' | 'skip' | 'close'>;
   readPreferences(): Preferences;

@@ -1,4 +1,5 @@
 // Reports the limits of the lab's stand-ins for public charts, and finds the versions that their index omits.
+import { printable } from '#lib/formats/printable.ts';
 import { getOwn, isObject, type Json } from '#lib/json.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { resolveStandInVersion, standInAnnotations } from '#lib/unsimulated/standIns.ts';
@@ -44,6 +45,16 @@ export function noteStandInLimits(
   }
   const limit = metadata.annotations?.[standInAnnotations.limit];
   if (limit && path !== 'template') environment.noteLimit?.(`${limit.replace(/\p{Cc}/gu, ' ')}\n`);
+}
+
+/** Call after an installation. Nothing has failed, so this is not a limit notice, which `why` would take as a cause. */
+export function noteInstalledStandIns(call: HelmCall, { metadata, dependencies }: Chart): void {
+  if (!call.environment.isSandbox) return;
+  if (isStandIn(metadata))
+    call.environment.noteLimit?.(
+      `cka-lab: the chart ${printable(metadata.name)} is a small stand-in. The real chart's objects, images and values differ.\n`,
+    );
+  for (const dependency of dependencies) noteInstalledStandIns(call, dependency);
 }
 
 /** Explains a version outside a stand-in's range, unless it is too far ahead to be a real one. */

@@ -79,6 +79,8 @@ export interface KubectlEnvironment {
   fetch?(url: string): Download | undefined;
   /** Queues a `cka-lab:` line, which is printed when the command exits. Provided by `withLimitNotices`. */
   noteLimit?(notice: string | undefined): void;
+  /** Whether the user is working without a task or a tutorial. */
+  isSandbox?: boolean | undefined;
   /** If set, kubectl reports what it was asked to do. */
   effects?: EffectLog | undefined;
   /** Called for each object of a manifest. Provided by kubectl itself if `effects` is set. */

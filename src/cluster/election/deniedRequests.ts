@@ -1,4 +1,5 @@
-// The errors that a leading kube-scheduler or kube-controller-manager logs while it lacks a permission.
+// The errors that a leading kube-scheduler or kube-controller-manager, or the local-path provisioner, logs while it
+// lacks a permission.
 import { splitKey } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { authenticate } from '#kubernetes/apiserver/authentication.ts';
@@ -78,10 +79,38 @@ function listControllerErrors(key: string, message: string): string[] {
   return [formatError('controller.go:353', `"Unhandled Error" err=${error} logger="UnhandledError"`)];
 }
 
+const isDenial = (error: unknown): error is ApiError =>
+  error instanceof ApiError && error.code === 403 && / cannot \w+ resource /.test(error.message);
+
+/** Runs a reconcile of the local-path provisioner, and logs its denied request until one succeeds. */
+export function logProvisionerDenial<Result>(
+  hosts: readonly HostState[],
+  key: string,
+  now: number,
+  reconcile: () => Result,
+): Result {
+  const run = hosts.map((host) => findRunOfProgram(host, 'local-path-provisioner')).find(Boolean);
+  const texts: string[] = [];
+  try {
+    return reconcile();
+  } catch (error) {
+    if (isDenial(error)) texts.push(formatError('controller.go:957', `error syncing ${quote(key)}: ${error.message}`));
+    throw error;
+  } finally {
+    if (run)
+      setRecurringLines(
+        run,
+        texts.map((text) => ({ text, ...controllerRetries })),
+        now,
+        key,
+      );
+  }
+}
+
 /** Call after each reconcile, with the error that it threw, if any. */
 export function recordReconcileResult(leader: Leader, component: string, key: string, error?: unknown): void {
   const run = findLeaderRun(leader);
-  const isDenied = error instanceof ApiError && error.code === 403 && / cannot \w+ resource /.test(error.message);
+  const isDenied = isDenial(error);
   if (!run || !(isDenied || run.recurring)) return;
   if (isDenied && (run.recurring ?? []).filter(({ until }) => until === undefined).length >= maxLines) return;
   const describe = ({ message }: ApiError) =>

@@ -7,7 +7,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import { buildAddonObjects } from './addonObjects.ts';
 import { bootstrapObjects, buildNodeObject, buildApiServerObjects } from './bootstrapObjects.ts';
 import { createHosts } from './hosts.ts';
-import { kubeadmObjects } from './kubeadmObjects.ts';
+import { buildControllerAccounts, kubeadmObjects } from './kubeadmObjects.ts';
 import { type Hostnames, type ProfileName, profiles, resolveProfile } from './names.ts';
 import { createPki, type Pki } from './pki.ts';
 import { type ClusterProfile, releaseOfProfile } from './profile.ts';
@@ -130,6 +130,10 @@ export function buildInitialObjects(name: ProfileName, selected: Release, pki: P
 /** The objects that every API server of a release creates for itself. */
 export const apiServerInitialObjects = (now: Instant, release: Release): InitialObject[] =>
   withResources(bootstrapObjects(now, release).map((object) => ({ object, manager: bootstrapFieldManager(object) })));
+
+/** The ServiceAccounts that kube-controller-manager creates for its controllers. */
+export const controllerManagerInitialObjects = (release: Release): InitialObject[] =>
+  withResources(buildControllerAccounts(release).map((object) => ({ object, manager: 'kube-controller-manager' })));
 
 function withResources(objects: readonly Pick<InitialObject, 'object' | 'manager'>[]): InitialObject[] {
   const resources = new Map(

@@ -13,6 +13,7 @@ import {
   buildBootstrapTokenSecret,
 } from '#node/commands/kubeadm/phases/objects.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import type { Release } from '#releases/index.ts';
 import { buildProfileInitConfiguration } from './configuration.ts';
 import kubeadm from './facts/kubeadm.json' with { type: 'json' };
 import type { Pki } from './pki.ts';
@@ -20,8 +21,8 @@ import { type ClusterProfile, releaseOfProfile } from './profile.ts';
 import { addedControllerAccounts } from './releaseRbac.ts';
 
 /** Each controller has a separate ServiceAccount (--use-service-account-credentials). */
-const controllerAccounts = (profile: ClusterProfile): KubeObject[] =>
-  [...kubeadm.controllers, ...addedControllerAccounts(releaseOfProfile(profile))].map((name) => ({
+export const buildControllerAccounts = (release: Release): KubeObject[] =>
+  [...kubeadm.controllers, ...addedControllerAccounts(release)].map((name) => ({
     apiVersion: 'v1',
     kind: 'ServiceAccount',
     metadata: { name, namespace: kubeSystemNamespace },
@@ -49,6 +50,6 @@ export function kubeadmObjects(profile: ClusterProfile, pki: Pki, now: Instant):
         now,
       ),
     ),
-    ...controllerAccounts(profile),
+    ...buildControllerAccounts(releaseOfProfile(profile)),
   ];
 }

@@ -207,7 +207,7 @@ export const metallb = (version = 'v0.15.3'): KubeObject[] => [
   clusterRole(
     'metallb-system:controller',
     [
-      rule([''], ['services', 'namespaces'], ['get', 'list', 'watch', 'update']),
+      rule([''], ['services', 'namespaces'], ['get', 'list', 'watch']),
       rule([''], ['nodes'], ['list']),
       rule([''], ['services/status'], ['update']),
       rule([''], ['events'], ['create', 'patch']),

@@ -91,7 +91,8 @@ const rules = [
   rule(['gateway.networking.k8s.io'], statuses('httproutes', 'gateways', 'gatewayclasses', ...newerGatewayResources), [
     'update',
   ]),
-  rule([group], ['nginxgateways', 'nginxproxies', ...policyResources], read),
+  rule([group], ['nginxgateways'], read),
+  rule([group], ['nginxproxies', ...policyResources], ['list', 'watch']),
   rule([group], statuses('nginxgateways', ...policyResources), ['update']),
   rule(['coordination.k8s.io'], ['leases'], ['create', 'get', 'update']),
 ];

@@ -2,7 +2,7 @@
 // entry to `projects`.
 import { getOwn } from '#lib/json.ts';
 import { explainUnresolvedHost, isKnownSite } from '#lib/unsimulated/index.ts';
-import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
+import { downloadAdvice, formatLimitNotice, helmAdvice } from '#lib/unsimulated/notice.ts';
 import type { Download, WebResponse } from '#lib/wire/index.ts';
 import { argoCdProject } from './argoCd.ts';
 import { certManagerProjects } from './certManager/manifest.ts';
@@ -11,7 +11,7 @@ import { criDockerdProject } from './criDockerd.ts';
 import { helmProject, serveHelmRelease } from './helmReleases.ts';
 import { documents, kustomizeDirectory, type Manifest, type Project } from './project.ts';
 import { calico, addCommentedPoolCidr } from './calico/manifest.ts';
-import { serveChartUrl } from './charts/index.ts';
+import { describeRegistryChart, serveChartUrl } from './charts/index.ts';
 import { customResources, hasSeparateCrdManifest, tigeraDefinitions, tigeraOperator } from './calico/operator.ts';
 import { parseExampleUrl, readExample } from './examples/index.ts';
 import { flannel } from './flannel.ts';
@@ -274,16 +274,49 @@ const listServedPaths = (project: Project): string[] =>
     .filter((name) => !name.endsWith('/resources.yaml'))
     .map((name) => name.replace(/kustomization\.yaml$/, ''));
 
+/** Software that the lab provides in another way than as a download. */
+const substitutes: readonly (readonly [address: RegExp, advice: string])[] = [
+  [
+    /\/containernetworking\/plugins\//,
+    'The Kubernetes repository has the plugins. Run "apt-get install kubernetes-cni".',
+  ],
+  [/\/kubernetes-sigs\/cri-tools\//, 'The Kubernetes repository has crictl. Run "apt-get install cri-tools".'],
+  [/\/(containerd\/containerd|opencontainers\/runc)\//, 'Run "apt-get install containerd", which includes runc.'],
+  [
+    /\/(etcd-io|coreos)\/etcd\/releases\/|googleapis\.com\/etcd\//,
+    'Control plane nodes have etcdctl and etcdutl. Run "etcdctl version" there.',
+  ],
+  [/(baltocdn|buildkite)\.com\/helm/, helmAdvice],
+];
+
+/** Names the closest thing to a chart that is not served: another version, its project's manifest, or a similar chart. */
+function describeChartAlternative(address: string): string {
+  const words = address.split('/');
+  const isGateway = /gateway-helm|kgateway/.test(address);
+  const chart = describeRegistryChart(isGateway ? ['nginx-gateway-fabric'] : words);
+  if (chart) return chart;
+  const project = projects.find(({ repository }) => words.includes(repository.replace(/^.*\//, '')));
+  const manifest = project && Object.keys(assetsOf(project, project.newest)).find((name) => /\.ya?ml$/.test(name));
+  return manifest
+    ? `Run "kubectl apply -f ${github}/${project.repository}/releases/latest/download/${manifest}" instead.`
+    : 'Run "helm search hub" to list the simulated charts.';
+}
+
 /** Names what the lab serves in place of a URL. It names only the newest release, because older ones may lack a file. */
 function describeAlternatives(address: string): string {
+  const substitute = substitutes.find(([pattern]) => pattern.test(address));
+  if (substitute) return substitute[1];
+  if (/\/index\.yaml$|(chart|helm).*\.tgz$|\/v2\/.*\/(manifests|tags)\//.test(address))
+    return describeChartAlternative(address);
   const project = projects.find(({ repository }) => address.includes(`/${repository}/`));
   if (project) {
     const names = listServedPaths(project);
     const examples = `${names.slice(0, 4).join(', ')}${names.length > 4 ? ' and others' : ''}`;
     return `For ${project.repository} ${project.newest}, the lab serves ${examples}.`;
   }
-  if (/\/examples\//.test(address)) return 'Copy the manifest from the documentation page instead.';
-  if (/\/index\.yaml$|\.tgz$|\/v2\//.test(address)) return 'Run "helm search hub" to list the simulated charts.';
+  if (/(k8s\.io|kubernetes\.io|\/website)\/(.*\/)?examples\//.test(address))
+    return 'Copy the manifest from the documentation page instead.';
+  if (/\.(ya?ml|json)$/.test(address)) return downloadAdvice;
   const names = [...new Set(projects.map(({ repository }) => repository.replace(/^.*\//, '')))].sort();
   return `The lab is offline, but serves k8s.io/examples and the releases of ${names.join(', ')}.`;
 }

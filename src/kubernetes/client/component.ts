@@ -50,6 +50,8 @@ export interface ComponentInstance {
   memory: unknown;
   /** Writes a line to the container log. */
   log(text: string): void;
+  /** Records the API error that has ended its latest sync, or that there was none. */
+  recordRefusal(message: string | undefined): void;
 }
 
 /** The context passed to every call of a component. */

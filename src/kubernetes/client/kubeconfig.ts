@@ -3,7 +3,7 @@ import { tryOr } from '#lib/errors.ts';
 import { encodeBase64 } from '#lib/formats/base64.ts';
 import type { Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
-import { parseYaml } from '#lib/yaml/yaml.ts';
+import { parseYaml, toYaml } from '#lib/yaml/yaml.ts';
 import type { Credential } from './types.ts';
 
 const decodeBase64 = (text: string | undefined): string | undefined =>
@@ -21,16 +21,16 @@ export interface KubeconfigSpec {
   credential: { certificate: string; key: string } | { files: string } | { token: string };
 }
 
-/** Formats a `clusters` entry, which the cluster-info ConfigMap also contains. */
-export const formatClusterEntry = (
+/** Builds a `clusters` entry, which the cluster-info ConfigMap also contains. */
+export const buildClusterEntry = (
   { server, authority }: Pick<KubeconfigSpec, 'server' | 'authority'>,
   name: string,
-): string => `- cluster:
-${authority ? `    certificate-authority-data: ${encodeBase64(authority)}\n` : ''}    server: ${server}
-  name: ${name}
-`;
+) => ({
+  cluster: { ...(authority ? { 'certificate-authority-data': encodeBase64(authority) } : {}), server },
+  name,
+});
 
-function credentialLines(credential: KubeconfigSpec['credential']): Record<string, string> {
+function buildCredentialFields(credential: KubeconfigSpec['credential']): Record<string, string> {
   if ('token' in credential) return { token: credential.token };
   if ('files' in credential) return { 'client-certificate': credential.files, 'client-key': credential.files };
   const { certificate, key } = credential;
@@ -42,20 +42,14 @@ function credentialLines(credential: KubeconfigSpec['credential']): Record<strin
 
 export function formatKubeconfig(spec: KubeconfigSpec): string {
   const { cluster, user, context = `${user}@${cluster}`, namespace } = spec;
-  const lines = Object.entries(credentialLines(spec.credential)).map(([name, value]) => `    ${name}: ${value}\n`);
-  return `apiVersion: v1
-clusters:
-${formatClusterEntry(spec, cluster)}contexts:
-- context:
-    cluster: ${cluster}
-${namespace ? `    namespace: ${namespace}\n` : ''}    user: ${user}
-  name: ${context}
-current-context: ${context}
-kind: Config
-users:
-- name: ${user}
-  user:
-${lines.join('')}`;
+  return toYaml({
+    apiVersion: 'v1',
+    clusters: [buildClusterEntry(spec, cluster)],
+    contexts: [{ context: { cluster, ...(namespace ? { namespace } : {}), user }, name: context }],
+    'current-context': context,
+    kind: 'Config',
+    users: [{ name: user, user: buildCredentialFields(spec.credential) }],
+  });
 }
 
 /** The settings of a kubeconfig's current context. */

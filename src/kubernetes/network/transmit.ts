@@ -31,6 +31,7 @@ export function transmitConnection(
             status: response.status,
             body: response.body,
             ...(response.headers ? { headers: response.headers } : {}),
+            ...(response.missingFile ? { missingFile: response.missingFile } : {}),
           },
         });
       return response;

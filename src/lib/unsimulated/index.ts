@@ -3,7 +3,7 @@
 // these with what is simulated.
 import { shortRepositoryOf } from '../formats/imageReference.ts';
 import { basePrograms, charts, hostPrograms, images, kubectlPlugins, packages, sites } from './names.ts';
-import { formatLimitNotice } from './notice.ts';
+import { formatLimitNotice, helmAdvice } from './notice.ts';
 
 export { formatLimitNotice };
 
@@ -21,7 +21,10 @@ export const explainMissingKubectlPlugin = (name: string): string | undefined =>
 
 export const explainMissingPackage = (name: string): string | undefined =>
   packages.includes(name)
-    ? formatLimitNotice(`the package ${name}`, 'Run "apt-cache search ." to list the simulated packages.')
+    ? formatLimitNotice(
+        `the package ${name}`,
+        name === 'helm' ? helmAdvice : 'Run "apt-cache search ." to list the simulated packages.',
+      )
     : undefined;
 
 export const explainMissingChart = (name: string): string | undefined =>

@@ -18,7 +18,7 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
   [words('k9s stern kubetail kubecolor oc'), 'Use kubectl.'],
   [words('argocd calicoctl cilium cmctl flux hubble istioctl kyverno linkerd velero'), 'Use kubectl or helm.'],
   [words('mkcert'), 'Use openssl.'],
-  [words('git gh'), 'Download files with curl, or pass a URL to "kubectl apply -f" or "kubectl apply -k".'],
+  [words('git gh'), 'Clone the repository on your computer, and copy it with "cka-lab scp -r".'],
   [words('brew dnf snap yum'), 'Use apt-get.'],
   [words('emacs nvim'), 'Use vim or nano.'],
   [words('screen tmux'), 'Open another terminal.'],
@@ -26,10 +26,12 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
   [words('siege wrk'), 'Run curl or wget in a loop.'],
   [words('nmap socat'), 'Use nc.'],
   [words('unzip zip'), 'Use tar or gzip.'],
+  [words('bridge brctl'), 'Use "ip link" or arp.'],
+  [words('lsns'), 'Use "crictl inspectp" to see the namespaces of a Pod.'],
   [words('rsync'), 'Use scp or cp.'],
   [words('firewall-cmd ip6tables iptables-restore nft ufw'), 'Use iptables.'],
   [
-    words(`aa-status ansible ansible-playbook apparmor_parser aws az brctl chronyc conftest conntrack cosign dos2unix
+    words(`aa-status ansible ansible-playbook apparmor_parser aws az chronyc conftest conntrack cosign dos2unix
       ebtables ethtool falco gcc gcloud go grype helmfile htpasswd ipset iscsiadm java kube-bench kube-score kubeconform
       kubeseal kubesec make npm opa pip pip3 runsc showmount skaffold sops ssh-copy-id strace syft terraform
       gpasswd groupmod kubebuilder node pager ssh-keyscan sshpass trivy`),

@@ -16,3 +16,6 @@ export function parseLimitNotice(line: string): LimitNotice | undefined {
     /^cka-lab: (.+?) is not simulated\. This is a limit of the lab\.(?: (.*))?$/.exec(line.trimEnd()) ?? [];
   return subject === undefined ? undefined : { subject, alternative };
 }
+
+export const helmAdvice = 'Helm is already installed. Run "helm version" to check.';
+export const downloadAdvice = 'Download the file on your computer, and copy it with "cka-lab scp".';

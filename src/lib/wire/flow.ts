@@ -15,7 +15,7 @@ export interface IcmpEcho {
 /** A request, and its response if one arrived. */
 export interface FlowExchange {
   request: WebRequest;
-  answer?: Pick<WebResponse, 'status' | 'headers' | 'body'>;
+  answer?: Pick<WebResponse, 'status' | 'headers' | 'body' | 'missingFile'>;
 }
 
 export interface NetworkFlow {

@@ -33,6 +33,8 @@ export interface WebResponse {
   logs?: readonly { text: string; stream: 'stdout' | 'stderr' }[];
   /** A `cka-lab:` line for the client to print, if a limit of the lab affects the response. */
   notice?: string | undefined;
+  /** The file that a static web server has not found, for `why`. */
+  missingFile?: string;
   /** How an Ingress or Gateway proxy has routed the request, for the request's trace. */
   routing?: ProxyDecision;
   /** For streaming responses: returns the data added since the last call, or undefined when the stream has ended. */

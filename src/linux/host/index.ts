@@ -74,6 +74,7 @@ export { logOomKill } from './kernelLog.ts';
 export { type KernelInfo, getKernelInfo } from './kernelInfo.ts';
 export {
   type NetworkLink,
+  interfaceAddressOf,
   linksOf,
   podLinksOf,
   podNetworkOf,

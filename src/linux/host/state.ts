@@ -119,10 +119,7 @@ interface ContainerChildProcess {
 
 /** The parts of the CRI ContainerConfig that cannot be derived from the Pod's names and the run. */
 export interface ContainerConfig {
-  /**
-   * The attempt number, counted from the containers of this name that the runtime still has. It also names the log
-   * file.
-   */
+  /** The attempt number, counted from the runtime's containers of this name. It also names the log file. */
   attempt: number;
   annotations: Record<string, string>;
   mounts: { containerPath: string; hostPath: string; readonly?: true }[];
@@ -195,6 +192,8 @@ export interface ContainerRun {
    */
   component?: string;
   memory?: unknown;
+  /** The API error that has ended the component's latest sync. */
+  refusal?: string;
   served?: number;
   /** The program makes network calls, so its behavior can depend on other workloads. */
   asksNetwork?: true;

@@ -81,6 +81,7 @@ export function queryDnsServer(
   const answer = reached.converse(request);
   // Programs simulated by older versions recorded no response for a nonexistent name.
   if (!answer) return query.types.map(() => ({ status: 'NXDOMAIN', answers: [] }));
+  if (answer.status === 0) return 'refused';
   const messages = answer.status === 200 ? (JSON.parse(answer.body) as DnsMessage[]) : [];
   return messages.length === 0 || messages.some(({ took = 0 }) => took >= dnsTimeouts.once) ? 'timeout' : messages;
 }

@@ -28,6 +28,7 @@ function* runApiClient(call: CommandCall, run: Run, path: string): ShellProgram<
     fetch: (address) => machine.environment.download(address) ?? own.fetch?.(address),
     now: () => machine.now(),
     keepsDiscovery: 'list',
+    isSandbox: machine.environment.isSandbox?.(),
     effects: machine.effects,
   };
   const program = run(call.args, environment);

@@ -160,16 +160,20 @@ function connectToHostProcess(machine: HostMachine, address: string, port: numbe
       outcome: 'open',
       ip: address,
       port,
-      listener: found.unit === 'kubelet' ? { respond: respondToHealthz } : {},
+      listener:
+        found.unit === 'kubelet' ? { respond: respondToHealthz, converse: () => ({ status: 0, body: '' }) } : {},
     };
   return machine.isNode(targetHost) ? undefined : { outcome: 'refused' };
 }
+
+const hasLinkAddress = (host: HostMachine['host'], address: string): boolean =>
+  linksOf(host).some(({ inet }) => inet?.startsWith(`${address}/`));
 
 /**
  * The TTL of a ping reply: each host on the route to a Pod decrements it, and external addresses are many hops away.
  */
 function replyTtlFor({ environment, host }: HostMachine, address: string): number {
-  if (address.startsWith('127.')) return 64;
+  if (address.startsWith('127.') || environment.hosts().some((each) => hasLinkAddress(each, address))) return 64;
   const home = environment
     .hosts()
     .find(({ pods }) => Object.values(pods).some(({ sandbox }) => sandbox?.ip === address));
@@ -192,7 +196,7 @@ function connectDirectly(
 
 /** Pings an address. A host that is down is reported as unreachable. */
 function ping(machine: HostMachine, address: string, echo: IcmpEcho | undefined): PingResult {
-  const isOwnLink = linksOf(machine.host).some(({ inet }) => inet?.startsWith(`${address}/`));
+  const isOwnLink = hasLinkAddress(machine.host, address);
   const targetHost = machine.environment.hosts().find(({ facts }) => facts.address === address);
   if (!isOwnLink && !targetHost)
     return tracedClientOf(machine).respondsToPing(address, machine.now(), echo)

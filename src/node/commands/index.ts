@@ -45,7 +45,8 @@ export {
 } from './commandEnvironment.ts';
 export { startupScript } from './startupFiles.ts';
 export { systemctlVerbs } from './systemctl/index.ts';
-export { parseSshArguments, type TerminalLogins } from './logins.ts';
+export type { TerminalLogins } from './logins.ts';
+export { parseSshArguments } from './sshArguments.ts';
 
 /** `logins` tracks the login sessions of the terminal where the commands run. */
 export const createHostCommands = (logins: TerminalLogins): Readonly<Record<string, ShellCommand>> => ({

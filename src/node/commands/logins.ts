@@ -2,6 +2,7 @@
 // interactive shell in the terminal.
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type HostState, listDirectory, readFile } from '#linux/host/index.ts';
 import {
   type CommandCall,
@@ -25,6 +26,7 @@ import {
   machineOf,
 } from './commandEnvironment.ts';
 import { startupScript } from './startupFiles.ts';
+import { parseSshArguments } from './sshArguments.ts';
 
 /** The terminal operations that login commands use to open interactive shells. */
 export interface TerminalLogins {
@@ -44,8 +46,6 @@ function* runInNewShell(
   return yield* child.guarded(script, { input: call.input, out: call.out, err: call.err, more: new Map() });
 }
 
-/** ssh's option letters, with and without a value. */
-const sshOptionLetters = { valued: 'BbcDEeFIiJLlmOopQRSWw', plain: '46AaCfGgKkMNnqsTtVvXxYy' };
 const usage = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYy] [-B bind_interface]
            [-b bind_address] [-c cipher_spec] [-D [bind_address:]port]
            [-E log_file] [-e escape_char] [-F configfile] [-I pkcs11]
@@ -110,54 +110,16 @@ export function* connectOverSsh(
     err.push(`ssh: connect to host ${name} port ${port}: Connection refused\n`);
     return undefined;
   }
-  const isKnown = machine.host === start || host === machine.host || isKeyAuthorized(machine, host, user);
-  if (!isKnown || !loginUsers.includes(user) || (user === 'root' && machine.user !== 'root')) {
+  // Courses assume that every host can log in to every other, also as root.
+  const isSandbox = environment.isSandbox?.();
+  const isKnown = isSandbox || machine.host === start || host === machine.host || isKeyAuthorized(machine, host, user);
+  if (!isKnown || !loginUsers.includes(user) || (user === 'root' && machine.user !== 'root' && !isSandbox)) {
     err.push(`${user}@${name}: Permission denied (publickey).\n`);
+    if (!isKnown) err.push(`cka-lab: as in the exam, connect only from ${start?.name}. Run "exit" to return there.\n`);
+    else if (isSandbox) err.push(formatLimitNotice('ssh for other users', `Run "ssh ${host.name}" instead.`));
     return undefined;
   }
   return machine.as(user, host);
-}
-
-interface SshDestination {
-  name?: string;
-  user?: string;
-  port?: string;
-  /** The options that take no value. */
-  flags: string;
-  command: readonly string[];
-  /** The parse error, if any. */
-  fault?: string;
-}
-
-/** Parses ssh's arguments into the destination and the remote command. Options may also follow the hostname. */
-export function parseSshArguments(args: readonly string[]): SshDestination {
-  const found: SshDestination = { flags: '', command: [] };
-  let i = 0;
-  for (; ; i += 1) {
-    const arg = args[i];
-    if (arg === undefined) break;
-    if (!/^-./.test(arg)) {
-      if (found.name !== undefined) break;
-      const at = arg.lastIndexOf('@');
-      found.name = arg.slice(at + 1);
-      if (at >= 0) found.user = arg.slice(0, at);
-      continue;
-    }
-    for (let at = 1; at < arg.length; at += 1) {
-      const letter = arg.charAt(at);
-      if (!sshOptionLetters.valued.includes(letter)) {
-        if (!sshOptionLetters.plain.includes(letter)) return { ...found, fault: `unknown option -- ${letter}` };
-        found.flags += letter;
-        continue;
-      }
-      const value = arg.slice(at + 1) || args[++i];
-      if (value === undefined) return { ...found, fault: `option requires an argument -- ${letter}` };
-      if (letter === 'l') found.user = value;
-      if (letter === 'p') found.port = value;
-      break;
-    }
-  }
-  return { ...found, command: args.slice(i) };
 }
 
 /** Wraps the streams for a remote command without a TTY: the same data, but not marked as a terminal. */

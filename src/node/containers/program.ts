@@ -177,6 +177,8 @@ export interface ContainerProgramMount {
   dataDirectory?: string;
   /** The container's user cannot write to it because of its ownership on the host. */
   isClosed?: true;
+  /** Only root can enter the directory. */
+  isRootOnly?: true;
   /** The size limit in bytes, if any. */
   limit?: number;
   /** The directory's permission bits, if it is not world-writable. */

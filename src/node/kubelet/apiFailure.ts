@@ -1,4 +1,4 @@
-// The errors that a kubelet logs while it cannot use the API server.
+// The errors that a kubelet logs while it cannot use the API server, or find its Node.
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { logOngoingFault } from './journal.ts';
@@ -38,4 +38,17 @@ export function logApiFailure(host: HostState, now: Instant): void {
       err: leases,
       interval: '7s',
     });
+}
+
+/** Logs that the kubelet's Node does not exist. Returns when to check again. */
+export function logMissingNode(host: HostState, now: Instant): Instant {
+  const node = nodeNameOf(host);
+  const err = `nodes "${node}" not found`;
+  const log = (source: string, message: string, values: Record<string, string>): void =>
+    logOngoingFault(host, now, statusUpdateIntervalMs, 'E', source, message, values);
+  log('nodelease.go:49', 'Failed to get node when trying to set owner ref to the node lease', { err, node });
+  log('kubelet_node_status.go:548', 'Error updating node status, will retry', {
+    err: `error getting node "${node}": ${err}`,
+  });
+  return now + statusUpdateIntervalMs;
 }

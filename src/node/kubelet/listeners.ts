@@ -48,6 +48,15 @@ function runningPrograms(
   });
 }
 
+/** A server whose certificate is not simulated uses TLS on the conventional ports, such as 443, 8443 and 10250. */
+function isPlainHttp(
+  { respond, converse }: ContainerProgram,
+  { port, scheme, tls, mute }: ContainerProgram['ports'][number],
+): boolean {
+  if (!respond || tls || mute) return false;
+  return scheme ? scheme === 'http' : converse !== undefined || (port % 1000 !== 443 && port !== 10250);
+}
+
 function listenerOf(sync: PodSyncContext, port: number, at: number, isLoopback = false): PortListener | undefined {
   const mode: RequestMode = { isReal: false };
   const address = isLoopback ? '127.0.0.1' : (sync.record.sandbox?.ip ?? '');
@@ -69,6 +78,7 @@ function listenerOf(sync: PodSyncContext, port: number, at: number, isLoopback =
       return response;
     };
     return {
+      ...(isPlainHttp(program, found) ? { converse: () => ({ status: 0, body: '' }) } : {}),
       ...(respond && !found.mute
         ? { respond: (request) => handleRequest(request, () => respond(port, request.path, at, request)) }
         : {}),

@@ -141,17 +141,21 @@ export function isReadDenied(sync: PodSyncContext, container: Container, path: s
   return (file.mode & readBit) === 0;
 }
 
+const isRootOnly = (sync: PodSyncContext, volume: Volume, directory: string): boolean =>
+  (modeOn(sync, volume, directory) & 0o001) === 0 && (fileAt(sync.host, directory)?.owner ?? 'root') === 'root';
+
 /** The ownership and permissions of a volume's directory. */
 function ownership(
   sync: PodSyncContext,
   container: Container,
   volume: Volume,
-): Pick<ContainerProgramMount, 'mode' | 'group' | 'inMemory' | 'isClosed'> {
+): Pick<ContainerProgramMount, 'mode' | 'group' | 'inMemory' | 'isClosed' | 'isRootOnly'> {
   const directory = hostDirectory(sync, volume);
   if (directory !== undefined)
     return {
       mode: modeOn(sync, volume, directory),
       ...(isWriteDenied(sync, container, volume, directory) ? { isClosed: true } : {}),
+      ...(isRootOnly(sync, volume, directory) ? { isRootOnly: true } : {}),
     };
   const group = sync.spec.securityContext?.fsGroup;
   const inMemory =

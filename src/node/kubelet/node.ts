@@ -9,6 +9,7 @@ import { type HostState, nodeNameOf, kubeletVersionOf, kubeletReleaseOf } from '
 import { isCriAvailable, getActiveCniConfigPath } from '../runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { allocatableOf } from './allocatable.ts';
+import { logMissingNode } from './apiFailure.ts';
 import { registerDrivers } from './csiDrivers.ts';
 import { recordSchedulableEvent, recordNodeStatusEvents } from './nodeEvents.ts';
 import { getKubeletSetting, kubeletFlagsOf, parsePairs } from './settings.ts';
@@ -298,12 +299,12 @@ export function getNodeAnyWay(host: HostState, { client, now }: ComponentContext
 }
 
 /**
- * Registers the Node and updates its status from the host. Returns when to sync again, if an Event is still pending.
+ * Registers the Node and updates its status from the host. Returns when to sync again, if that is necessary.
  */
 export function syncNode(host: HostState, context: ComponentContext): Instant | undefined {
   const { client, now } = context;
   const own = findOrRegisterNode(host, context);
-  if (!own) return undefined;
+  if (!own) return logMissingNode(host, now);
   let node = own;
   const wanted = labelsOf(host);
   // Every status update resets the architecture and the operating system. The hostname is only added.

@@ -2,7 +2,7 @@
 import { listNotices } from '#cluster/notices.ts';
 import { listReportedLimits } from '#kubernetes/addons/controllers/limitEvents.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { type LimitNotice, parseLimitNotice } from '#lib/unsimulated/notice.ts';
+import { downloadAdvice, type LimitNotice, parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { describeStep, nameOf } from './objects.ts';
 import { sentence } from './steps.ts';
 import type { Answer, Cause, CommandTrace, WhyContext } from './types.ts';
@@ -29,7 +29,7 @@ function findOfflineDownload({ command, output }: CommandTrace): LimitNotice | u
   return host && isUnresolved && output.includes(host)
     ? {
         subject: `downloading from ${host}`,
-        alternative: 'Download the file on your computer, and copy it with "cka-lab scp".',
+        alternative: downloadAdvice,
       }
     : undefined;
 }

@@ -49,7 +49,7 @@ it.each([
       ? 'cka-lab: a profile without a version selects Kubernetes 1.36. Add "--kubernetes current" to select 1.37.\n'
       : '';
   expect(run('cka-lab', line, variable)).toBe(
-    `Created a new cluster with the ${profile} profile. Kubernetes version: ${version}.\n${notice}`,
+    `Created a new cluster with the ${profile} profile. Kubernetes version: ${version}.\nHosts: base, controlplane, node01, node02.\n${notice}`,
   );
   expect(run('kubectl', 'version')).toContain(`Server Version: v${version}.`);
 });

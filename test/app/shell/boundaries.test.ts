@@ -208,6 +208,16 @@ describe.skipIf(process.platform === 'win32')('real files', () => {
     expect(statSync(join(terminal.folder, 'back/own')).mode & 0o7000).toBe(0);
   });
 
+  it('scp -r copies a directory to the home of root', async () => {
+    const terminal = new TerminalFixture();
+    vi.stubEnv('CKA_LAB_HOME', terminal.home);
+    const course = join(terminal.folder, 'course');
+    mkdirSync(course);
+    writeFileSync(join(course, 'lesson'), 'copied\n');
+    expect(await scp(['-r', course, 'root@controlplane:'])).toBe(0);
+    expect(await terminal.type('ssh controlplane sudo cat /root/course/lesson')).toBe('copied\n');
+  });
+
   it('exports the admin kubeconfig unchanged, or without plugins, proxies and file references', () => {
     const lease = new TerminalFixture().openLease();
     const state = withLease(lease, () => lease.cluster.state);

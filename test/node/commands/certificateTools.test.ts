@@ -161,7 +161,7 @@ test('ssh-keygen creates a key that ssh uses once it is authorized', async () =>
     "
   `);
   expect(await run('ssh-keygen -yf rsa | cmp - rsa.pub; ssh 10.0.0.7 true; ssh node01 hostname')).toBe(
-    'ssh: connect to host 10.0.0.7 port 22: No route to host\nroot@node01: Permission denied (publickey).\n',
+    'ssh: connect to host 10.0.0.7 port 22: No route to host\nroot@node01: Permission denied (publickey).\ncka-lab: as in the exam, connect only from base. Run "exit" to return there.\n',
   );
   const key = (await run('cat ~/.ssh/id_ed25519.pub')).trim();
   for (const line of [

@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
 import { BackgroundRunner } from '../../background/runner.ts';
-import { type LabLease, resetCluster } from '../../cluster/index.ts';
+import { type LabLease, recreateCluster, resetCluster } from '../../cluster/index.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { deferWarningsUntilExit } from '../../system/report.ts';
@@ -108,13 +108,13 @@ export function createAppEnvironment(language?: string): AppDeps {
       watcher = new TutorialWatcher(lease, session, changed);
       return watcher;
     },
-    newCluster() {
+    newCluster: (options) =>
       lease.transact(() => {
         session.refuseWhenBusy();
-        resetCluster(lease, 'standard', release);
+        if (options?.keepsProfile) recreateCluster(lease);
+        else resetCluster(lease, 'standard', release);
         session.saveTerminal(newTerminal());
-      });
-    },
+      }),
     openTabs: createTabsOpener(lease, session),
     openWhy: (shell) => (target, all) =>
       explainForUser(store, target, { ...createWhyCaller(lease, shell), isInTutorial: watcher?.isOpen }, all),

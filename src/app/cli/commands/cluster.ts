@@ -1,6 +1,6 @@
 // cka-lab cluster new: replaces the sandbox cluster with a new one.
 import { type Command, Option } from 'commander';
-import { profileNames, resolveProfile } from '#cluster/profiles/names.ts';
+import { listProfileHosts, profileNames, resolveProfile } from '#cluster/profiles/names.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { resetCluster, type LabProfile } from '../../cluster/index.ts';
@@ -34,6 +34,7 @@ export const cluster: AddCommand = (program) => {
       resetCluster(openUserLab(), profile, release);
       const { name } = releaseOfProfile(resolveProfile(profile, release));
       writeOut(`Created a new cluster with the ${profile} profile. Kubernetes version: ${name}.\n`);
+      writeOut(`Hosts: ${['base', ...listProfileHosts(profile)].join(', ')}.\n`);
       if (kubernetes === undefined && release !== getChosenRelease())
         writeError(
           `cka-lab: a profile without a version selects Kubernetes ${release.name}. Add "--kubernetes current" to select ${currentRelease.name}.\n`,

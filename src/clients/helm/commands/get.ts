@@ -7,13 +7,10 @@ import { sortedKeys } from '../../kubectl/printers/index.ts';
 import { exactly, type HelmCall, type HelmCommand } from '../call.ts';
 import { toTemplateMetadata } from '../chart/metadata.ts';
 import { parseOutputFormat, printOutput } from '../output.ts';
-import { createLogger } from '../log.ts';
-import { fromChartRecord } from '../releases/chartRecord.ts';
 import type { HelmRelease } from '../releases/release.ts';
-import { formatHooks, printRelease } from '../releases/printRelease.ts';
+import { computeValues, formatHooks, printRelease } from '../releases/printRelease.ts';
 import { findRelease, connectReleaseContext } from '../releases/releaseContext.ts';
 import { truncateToSeconds } from '../timestamps.ts';
-import { coalesceValues } from '../values/index.ts';
 
 /** Creates a `helm get` subcommand that looks up the named release and prints part of it. */
 const createGetCommand = (subcommand: string, print: (call: HelmCall, release: HelmRelease) => void): HelmCommand => ({
@@ -55,9 +52,6 @@ function toTemplateRelease({ name, namespace, version, manifest, config, info, c
 }
 
 /** Returns the computed values: the user-supplied values merged over the chart's defaults. */
-const computeValues = (call: HelmCall, { chart, config = {} }: HelmRelease): Json =>
-  chart ? coalesceValues(fromChartRecord(chart), config, createLogger(call)) : config;
-
 const applyMethods: Readonly<Record<string, string>> = {
   '': 'client-side apply (defaulted)',
   csa: 'client-side apply',
@@ -119,7 +113,7 @@ export const get: readonly HelmCommand[] = [
   createGetCommand('all', (call, release) => {
     const template = call.flags.string('template');
     if (template) call.print(parseGoTemplate(template, { name: '_' }).execute({ Release: toTemplateRelease(release) }));
-    else printRelease(call, release, { metadata: true, all: { computed: computeValues(call, release) } });
+    else printRelease(call, release, { metadata: true, all: true });
   }),
   createGetCommand('hooks', ({ print }, { hooks = [] }) => print(formatHooks(hooks))),
   createGetCommand('manifest', ({ print }, { manifest = '' }) => print(`${manifest}\n`)),

@@ -19,6 +19,7 @@ import {
 import { checkInstallable, loadChartAndValues } from '../chartAndValues.ts';
 import { wrapHelmError, formatHelmError } from '../errors.ts';
 import { clientReleaseOf } from '../../kubectl/environment.ts';
+import { noteInstalledStandIns } from '../standIns.ts';
 
 /** Renders the release name from --name-template. */
 function renderNameTemplate(template: string, call: HelmCall): string {
@@ -78,13 +79,15 @@ export function* runInstall(
 ): Program<HelmRelease> {
   const { chart, values } = yield* loadChartAndValues(call, reference);
   checkInstallable(chart);
-  return yield* make(
+  const release = yield* make(
     options.dryRun === 'client' ? createReleaseContext(call) : connectOrLog(call),
     name,
     chart,
     values,
     options,
   );
+  if (release.info.status === 'deployed') noteInstalledStandIns(call, chart);
+  return release;
 }
 
 /** Connects to the cluster. Like Helm, logs the error before throwing if it is unreachable. */
@@ -112,6 +115,6 @@ export const install: HelmCommand = {
     } catch (error) {
       throw wrapHelmError('INSTALLATION FAILED: ', error);
     }
-    printRelease(call, release, { hideNotes: call.flags.bool('hide-notes') });
+    printRelease(call, release, { all: call.settings.debug, hideNotes: call.flags.bool('hide-notes') });
   },
 };

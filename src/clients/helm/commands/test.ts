@@ -31,7 +31,7 @@ export const test: HelmCommand = {
     });
     release.hooks = [...all.filter((hook) => !isSelected(hook)), ...release.hooks];
     releaseContext.releases.update(release);
-    printRelease(call, release, { hideNotes: true });
+    printRelease(call, release, { all: call.settings.debug, hideNotes: true });
     if (flags.bool('logs')) {
       print('\n');
       for (const { name, events } of sortHooksByWeight(release.hooks.filter(isSelected)))

@@ -63,7 +63,7 @@ export const upgrade: HelmCommand = {
       return printRelease(
         call,
         yield* runInstall(call, name, reference, { ...readInstallOptions(call), replace: installReason === 'gone' }),
-        { hideNotes },
+        { all: settings.debug, hideNotes },
       );
     }
     const options = upgradeOptions(call);
@@ -72,7 +72,7 @@ export const upgrade: HelmCommand = {
     try {
       const release = yield* bringForward(releaseContext, name, chart, values, options);
       if (isTable) print(`Release ${JSON.stringify(name)} has been upgraded. Happy Helming!\n`);
-      printRelease(call, release, { hideNotes });
+      printRelease(call, release, { all: settings.debug, hideNotes });
     } catch (error) {
       throw wrapHelmError('UPGRADE FAILED: ', error);
     }

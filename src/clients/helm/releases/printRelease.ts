@@ -6,10 +6,12 @@ import { alignColumns } from '../../kubectl/printers/index.ts';
 import { tablePrinter } from '../../kubectl/printers/table.ts';
 import type { HelmCall } from '../call.ts';
 import type { HelmKubeClient, ResourceInfo } from '../kube/client.ts';
-import { log } from '../log.ts';
+import { createLogger, log } from '../log.ts';
 import { createColorizer, colorizeStatus, printOutput } from '../output.ts';
 import { formatAnsic } from '../timestamps.ts';
 import { appVersionOf, type ReleaseHook, releaseToJson, type HelmRelease } from './release.ts';
+import { coalesceValues } from '../values/index.ts';
+import { fromChartRecord } from './chartRecord.ts';
 
 /** Objects grouped by version and kind, such as `v1/Service` or `v1/Pod(related)`. */
 export type ReleaseResources = Record<string, Json[]>;
@@ -17,10 +19,8 @@ export type ReleaseResources = Record<string, Json[]>;
 export interface ReleasePrintOptions {
   /** Whether to include the chart's name and version. */
   metadata?: boolean;
-  /**
-   * If set, includes values, hooks and the manifest. `computed` is the user's values merged with the chart's defaults.
-   */
-  all?: { computed: Json };
+  /** Whether to include the values, the hooks and the manifest. */
+  all?: boolean;
   hideNotes?: boolean;
   resources?: ReleaseResources;
 }
@@ -99,6 +99,10 @@ function formatTestSuites(hooks: readonly ReleaseHook[]): string {
 const formatHooks = (hooks: readonly ReleaseHook[]): string =>
   hooks.map(({ path, manifest }) => `---\n# Source: ${path}\n${manifest}\n`).join('');
 
+/** Merges the user's values with the chart's defaults. */
+export const computeValues = (call: HelmCall, { chart, config = {} }: HelmRelease): Json =>
+  chart ? coalesceValues(fromChartRecord(chart), config, createLogger(call)) : config;
+
 function formatRelease(
   call: HelmCall,
   release: HelmRelease,
@@ -117,7 +121,9 @@ function formatRelease(
     `DESCRIPTION: ${info.description ?? ''}\n`,
     formatResources(resources, call.environment.now()),
     formatTestSuites(hooks),
-    all ? `USER-SUPPLIED VALUES:\n${toYaml(release.config ?? null)}\nCOMPUTED VALUES:\n${toYaml(all.computed)}\n` : '',
+    all
+      ? `USER-SUPPLIED VALUES:\n${toYaml(release.config ?? null)}\nCOMPUTED VALUES:\n${toYaml(computeValues(call, release))}\n`
+      : '',
     isDryRun || all ? `HOOKS:\n${formatHooks(hooks)}MANIFEST:\n${release.manifest ?? ''}\n` : '',
     !hideNotes && info.notes ? `NOTES:\n${info.notes.trim()}\n` : '',
   ].join('');

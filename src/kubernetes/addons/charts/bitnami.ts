@@ -103,6 +103,7 @@ const wordpress = webServer({
   main: {
     label: 'wordpress',
     image: 'wordpress',
+    persistence: { at: 'persistence', volume: 'wordpress-data', mountPath: '/bitnami/wordpress', size: '10Gi' },
     port: 80,
     env: {
       WORDPRESS_DB_HOST: mariadbName,
@@ -121,6 +122,7 @@ const wordpress = webServer({
       kind: 'StatefulSet',
       image: 'mariadb',
       tag: '11.4',
+      persistence: { at: 'mariadb.primary.persistence', volume: 'data', mountPath: '/var/lib/mysql', size: '8Gi' },
       port: 3306,
       enabled: true,
       env: {
@@ -171,7 +173,13 @@ export const bitnamiCharts: readonly ChartSource[] = [
     name: 'redis',
     product: 'Redis(R)',
     versions: ['24.1.0 8.4.0', '21.2.5 8.0.2', '19.6.4 7.2.5', '17.0.0 7.0.3'],
-    main: { name: 'master', image: 'redis', kind: 'StatefulSet', port: 6379 },
+    main: {
+      name: 'master',
+      image: 'redis',
+      kind: 'StatefulSet',
+      port: 6379,
+      persistence: { at: 'master.persistence', volume: 'redis-data', mountPath: '/data', size: '8Gi' },
+    },
   }),
   bitnami({
     name: 'mysql',
@@ -179,11 +187,12 @@ export const bitnamiCharts: readonly ChartSource[] = [
     versions: ['14.0.3 9.4.0', '12.3.3 8.4.5', '9.23.0 8.0.36', '8.3.0 8.0.23'],
     main: {
       image: 'mysql',
+      persistence: { at: 'primary.persistence', volume: 'data', mountPath: '/var/lib/mysql', size: '8Gi' },
       kind: 'StatefulSet',
       port: 3306,
       env: {
         MYSQL_ROOT_PASSWORD: '{{ .Values.auth.rootPassword | quote }}',
-        MYSQL_DATABASE: '{{ .Values.auth.database }}',
+        MYSQL_DATABASE: '{{ .Values.auth.database | quote }}',
       },
       optionalEnv: { MYSQL_USER: 'auth.username', MYSQL_PASSWORD: 'auth.password' },
     },
@@ -201,6 +210,7 @@ export const bitnamiCharts: readonly ChartSource[] = [
     versions: ['18.1.13 18.1.0', '16.7.21 17.5.0', '15.5.38 16.4.0', '12.1.0 15.1.0'],
     main: {
       image: 'postgres',
+      persistence: { at: 'primary.persistence', volume: 'data', mountPath: '/var/lib/postgresql', size: '8Gi' },
       kind: 'StatefulSet',
       port: 5432,
       env: { POSTGRES_PASSWORD: '{{ .Values.auth.password | default .Values.auth.postgresPassword | quote }}' },

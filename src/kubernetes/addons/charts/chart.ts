@@ -55,6 +55,14 @@ function valuesOf({ parts = [], values = {}, manifest }: ChartSource): Json {
         serviceAccount: { create: true, name: '', annotations: {} },
       };
   for (const part of parts) mergeAtPath(all, valuesKeyOf(part).split('.').filter(Boolean), partValues(part));
+  for (const { at, size } of parts.flatMap(({ persistence }) => persistence ?? []))
+    mergeAtPath(all, at.split('.'), {
+      enabled: true,
+      existingClaim: '',
+      storageClass: '',
+      accessModes: ['ReadWriteOnce'],
+      size,
+    });
   for (const [key, value] of Object.entries(values))
     mergeAtPath(
       all,

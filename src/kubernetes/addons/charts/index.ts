@@ -130,3 +130,13 @@ export function serveChartUrl(address: string): WebResponse | undefined {
   }
   return undefined;
 }
+
+/** Gives the address and the versions of the chart with one of these names, if a registry has it. */
+export function describeRegistryChart(names: readonly string[]): string | undefined {
+  const all = Object.entries(registries).flatMap(([root, charts]) => charts.map((source) => ({ root, source })));
+  const found = names.map((name) => all.find(({ source }) => source.name === name)).findLast(Boolean);
+  if (!found) return undefined;
+  const { root, source } = found;
+  const versions = versionsOf(source);
+  return `The lab serves ${source.name} ${versions.at(-1)} to ${versions[0]}. Run "helm show chart oci://${root}/${source.name}".`;
+}

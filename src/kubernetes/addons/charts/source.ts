@@ -12,6 +12,14 @@ export interface ChartServicePort {
   target?: string;
 }
 
+/** A component's data volume. `at` is the full path of its values. */
+export interface ChartPersistence {
+  at: string;
+  volume: string;
+  mountPath: string;
+  size: string;
+}
+
 export interface ChartComponent {
   /** The suffix of the component's object names, after the release name. Omit for the chart's main component. */
   name?: string;
@@ -40,6 +48,8 @@ export interface ChartComponent {
   /** Further template lines for the container and for the Pod spec, without indentation. */
   containerTemplate?: string;
   podTemplate?: string;
+  /** Cannot be combined with templates that have volumes of their own. */
+  persistence?: ChartPersistence;
   /** The path of a value that overrides the container port. */
   portValue?: string;
   /** The container port. Set `servicePort` if the Service's port differs. */

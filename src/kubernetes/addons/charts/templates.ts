@@ -1,7 +1,7 @@
 // The templates of a generated chart: helpers, RBAC, and a workload and a Service for each component.
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { type ChartComponent, servicePortsOf, valuesKeyOf } from './source.ts';
+import { type ChartComponent, type ChartPersistence, servicePortsOf, valuesKeyOf } from './source.ts';
 
 const valuesPath = (part: ChartComponent): string => ['.Values', valuesKeyOf(part)].filter(Boolean).join('.');
 
@@ -122,7 +122,7 @@ function environment(part: ChartComponent): string {
 
 function container(chart: string, part: ChartComponent): string {
   const values = valuesPath(part);
-  const { args, port, portValue, tlsPort } = part;
+  const { args, port, portValue, tlsPort, persistence } = part;
   const fields = [
     `image: "{{ ${values}.image.registry }}/{{ ${values}.image.repository }}:{{ ${values}.image.tag | default .Chart.AppVersion }}"\n`,
     `imagePullPolicy: {{ ${values}.image.pullPolicy }}\n`,
@@ -135,6 +135,7 @@ function container(chart: string, part: ChartComponent): string {
       : `ports:\n  - name: http\n    containerPort: ${portValue ? `{{ .Values.${portValue} }}` : port}\n`,
     tlsPort === undefined ? '' : `  - name: https\n    containerPort: ${tlsPort}\n`,
     `resources:\n  {{- toYaml ${values}.resources | nindent 12 }}\n`,
+    persistence ? `volumeMounts:\n  - name: ${persistence.volume}\n    mountPath: ${persistence.mountPath}\n` : '',
     part.containerTemplate ?? '',
   ];
   return `        - name: ${part.name ?? chart}\n${indent(fields.join(''), 10)}`;
@@ -143,6 +144,36 @@ function container(chart: string, part: ChartComponent): string {
 /** The Pod spec fields for the user's scheduling values. */
 export const schedulingFields = (values: string): string =>
   ['nodeSelector', 'tolerations', 'affinity'].map((key) => optionalField(key, `${values}.${key}`, 6)).join('');
+
+/** Follows the Pod spec. A StatefulSet gets a claim template, and any other workload a PVC with its own name. */
+function dataVolume(chart: string, part: ChartComponent, { at, volume }: ChartPersistence): string {
+  const values = `.Values.${at}`;
+  const volumes = (source: string): string => indent(`volumes:\n  - name: ${volume}\n${indent(source, 4)}`, 6);
+  const claimVolume = (name: string): string => volumes(`persistentVolumeClaim:\n  claimName: ${name}`);
+  const spec = `spec:
+  accessModes:
+    {{- range ${values}.accessModes }}
+    - {{ quote . }}
+    {{- end }}
+  resources:
+    requests:
+      storage: {{ quote ${values}.size }}
+  {{- with ${values}.storageClass }}
+  storageClassName: {{ eq (toString .) "-" | ternary "" . | quote }}
+  {{- end }}`;
+  const claim =
+    part.kind === 'StatefulSet'
+      ? `  volumeClaimTemplates:\n    - metadata:\n        name: ${volume}\n${indent(spec, 6)}`
+      : `${claimVolume(objectNameOf(chart, part))}\n---\n${componentHeader(chart, part, 'v1', 'PersistentVolumeClaim')}${spec}`;
+  return `{{- if not ${values}.enabled }}
+${volumes('emptyDir: {}')}
+{{- else if ${values}.existingClaim }}
+${claimVolume(`{{ quote ${values}.existingClaim }}`)}
+{{- else }}
+${claim}
+{{- end }}
+`;
+}
 
 export function workload(chart: string, part: ChartComponent): string {
   const { kind = 'Deployment', hasKindValue } = part;
@@ -164,7 +195,7 @@ ${selector(chart, part, 8)}        {{- with ${values}.podLabels }}
       serviceAccountName: {{ include "${chart}.serviceAccountName" . }}
       containers:
 ${container(chart, part)}${indent(part.podTemplate ?? '', 6)}${schedulingFields(values)}`;
-  return wrapIfEnabled(part, text);
+  return wrapIfEnabled(part, text + (part.persistence ? dataVolume(chart, part, part.persistence) : ''));
 }
 
 export function service(chart: string, part: ChartComponent): string {

@@ -14,6 +14,10 @@ export interface AddonController {
   name: string;
   /** Maps each watched resource to the Go type name used in its logs, such as `*v1.Ingress`. */
   watches: Readonly<Record<string, string>>;
+  /** The watches that are limited to the controller's own namespace. */
+  localWatches?: readonly string[];
+  /** Set if `sync` logs the API errors that it throws. */
+  logsErrors?: true;
   /** Custom resources that count as empty if their CRD is not installed. */
   optionalWatches?: readonly string[];
   /** Components in other Pods that this controller communicates with. */
@@ -36,14 +40,15 @@ const startupDelayMs = 1_000;
  */
 function listWatchedResources(
   client: Client,
-  { log }: ComponentInstance,
-  { watches, optionalWatches = [] }: AddonController,
+  { log, pod }: ComponentInstance,
+  { watches, localWatches = [], optionalWatches = [] }: AddonController,
   now: number,
 ): InformerCache {
   const lists = new Map<string, KubeObject[]>();
   for (const [resource, type] of Object.entries(watches)) {
     try {
-      lists.set(resource, client.list(resource));
+      const namespace = localWatches.includes(resource) ? pod.metadata.namespace : undefined;
+      lists.set(resource, client.list(resource, { namespace }));
     } catch (error) {
       if (error instanceof ApiError) {
         const err = JSON.stringify(`failed to list ${type}: ${error.message}`);
@@ -68,7 +73,21 @@ function syncInstance(instance: ComponentInstance, controller: AddonController, 
   const ready = instance.since + startupDelayMs;
   if (context.now < ready) return ready;
   const client = controller.connect?.(instance, context) ?? instance.client;
-  return controller.sync(instance, listWatchedResources(client, instance, controller, context.now), context);
+  let cache: InformerCache | undefined;
+  instance.recordRefusal(undefined);
+  try {
+    cache = listWatchedResources(client, instance, controller, context.now);
+    return controller.sync(instance, cache, context);
+  } catch (error) {
+    // A conflict is routine, and the retry resolves it.
+    if (!(error instanceof ApiError) || error.code === 409) throw error;
+    instance.recordRefusal(error.message);
+    if (cache && !controller.logsErrors) {
+      const header = formatKlogHeader('E', context.now, 1, 'controller.go:353');
+      instance.log(`${header} "Reconciler error" err=${JSON.stringify(error.message)}`);
+    }
+    throw error;
+  }
 }
 
 export function createAddonComponent(controller: AddonController): Component {

@@ -142,10 +142,12 @@ it("allows ssh from a task's host to its other nodes, but not from them or to th
       'given',
       `candidate@${first}:~$ ${lines[2]}`,
       'candidate@base: Permission denied (publickey).',
+      'cka-lab: as in the exam, connect only from base. Run "exit" to return there.',
       `candidate@${first}:~$ ${lines[3]}`,
       'root',
       `candidate@${first}:~$ ${lines[4]}`,
       `candidate@${first}: Permission denied (publickey).`,
+      'cka-lab: as in the exam, connect only from base. Run "exit" to return there.',
     ),
   );
 });
@@ -186,6 +188,7 @@ it('continues an exam that was started before task hosts were nodes', async () =
       `candidate@base:~$ ${lines[0]}`,
       'node/controlplane',
       'candidate@node01: Permission denied (publickey).',
+      'cka-lab: as in the exam, connect only from base. Run "exit" to return there.',
       `candidate@base:~$ ${lines[1]}`,
     ),
   );

@@ -221,6 +221,7 @@ describe('other hosts and users', () => {
         'logout',
         'candidate@node01:~$ ssh node02',
         'candidate@node02: Permission denied (publickey).',
+        'cka-lab: as in the exam, connect only from base. Run "exit" to return there.',
         'candidate@node01:~$ exit',
         'logout',
         'Connection to node01 closed.',

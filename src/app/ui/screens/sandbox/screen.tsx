@@ -8,6 +8,13 @@ import { usePanes } from '../work/panes.ts';
 import { WorkScreen } from '../work/screen.tsx';
 import { openTerminals, type WorkTerminals } from '../work/terminals.ts';
 
+const resetSandbox = (app: App): void =>
+  app.busy('', () => {
+    app.closeWork();
+    app.deps.newCluster({ keepsProfile: true });
+    app.work('sandbox', 'sandbox');
+  });
+
 function Sandbox({ terminals }: { terminals: WorkTerminals }) {
   const app = useApp();
   const panes = usePanes();
@@ -24,6 +31,11 @@ function Sandbox({ terminals }: { terminals: WorkTerminals }) {
       actions={[
         whyAction(app, panes, 7),
         { ...liveAction(app), priority: 6 },
+        {
+          name: 'resetSandbox',
+          key: 'restart',
+          run: () => app.confirm(app.translate('work.resetSandbox'), () => resetSandbox(app)),
+        },
         { name: 'back', key: 'back', priority: 8, run: () => app.navigate('home') },
       ]}
       about={['help.baseHost']}

@@ -13,5 +13,6 @@ export const certManager: Component = createAddonComponent({
     'ingresses.networking.k8s.io': '*v1.Ingress',
     secrets: '*v1.Secret',
   },
+  logsErrors: true,
   sync,
 });

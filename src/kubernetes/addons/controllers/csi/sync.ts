@@ -195,9 +195,8 @@ function reclaim(volume: PersistentVolume, provisioner: ProvisionerContext): voi
   if (isUnwanted && !metadata.deletionTimestamp) client.delete('persistentvolumes', metadata.name);
   if ((isUnwanted || metadata.deletionTimestamp) && metadata.finalizers?.includes(finalizer)) {
     const current = client.find('persistentvolumes', metadata.name);
-    if (current)
-      client.update('persistentvolumes', current, (draft) => {
-        draft.metadata.finalizers = draft.metadata.finalizers?.filter((each) => each !== finalizer) ?? [];
-      });
+    const finalizers = current?.metadata.finalizers?.filter((each) => each !== finalizer);
+    if (finalizers)
+      client.patch('persistentvolumes', metadata.name, undefined, { metadata: { finalizers } }, { type: 'merge' });
   }
 }

@@ -13,6 +13,7 @@ export const gatewayFabric: Component = createAddonComponent({
     'httproutes.gateway.networking.k8s.io': '*v1.HTTPRoute',
     'grpcroutes.gateway.networking.k8s.io': '*v1.GRPCRoute',
     'referencegrants.gateway.networking.k8s.io': '*v1.ReferenceGrant',
+    'nginxproxies.gateway.nginx.org': '*v1alpha2.NginxProxy',
     services: '*v1.Service',
     secrets: '*v1.Secret',
     namespaces: '*v1.Namespace',

@@ -16,12 +16,17 @@ const inGroup = (resource: string): string => `${resource}.gateway.networking.k8
  * Returns the spec of the NginxProxy named in the class's `parametersRef`. Without one, the result is empty and
  * defaults apply.
  */
-function findNginxProxySpec({ client }: ComponentInstance, { spec }: KubeObject): Json {
+function findNginxProxySpec(cache: InformerCache, { spec }: KubeObject): Json {
   const { kind, name, namespace } = spec.parametersRef ?? {};
-  return (kind === 'NginxProxy' && client.find('nginxproxies.gateway.nginx.org', name, namespace)?.spec) || {};
+  const proxies = kind === 'NginxProxy' ? cache('nginxproxies.gateway.nginx.org') : [];
+  return proxies.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)?.spec ?? {};
 }
 
-function buildProvisionerConfig(instance: ComponentInstance, gatewayClass: KubeObject): NginxProvisionerConfig {
+function buildProvisionerConfig(
+  instance: ComponentInstance,
+  gatewayClass: KubeObject,
+  cache: InformerCache,
+): NginxProvisionerConfig {
   const { flags, env, pod } = instance;
   const namespace = env.POD_NAMESPACE ?? pod.metadata.namespace;
   return {
@@ -29,21 +34,20 @@ function buildProvisionerConfig(instance: ComponentInstance, gatewayClass: KubeO
     instanceName: env.INSTANCE_NAME ?? 'nginx-gateway',
     image: env.IMAGE_NAME ?? '',
     server: `${flags.text('service') ?? 'nginx-gateway'}.${namespace}.svc`,
-    proxy: findNginxProxySpec(instance, gatewayClass),
+    proxy: findNginxProxySpec(cache, gatewayClass),
   };
 }
 
 /** Provisions and configures the nginx of each Gateway, and updates the Gateway's status. */
 function syncGateways(
   instance: ComponentInstance,
-  gatewayClass: KubeObject,
+  config: NginxProvisionerConfig,
   graph: GatewayGraph,
   { now, instances }: ComponentContext,
 ): void {
   const { client, flags, pod } = instance;
   const logInfo = (logger: string, msg: string, more: Json = {}): void =>
     instance.log(JSON.stringify({ level: 'info', ts: formatTime(now), logger, msg, ...more }));
-  const config = buildProvisionerConfig(instance, gatewayClass);
   const keys = client.find('secrets', flags.text('agent-tls-secret') ?? 'agent-tls', pod.metadata.namespace)?.data;
   const agents = instances?.(nginxAgentName) ?? [];
   for (const gateway of graph.gateways) {
@@ -92,7 +96,7 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
     namespaces: cache('namespaces'),
     slices: cache('endpointslices.discovery.k8s.io'),
   });
-  if (own && gateways.length > 0) syncGateways(instance, own, graph, context);
+  if (own && gateways.length > 0) syncGateways(instance, buildProvisionerConfig(instance, own, cache), graph, context);
   for (const sort of routeResources)
     for (const object of cache(sort)) {
       const route = graph.routes.find((each) => each.object === object);

@@ -161,7 +161,11 @@ function buildDefaultRoutes(host: string, resources: IngressResources): ProxyRou
   const upstream = ingress
     ? upstreamFor(ingress.spec.defaultBackend!, ingress.metadata.namespace ?? '', resources, false)
     : resources.defaultBackend;
-  return upstream ? [{ fit: { path: { type: 'Start', value: '/' } }, upstreams: [upstream] }] : [];
+  // The controller applies no rewrite to the catch-all server, and skips one whose target is the location's own path.
+  const annotations = ingress && host !== '_' ? readIngressAnnotations(ingress, resources.settings) : undefined;
+  const pattern = annotations?.text('rewrite-target');
+  const rewrite = pattern && pattern !== '/' ? { rewrite: { path: { pattern } } } : {};
+  return upstream ? [{ fit: { path: { type: 'Start', value: '/' } }, ...rewrite, upstreams: [upstream] }] : [];
 }
 
 export function buildIngressProxyConfiguration(resources: IngressResources): ProxyConfiguration {

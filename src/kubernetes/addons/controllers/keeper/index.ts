@@ -7,5 +7,6 @@ import { sync } from './sync.ts';
 export const keeper: Component = createAddonComponent({
   name: 'keeper-operator',
   watches: { 'vaultlets.keeper.example.com': '*v1.Vaultlet', 'statefulsets.apps': '*v1.StatefulSet' },
+  logsErrors: true,
   sync,
 });

@@ -10,5 +10,6 @@ export const metallb: Component = createAddonComponent({
     namespaces: '*v1.Namespace',
     'ipaddresspools.metallb.io': '*v1beta1.IPAddressPool',
   },
+  localWatches: ['ipaddresspools.metallb.io'],
   sync,
 });

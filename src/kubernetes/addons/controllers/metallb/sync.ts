@@ -129,10 +129,8 @@ export function sync({ client, log }: ComponentInstance, cache: InformerCache, c
       reason: 'IPAllocated',
       message: `Assigned IP ["${found.ip}"]`,
     });
-    const annotated = client.update('services', service, (draft) => {
+    client.updateStatus('services', service, (draft) => {
       draft.metadata.annotations = { ...draft.metadata.annotations, [poolAnnotation]: found.pool };
-    });
-    client.updateStatus('services', annotated, (draft) => {
       draft.status!.loadBalancer = { ingress: [{ ip: found.ip, ipMode: 'VIP' }] };
     });
   }

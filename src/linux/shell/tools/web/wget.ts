@@ -77,6 +77,8 @@ function formatConnectionLog(url: ParsedHttpUrl, result: HttpFetchResult): strin
     : `${url.host} (${url.host})|${result.address}|:${url.port}`;
   const connecting = `${resolving === '' ? '' : `${resolving}${result.address}\n`}Connecting to ${place}... `;
   if (result.sort === 'failed') return `${connecting}failed: ${connectErrorMessages[result.why]}.\n`;
+  if (result.sort === 'mute' && url.tls)
+    return `${connecting}connected.\nGnuTLS: An unexpected TLS packet was received.\nUnable to establish SSL connection.\n`;
   if (result.sort === 'untrusted')
     return `${connecting}connected.\n${formatCertificateErrors(url, result.shown).join('\n')}\nTo connect to ${url.host} insecurely, use \`--no-check-certificate'.\n`;
   return `${connecting}connected.\nHTTP request sent, awaiting response... ${result.sort === 'mute' ? 'No data received.' : `${result.answer.status} ${httpReasonPhrase(result.answer.status)}`}\n`;

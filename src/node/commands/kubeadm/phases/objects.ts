@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { formatTime, type KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { formatClusterEntry } from '#kubernetes/client/kubeconfig.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
+import { buildClusterEntry } from '#kubernetes/client/kubeconfig.ts';
 import { mapValues } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { serializeKubeletConfiguration } from './componentConfigs.ts';
@@ -112,13 +113,14 @@ export const buildKubeletConfigObjects = (
  * credentials.
  */
 export function buildClusterInfo(server: string, authority: string): KubeObject {
-  const kubeconfig = `apiVersion: v1
-clusters:
-${formatClusterEntry({ server, authority }, '""')}contexts: null
-current-context: ""
-kind: Config
-users: null
-`;
+  const kubeconfig = toYaml({
+    apiVersion: 'v1',
+    clusters: [buildClusterEntry({ server, authority }, '')],
+    contexts: null,
+    'current-context': '',
+    kind: 'Config',
+    users: null,
+  });
   return configMap('cluster-info', { kubeconfig }, 'kube-public');
 }
 

@@ -60,18 +60,32 @@ function serveFile(exchange: NginxRequestContext, path: string, body: string): N
   };
 }
 
+/** A master process that runs as root starts its workers as another user, who cannot enter root's private volume. */
+function isClosedToWorkers({ start, configuration }: NginxRequestContext, path: string): boolean {
+  if (start.user?.uid || getSetting({ levels: [configuration.main] }, 'user')?.[0] === 'root') return false;
+  return (start.mounts ?? []).some((mount) => mount.isRootOnly && path.startsWith(`${mount.path}/`));
+}
+
 /** Serves the file for the request URI, or the index of a directory. */
 export function serveStatic(exchange: NginxRequestContext, location: NginxDirective | undefined): NginxContentResult {
   const { start, at, uri, errors } = exchange;
   const path = pathOf(exchange, uri, location);
+  const indexes = getSetting(exchange, 'index') ?? ['index.html'];
+  if (isClosedToWorkers(exchange, path)) {
+    const failure = uri.endsWith('/') ? `"${path}${indexes[0]}" is forbidden` : `open() "${path}" failed`;
+    errors.push(`${failure} (13: Permission denied)`);
+    return { status: 403 };
+  }
   if (!uri.endsWith('/')) {
     const body = readFileAt(start, path, at);
     if (body !== undefined) return serveFile(exchange, path, body);
     if (isDirectory(start, path, at)) return { status: 301, location: `${uri}/` };
-    // Real nginx also writes this to the error log; the simulation writes only the access log.
+    if (getSetting(exchange, 'log_not_found')?.[0] !== 'off')
+      errors.push(`open() "${path}" failed (2: No such file or directory)`);
+    exchange.missingFile ??= path;
     return { status: 404 };
   }
-  for (const index of getSetting(exchange, 'index') ?? ['index.html']) {
+  for (const index of indexes) {
     const name = expandVariables(exchange, index);
     if (name.startsWith('/')) return { uri: name };
     const body = readFileAt(start, path + name, at);
@@ -79,6 +93,7 @@ export function serveStatic(exchange: NginxRequestContext, location: NginxDirect
   }
   const directoryExists = isDirectory(start, path.replace(/\/$/, ''), at);
   if (directoryExists && getSetting(exchange, 'autoindex')?.[0] === 'on') return renderAutoindex(exchange, path);
+  exchange.missingFile ??= path + indexes[0];
   errors.push(
     directoryExists
       ? `directory index of "${path}" is forbidden`

@@ -183,7 +183,7 @@ function buildLogLines(exchange: NginxRequestContext): NonNullable<ContainerResp
   const about = `client: ${request.client}, server: ${server.names[0]}, request: "${request.method} ${request.path} ${request.protocol ?? 'HTTP/1.1'}"`;
   const problems = levels.indexOf(least) > levels.indexOf('error') ? [] : errors;
   const lines = problems.map((problem) => {
-    const [what, upstream] = problem.split('@');
+    const [what, upstream] = problem.split(/@(?=upstream: )/);
     return `${formatGoLogTime(at)} [error] 29#29: *${getConnectionNumber(start.at, at)} ${what}, ${about}${upstream ? `, ${upstream}` : ''}, host: "${request.headers.Host ?? ''}"`;
   });
   const logs = getSettingList(exchange, 'access_log');
@@ -233,7 +233,8 @@ export function handleNginxRequest(
   const found = withHeaders(exchange, buildResponse(exchange));
   exchange.status = found.status;
   exchange.sent = request.method === 'HEAD' ? 0 : Buffer.byteLength(found.body);
-  return { ...found, logs: buildLogLines(exchange) };
+  const { missingFile } = exchange;
+  return { ...found, ...(missingFile ? { missingFile } : {}), logs: buildLogLines(exchange) };
 }
 
 function decodePath(path: string): string {

@@ -24,6 +24,7 @@ export interface NginxRequestContext {
   levels: readonly (readonly NginxDirective[])[];
   /** Lines for the error log. */
   errors: string[];
+  missingFile?: string;
   /** The outcome, for the access log. */
   status?: number;
   sent?: number;

@@ -23,11 +23,11 @@ export function readFile({ shell }: CommandCall, path: string, failure: Failure)
 /** curl 8.12 reworded several messages. */
 const isRecent = (call: CommandCall): boolean => Number(networkEnvironmentOf(call).curl.split('.')[1]) >= 12;
 
+const handshakeFailure = (call: CommandCall, error: string): Failure =>
+  new Failure(35, `${isRecent(call) ? 'TLS connect error' : 'OpenSSL/3.0.13'}: ${error}`);
+
 export const versionAlert = (call: CommandCall): Failure =>
-  new Failure(
-    35,
-    `${isRecent(call) ? 'TLS connect error' : 'OpenSSL/3.0.13'}: error:0A00042E:SSL routines::tlsv1 alert protocol version`,
-  );
+  handshakeFailure(call, 'error:0A00042E:SSL routines::tlsv1 alert protocol version');
 
 const untrusted = (reason: string): string => `${reason}
 More details here: https://curl.se/docs/sslcerts.html
@@ -48,7 +48,7 @@ export function failureOf(
   if (result.sort === 'unresolved') return new Failure(6, `Could not resolve host: ${url.host}`);
   if (result.sort === 'mute')
     return url.tls
-      ? new Failure(35, 'error:0A00010B:SSL routines::wrong version number')
+      ? handshakeFailure(call, 'error:0A00010B:SSL routines::wrong version number')
       : new Failure(52, 'Empty reply from server');
   if (result.sort === 'untrusted') {
     const { problem = { words: 'unable to get local issuer certificate' }, isForOthers } = result.shown ?? {};
