@@ -99,3 +99,8 @@ undefinedEntry: Context {context} names the {field} {name}, but {path} defines o
 undefinedEntryWithoutDefined: Context {context} names the {field} {name}, but {path} defines no {field}.
 duplicate: "Both {ignored} and {used} in {directory} define the static Pod {name}."
 overridden: "The kubelet reads files with any extension, and runs {used} instead of {ignored}, so move one of them out of {directory}."
+alarm: 'etcd has raised the alarm NOSPACE.'
+quotaExceeded: 'The etcd database has exceeded its quota, so etcd refuses writes until the alarm is cleared. Compact and defragment the database, or raise the quota, and then run `etcdctl alarm disarm`.'
+etcdDatabase: 'the etcd database'
+refusedRequest: 'Pod {pod} logs that the API server refuses a request: {message}'
+notInstalled: 'No host has a control plane yet. `kubeadm init` creates one.'

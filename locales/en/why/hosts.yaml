@@ -87,3 +87,5 @@ noClientCertificate: The API server has no client certificate for kubelets, so t
 kubeletApi: Logs and exec go through the kubelet of node {node}, and the API server's requests to it fail.
 badSetting: "systemd refuses the {unit} unit: {error}"
 noConfigFlag: The kubelet on {host} runs without --config, so it has no staticPodPath and starts no static Pods.
+nodeNotFound: 'The kubelet on {host} runs, and logs that Node {name} is not found.'
+nodeDeleted: 'Node {name} no longer exists, and a kubelet registers its Node only when it starts. Restart the kubelet on {host} to add the node again, or run `kubeadm reset` there to complete its removal.'

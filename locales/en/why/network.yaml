@@ -51,3 +51,6 @@ podLabelsWithoutLabels: "Pod {pod} has no labels."
 selectorDiffersWithoutLabels: "Service {name} selects {selector}, but Pod {pod} has no labels."
 portNamesWithoutNames: "Pod {pod} has no named ports."
 portNameWithoutNames: "Service {name} forwards to the {protocol} port named {target}, but Pod {pod} has no named ports."
+noTls: 'The client uses HTTPS, but the server at {ip}:{port} offers no TLS for this request. Use http://, or a port and a hostname that have a certificate.'
+pendingAddress: 'Service {name} has the type LoadBalancer, and no external IP address yet.'
+noLoadBalancer: 'No load balancer controller, such as MetalLB, is running, so the address stays pending. Use the node port or the cluster IP, or install one.'

@@ -7,3 +7,7 @@ similar: There is one named {name}.
 finalizers: "{object} was deleted, but stays until its finalizers are removed: {finalizers}."
 waitsFor: "{object} is being deleted, and waits for the deletion of {dependent}."
 deleting: "{object} is being deleted."
+phase: '{object} is in the phase {phase}.'
+condition: '{object} has the condition {type}={status}: {message}'
+conditionWithoutMessage: '{object} has the condition {type}={status}.'
+warning: '{object} has had the warning Event {reason}: {message}'

@@ -12,13 +12,13 @@ again: Continue on your own, or run `cka-lab why` again for the next link. `--al
 ahead: The cluster is still changing. Some of this evidence will appear within {seconds} seconds.
 failing: I could not find the cause with certainty.
 healthy: No failure found in {subject}. If a connection or a request fails, run `cka-lab why -- COMMAND`.
-allHealthy: Nothing is unhealthy, and no recent command still fails. If a connection or a request fails, run `cka-lab why -- COMMAND`.
+allHealthy: No failure found in the nodes, workloads, volumes, Services and routes. If a command fails, run `cka-lab why -- COMMAND`.
 starting: Nothing has to be fixed. This resolves by itself within {seconds} seconds, so wait and try again.
 wait: This is still starting or recovering. Wait and try again.
 disappears: The object is about to be deleted.
 succeeds: The command succeeds on a copy of the cluster, so there is no failure to explain. Run `cka-lab why` without arguments to look for unhealthy objects.
 neverEnds: The command was still running after five simulated minutes, and nothing had failed. It waits or watches until it is interrupted.
-passiveKind: A {kind} cannot fail by itself. Ask about an object that uses it, or run `cka-lab why -- COMMAND`.
+untestedKind: I cannot test whether this {kind} works, and can only show its phase, failing conditions and warning Events, if it has any. Ask about an object that uses it, or run `cka-lab why -- COMMAND`.
 unknownType: The server does not have a resource type "{type}". Run `kubectl api-resources` to list the types.
 notFound: There is no {subject}.
 didYouMean: There is no {subject}. Did you mean `cka-lab why {meant}`?

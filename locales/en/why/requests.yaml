@@ -15,4 +15,13 @@ noType: The API server has no resource type {type}.
 noFile: There is no file {path}. Check its name, and the directory that you are in.
 addNamespace: To refer to that one, pass `-n {namespace}`.
 help: The help of the command shows its usage, flags and examples.
-rejected: 'kubectl itself rejects the command: {line}'
+rejected: '{program} itself rejects the command: {line}'
+fails: '{program} fails, and the command prints: {line}'
+noKustomization: 'The directory {path} has no kustomization.yaml. Kustomize needs one in every directory that it builds or that `resources` lists.'
+noResource: 'A kustomization lists {path}, which does not exist. Its paths are relative to its own directory.'
+patchOmitsNamespace: 'A patch names {kind} {name} without a namespace, and no resource matches it. If the target has metadata.namespace, the patch needs it too. The apiVersion, kind and name must also match.'
+patchTarget: 'A patch names {kind} {name} in namespace {namespace}, and no resource matches it. The apiVersion, kind, name and namespace must all match.'
+masterTaint: 'kubeadm no longer sets the taint node-role.kubernetes.io/master. Use node-role.kubernetes.io/control-plane instead.'
+gatewayProfile: 'Install the Gateway API and a controller, or replace the sandbox with a cluster that has both: `cka-lab cluster new --profile gw --kubernetes current`.'
+preflight: 'kubeadm stops because these preflight checks fail: {checks}.'
+host: 'the host {host}'

@@ -48,3 +48,4 @@ gatewaysWithoutGateways: "The cluster has no Gateway."
 noGatewayWithoutParent: "{kind} {name} has no parentRefs, so it is not attached to a Gateway."
 noGatewayWithoutGateways: "{kind} {name} refers to Gateway {parent}, but the cluster has no Gateway."
 grantsWithoutNames: "Namespace {namespace} has no ReferenceGrant."
+classNotServed: 'No running controller serves GatewayClass {name}, which names {controller}. Gateways and routes have no effect without one.'

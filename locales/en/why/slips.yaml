@@ -46,3 +46,5 @@ unquote: The value must not have quotes. Write `{line}`.
 closeQuote: The closing quote is missing. Write `{line}`.
 shift: This line is indented by {from} spaces. With {to}, it becomes {field}, and the manifest is valid.
 shiftBlock: This block of {count} lines is indented by {from} spaces. Shifted to {to}, it becomes {field}, and the manifest is valid.
+replaced: '`{usage}` exists only in older versions. Use `{replacement}` instead.'
+removed: '`{usage}` exists only in older versions. Omit `{part}`.'

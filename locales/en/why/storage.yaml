@@ -23,3 +23,8 @@ provisioner: StorageClass {class} leaves the volume to the provisioner {provisio
 noProvisioner: StorageClass {class} names the provisioner {provisioner}, which is not installed.
 refused: 'The provisioner {provisioner} refuses the PVC: {message}.'
 volumeInUse: "PersistentVolume {name} is being deleted, but stays as long as PVC {claim} is bound to it."
+reclaimFailed: 'PersistentVolume {name} was released, and its reclaim policy has failed: {message}. Delete the volume and its data yourself, and use the policy Retain for such a volume.'
+missingFile: 'The server looks for {path} in the volume {volume}, which has no such file.'
+fileOnHost: 'The file {file} exists on {other}.'
+otherNode: 'The volume {volume} is a directory of the node {node}, where Pod {pod} runs, but {file} is on {other}. Hosts do not share their files.'
+noIndex: 'The volume {volume} lacks the index file {path}, and nginx returns 403 for a directory without one. A volume hides the files of the image at its mount path.'

@@ -87,3 +87,5 @@ noClientCertificate: API 서버에 kubelet용 클라이언트 인증서가 없�
 kubeletApi: 로그와 exec는 노드 {node}의 kubelet을 거치는데, API 서버가 kubelet에 보내는 요청이 실패합니다.
 badSetting: "systemd가 {unit} 유닛을 거부합니다: {error}"
 noConfigFlag: '{host}의 kubelet이 --config 없이 실행되어 staticPodPath가 없고 스태틱 파드를 시작하지 않습니다.'
+nodeNotFound: '{host}의 kubelet은 실행 중이며 {name} 노드를 찾을 수 없다고 기록합니다.'
+nodeDeleted: '{name} 노드가 더 이상 없으며 kubelet은 시작할 때만 노드를 등록합니다. 노드를 다시 추가하려면 {host}에서 kubelet을 재시작하고, 제거를 마치려면 그곳에서 `kubeadm reset`을 실행하세요.'

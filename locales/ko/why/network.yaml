@@ -51,3 +51,6 @@ podLabelsWithoutLabels: "Pod {pod}에는 레이블이 없습니다."
 selectorDiffersWithoutLabels: "Service {name}은(는) {selector}을(를) 선택하지만 Pod {pod}에는 레이블이 없습니다."
 portNamesWithoutNames: "Pod {pod}에는 이름이 있는 포트가 없습니다."
 portNameWithoutNames: "Service {name}은(는) 이름이 {target}인 {protocol} 포트로 전달하지만 Pod {pod}에는 이름이 있는 포트가 없습니다."
+noTls: '클라이언트는 HTTPS를 사용하지만 {ip}:{port} 서버는 이 요청에 TLS를 제공하지 않습니다. http://를 사용하거나 인증서가 있는 포트와 호스트 이름을 사용하세요.'
+pendingAddress: '{name} 서비스는 LoadBalancer 타입이며 아직 외부 IP 주소가 없습니다.'
+noLoadBalancer: 'MetalLB 같은 로드 밸런서 컨트롤러가 실행 중이지 않아 주소가 계속 대기 상태입니다. 노드 포트나 클러스터 IP를 사용하거나 컨트롤러를 설치하세요.'

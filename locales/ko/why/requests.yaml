@@ -14,4 +14,13 @@ noType: API 서버에 {type} 리소스 타입이 없습니다.
 noFile: '{path} 파일이 없습니다. 파일 이름과 현재 디렉터리를 확인하세요.'
 addNamespace: 그 오브젝트를 가리키려면 `-n {namespace}` 플래그를 지정하세요.
 help: 명령의 도움말에서 사용법, 플래그, 예제를 볼 수 있습니다.
-rejected: 'kubectl 자체가 명령을 거부합니다: {line}'
+rejected: '{program} 자체가 명령을 거부합니다: {line}'
+fails: '{program} 실행이 실패합니다. 명령의 출력: {line}'
+noKustomization: '{path} 디렉터리에 kustomization.yaml이 없습니다. Kustomize가 빌드하거나 `resources`에 나열된 모든 디렉터리에 이 파일이 필요합니다.'
+noResource: 'kustomization에 나열된 {path} 경로가 없습니다. 경로는 kustomization이 있는 디렉터리를 기준으로 합니다.'
+patchOmitsNamespace: '패치가 네임스페이스 없이 {kind} {name} 오브젝트를 지정하는데 일치하는 리소스가 없습니다. 대상에 metadata.namespace가 있으면 패치에도 필요합니다. apiVersion, kind, 이름도 일치해야 합니다.'
+patchTarget: '패치가 {namespace} 네임스페이스의 {kind} {name} 오브젝트를 지정하는데 일치하는 리소스가 없습니다. apiVersion, kind, 이름, 네임스페이스가 모두 일치해야 합니다.'
+masterTaint: 'kubeadm은 더 이상 node-role.kubernetes.io/master 테인트를 설정하지 않습니다. 대신 node-role.kubernetes.io/control-plane을 사용하세요.'
+gatewayProfile: 'Gateway API와 컨트롤러를 설치하거나, 둘 다 갖춘 클러스터로 샌드박스를 교체하세요: `cka-lab cluster new --profile gw --kubernetes current`.'
+preflight: '다음 사전 점검이 실패하여 kubeadm이 중단됩니다: {checks}.'
+host: '{host} 호스트'

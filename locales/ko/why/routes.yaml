@@ -48,3 +48,4 @@ gatewaysWithoutGateways: "클러스터에 Gateway가 없습니다."
 noGatewayWithoutParent: "{kind} {name}에는 parentRefs가 없어 Gateway에 연결되지 않습니다."
 noGatewayWithoutGateways: "{kind} {name}은(는) Gateway {parent}을(를) 참조하지만 클러스터에 Gateway가 없습니다."
 grantsWithoutNames: "네임스페이스 {namespace}에는 ReferenceGrant가 없습니다."
+classNotServed: '{controller}을(를) 지정한 GatewayClass {name}을(를) 담당하는 실행 중인 컨트롤러가 없습니다. 컨트롤러가 없으면 Gateway와 라우트는 동작하지 않습니다.'

@@ -45,3 +45,5 @@ unquote: '값에 따옴표가 없어야 합니다. 이렇게 쓰세요: `{line}`
 closeQuote: '닫는 따옴표가 없습니다. 이렇게 쓰세요: `{line}`'
 shift: 이 줄의 들여쓰기는 {from}칸입니다. {to}칸으로 바꾸면 {field} 필드가 되어 매니페스트가 유효해집니다.
 shiftBlock: '{count}줄짜리 이 블록의 들여쓰기는 {from}칸입니다. {to}칸으로 옮기면 {field} 필드가 되어 매니페스트가 유효해집니다.'
+replaced: '`{usage}`은(는) 이전 버전에만 있습니다. 대신 `{replacement}`을(를) 사용하세요.'
+removed: '`{usage}`은(는) 이전 버전에만 있습니다. `{part}` 부분을 생략하세요.'

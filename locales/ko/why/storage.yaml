@@ -22,3 +22,8 @@ provisioner: 스토리지클래스 {class}의 볼륨은 프로비저너 {provisi
 noProvisioner: 스토리지클래스 {class}에 지정된 프로비저너 {provisioner}이(가) 설치되어 있지 않습니다.
 refused: '프로비저너 {provisioner}이(가) PVC를 거부합니다: {message}.'
 volumeInUse: "PersistentVolume {name}은(는) 삭제 중이지만 PVC {claim}이(가) 바인딩되어 있는 동안에는 남아 있습니다."
+reclaimFailed: 'PersistentVolume {name} 볼륨이 해제되었지만 반환 정책 실행에 실패했습니다: {message}. 볼륨과 데이터를 직접 삭제하고, 이런 볼륨에는 Retain 정책을 사용하세요.'
+missingFile: '서버가 {volume} 볼륨에서 {path} 파일을 찾지만 그런 파일이 없습니다.'
+fileOnHost: '{file} 파일은 {other}에 있습니다.'
+otherNode: '{volume} 볼륨은 {pod} 파드가 실행되는 {node} 노드의 디렉터리이지만 {file} 파일은 {other}에 있습니다. 호스트끼리는 파일을 공유하지 않습니다.'
+noIndex: '{volume} 볼륨에 인덱스 파일 {path}이(가) 없으며, nginx는 인덱스 파일이 없는 디렉터리에 403을 반환합니다. 볼륨은 마운트 경로에 있던 이미지의 파일을 가립니다.'

@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { run as runHelm } from '#clients/helm/index.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/environment.ts';
 import { run as runKubectl } from '#clients/kubectl/index.ts';
+import { ErrorOutput } from '#lib/effects.ts';
 import { splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { SavedShell } from '#practice/session/terminal/index.ts';
@@ -76,17 +77,24 @@ function localCommand(
     },
     host: 'base',
     kubeconfig: { path, text: ignoreErrors(() => readOnly.readFile(path)) },
-    start: (cluster, write) =>
-      (name === 'helm' ? runHelm : runKubectl)(args, {
+    *start(cluster, write, effects) {
+      const errors = new ErrorOutput();
+      const status = yield* (name === 'helm' ? runHelm : runKubectl)(args, {
         ...describeUserComputer(cluster.state, cwd),
         env,
         stdout: write,
-        stderr: write,
+        stderr: (text) => {
+          errors.add(text);
+          write(text);
+        },
         terminal: false,
         files: withoutWrites(files, cwd),
         connect: connectToCopy(lease.directory, cluster),
         now: () => cluster.now,
-      }),
+      });
+      effects.endProgram({ argv, status }, errors);
+      return status;
+    },
   };
 }
 

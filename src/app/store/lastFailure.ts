@@ -3,6 +3,7 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SavedShell } from '#practice/session/terminal/index.ts';
 import { ignoreErrors } from './attempts/journal.ts';
+import { mayFailSilently } from '#practice/session/why/usesCluster.ts';
 
 type FailedCommand =
   /** kubectl or helm in the user's own shell. */
@@ -39,7 +40,7 @@ export function recordOutcome(
   describe: () => Pick<SavedFailure, 'command' | 'output'>,
 ): void {
   ignoreErrors(() => {
-    if ((status === 0 || status === interrupted) && !/\b(curl|wget)\b/.test(line))
+    if ((status === 0 || status === interrupted) && !mayFailSilently(line))
       return renameSync(latestPath(owner), earlierPath(owner));
     const failure: SavedFailure = { clusterId: owner.clusterId, at: Date.now(), ...describe() };
     writeFileSync(latestPath(owner), JSON.stringify(failure), { mode: 0o600 });

@@ -3,9 +3,11 @@ import { explainAccess } from './access.ts';
 import { explainDeletion, listDeletionSymptoms } from './deletion.ts';
 import { explainApiServer, findApiFailure } from './hosts/apiServer.ts';
 import { explainComponent } from './hosts/components.ts';
+import { explainEtcdAlarm, findAlarmFailure, listAlarmSymptoms } from './hosts/etcdAlarm.ts';
 import { explainApiService, explainKubeletApi, findProxyFailure } from './hosts/kubeletApi.ts';
 import { explainNode } from './hosts/node.ts';
 import { explainAgent, explainProgram } from './hosts/program.ts';
+import { explainRefusedRequest, listRefusalSymptoms } from './hosts/refusals.ts';
 import { explainMirrorPod, explainStaticPod } from './hosts/staticPod.ts';
 import { listHostSymptoms } from './hosts/symptoms.ts';
 import { explainConnection } from './network/connection.ts';
@@ -14,10 +16,12 @@ import { findFailedConnection } from './network/flows.ts';
 import { explainRoute, listRouteSymptoms } from './network/routes.ts';
 import { explainService, listServiceSymptoms } from './network/service.ts';
 import { explainPod } from './pods/index.ts';
-import { explainOutput, explainRequest, findFailedRequest } from './requests.ts';
+import { explainOutput } from './output.ts';
+import { explainRequest, findFailedRequest } from './requests.ts';
 import { explainScheduling } from './scheduling.ts';
 import { findCommandSlip } from './slips/command.ts';
 import { findManifestSlip } from './slips/manifest.ts';
+import { explainStatus, listStatusSymptoms } from './status.ts';
 import { explainClaim } from './storage.ts';
 import { listUnhealthyWorkloads } from './subjects.ts';
 import { explainAutoscaler } from './workloads/autoscaling.ts';
@@ -30,7 +34,7 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
     const slip = trace.shell && (findCommandSlip(trace, trace.shell, context) ?? findManifestSlip(trace, context));
     if (slip) return slip;
     const next = findCommandFailure(trace, context);
-    return next ? { steps: [], next } : explainOutput(trace);
+    return next ? { steps: [], next } : explainOutput(trace, context);
   },
   request: explainRequest,
   workload: explainWorkload,
@@ -40,6 +44,7 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
   claim: explainClaim,
   access: explainAccess,
   deletion: explainDeletion,
+  status: explainStatus,
   // The network
   connection: explainConnection,
   lookup: explainLookup,
@@ -51,7 +56,9 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
   staticPod: explainStaticPod,
   component: explainComponent,
   program: explainProgram,
+  refusal: explainRefusedRequest,
   agent: explainAgent,
+  etcdAlarm: explainEtcdAlarm,
   apiServer: explainApiServer,
   kubeletApi: explainKubeletApi,
   apiService: explainApiService,
@@ -59,6 +66,7 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
 
 /** Each returns the question for a command's failure, if it recognizes one. The first result is used. */
 const failureFinders: readonly ((trace: CommandTrace, context: WhyContext) => Question | undefined)[] = [
+  findAlarmFailure,
   // The way to the API server, and from there to a kubelet or an aggregated API
   findProxyFailure,
   findApiFailure,
@@ -71,7 +79,9 @@ const failureFinders: readonly ((trace: CommandTrace, context: WhyContext) => Qu
 /** Each lists what is unhealthy in one layer. The lowest layer comes first, because it can cause the others. */
 const symptomFinders: readonly ((context: WhyContext) => Symptom[])[] = [
   // Hosts and the control plane
+  listAlarmSymptoms,
   listHostSymptoms,
+  listRefusalSymptoms,
   // Workloads and storage
   listUnhealthyWorkloads,
   // Services and routes
@@ -79,6 +89,8 @@ const symptomFinders: readonly ((context: WhyContext) => Symptom[])[] = [
   listRouteSymptoms,
   // Objects that cannot be deleted
   listDeletionSymptoms,
+  // Any other object that reports a failure
+  listStatusSymptoms,
 ];
 
 export function findCommandFailure(trace: CommandTrace, context: WhyContext): Question | undefined {

@@ -67,7 +67,7 @@ function findAwaitedObject({ requests, output, status }: CommandTrace, context: 
   return undefined;
 }
 
-const locateInput = ({ command }: CommandTrace): Location =>
+export const locateInput = ({ command }: CommandTrace): Location =>
   /\b(apply|create|replace|delete)\b.* (-[fk]|--filename|--kustomize)/.test(command)
     ? { text: sentence('requests.command') }
     : inCommand;
@@ -214,49 +214,4 @@ function explainEviction(pod: Pod, context: WhyContext): Answer {
       ? { steps: [], next: { about: 'pod', pod: failing } }
       : { steps: [], cause },
   );
-}
-
-/** Errors that kubectl finds by itself, with the sentence for each. */
-const clientErrors = [
-  [/no matches for kind "(?<kind>.+?)" in version "(?<version>.+?)"/, 'noKind', 'kubectl api-resources'],
-  [/doesn't have a resource type "(?<type>.+?)"/, 'noType', 'kubectl api-resources'],
-  [/the path "(?<path>.+?)" does not exist/, 'noFile', 'ls'],
-] as const;
-
-/** Errors in the arguments or the files, which no change to the cluster would remove. */
-const usageErrors =
-  /^error: (unknown (shorthand )?(flag|command)|required flag|invalid argument|error parsing|unable to match a printer|container \S+ is not valid|unable to drain .*\(use --|.*already has .*--overwrite is false)/i;
-
-/** Explains a failure that neither a response nor a connection accounts for. */
-export function explainOutput(trace: CommandTrace): Answer {
-  const { output, command, host, status } = trace;
-  for (const [pattern, key, list] of clientErrors) {
-    const match = pattern.exec(output);
-    if (!match) continue;
-    const text = sentence(`requests.${key}`, { ...match.groups });
-    return {
-      steps: [step(text, list, list === 'ls' ? '' : 'APIVERSION', list === 'ls' ? host : 'base')],
-      cause: { text, where: [locateInput(trace)] },
-    };
-  }
-  const lines = output.split('\n').filter((line) => line.trim() && !line.startsWith('command terminated'));
-  const index = lines.findIndex((each) => /^error\b/i.test(each));
-  const line = lines.at(index);
-  if (!command || line === undefined || status === undefined) return { steps: [] };
-  // A line that ends with a colon only introduces the error.
-  const message = /:\s*$/.test(line)
-    ? lines
-        .slice(index)
-        .join(' ')
-        .replace(/To see the stack trace.*/, '')
-    : line;
-  const params = { line: quoteMessage(message, message === line ? undefined : 600) };
-  const cause = {
-    text: sentence('requests.rejected', { line: params.line.replace(/^error: /, '') }),
-    where: [locateInput(trace)],
-  };
-  const help = /^See '(kubectl [\w -]+)' for (usage|help)/m.exec(output)?.[1];
-  if (help) return { steps: [step(sentence('requests.help'), help, 'Usage:', host)], cause };
-  const steps = [step(sentence('requests.prints', params), command, line.slice(0, 40), host)];
-  return usageErrors.test(line) ? { steps, cause } : { steps };
 }

@@ -16,6 +16,7 @@ import { findDeniedRequest } from './access.ts';
 import { describeStep, explainMissingObject, joinSentences, withSteps, yamlStep } from './objects.ts';
 import { kubectlCommand, locate, sentence, step } from './steps.ts';
 import type { Answer, Explainer, Location, Sentence, WhyContext } from './types.ts';
+import { findRefusalOf } from './hosts/refusals.ts';
 
 const classes = 'storageclasses.storage.k8s.io';
 
@@ -240,7 +241,7 @@ function explainProvisioner(claim: PersistentVolumeClaim, storageClass: StorageC
   const params = { class: storageClass.metadata.name, provisioner };
   const steps = [step(sentence('storage.provisioner', params), kubectlCommand('get', storageClass), provisioner)];
   if (provisioner !== localPathProvisionerName) {
-    if (client.find('csidrivers.storage.k8s.io', provisioner)) return { steps };
+    if (client.find('csidrivers.storage.k8s.io', provisioner)) return { steps, next: findRefusalOf(/^csi-/, context) };
     return {
       steps,
       cause: { text: sentence('storage.noProvisioner', params), where: [locate(storageClass, 'provisioner')] },
@@ -256,7 +257,10 @@ function explainProvisioner(claim: PersistentVolumeClaim, storageClass: StorageC
   if (run)
     return {
       steps,
-      next: findDeniedRequest(Object.values(run.api?.error?.requests ?? {}).join('\n')) ?? binderIsIdle.next,
+      next:
+        findDeniedRequest(Object.values(run.api?.error?.requests ?? {}).join('\n')) ??
+        findRefusalOf(/^local-path/, context) ??
+        binderIsIdle.next,
     };
   const object = client
     .list('deployments.apps')

@@ -15,7 +15,7 @@ const isService = (object: KubeObject): object is Service => object.kind === 'Se
 const isWorkload = ({ kind }: KubeObject): boolean =>
   workloadResources.some((resource) => resource.replace(/\..*/, '') === `${kind.toLowerCase()}s`);
 
-/** Returns undefined for a kind that cannot fail by itself, such as a ConfigMap. */
+/** Returns undefined for a kind that has no explainer of its own, such as a ConfigMap. */
 export function askAbout(object: KubeObject): Question | undefined {
   const { kind, metadata } = object;
   if (isStuckInDeletion(object)) return { about: 'deletion', object };
@@ -26,7 +26,9 @@ export function askAbout(object: KubeObject): Question | undefined {
   if (kind === 'HorizontalPodAutoscaler') return { about: 'autoscaler', object };
   if (kind === 'APIService') return { about: 'apiService', name: metadata.name };
   if (kind === 'Node') return { about: 'node', name: metadata.name };
-  return /^(Ingress|Gateway|\w+Route)$/.test(kind) ? { about: 'route', object } : undefined;
+  const isRoute =
+    /^(Ingress|Gateway|HTTPRoute|GRPCRoute)$/.test(kind) && object.apiVersion.includes('networking.k8s.io/');
+  return isRoute ? { about: 'route', object } : undefined;
 }
 
 /** Knows only the kinds that `listUnhealthyWorkloads` examines. */

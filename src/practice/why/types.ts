@@ -4,6 +4,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { PersistentVolumeClaim, Pod, Service } from '#kubernetes/apis/types.ts';
 import type { AuthorizationAttributes } from '#kubernetes/apiserver/authorization/types.ts';
 import type { ApiRequest, ApiResponse, Client } from '#kubernetes/client/index.ts';
+import type { CommandEffects } from '#lib/effects.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 
 /** A message of `locales/LANGUAGE/why/TOPIC.yaml`. Its key is `TOPIC.NAME`. */
@@ -69,6 +70,8 @@ export interface CommandTrace {
   requests: readonly { request: ApiRequest; response: ApiResponse }[];
   /** What the authorizers have denied during these requests. */
   denials: readonly AuthorizationAttributes[];
+  /** The programs that it ran, and the first that failed. */
+  effects?: Pick<CommandEffects, 'programs' | 'error'>;
   /** Set if the command ran in the user's own shell, with this file instead of the kubeconfig of `host`. */
   kubeconfig?: { path: string; text: string | undefined } | undefined;
   /** Set for a command that the user has typed. */
@@ -91,6 +94,10 @@ interface Subjects {
   claim: { claim: PersistentVolumeClaim; pod?: Pod };
   /** Why does this object still exist after it was deleted? */
   deletion: { object: KubeObject };
+  /** What does this object report about itself? This is for the kinds that have no other question. */
+  status: { object: KubeObject };
+  /** Why does etcd on this host refuse writes? */
+  etcdAlarm: { host: string };
   /** Why is this request forbidden? `pod` has sent it. */
   access: { attributes: AuthorizationAttributes; pod?: Pod };
   /** Why does the API server respond to this request with an error? */
@@ -121,6 +128,8 @@ interface Subjects {
   staticPod: { host: string; name: string };
   /** Why does the program in this Pod of an add-on, such as CoreDNS, fail to start or to use the API server? */
   program: { pod: Pod };
+  /** Why does the API server refuse a request of the component in this container? `name` is that of its Pod. */
+  refusal: { component: string; name: string; namespace: string; container: string; message: string };
   /** Why does this agent not work on this node? */
   agent: { name: 'kube-proxy' | 'flannel'; node: string };
   /** Why can the API server not get logs from the kubelet of this node, or run commands there? */
@@ -167,5 +176,6 @@ export interface Symptom {
 export interface Chain {
   steps: readonly Step[];
   cause: Cause | undefined;
-  state: 'failing' | 'healthy' | 'starting';
+  /** `unknown` is for an object that reports no failure, and that no explainer can test. */
+  state: 'failing' | 'healthy' | 'starting' | 'unknown';
 }

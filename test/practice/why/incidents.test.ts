@@ -9,7 +9,7 @@ import { rejectObsoleteSentences } from './sentences.ts';
 const { faults } = readIncidentCatalog();
 
 /** The faults whose chain ends without a cause. */
-const unnamed: readonly string[] = ['database-password', 'provisioner-binding', 'stale-secret'];
+const unnamed: readonly string[] = ['database-password', 'stale-secret'];
 
 it('names at least 100 faults', () => {
   const ids = faults.map(({ id }) => id);

@@ -219,7 +219,7 @@ it('is not misled by the part of a recorded command that succeeded', () => {
   const failure = { command: { ...command, recordedOutput: output }, isLatest: true };
   expect(askWhy(cluster, '', failure)).toMatchSnapshot();
   expect(askWhy(cluster, '', failure, 'ko')).toMatchSnapshot();
-  expect(askWhy(cluster, '', { ...failure, isLatest: false })).toMatch(/^Nothing is unhealthy/);
+  expect(askWhy(cluster, '', { ...failure, isLatest: false })).toMatch(/^No failure found in the nodes/);
 });
 
 rejectObsoleteSentences();

@@ -24,14 +24,16 @@ import { loginOf } from '../terminal/login.ts';
 import { EndlessWait, runScripts, runToCompletion } from './driver.ts';
 import { ScriptProcess } from './process.ts';
 import { ScriptTrace } from './trace.ts';
+import type { EffectLog } from '#lib/effects.ts';
 
 /** Opens a shell in the user's home directory. It has no terminal, so ssh, su and sudo run only commands. */
 export function openScriptShell(
   cluster: Cluster,
   { name, host = loginOf(cluster.state).host }: Partial<Pick<LabScript, 'name' | 'host'>>,
   user = 'root',
+  effects?: EffectLog,
 ): ShellInterpreter {
-  const environment = createCommandEnvironment(() => cluster);
+  const environment = { ...createCommandEnvironment(() => cluster), effects: () => effects };
   const found = cluster.state.hosts.find((candidate) => candidate.name === host) ?? cluster.state.base;
   const commands = createHostCommands({ enter: () => {} });
   const machine = new SimulatedHostMachine(environment, found, user, commands, () => ({ columns: 80, rows: 24 }));

@@ -4,6 +4,7 @@ import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { observeTraffic } from '#cluster/trafficLog.ts';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
+import { EffectLog } from '#lib/effects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { maxScriptWork } from '#lib/limits.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
@@ -21,7 +22,7 @@ import { copyClusterState, createLabWorld } from '../world.ts';
 export interface UserCommand {
   line: string;
   host: string;
-  start(cluster: Cluster, write: (text: string) => void): DriverProgram<number>;
+  start(cluster: Cluster, write: (text: string) => void, effects: EffectLog): DriverProgram<number>;
   /** Returns another command line in the same shell. */
   withLine?(line: string): UserCommand;
   /** Set if its files are on the user's own computer. */
@@ -46,12 +47,13 @@ export const commandOnHost = (host: string, line: string): UserCommand => ({
   line,
   host,
   withLine: (other) => commandOnHost(host, other),
-  start(cluster, write) {
+  start(cluster, write, effects) {
     const { state } = cluster;
     const shell = openScriptShell(
       cluster,
       { host: host === 'base' ? workHostOf(state).name : host },
       loginOf(state).user,
+      effects,
     );
     const out = new CallbackSink(write);
     const io: ShellIo = { input: new TextSource(), out, err: out, more: new Map() };
@@ -64,11 +66,11 @@ export const commandInShell = (shell: SavedShell, line: string, input?: string):
   line,
   host: shell.host,
   withLine: (other) => commandInShell(shell, other),
-  start(cluster, write) {
+  start(cluster, write, effects) {
     const connect = (server: string): ReturnType<typeof connectToApiServer> => connectToApiServer(cluster, server);
     const window = (): { columns: number; rows: number } => ({ columns: 80, rows: 24 });
     const terminal = new UserTerminal({ cluster: () => cluster, connect, window }, { shells: [shell] });
-    return terminal.script(line, { out: write, err: write }, new TextSource(input));
+    return terminal.observer.log(effects, terminal.script(line, { out: write, err: write }, new TextSource(input)));
   },
 });
 
@@ -95,6 +97,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   const { line, host, input = '', recordedOutput, kubeconfig } = command;
   const requests: CommandTrace['requests'][number][] = [];
   const denials: CommandTrace['denials'][number][] = [];
+  const effects = new EffectLog();
   let output = '';
   let status: number | undefined;
   let isExternal = false;
@@ -121,7 +124,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   };
   try {
     const limits = { work: new WorkBudget(maxScriptWork), total: commandTimeout };
-    status = runToCompletion(command.start(cluster, write), cluster, { input: () => input }, limits);
+    status = runToCompletion(command.start(cluster, write, effects), cluster, { input: () => input }, limits);
   } catch (error) {
     if (!(error instanceof EndlessWait)) throw error;
   }
@@ -135,6 +138,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
     flows,
     requests,
     denials,
+    effects: effects.summarize(status),
     kubeconfig,
   };
 }

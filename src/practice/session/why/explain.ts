@@ -1,15 +1,23 @@
 // Explains an object, a command or a whole cluster. It also looks at the near future, because a Pod that is starting,
 // or that is in backoff after a repair, has no cause. The links are not verified yet: see evidence.ts.
 import type { ClusterState } from '#cluster/index.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
 import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
+import { listAlarmSymptoms } from '../../why/hosts/etcdAlarm.ts';
+import { listRefusalSymptoms } from '../../why/hosts/refusals.ts';
+import { listHostSymptoms } from '../../why/hosts/symptoms.ts';
 import { followChain } from '../../why/index.ts';
 import { explainObjectLimit, findCommandLimit, isLimitCause } from '../../why/limits.ts';
+import { explainPendingAddress } from '../../why/network/loadBalancer.ts';
 import { findSimilarName, subjectOf } from '../../why/objects.ts';
+import { explainOutput } from '../../why/output.ts';
 import { inCommand } from '../../why/slips/command.ts';
+import { findRemovedUsage } from '../../why/slips/removed.ts';
+import { reportsFailure, showStatus } from '../../why/status.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import { askAbout } from '../../why/subjects.ts';
 import { explainUnusedChange } from '../../why/unusedChanges.ts';
@@ -93,6 +101,8 @@ function askAboutObject(state: ClusterState, { type, name, namespace }: ObjectNa
     const meant =
       all.find(({ metadata }) => metadata.name === name) ?? local.find(({ metadata }) => metadata.name === similar);
     const subject = `${type}/${name}${namespaceFlag(definition.namespaced ? namespace : undefined)}`;
+    const lost = definition.kind === 'Node' && followHostSymptom(`node/${name}`, context);
+    if (lost) return { ...lost, subject };
     const missing = { kind: definition.kind, resource: formatGroupResource(definition), name, namespace };
     const mirror = explainMissingMirrorPod(missing, context);
     const chain = mirror?.next && followChain(mirror.next, context);
@@ -103,21 +113,33 @@ function askAboutObject(state: ClusterState, { type, name, namespace }: ObjectNa
       ? sentence('output.didYouMean', { subject, meant: subjectOf(meant) })
       : sentence('output.notFound', { subject });
   }
+  return { ...examineObject(object, context), subject: subjectOf(object) };
+}
+
+/** Follows a symptom of a host or a component, which its Pod or Node does not show. */
+function followHostSymptom(subject: string, context: WhyContext): Chain | undefined {
+  const symptoms = subject.startsWith('node/')
+    ? listHostSymptoms(context)
+    : [...listAlarmSymptoms(context), ...listRefusalSymptoms(context)];
+  const question = symptoms.find((each) => each.subject === subject)?.question;
+  return question && followChain(question, context);
+}
+
+function examineObject(object: KubeObject, context: WhyContext): Explanation {
   const question = askAbout(object);
-  const subject = subjectOf(object);
-  const chain = question && followChain(question, context);
+  const own = followChain(question ?? { about: 'status', object }, context);
+  const chain = own.cause ? own : (followHostSymptom(subjectOf(object), context) ?? own);
   // An ignored annotation does not explain a failure that has a cause of its own, such as a missing Service.
-  const limit = chain?.cause ? undefined : explainObjectLimit(object, context);
-  const other = limit ?? (chain?.state === 'healthy' ? explainUnusedChange(object, context) : undefined);
-  if (other) return { steps: other.steps, cause: other.cause, state: 'failing', subject };
-  if (chain) return { ...chain, subject };
-  return {
-    steps: [],
-    cause: undefined,
-    state: 'healthy',
-    subject,
-    verdict: sentence('output.passiveKind', { kind: object.kind }),
-  };
+  if (chain.cause) return chain;
+  const other =
+    explainObjectLimit(object, context) ??
+    (isHealthy(chain) ? (explainUnusedChange(object, context) ?? explainPendingAddress(object, context)) : undefined);
+  if (other) return { steps: other.steps, cause: other.cause, state: 'failing' };
+  if (!question && !reportsFailure(object))
+    return { ...chain, state: 'unknown', verdict: sentence('output.untestedKind', { kind: object.kind }) };
+  return question && chain.state === 'failing' && chain.steps.length <= 1
+    ? { ...chain, steps: [...chain.steps, ...showStatus(object, context)] }
+    : chain;
 }
 
 export function explainObject(state: ClusterState, name: ObjectName): Explanation | Sentence {
@@ -135,8 +157,8 @@ function askAboutCommand(state: ClusterState, command: UserCommand): Explanation
   // The objects that the command has created may be what fails.
   const context = createWhyContext(cluster.state);
   const subject = command.line;
-  const limit = findCommandLimit(trace, context);
-  if (limit) return { steps: [], cause: limit, state: 'failing', subject };
+  const cause = findCommandLimit(trace, context) ?? findRemovedUsage(trace);
+  if (cause) return { steps: [], cause, state: 'failing', subject };
   const question = findCommandFailure(trace, context);
   const isOver = trace.status !== undefined;
   if (!question && !trace.status)
@@ -149,7 +171,10 @@ function askAboutCommand(state: ClusterState, command: UserCommand): Explanation
     };
   const output = question ? trace.output : command.recordedOutput || trace.output;
   const shell = trace.status ? openUserShell(state, command) : undefined;
-  return { ...followChain({ about: 'command', trace: { ...trace, output, shell } }, context), subject };
+  const chain = followChain({ about: 'command', trace: { ...trace, output, shell } }, context);
+  // A chain without a cause may have followed something other than the command's own error.
+  const isOpen = question && trace.status && chain.state === 'failing' && !chain.cause;
+  return { ...chain, steps: [...chain.steps, ...(isOpen ? explainOutput(trace, context).steps : [])], subject };
 }
 
 /** An editor session cannot be repeated, but the copy that kubectl has saved fails in the same way. */

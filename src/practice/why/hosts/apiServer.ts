@@ -125,5 +125,10 @@ export function explainApiServer({ host, trace }: Question<'apiServer'>, context
     'kubectl get nodes',
     /refused|Unable to connect|Error from server|error/,
   );
+  // etcd gets its first objects when an API server first runs.
+  if (!first && context.cluster.state.etcd.revision === 1) {
+    const where = context.cluster.state.hosts.slice(0, 1).map(({ name }) => ({ host: name, path: '/etc/kubernetes' }));
+    return { steps: [down], cause: { text: sentence('controlPlane.notInstalled'), where } };
+  }
   return { steps: [down], next: first && { about: 'staticPod', host: first.name, name: 'kube-apiserver' } };
 }

@@ -12,6 +12,7 @@ import { sentence } from '../steps.ts';
 import type { Answer, Question, WhyContext } from '../types.ts';
 import { explainApiClient, explainTokenKeys, findDeniedRequest, locateFlag, showFlag } from './apiClient.ts';
 import { type HostContainer, showContainerLog } from './containers.ts';
+import { listRefusals } from './refusals.ts';
 
 /** The hosts that kubeadm has set up as control plane nodes, whatever runs there now. */
 export const listControlPlaneHosts = ({ cluster }: WhyContext): HostState[] =>
@@ -95,5 +96,8 @@ export function explainComponent({ name, controller }: Question<'component'>, co
       [showContainerLog(host, name, sentence('controlPlane.disconnected', { name }), 'Unauthorized')],
       explainTokenKeys(host),
     );
-  return { steps: [], next: { about: 'staticPod', host: host.name, name } };
+  const refusal = listRefusals(context).find(
+    ({ component, message }) => component === name && controller && message.includes(`:${controller}`),
+  );
+  return { steps: [], next: refusal ?? { about: 'staticPod', host: host.name, name } };
 }

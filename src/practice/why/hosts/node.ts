@@ -135,6 +135,18 @@ export const explainKubelet = (host: HostState, context: WhyContext): Answer | u
       explainRuntime(host, context) ??
       (host.apiError && explainKubeletClient(host, host.apiError, context)));
 
+/** For a host without a Node. Returns undefined unless its running kubelet has registered one before. */
+export function explainLostNode(host: HostState): Answer | undefined {
+  const { kubelet } = host.units;
+  const registers = String(getKubeletSetting(host, 'register-node', 'registerNode')) !== 'false';
+  if (!registers || kubelet?.active !== 'active' || host.registeredStart !== kubelet.since) return undefined;
+  const params = { host: host.name, name: nodeNameOf(host) };
+  return {
+    steps: [showJournal(host, 'kubelet', sentence('hosts.nodeNotFound', params), 'error getting node')],
+    cause: { text: sentence('hosts.nodeDeleted', params), where: [{ host: host.name, path: 'kubelet.service' }] },
+  };
+}
+
 function describeCondition(node: Node | undefined): Step[] {
   const condition = node?.status?.conditions?.findLast(
     ({ type, status }) => (type === 'Ready') !== (status === 'True') && (type === 'Ready' || type.endsWith('Pressure')),
@@ -162,6 +174,7 @@ export function explainNode({ name, pod }: Question<'node'>, context: WhyContext
   if (!host) return { steps };
   const answer =
     explainKubelet(host, context) ??
+    (node ? undefined : explainLostNode(host)) ??
     (pod?.spec.hostNetwork && pod.spec.nodeName ? undefined : explainCniConfig(host, context)) ??
     explainPressure(host) ??
     (pod?.spec.nodeName ? explainPodSetup(host, pod, context) : undefined) ??

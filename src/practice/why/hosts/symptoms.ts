@@ -6,7 +6,7 @@ import { explainComponent, listControlPlaneHosts } from './components.ts';
 import { explainEmptyDatabase } from './etcd.ts';
 import { explainKubeletApi } from './kubeletApi.ts';
 import { listIgnoredManifests, listInvalidManifests } from './manifest.ts';
-import { explainNode } from './node.ts';
+import { explainLostNode, explainNode } from './node.ts';
 import { findProgramQuestion } from './program.ts';
 import { explainMirrorPod, explainStaticPod } from './staticPod.ts';
 
@@ -73,6 +73,7 @@ export function listHostSymptoms(context: WhyContext): Symptom[] {
     ];
   const nodes = client.list('nodes').map(({ metadata: { name } }) => name);
   const unhealthy = nodes.filter((name) => explainNode({ about: 'node', name }, context).state !== 'healthy');
+  const lost = cluster.state.hosts.filter((host) => !nodes.includes(nodeNameOf(host)) && explainLostNode(host));
   const components = leaders
     .map((name) => ({ about: 'component', name }) as const)
     .filter((question) => explainComponent(question, context).cause);
@@ -81,7 +82,9 @@ export function listHostSymptoms(context: WhyContext): Symptom[] {
       !unhealthy.includes(node) && explainKubeletApi({ about: 'kubeletApi', node }, context).state !== 'healthy',
   );
   return [
-    ...unhealthy.map((name): Symptom => ({ subject: `node/${name}`, question: { about: 'node', name } })),
+    ...[...unhealthy, ...lost.map(nodeNameOf)].map(
+      (name): Symptom => ({ subject: `node/${name}`, question: { about: 'node', name } }),
+    ),
     ...listStaticPodSymptoms(context),
     ...components.map((question) => ({ subject: question.name, question })),
     ...listAddonSymptoms(context),

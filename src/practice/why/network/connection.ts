@@ -9,7 +9,8 @@ import { explainPacketDrop } from '../hosts/firewall.ts';
 import { withSteps } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Question, Step, WhyContext } from '../types.ts';
-import { findFailedFlow, findHttpExchange } from './flows.ts';
+import { findFailedFlow, findHttpExchange, isTlsRefused } from './flows.ts';
+import { explainMissingFile } from './missingFile.ts';
 import {
   createNetworkView,
   findHostAt,
@@ -121,7 +122,8 @@ function explainResponse({ flow, flows }: ConnectionQuestion, server: Pod | unde
   if (proxied) return proxied;
   const params = { pod: server.metadata.name, status, path: exchange.request.path };
   const text = sentence(next ? 'network.upstreamFails' : 'network.httpError', params);
-  return { steps: showResponse(text, server, flow, exchange, context), next };
+  const missing = next ? undefined : explainMissingFile(server, exchange, context);
+  return withSteps(showResponse(text, server, flow, exchange, context), missing ?? { steps: [], next });
 }
 
 /** Explains what happens after any Service has selected an endpoint. */
@@ -141,6 +143,11 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
       },
       context,
     );
+  if (isTlsRefused(flow))
+    return {
+      steps: [],
+      cause: { text: sentence('network.noTls', { ip, port }), where: [locateInClient('clientRequest')] },
+    };
   if (flow.outcome === 'open') return explainResponse(question, server, context);
   const dropped = explainPacketDrop(flow, context, client?.spec.nodeName);
   if (dropped) return dropped;

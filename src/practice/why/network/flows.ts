@@ -1,6 +1,7 @@
 // Finds the connection or the DNS lookup that failed among those that a command or a container made.
 import { allMachines, workHostOf } from '#cluster/state.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
+import { releaseServer } from '#lib/unsimulated/index.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
 import type { CommandTrace, Question, WhyContext } from '../types.ts';
@@ -12,8 +13,14 @@ export const isDnsFlow = ({ protocol, asked, exchanges }: NetworkFlow): boolean 
 export const findHttpExchange = ({ exchanges }: NetworkFlow): FlowExchange | undefined =>
   exchanges.findLast(({ request }) => /^[A-Z]+$/.test(request.method));
 
+/** Whether the connection has ended with a TLS handshake that the server has not answered. */
+export function isTlsRefused({ exchanges }: NetworkFlow): boolean {
+  const last = exchanges.at(-1);
+  return last?.request.method === 'tls' && last.answer?.status === 0;
+}
+
 const hasFailed = (flow: NetworkFlow): boolean =>
-  flow.outcome !== 'open' || (findHttpExchange(flow)?.answer?.status ?? 0) >= 400;
+  flow.outcome !== 'open' || isTlsRefused(flow) || (findHttpExchange(flow)?.answer?.status ?? 0) >= 400;
 
 interface RecordedQuery {
   /** Without the final dot. */
@@ -103,9 +110,11 @@ export function findFailedConnection(trace: CommandTrace, context: WhyContext): 
   const addresses = [...pods.map(({ status }) => status?.podIP), ...hosts.map(({ facts }) => facts.address)];
   const isApiCall = ({ asked, outcome }: NetworkFlow): boolean =>
     (asked.port === port && outcome === 'open') || (asked.port === 10250 && trace.requests.length > 0);
-  return findFailedFlow(
+  const question = findFailedFlow(
     trace.flows,
     (flow) => addresses.includes(flow.client) && !isApiCall(flow) && !isProbe(flow),
     pods,
   );
+  // kubeadm continues with its own version if it cannot look up the latest one.
+  return question?.about === 'lookup' && question.name === releaseServer ? undefined : question;
 }

@@ -7,7 +7,9 @@ import {
 } from '#kubernetes/addons/controllers/gateway/graph.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Json } from '#lib/json.ts';
-import { withSteps } from '../objects.ts';
+import { findRefusalOf } from '../hosts/refusals.ts';
+import { findCondition, withSteps } from '../objects.ts';
+import { showStatus } from '../status.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Location, Step, WhyContext } from '../types.ts';
 import { explainBackend } from './ingress.ts';
@@ -184,11 +186,33 @@ export function explainAttachment(object: KubeObject, graph: GatewayGraph, conte
   );
 }
 
+/** For a valid Gateway, or a valid route of it. Returns undefined if a controller has put it into effect. */
+function explainController(object: KubeObject, gateway: KubeObject, context: WhyContext): Answer | undefined {
+  const hasStatus = object.kind === 'Gateway' || object.status?.parents?.length > 0;
+  if (hasStatus && findCondition(gateway, 'Programmed')?.status === 'True') return undefined;
+  const steps = showStatus(gateway, context);
+  const name: string = gateway.spec.gatewayClassName;
+  const gatewayClass = context.client.get('gatewayclasses.gateway.networking.k8s.io', name);
+  const controller: string = gatewayClass.spec.controllerName;
+  const flags = [`--gatewayclass=${name}`, `--gateway-ctlr-name=${controller}`];
+  const deployment = context.client
+    .list('deployments.apps')
+    .find(({ spec }) => spec.template.spec.containers.some(({ args }) => flags.every((flag) => args?.includes(flag))));
+  if (deployment && deployment.spec.replicas !== 0)
+    return { steps, next: findRefusalOf(/^nginx-gateway$/, context) ?? { about: 'workload', object: deployment } };
+  if (!deployment && findCondition(gatewayClass, 'Accepted')?.status === 'True') return { steps };
+  const where = deployment
+    ? [locate(deployment, 'spec.replicas')]
+    : [locate(gateway, 'spec.gatewayClassName'), locate(gatewayClass, 'spec.controllerName')];
+  return { steps, cause: { text: sentence('routes.classNotServed', { name, controller }), where } };
+}
+
 export function explainGatewayObject(object: KubeObject, graph: GatewayGraph, context: WhyContext): Answer {
   const isSame = (each: { object: KubeObject }): boolean => each.object.metadata.uid === object.metadata.uid;
   const [gateway, route] = [graph.gateways.find(isSame), graph.routes.find(isSame)];
   const answer = gateway
     ? explainGateway(gateway, context)
     : (explainAttachment(object, graph, context) ?? (route && explainRouteBackends(route, context)));
-  return answer ?? { steps: [], state: 'healthy' };
+  const parent = gateway ?? route?.parents.find(({ conditions }) => conditions.length === 0)?.gateway;
+  return answer ?? (parent && explainController(object, parent.object, context)) ?? { steps: [], state: 'healthy' };
 }

@@ -8,6 +8,7 @@ import { listComponentRuns, parseArgvFlags } from '#linux/host/index.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
 import { findOnly, formatList, isSimilar } from './peers.ts';
+import { findRefusalOf } from '../hosts/refusals.ts';
 
 interface BackendReference {
   /** The Ingress or route, and the path of the reference in it. */
@@ -137,6 +138,8 @@ export function explainIngress(ingress: Ingress, context: WhyContext): Answer {
     if (answer) return answer;
   }
   if (ingress.status?.loadBalancer?.ingress?.length) return { steps: [], state: 'healthy' };
+  const refusal = findRefusalOf(/^(ingress-nginx|traefik)$/, context);
+  if (refusal) return { steps: [], next: refusal };
   const isController = ({ component }: { component?: string }): boolean =>
     component === 'ingress-nginx' || component === 'traefik';
   if (context.cluster.state.hosts.flatMap(listComponentRuns).some((run) => isController(run) && !run.exit))
