@@ -193,6 +193,8 @@ export const appChunks = {
   ],
   /** Runs a solution to show it as a user would type it. */
   walkthrough: ['src/practice/session/walkthrough/derive.ts', 'src/practice/session/walkthrough/typing.ts'],
+  /** Answers the task of a final check, and explains its result. */
+  finalChecks: ['src/practice/session/finalChecks/answer.ts', 'src/practice/session/finalChecks/explanation.ts'],
   /** The grader of incidents. */
   health: ['src/practice/labs/incidents/health/examination.ts'],
   /** `cka-lab lab test`. */

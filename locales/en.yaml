@@ -105,6 +105,8 @@ home:
     abandoned: You ended this exam at its start, so it does not count toward your estimate.
     done: Done.
     unsolved: Not solved.
+    final-check: Verify a finished answer, as in the last minutes of the exam.
+    exam-slips: Finished answers lost points in your last exam. Practice finding such mistakes.
     lost-test: You scored {points} of 100.
     withdrawn: You have withdrawn this result.
     copied: Solved with the solution. It returns tomorrow.
@@ -142,6 +144,7 @@ home:
     weak-skill: 'Trains {skill}'
     missing-domain: 'The estimate needs {domain}'
     failed-lab: 'Not solved {when}'
+    exam-slips: Finished exam answers lost points
     copied-lab: Now without the solution
     practiced-skill: 'Can prove {skill}'
     failed-skill: 'Can prove {skill}'
@@ -494,6 +497,7 @@ work:
     reset the cluster, run `cka-lab cluster new` outside this app.
   labels:
     test: 'TEST'
+    finalCheck: FINAL CHECK
     exam: 'EXAM'
     drills: 'DRILLS'
     tutorial: 'TUTORIAL'
@@ -983,6 +987,9 @@ actions:
   drill:
     next:
       label: Next drill
+    finalCheck:
+      label: Next
+      help: Start another final check
     sprint:
       label: Again
     giveUp:
@@ -1322,6 +1329,25 @@ help:
   labCommands: 'At the prompt, you can also run `cka-lab check`, `cka-lab hint`, `cka-lab task`, and `cka-lab next`.'
 
 # The drill screens.
+finalCheck:
+  lead: This task has been answered, perhaps with one mistake. Verify the answer, repair it if necessary, and submit.
+  duration: '{minutes} minutes'
+  end: 'End the final check "{title}"? It is graded as it is.'
+  outcomes:
+    found: You found the mistake
+    right: The answer was right
+    missed: The mistake is still there
+    broken: The answer was right before your change
+  harmed: Your change has made another check fail.
+  recent: '{right} of your last {of} right'
+  how: How to see it
+  howBefore: How to see it, before your repair
+  differences:
+    also: 'A right answer also prints:'
+    instead: 'A right answer prints instead:'
+    without: 'A right answer does not print:'
+  others: 'The rest of the verification:'
+
 sprint:
   speed: Speed, where 100 is the target pace
   firstRecord: Your first record
@@ -1334,6 +1360,7 @@ sprint:
   overview: Your sprint record is {record}, where 100 is the target pace.
 
 drills:
+  final-check: A task that has been answered, perhaps with one mistake. Verify it, as in the last minutes of the exam.
   sprint: Ten kubectl commands from different groups, with a speed, an accuracy and a record. Advice comes at the end.
   mixed: Short, timed tasks on all topics. Missed drills come first. After them, drills that are due for review alternate with new ones.
   missed: The drills that you gave up on or had to correct, or that took more than twice the target time.
@@ -1355,6 +1382,7 @@ drills:
     done: done
   groups:
     sprint: Sprint
+    final-check: Final check
     mixed: Mixed round
     missed: Missed drills
     pods: Pods

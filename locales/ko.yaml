@@ -95,6 +95,8 @@ home:
     abandoned: 시작하자마자 끝낸 시험이므로 예상 점수에 반영되지 않습니다.
     done: 완료했습니다.
     unsolved: 해결하지 못했습니다.
+    final-check: 시험 막바지처럼 완성된 답안을 검증합니다.
+    exam-slips: 지난 시험에서 다 푼 답안이 감점되었습니다. 그런 실수를 찾는 연습을 하세요.
     lost-test: 100점 중 {points}점을 받았습니다.
     withdrawn: 이의를 제기해 철회한 결과입니다.
     copied: 풀이를 보고 해결했습니다. 내일 다시 나옵니다.
@@ -123,6 +125,7 @@ home:
     drill: 드릴
     page: 문서
   reasons:
+    exam-slips: 시험에서 다 푼 답안이 감점됨
     new-lab: '{domain}: 시험의 {weight}%'
     untested-skill: '{skill} 연습'
     weak-skill: '{skill} 연습'
@@ -458,6 +461,7 @@ work:
   labels:
     test: '테스트'
     exam: '시험'
+    finalCheck: 최종 점검
     drills: '드릴'
     tutorial: '튜토리얼'
     scenario: '시나리오'
@@ -928,6 +932,9 @@ actions:
   drill:
     next:
       label: 다음 드릴
+    finalCheck:
+      label: 다음
+      help: 다른 최종 점검 시작
     sprint:
       label: 한 번 더
     giveUp:
@@ -1259,6 +1266,25 @@ help:
     scroll: 터미널 스크롤. 마우스 휠도 사용할 수 있습니다
   labCommands: '프롬프트에서 `cka-lab check`, `cka-lab hint`, `cka-lab task`, `cka-lab next` 명령을 실행할 수도 있습니다.'
 
+finalCheck:
+  lead: 이미 풀려 있는 과제이며 실수가 하나 있을 수도 있습니다. 답안을 검증하고, 필요하면 고친 뒤 제출하세요.
+  duration: '{minutes}분'
+  end: '"{title}" 최종 점검을 끝낼까요? 지금 상태로 채점됩니다.'
+  outcomes:
+    found: 실수를 찾았습니다
+    right: 올바른 답안이었습니다
+    missed: 실수가 아직 남아 있습니다
+    broken: 변경하기 전에는 올바른 답안이었습니다
+  harmed: 변경한 내용 때문에 다른 채점 항목이 실패했습니다.
+  recent: '최근 {of}회 중 {right}회 정답'
+  how: 확인 방법
+  howBefore: 확인 방법 (고치기 전)
+  differences:
+    also: '올바른 답안에서는 다음도 출력됩니다:'
+    instead: '올바른 답안에서는 대신 다음이 출력됩니다:'
+    without: '올바른 답안에서는 다음이 출력되지 않습니다:'
+  others: '나머지 검증 명령:'
+
 sprint:
   speed: 속도(목표 속도는 100)
   firstRecord: 첫 기록
@@ -1271,6 +1297,7 @@ sprint:
   overview: 스프린트 최고 기록은 {record}입니다(목표 속도는 100).
 
 drills:
+  final-check: 이미 풀려 있지만 실수가 하나 있을 수도 있는 과제입니다. 시험 막바지처럼 답안을 검증하세요.
   sprint: 서로 다른 그룹의 kubectl 명령 10개로 속도와 정확도를 재고 기록에 도전합니다. 조언은 마지막에 나옵니다.
   mixed: 모든 주제의 짧은 시간제한 과제입니다. 놓친 드릴이 먼저 나오고, 그다음에는 복습할 드릴과 새 드릴이 번갈아 나옵니다.
   missed: 포기했거나, 답을 고쳤거나, 목표 시간의 두 배를 넘긴 드릴입니다.
@@ -1290,6 +1317,7 @@ drills:
     done: 완료
   groups:
     sprint: 스프린트
+    final-check: 최종 점검
     mixed: 혼합 라운드
     missed: 놓친 드릴
     pods: 파드

@@ -48,6 +48,7 @@ export {
   type PlaceholderValues,
   domains,
   givenFilesOf,
+  withoutAnswerFiles,
   type Lab,
   type LabOutline,
   domainWeights,

@@ -79,6 +79,8 @@ export interface Lab extends VersionedContent {
   prepare: readonly string[];
   /** The names of the lab's files that are copied to the user's working directory. */
   given: readonly string[];
+  /** Set if the task starts with an answer, as in a final check: its files in the working directory, by name. */
+  answerFiles?: Readonly<Record<string, string>>;
   checks: readonly CheckSpec[];
   /** Why the solution works, in Markdown. Shown afterward. */
   explanation: string;
@@ -118,5 +120,10 @@ export interface Lab extends VersionedContent {
 export type LabOutline = Pick<Lab, 'id' | 'title' | 'domain' | 'competency' | 'skills' | 'difficulty' | 'minutes'>;
 
 /** The files to copy to the user's working directory, with their contents. */
-export const givenFilesOf = (lab: Lab): Record<string, string> =>
-  Object.fromEntries(lab.given.map((name) => [name, lab.files[name] as string]));
+export const givenFilesOf = (lab: Lab): Record<string, string> => ({
+  ...Object.fromEntries(lab.given.map((name) => [name, lab.files[name] as string])),
+  ...lab.answerFiles,
+});
+
+/** The task of a final check as it was before it was answered. */
+export const withoutAnswerFiles = ({ answerFiles: _, ...lab }: Lab): Lab => lab;

@@ -2,6 +2,7 @@
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ExamRecord } from './exams/record.ts';
+import type { SealedAnswer } from './finalChecks/cases.ts';
 import { mergeMistakes } from './mistakes.ts';
 import type { PlaceholderValues } from './lab.ts';
 import type { SavedOutline } from './outline.ts';
@@ -83,6 +84,8 @@ export interface Opened {
   lab: string;
   /** Set until the test is graded. The lab then continues as practice. */
   mode?: 'test';
+  /** Set for a final check, and for the practice that continues it. */
+  finalCheck?: SealedAnswer;
   /** When the lab was opened. Missing in saves from older versions. */
   startedAt?: Instant;
   /** The values of the lab's placeholders in this attempt. */
@@ -150,6 +153,8 @@ export interface UserProgress extends SavedTutorials {
   attempts: LabAttempt[];
   drills: DrillRun[];
   exams: ExamRecord[];
+  /** Kept apart from `attempts`, because they count neither toward the estimate nor toward a skill. */
+  finalChecks?: LabAttempt[];
   goal?: StudyGoal;
   /** By page ID: when the user last opened it as an item of the day's list. */
   readPages?: Record<string, Instant>;
@@ -274,15 +279,10 @@ function union<Item extends { at: Instant }>(
   return [...found.values()].sort((one, other) => one.at - other.at || (key(one) < key(other) ? -1 : 1));
 }
 
-/**
- * Merges one user's progress from two computers. The merge is idempotent; the open lab and the terminal state come from
- * `own` only.
- */
-export function mergeProgress(own: UserProgress, other: UserProgress): UserProgress {
-  const names = [...new Set([...Object.keys(own.labs), ...Object.keys(other.labs)])].sort();
-  const attempts = union(
-    own.attempts,
-    other.attempts,
+const mergeAttempts = (own: readonly LabAttempt[], other: readonly LabAttempt[]): LabAttempt[] =>
+  union(
+    own,
+    other,
     ({ lab, startedAt }) => `${lab} ${startedAt}`,
     // The time used shows which is the later check, even if the clock was set back in between.
     (known, one) =>
@@ -290,6 +290,14 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
         ? mergeDispute(one, known)
         : mergeDispute(known, one),
   );
+
+/**
+ * Merges one user's progress from two computers. The merge is idempotent; the open lab and the terminal state come from
+ * `own` only.
+ */
+export function mergeProgress(own: UserProgress, other: UserProgress): UserProgress {
+  const names = [...new Set([...Object.keys(own.labs), ...Object.keys(other.labs)])].sort();
+  const attempts = mergeAttempts(own.attempts, other.attempts);
   const recordFor = (name: string): LabRecord =>
     mergeLabRecords(
       own.labs[name] ?? createEmptyRecord(),
@@ -304,6 +312,7 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
     ...mergeTutorialRecords(own, other),
     labs: Object.fromEntries(names.map((name) => [name, recordFor(name)])),
     attempts,
+    ...(other.finalChecks && { finalChecks: mergeAttempts(own.finalChecks ?? [], other.finalChecks) }),
     drills: union(
       own.drills,
       other.drills,

@@ -93,6 +93,22 @@ const task = shape(
     ...resultFields,
   },
 );
+const attempts = each(
+  shape(
+    { lab: text, startedAt: count, at: count, points, time: duration, hints: count },
+    {
+      firstPoints: points,
+      helped: bool,
+      values,
+      faults: each(text),
+      real: bool,
+      mode: { type: 'string', enum: ['test'] },
+      untimed: bool,
+      ...helpFields,
+      ...resultFields,
+    },
+  ),
+);
 
 /** The schema that an imported file must match. It covers every field that is later counted, compared or displayed. */
 const schema = shape(
@@ -123,22 +139,8 @@ const schema = shape(
     ),
     tutorials: { type: 'object', additionalProperties: shape({}, { finishedAt: count }) },
     readPages: { type: 'object', additionalProperties: count },
-    attempts: each(
-      shape(
-        { lab: text, startedAt: count, at: count, points, time: duration, hints: count },
-        {
-          firstPoints: points,
-          helped: bool,
-          values,
-          faults: each(text),
-          real: bool,
-          mode: { type: 'string', enum: ['test'] },
-          untimed: bool,
-          ...helpFields,
-          ...resultFields,
-        },
-      ),
-    ),
+    attempts,
+    finalChecks: attempts,
     drills: each(
       shape(
         { drill: text, at: count, done: bool, time: duration, keys: count },

@@ -57,8 +57,8 @@ export function describeSavedTask(
 }
 
 /** The shapes of the generated tasks that the user has started, or has had in an exam. */
-export function listSeenShapes({ labs, attempts, exams }: UserProgress): string[] {
-  const records = [...attempts, ...exams.flatMap(({ tasks }) => tasks)];
+export function listSeenShapes({ labs, attempts, exams, finalChecks = [] }: UserProgress): string[] {
+  const records = [...attempts, ...finalChecks, ...exams.flatMap(({ tasks }) => tasks)];
   const saved = new Map(records.map(({ lab, shape }) => [lab, shape]));
   return [...new Set([...Object.keys(labs), ...saved.keys()])].flatMap((id) => {
     const options = parseGeneratedId(id);

@@ -1,5 +1,6 @@
 // The entry point for the CLI and the app: the session, and the types and functions that its results need.
-export { type OpenLab, Session } from './labs/index.ts';
+export { Session } from './labs/index.ts';
+export type { OpenLab } from './labs/openLab.ts';
 export {
   type CheckResult,
   type DocsLink,
@@ -73,6 +74,7 @@ export type {
   DrillView,
   SprintScore,
 } from './drills/types.ts';
+export type { FinalCheckReport } from './finalChecks/index.ts';
 export { ExamRunner } from './exams/index.ts';
 export type { ExamSelection } from './exams/plan.ts';
 export type { ExamSummary, ExamOptions } from './exams/start.ts';

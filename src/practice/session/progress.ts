@@ -9,6 +9,7 @@ import {
   mergeProgress,
   type Skill,
   type StudyGoal,
+  type UserProgress,
 } from '../labs/index.ts';
 import {
   buildStudyCalendar,
@@ -53,6 +54,8 @@ function validateGoal({ examDate = 'none', minutes }: StudyGoal, today: number):
     );
   if (day < today) throw new SessionError(`The exam date ${examDate} is in the past. Today is ${formatDay(today)}.`);
 }
+
+const countDrills = ({ drills, finalChecks = [] }: UserProgress): number => drills.length + finalChecks.length;
 
 /** What `cka-lab progress` prints. */
 export interface ProgressOverview extends DrillStatistics {
@@ -169,9 +172,11 @@ export class ProgressTracker {
 
   /** Whether the user has neither practiced nor set a goal. */
   get isNewUser(): boolean {
-    const { labs, attempts, drills, exams, goal, walk, tutorials } = this.store.readProgress();
+    const { labs, attempts, drills, exams, goal, walk, tutorials, opened, finalChecks } = this.store.readProgress();
     const hasPracticed = Object.keys(labs).length + attempts.length + drills.length + exams.length > 0;
-    return !hasPracticed && !goal && !walk && !tutorials && !this.store.readExam();
+    return (
+      !hasPracticed && !opened?.finalCheck && !finalChecks && !goal && !walk && !tutorials && !this.store.readExam()
+    );
   }
 
   /** Saves the given parts of the goal and keeps the others. An `examDate` of `none` removes the date. */
@@ -201,7 +206,7 @@ export class ProgressTracker {
       const both = mergeProgress(draft, other);
       added = {
         attempts: both.attempts.length - draft.attempts.length,
-        drills: both.drills.length - draft.drills.length,
+        drills: countDrills(both) - countDrills(draft),
         exams: both.exams.length - draft.exams.length,
       };
       Object.assign(draft, both);

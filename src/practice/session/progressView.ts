@@ -133,8 +133,8 @@ export function computeStreak(days: readonly number[], today: number): Streak {
 export function listPracticeDays({ progress, tutorialResults, sources, now }: StudyModel): number[] {
   const drills = progress.drills.filter(({ done }) => done);
   const exams = progress.exams.filter((exam) => listDecidedTasks(exam).length > 0);
-  return [...progress.attempts, ...drills, ...exams, ...tutorialResults].map(({ at }) =>
-    sources.day(Math.min(at, now)),
+  return [...progress.attempts, ...(progress.finalChecks ?? []), ...drills, ...exams, ...tutorialResults].map(
+    ({ at }) => sources.day(Math.min(at, now)),
   );
 }
 

@@ -1,9 +1,10 @@
 // The items that the user may open next, and how to prepare their starting states ahead of time.
 import { linkTarget } from '#linux/host/files.ts';
 import type { UserProgress } from '../labs/index.ts';
-import { isPending, type PlanItem } from '../study/index.ts';
+import { finalCheckItem, isPending, type PlanItem } from '../study/index.ts';
 import { DrillRunner } from './drills/index.ts';
 import { createRunningExam, type ExamOptions } from './exams/start.ts';
+import { pickFinalCheckTask } from './finalChecks/index.ts';
 import { generateLab } from './generatedLabs.ts';
 import { ProgressTracker } from './progress.ts';
 import type { SessionStore } from './sessionStore.ts';
@@ -13,7 +14,7 @@ import { prepareInput, prepareStart, type StartRequest, StartRequests } from './
 export type UpcomingItem =
   | { kind: 'start'; request: StartRequest }
   | { kind: 'lab' | 'tutorial'; id: string }
-  /** The first drill of a round. */
+  /** The first drill of a round, or the task of a final check. */
   | { kind: 'round'; name: string; drawnAt: number }
   /** The first task of an exam that has not started. */
   | { kind: 'exam'; id: string; options: ExamOptions }
@@ -23,7 +24,7 @@ export type UpcomingItem =
 
 /** Changes when the user starts or finishes something, and so whenever an item may resolve differently. */
 export const summarizePlanInputs = ({ opened, attempts, drills, exams, goal, walk }: UserProgress): unknown[] => [
-  [opened?.lab, opened?.attempt, opened?.solvedAt],
+  [opened?.lab, opened?.attempt, opened?.solvedAt, opened?.mode],
   [attempts.length, drills.length, exams.length],
   [goal, walk],
 ];
@@ -51,6 +52,8 @@ export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): nu
   if (item.kind === 'start') return prepareRequest(store, item.request);
   if (item.kind === 'lab') return prepareRequest(store, requests.ofLab(item.id));
   if (item.kind === 'examTask') return prepareRequest(store, requests.ofExamTask(item.n));
+  if (item.kind === 'round' && item.name === finalCheckItem.id)
+    return prepareRequest(store, requests.ofLab(pickFinalCheckTask(store)));
   if (item.kind === 'round') {
     const { ids, variant } = new DrillRunner(store).plan(item.name, item.drawnAt);
     return ids[0] === undefined ? never : prepareRequest(store, requests.ofDrill(ids[0], variant));

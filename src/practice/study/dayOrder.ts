@@ -12,7 +12,15 @@ export const isSameItem = (a: PlanItem, b: PlanItem): boolean => a.kind === b.ki
 export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
   const { progress, sources } = model;
   const reads = Object.entries(progress.readPages ?? {}).map(([id, at]) => ({ id, at }));
-  const results = [...progress.attempts, ...progress.drills, ...progress.exams, ...model.tutorialResults, ...reads];
+  const { finalChecks = [] } = progress;
+  const results = [
+    ...progress.attempts,
+    ...finalChecks,
+    ...progress.drills,
+    ...progress.exams,
+    ...model.tutorialResults,
+    ...reads,
+  ];
   const today = results.filter((result) => model.wasDoneToday(result));
   if (today.length === 0) return undefined;
   const exam = progress.exams.findLast((one) => model.wasDoneToday(one) && today.some(({ at }) => at > one.at));
@@ -28,6 +36,7 @@ export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
     attempts,
     labs: Object.fromEntries(records.map(([id, record]) => [id, forgetOpening(record)])),
     drills: progress.drills.filter(isEarlier),
+    finalChecks: finalChecks.filter(isEarlier),
     exams: progress.exams.filter(isEarlier),
     readPages: Object.fromEntries(reads.filter(isEarlier).map(({ id, at }) => [id, at])),
   };

@@ -9,6 +9,7 @@ import {
   parseIncidentId,
   worksOffline,
 } from '../labs/index.ts';
+import { finalCheckItem } from './finalChecks.ts';
 import type { StudyModel } from './model.ts';
 import { pageMinutes, type PlanItem } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
@@ -79,7 +80,8 @@ function findRoundTitle({ sources }: StudyModel, name: string): string {
 
 /** The planned round if it is done, and each other round in which the user has solved a drill. */
 function listDoneRounds(model: StudyModel, planned: PlanItem | undefined): DoneItem[] {
-  const { runs = [], solved = 0, needed = 1 } = planned ? measureRound(model, planned.id) : {};
+  const isRound = planned && planned.id !== finalCheckItem.id;
+  const { runs = [], solved = 0, needed = 1 } = isRound ? measureRound(model, planned.id) : {};
   const pars = new Map(model.sources.drills().map(({ id, par }) => [id, par]));
   const nameOf = ({ round, drill }: DrillRun): string => round?.name ?? drill;
   const isPlanned = (run: DrillRun): boolean => runs.includes(run) && [planned?.id, 'missed'].includes(nameOf(run));
@@ -93,6 +95,12 @@ function listDoneRounds(model: StudyModel, planned: PlanItem | undefined): DoneI
     return toDoneItem({ kind: 'drill', id, title: findRoundTitle(model, id), minutes }, own[0]?.at ?? 0);
   });
   return planned && solved >= needed ? [toDoneItem(planned, runs[0]?.at ?? 0), ...unplanned] : unplanned;
+}
+
+/** Today's final checks are one item, which is done whatever their results. */
+function listDoneFinalChecks(model: StudyModel): DoneItem[] {
+  const own = model.progress.finalChecks?.filter((result) => model.wasDoneToday(result)) ?? [];
+  return own[0] ? [toDoneItem({ ...finalCheckItem, minutes: own.length * finalCheckItem.minutes }, own[0].at)] : [];
 }
 
 /** The number of seeds among which a task with the same title is searched. */
@@ -163,6 +171,7 @@ export function listDoneItems(model: StudyModel, plannedRound: PlanItem | undefi
         kind: listDecidedTasks(record).length === 0 ? 'abandoned' : 'done',
       });
     });
-  const all = [...tutorials, ...pages, ...exams, ...listDoneRounds(model, plannedRound), ...listDoneTasks(model)];
+  const drills = [...listDoneRounds(model, plannedRound), ...listDoneFinalChecks(model)];
+  const all = [...tutorials, ...pages, ...exams, ...drills, ...listDoneTasks(model)];
   return all.sort((a, b) => a.at - b.at);
 }

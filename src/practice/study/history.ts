@@ -37,10 +37,14 @@ type Opening = { at: Instant; task: TaskOutline };
 function listOpenings({ labs, attempts, opened }: UserProgress): Opening[] {
   const starts = new Map(attempts.map(({ lab, startedAt }) => [lab, startedAt]));
   return Object.entries(labs).flatMap(([id, { outline, lastOpenedAt: at }]) => {
-    if (!outline || at === undefined || (opened?.lab === id && opened.mode === 'test')) return [];
+    if (!outline || at === undefined || (opened?.lab === id && opened.mode === 'test' && !opened.finalCheck)) return [];
     return (starts.get(id) ?? never) > at - openingDelay ? [] : [{ at, task: { id, ...outline } }];
   });
 }
+
+/** A final check is no result, but it has shown an answer to its task. */
+const listFinalChecks = ({ finalChecks = [] }: UserProgress): Opening[] =>
+  finalChecks.flatMap(({ lab: id, outline, startedAt: at }) => (outline ? { at, task: { id, ...outline } } : []));
 
 /** The first releases saved only a lab's best result. */
 const listUndatedAttempts = ({ labs }: UserProgress, at: Instant): LabAttempt[] =>
@@ -79,7 +83,8 @@ export class TaskHistory {
     undatedAt: Instant = now - undatedAge,
   ) {
     const { attempts, exams } = progress;
-    const records = [...listUndatedAttempts(progress, undatedAt), ...attempts, ...exams, ...listOpenings(progress)];
+    const openings = [...listOpenings(progress), ...listFinalChecks(progress)];
+    const records = [...listUndatedAttempts(progress, undatedAt), ...attempts, ...exams, ...openings];
     for (const record of records.sort((a, b) => timeOf(a) - timeOf(b)))
       if ('tasks' in record) this.addExam(record);
       else if ('task' in record) this.meet(record.task, record.at);

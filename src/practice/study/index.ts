@@ -8,6 +8,7 @@ export {
   type SkillChange,
 } from './changes.ts';
 export type { ScoreRange } from './estimate.ts';
+export { chooseFinalCheckTask, countRecentFinalChecks, finalCheckItem } from './finalChecks.ts';
 export type { LabRecommendation } from './labPicker.ts';
 export { listHeldLabs, nameExam } from './mockExams.ts';
 export { StudyModel } from './model.ts';

@@ -2,6 +2,7 @@
 import { type LabOutline, parseIncidentId, type StudyGoal, type Tutorial } from '../labs/index.ts';
 import { buildEarlierModel, isSameItem, mergeDoneItems } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
+import { planFinalCheck } from './finalChecks.ts';
 import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
 import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
@@ -213,8 +214,11 @@ class DayList {
         : (planLookupDrill(model) ??
           planSprint(model) ??
           planDrillRound(model, Math.min(this.minutes / 3, this.minutesLeft)));
-    const round = earlierRound ? checkPlannedRound(model, earlierRound) : chooseRound();
-    if (!round || (round.minutes > this.minutesLeft && round.cause.kind !== 'unfinished-drills')) return;
+    const kept = earlierRound && checkPlannedRound(model, earlierRound);
+    const isStarted = kept?.cause.kind === 'unfinished-drills';
+    const finalCheck = isStarted || this.course ? undefined : planFinalCheck(model);
+    const round = finalCheck && !this.has(finalCheck) ? finalCheck : (kept ?? chooseRound());
+    if (!round || (round.minutes > this.minutesLeft && !isStarted)) return;
     this.items.push(round);
     if (round.reason === 'due') this.picker.countMinutes(round.minutes, true);
   }

@@ -21,6 +21,7 @@ type PlanCause =
   | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' } & SkillName)
   | { kind: 'tutorial'; summary: string }
   | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'lookup-drill' | 'incident' | 'mock-exam' | 'placement' }
+  | { kind: 'final-check' | 'exam-slips' }
   /** Today's round of drills, of which too few are solved. */
   | { kind: 'unfinished-drills'; solved: number; needed: number }
   /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
@@ -38,6 +39,8 @@ const fixedTexts = {
   'early-review': 'No lab on your topics so far is new or due. This one is due next.',
   'new-drills': 'Short, timed tasks build the speed that the exam requires.',
   'lookup-drill': 'In the exam, you copy examples from kubernetes.io. If you are offline, skip it at no cost.',
+  'final-check': 'Verify a finished answer, as in the last minutes of the exam.',
+  'exam-slips': 'Finished answers lost points in your last exam. Practice finding such mistakes.',
   'due-drills': 'These drills are due for review.',
   incident: 'As in the exam, you have to find the cause without knowing the topic.',
   'mock-exam': 'Take it in one sitting. Exams count most toward your estimate.',

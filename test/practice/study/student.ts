@@ -14,9 +14,10 @@ import {
 import { Session } from '#practice/session/index.ts';
 import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
-import { isPending, type PlanItem, StudyModel } from '#practice/study/index.ts';
+import { finalCheckItem, isPending, type PlanItem, StudyModel } from '#practice/study/index.ts';
 import { outlineDrawnTask } from '#practice/study/sources.ts';
 import { findTest } from '#practice/study/tests.ts';
+import { pickFinalCheckTask } from '#practice/session/finalChecks/index.ts';
 import { fixedCatalog, type StudyCatalog } from './catalog.ts';
 
 export const minute = 60_000;
@@ -70,11 +71,22 @@ export class Student {
   complete({ kind, id }: Pick<PlanItem, 'kind' | 'id'>): void {
     if (kind === 'lab' || kind === 'incident') this.attempt(id);
     else if (kind === 'test') this.test(id);
+    else if (id === finalCheckItem.id) this.takeFinalCheck();
     else if (kind === 'drill') this.drill(id);
     else if (kind === 'exam') this.takeExam(id);
     else if (kind === 'page') this.progress.recordPageRead(id);
     else if (kind === 'tutorial')
       this.store.changeProgress((draft) => finishTutorial(draft, this.session.tutorial.find(id), this.now));
+  }
+
+  private takeFinalCheck(): void {
+    const { id: lab, ...outline } = this.outline(pickFinalCheckTask(this.store));
+    const [startedAt, time] = [this.now, finalCheckItem.minutes * minute];
+    this.now += time;
+    const result = { lab, outline, startedAt, at: this.now, time, points: 100, hints: 0 };
+    this.store.changeProgress((draft) => {
+      draft.finalChecks = [...(draft.finalChecks ?? []), result];
+    });
   }
 
   private perform({ id, domain, minutes }: LabOutline): { points: number; time: number } {

@@ -14,13 +14,14 @@ import {
   type TaskLevel,
   listTaskFamilies,
 } from '#practice/session/index.ts';
+import { finalCheckItem } from '#practice/study/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatRealClusterPlan, formatRealClusterInstructions } from '../text/realClusterText.ts';
-import { describeReplacedLab } from '../text/resultText.ts';
+import { describeReplacedLab, nameOpenLab } from '../text/resultText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
 import { parseNumber } from './exam.ts';
@@ -30,8 +31,8 @@ import type { AddCommand } from './types.ts';
 const shellMessage =
   'Run `cka-lab shell` to open a shell in this directory with the simulated kubectl, k, helm, ssh, and scp.\n';
 const practiceMessage = 'Run `cka-lab check` to check your work, or `cka-lab hint` for a hint.\n';
-const testMessage =
-  'This is a test, with no checks or hints. Run `cka-lab submit` when you are done.\nIf you stop it or open something else, it is graded as it is.\n';
+const describeTest = (open: OpenLab): string =>
+  `This is a ${nameOpenLab(open)}, with no checks or hints. Run \`cka-lab submit\` when you are done.\nIf you stop it or open something else, it is graded as it is.\n`;
 
 const isInteractive = (): boolean => process.stdin.isTTY === true && isStdoutTerminal();
 
@@ -41,11 +42,12 @@ const isLabId = (id: string | undefined): id is string => id !== undefined && id
 const readConfirmation = (): boolean => /^y/i.test(readStdinLine() ?? '');
 
 /** Prompts only in an interactive terminal, and only if work would be lost. Scripts proceed without confirmation. */
-export function confirmDiscard({ lab, mode }: OpenLab): boolean {
+export function confirmDiscard(open: OpenLab): boolean {
+  const { lab, mode } = open;
   if (!isInteractive() || openSession().isUntouched()) return true;
   writeOut(
     mode === 'test'
-      ? `The current test, "${lab.title}", will be graded as it is. Continue? [y/N] `
+      ? `The current ${nameOpenLab(open)}, "${lab.title}", will be graded as it is. Continue? [y/N] `
       : `Your work in the current lab, "${lab.title}", will be lost. Continue? [y/N] `,
   );
   return readConfirmation();
@@ -99,7 +101,7 @@ export function printStartedLab(session: Session, before: OpenLab | undefined): 
   writeOut(describeReplacedLab(session, before));
   const isOutsideShell = !open.steps && !process.env.CKA_LAB_SHELL;
   if (isOutsideShell) writeOut(formatUserMessage(shellMessage));
-  if (open.mode === 'test') writeOut(formatUserMessage(testMessage));
+  if (open.mode === 'test') writeOut(formatUserMessage(describeTest(open)));
   else if (isOutsideShell) writeOut(formatUserMessage(practiceMessage));
 }
 
@@ -109,7 +111,7 @@ function startOnSimulatedCluster(id: string | undefined): boolean {
   const before = session.current();
   if (before && !before.solved && id === undefined && !isInteractive())
     throw new SessionError(
-      `The ${before.mode === 'test' ? 'test' : 'lab'} ${before.lab.id} is in progress. Run \`cka-lab task\` to show its task, or \`cka-lab start next\` to ${before.mode === 'test' ? 'have it graded' : 'discard your work'} and start the recommended lab.`,
+      `The ${nameOpenLab(before)} ${before.lab.id} is in progress. Run \`cka-lab task\` to show its task, or \`cka-lab start next\` to ${before.mode === 'test' ? 'have it graded' : 'discard your work'} and start the recommended lab.`,
     );
   if (before && !before.solved && !confirmDiscard(before)) return false;
   const { lab, why } = isLabId(id) ? { lab: { id }, why: undefined } : session.progress.next();
@@ -140,6 +142,18 @@ export function startIncident({ level = '1', layer, seed: given }: StartOptions)
   writeOut(formatUserMessage(`To repeat this incident, run \`cka-lab start incident ${flags}\`.\n`));
 }
 
+function startFinalCheck({ seed, ...others }: StartOptions): void {
+  const [flag] = Object.keys(others);
+  if (flag) throw new SessionError(`--${flag} does not apply to a final check.`);
+  const session = openSession();
+  const before = session.current();
+  const isSubmitted = before?.isFinalCheck && before.isAfterTest;
+  if (before && !before.solved && !isSubmitted && !confirmDiscard(before)) return;
+  session.finalChecks.start(seed);
+  printStartedLab(session, before);
+  session.taskShown();
+}
+
 function startLab(id: string | undefined, options: StartOptions): void {
   const isIncident = id === 'incident';
   if (options.layer && !isIncident) throw new SessionError('--layer applies only to `cka-lab start incident`.');
@@ -164,7 +178,7 @@ export const start: AddCommand = (program) => {
     .description('start a lab, by default the recommended one')
     .argument(
       '[lab]',
-      'an ID from `cka-lab labs` or `cka-lab labs --generated`, incident for a cluster with random faults, or next for the recommended lab (default)',
+      'an ID from `cka-lab labs` or `cka-lab labs --generated`, incident for a cluster with random faults, final-check for an answer to verify, or next for the recommended lab (default)',
     )
     .addOption(
       new Option(
@@ -173,12 +187,14 @@ export const start: AddCommand = (program) => {
       ).choices(['1', '2', '3']),
     )
     .addOption(new Option('--layer <layer>', 'incident: include a fault in this layer').choices(faultLayerNames))
-    .option('--seed <number>', 'generated task or incident: random seed, to repeat a task', parseSeed)
+    .option('--seed <number>', 'generated task, incident, or final check: random seed, to repeat a task', parseSeed)
     .option(
       '--kubeconfig <file>',
       'run the lab in new namespaces on the real cluster in this kubeconfig (requires confirmation)',
     )
     .option('--context <name>', 'context to use from the kubeconfig (default: its current context)')
     .option('--yes', 'create resources on the real cluster without confirmation')
-    .action(startLab);
+    .action((id: string | undefined, options: StartOptions) =>
+      id === finalCheckItem.id ? startFinalCheck(options) : startLab(id, options),
+    );
 };

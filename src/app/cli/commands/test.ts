@@ -2,6 +2,8 @@
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
+import { finalCheckJson, formatFinalCheck } from '../text/finalCheckText.ts';
+import { detectOutputStyle } from '../text/outputStyle.ts';
 import { describeTestResult } from '../text/resultText.ts';
 import { printScore } from './check.ts';
 import { confirmDiscard, parseSeed, printStartedLab } from './start.ts';
@@ -16,7 +18,7 @@ function startTest(subject: string | undefined, { seed }: { seed?: number }): vo
   session.refuseInExam();
   const before = session.current();
   const { task, isEvidence, isPractice, item } = session.progress.pickTest({ subject, seed });
-  if (before?.mode === 'test' && before.lab.id === task.id && seed === undefined) {
+  if (before?.mode === 'test' && !before.isFinalCheck && before.lab.id === task.id && seed === undefined) {
     writeOut('This test is already in progress.\n\n');
     printStartedLab(session, undefined);
   } else {
@@ -46,6 +48,11 @@ export const submit: AddCommand = (program) => {
     .option('--json', 'print the result as JSON')
     .action((options: { json?: boolean }) => {
       const session = openSession();
+      if (session.current()?.isFinalCheck) {
+        const report = session.finalChecks.submit();
+        process.exitCode = report.score.passed ? 0 : 1;
+        return writeOut(options.json ? finalCheckJson(report) : formatFinalCheck(report, detectOutputStyle()));
+      }
       const { open, ...score } = session.submit();
       printScore(session, score, options, open, describeTestResult);
     });

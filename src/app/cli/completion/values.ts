@@ -2,6 +2,7 @@
 import type { CompletionWord } from '#clients/kubectl/verbs/completion/result.ts';
 import { getOwn } from '#lib/json.ts';
 import { domains, drillGroups, listTaskFamilies } from '#practice/session/index.ts';
+import { finalCheckItem } from '#practice/study/index.ts';
 import { readDrills, readExams, readPages, readSkills, readTutorials } from '../../content/labs.ts';
 import { readOfferedLabs } from '../../content/offeredLabs.ts';
 import { availableLanguages } from '../../content/translations.ts';
@@ -15,6 +16,7 @@ const listDomains = (): CompletionWord[] => Object.entries(domains).map(([word, 
 /** Keyed by the name of an argument or flag, which applies to every command, or by a command path and that name. */
 const valueSources: Readonly<Record<string, () => readonly CompletionWord[]>> = {
   lab: () => describeItems([...readOfferedLabs(), ...listTaskFamilies()]),
+  'start lab': () => describeItems([...readOfferedLabs(), ...listTaskFamilies(), finalCheckItem]),
   exam: () => [...describeItems(readExams()), { word: 'generated' }, { word: 'placement' }, { word: 'random' }],
   'tutorial id': () => describeItems(readTutorials()),
   'test subject': () => [...describeItems([...readSkills(), ...listTaskFamilies()]), ...listDomains()],

@@ -27,6 +27,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab start ca-rbac-sa-deployer': 'Start a lab by its ID',
     'cka-lab start gen-network-policy': 'Start a new generated task',
     'cka-lab start incident --level 2': 'Repair a cluster with two faults',
+    'cka-lab start final-check': 'Verify an answer that may have a mistake',
   },
   test: {
     'cka-lab test': 'Take the test that your plan needs',

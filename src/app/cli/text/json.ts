@@ -42,7 +42,7 @@ const setupFields = (steps: OpenLab['steps']) =>
   };
 
 /** In a lab with steps, `open` is at the step that was checked, and `after` is the lab afterward. */
-export function scoreJson(score: DiagnosedScore, open: OpenLab, after = open): string {
+export function scoreFields(score: DiagnosedScore, open: OpenLab, after = open): object {
   const { lab, timeUsed } = open;
   const checks = score.results.map((result) => {
     const { id, title, weight, points, passed, why, findings } = withLocalFindings(result, lab);
@@ -59,7 +59,7 @@ export function scoreJson(score: DiagnosedScore, open: OpenLab, after = open): s
       ...(result.kind === 'script' ? { output: result.output ?? '' } : {}),
     };
   });
-  return toJson({
+  return {
     lab: lab.id,
     points: score.points,
     maxPoints: maxPointsOf(score),
@@ -71,8 +71,11 @@ export function scoreJson(score: DiagnosedScore, open: OpenLab, after = open): s
     ...stepFields(open),
     finished: after.steps?.isFinished,
     setup: after.steps?.page === open.steps?.page ? undefined : setupFields(after.steps),
-  });
+  };
 }
+
+export const scoreJson = (score: DiagnosedScore, open: OpenLab, after = open): string =>
+  toJson(scoreFields(score, open, after));
 
 export function taskJson(open: OpenLab): string {
   const { lab, directory, steps } = open;
@@ -83,6 +86,7 @@ export function taskJson(open: OpenLab): string {
     task: steps ? pageMarkdown(open) : withLocalPaths(lab.task, lab),
     docs: listLinkedPages(lab.docs),
     directory,
+    ...(open.isFinalCheck && { finalCheck: true }),
     ...stepFields(open),
     ...(steps && {
       stepTitle: labPageAt(lab, steps.page)?.title ?? null,

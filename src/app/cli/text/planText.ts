@@ -1,6 +1,6 @@
 // Formats the study plan as text and as JSON. The JSON fields are a public interface (docs/scripting.md).
 import { dailyMinutesRange } from '#practice/labs/index.ts';
-import { isPending, nameExam, type PlanItem, type StudyPlan, targetOf } from '#practice/study/index.ts';
+import { finalCheckItem, isPending, nameExam, type PlanItem, type StudyPlan, targetOf } from '#practice/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { renderMark } from '../../ui/text/glyphs.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
@@ -20,7 +20,8 @@ const kinds: Readonly<Record<PlanItem['kind'], { label: string; command: string 
   page: { label: 'Docs', command: 'docs' },
 };
 
-export const planItemCommand = ({ kind, id }: PlanItem): string => `cka-lab ${kinds[kind].command} ${id}`;
+export const planItemCommand = ({ kind, id }: PlanItem): string =>
+  `cka-lab ${id === finalCheckItem.id ? 'start' : kinds[kind].command} ${id}`;
 
 export const planJson = ({ next, items, ...plan }: StudyPlan): string =>
   toJson({

@@ -24,10 +24,15 @@ export function describeTestResult(session: Session, { lab }: OpenLab, passed: b
   ].join(' ');
 }
 
+export const nameOpenLab = ({ mode, isFinalCheck }: OpenLab): string =>
+  mode === 'practice' ? 'lab' : isFinalCheck ? 'final check' : 'test';
+
 /** Reports what happened to the lab that was open before another one replaced it. Empty if nothing was lost. */
 export function describeReplacedLab(session: Session, before: OpenLab | undefined): string {
   if (!before || before.solved) return '';
   const { id } = before.lab;
+  if (before.isFinalCheck && before.isAfterTest) return '';
   if (before.mode === 'practice') return `Your work in the previous lab, ${id}, was discarded.\n`;
-  return `The test ${id} ended and was graded as it was: ${session.generated.lastTestPoints(id)} of 100 points.\n`;
+  const points = session.generated.lastTestPoints(id, before.isFinalCheck);
+  return `The ${nameOpenLab(before)} ${id} ended and was graded as it was: ${points} of 100 points.\n`;
 }

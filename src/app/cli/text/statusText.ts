@@ -20,10 +20,13 @@ function formatFields(fields: Readonly<Record<string, string>>, nextStep: string
   return `${lines.join('')}\n${formatUserMessage(nextStep)}\n`;
 }
 
-const formatTestStatus = ({ lab, timeUsed, isPaused, directory }: OpenLab, { theme }: OutputStyle): string =>
+const formatTestStatus = (
+  { lab, timeUsed, isPaused, directory, isFinalCheck }: OpenLab,
+  { theme }: OutputStyle,
+): string =>
   formatFields(
     {
-      Test: `${theme.strong(lab.id)} (${lab.title})`,
+      [isFinalCheck ? 'Final check' : 'Test']: `${theme.strong(lab.id)} (${lab.title})`,
       State: isPaused ? 'paused' : 'in progress',
       Time: `${formatClockDuration(timeUsed)} (target ${formatClockDuration(lab.minutes * 60_000)})`,
       Directory: quoteShellArgument(directory),
@@ -86,7 +89,10 @@ export function formatStatus(status: PracticeStatus, style: OutputStyle): string
   );
 }
 
-const labStatusFields = ({ lab, mode, solved, timeUsed, hintsUsed, directory }: OpenLab, realCluster: boolean) => ({
+const labStatusFields = (
+  { lab, mode, solved, timeUsed, hintsUsed, directory, isFinalCheck }: OpenLab,
+  realCluster: boolean,
+) => ({
   ...labFields(lab),
   mode,
   solved,
@@ -94,6 +100,7 @@ const labStatusFields = ({ lab, mode, solved, timeUsed, hintsUsed, directory }: 
   hintsShown: hintsUsed,
   directory,
   realCluster,
+  ...(isFinalCheck && { finalCheck: true }),
 });
 
 const examStatusFields = (exam: ExamView) => ({

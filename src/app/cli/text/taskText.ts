@@ -5,7 +5,8 @@ import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { connectionNote, docsLinkLines } from '../../ui/text/task.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 
-export function formatLabTask({ lab, directory }: OpenLab, { theme, width }: OutputStyle): string {
+export function formatLabTask({ lab, directory, mode, isFinalCheck }: OpenLab, { theme, width }: OutputStyle): string {
+  const { translations } = inEnglish({ theme, width });
   const facts = [
     domains[lab.domain],
     `${lab.minutes} minutes`,
@@ -14,7 +15,8 @@ export function formatLabTask({ lab, directory }: OpenLab, { theme, width }: Out
   return [
     theme.title(lab.title),
     theme.quiet(facts.join(' · ')),
-    ...renderMarkdown(connectionNote(taskHosts(lab), inEnglish({ theme, width }).translations) ?? '', width, theme),
+    ...(isFinalCheck && mode === 'test' ? renderMarkdown(translations.format('finalCheck.lead'), width, theme) : []),
+    ...renderMarkdown(connectionNote(taskHosts(lab), translations) ?? '', width, theme),
     '',
     ...renderMarkdown(withLocalPaths(lab.task, lab), width, theme),
     ...docsLinkLines(lab.docs, inEnglish({ theme, width })),

@@ -58,7 +58,12 @@ function wrapOutput(line: string, width: number): string[] {
   return [line.slice(0, end).trimEnd(), ...wrapOutput(`↳ ${line.slice(end).trimStart()}`, width)];
 }
 
-function renderAction(action: WalkthroughAction, style: TextStyle): RenderedAction {
+export const renderOutput = (output: readonly string[], { width, theme }: TextStyle): string[] =>
+  output
+    .flatMap((line) => wrapOutput(printable(line), Math.max(4, width - textIndent.length)))
+    .map((row) => textIndent + theme.quiet(row));
+
+export function renderAction(action: WalkthroughAction, style: TextStyle): RenderedAction {
   const { width, theme, translations } = style;
   if (action.kind === 'wait')
     return { lines: renderText(translations.format('walkthrough.wait', { count: action.seconds }), style) };
@@ -66,9 +71,7 @@ function renderAction(action: WalkthroughAction, style: TextStyle): RenderedActi
   const lines = [
     ...renderCommandLine(prompt, command, style),
     ...renderEditDiff(edit, { width: width - 3, theme }).map((line) => `   ${line}`),
-    ...output
-      .flatMap((line) => wrapOutput(printable(line), Math.max(4, width - textIndent.length)))
-      .map((row) => textIndent + theme.quiet(row)),
+    ...renderOutput(output, style),
     ...(copied ? renderText(translations.format('walkthrough.copy', { name: copied }), style) : []),
   ];
   return { lines, command };

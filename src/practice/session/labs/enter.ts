@@ -11,6 +11,7 @@ import {
   type PlaceholderValues,
   positionAt,
   type SavedOutline,
+  withoutAnswerFiles,
   withValues,
 } from '../../labs/index.ts';
 import { describeSavedTask, isGeneratedLabId } from '../generatedLabs.ts';
@@ -44,12 +45,15 @@ export function refuseInExam(store: SessionStore): void {
     );
 }
 
+const nameTest = ({ finalCheck }: Opened): string => (finalCheck ? 'final check' : 'test');
+
 /** Call before anything that would help with the open task. `command` is the name of the subcommand, such as `hint`. */
 export function refuseHelp(store: SessionStore, command: string): void {
   refuseInExam(store);
-  if (store.readProgress().opened?.mode === 'test')
+  const { opened } = store.readProgress();
+  if (opened?.mode === 'test')
     throw new SessionError(
-      `A test is in progress, so \`cka-lab ${command}\` is not available. Run \`cka-lab submit\` to have the test graded. The task then continues as a lab.`,
+      `A ${nameTest(opened)} is in progress, so \`cka-lab ${command}\` is not available. Run \`cka-lab submit\` to have the ${nameTest(opened)} graded. The task then continues as a lab.`,
     );
 }
 
@@ -63,7 +67,7 @@ export function refuseWhenBusy(store: SessionStore): void {
     );
   if (opened?.mode === 'test')
     throw new SessionError(
-      'A test is in progress. Run `cka-lab stop` to have it graded and return to the sandbox cluster.',
+      `A ${nameTest(opened)} is in progress. Run \`cka-lab stop\` to have it graded and return to the sandbox cluster.`,
     );
   if (lab)
     throw new SessionError(
@@ -71,7 +75,7 @@ export function refuseWhenBusy(store: SessionStore): void {
     );
 }
 
-function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderValues): PreparedAttempt {
+export function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderValues): PreparedAttempt {
   const values = kept ?? drawNextAttemptValues(store, template);
   const lab = withValues(template, values);
   const { state, before, setup } = loadOrPrepareStart(store, { lab });
@@ -114,7 +118,7 @@ export function commitAttempt(store: SessionStore, prepared: PreparedAttempt): v
         hints: 0,
         ...opened,
       };
-      if (template.source || opened.retry) return;
+      if (template.source || opened.retry || opened.finalCheck) return;
       const labRecord = Object.assign(
         ensureLabRecord(draft, lab),
         { lastOpenedAt: store.now() },
@@ -127,7 +131,7 @@ export function commitAttempt(store: SessionStore, prepared: PreparedAttempt): v
 
 /** `kept` are the values of the attempt that is being restarted. */
 export const enterLab = (store: SessionStore, template: Lab, kept?: PlaceholderValues): void =>
-  commitAttempt(store, prepareAttempt(store, template, kept));
+  commitAttempt(store, prepareAttempt(store, withoutAnswerFiles(template), kept));
 
 export function enterTest(store: SessionStore, template: Lab): void {
   const prepared = prepareAttempt(store, template);

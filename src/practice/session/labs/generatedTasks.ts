@@ -34,8 +34,9 @@ export class GeneratedTasks {
     });
   }
 
-  lastTestPoints(id: string): number | undefined {
-    return this.store.readProgress().attempts.findLast(({ lab, mode }) => lab === id && mode === 'test')?.points;
+  lastTestPoints(id: string, isFinalCheck = false): number | undefined {
+    const { attempts, finalChecks = [] } = this.store.readProgress();
+    return (isFinalCheck ? finalChecks : attempts).findLast(({ lab, mode }) => lab === id && mode === 'test')?.points;
   }
 
   /** Returns the ID of a task for `Session.start`. Without a seed, it prefers the least met goal, then a new shape. */

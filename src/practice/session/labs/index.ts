@@ -3,20 +3,20 @@ import {
   isUnseenExam,
   createEmptyProgress,
   type Lab,
-  type LabRecord,
   labAtPage,
   type SetupReport,
   type Opened,
   ensureLabRecord,
   type LabScore,
 } from '../../labs/index.ts';
-import { dueLabs } from '../../study/index.ts';
+import { dueLabs, finalCheckItem } from '../../study/index.ts';
 import type { LabSummary } from './filter.ts';
 import { describeMissingLab, requireLabById, fillOpenedLab, labStateOf, withPlausibleBestTime } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
 import { enterLab, enterTest, refuseHelp, refuseInExam, refuseWhenBusy } from './enter.ts';
 import { ExamRunner } from '../exams/index.ts';
+import { FinalChecks } from '../finalChecks/index.ts';
 import { DocsCatalog } from '../docsCatalog.ts';
 import type { Translations } from '../../i18n/index.ts';
 import {
@@ -30,43 +30,18 @@ import {
 import { GeneratedTasks } from './generatedTasks.ts';
 import { isGeneratedLabId } from '../generatedLabs.ts';
 import { endTest, gradeOpenLab, recordCheck } from './grading.ts';
+import type { OpenLab } from './openLab.ts';
 import { recordScore } from './results.ts';
 import { readTimer, startTimer } from './timer.ts';
 import { ProgressTracker } from '../progress.ts';
 import { AttemptReviews } from '../review/index.ts';
 import { StartRequests } from '../starts/index.ts';
-import { isStillAt, openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
+import { isStillAt, openNextPage, scoreAllSteps, viewSteps } from './steps.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
 import { TutorialRunner } from './tutorials.ts';
 import { addCauses } from '../why/causes.ts';
 import { Solutions } from '../walkthrough/index.ts';
 import type { TerminalState } from '../terminal/index.ts';
-
-/** The lab in progress. */
-export interface OpenLab {
-  /** In a lab with steps, it has the task, hints and checks of the current step. */
-  lab: Lab;
-  /** The directory with the user's files for this lab. */
-  directory: string;
-  mode: 'practice' | 'test';
-  /** The active milliseconds from showing the task until it was solved, or until now. */
-  timeUsed: number;
-  /** The timer is stopped, because the user is away. */
-  isPaused: boolean;
-  /** The hints that were shown for the present mistake, or of the lab's own. */
-  hintsShown: readonly string[];
-  /** The number of all hints in this attempt. */
-  hintsUsed: number;
-  hintsLeft: number;
-  solved: boolean;
-  /** The attempt has used the solution. */
-  helped?: boolean;
-  /** The lab continues a test that has been graded. */
-  isAfterTest?: boolean;
-  record: LabRecord;
-  retry?: Opened['retry'];
-  steps?: StepView | undefined;
-}
 
 export class Session {
   /** Labs are unavailable while `exam.isRunning` is true. */
@@ -79,6 +54,7 @@ export class Session {
   readonly reviews: AttemptReviews;
   readonly solutions: Solutions;
   readonly generated: GeneratedTasks;
+  readonly finalChecks: FinalChecks;
   readonly starts: StartRequests;
 
   constructor(private readonly store: SessionStore) {
@@ -90,6 +66,7 @@ export class Session {
     this.reviews = new AttemptReviews(store);
     this.solutions = new Solutions(store);
     this.generated = new GeneratedTasks(store);
+    this.finalChecks = new FinalChecks(store, () => this.submit());
     this.starts = new StartRequests(store);
   }
 
@@ -131,7 +108,7 @@ export class Session {
     const lab = steps ? labAtPage(whole, steps.page) : whole;
     const { used, isPaused } = readTimer(this.store, opened);
     return {
-      lab,
+      lab: opened.finalCheck ? { ...lab, minutes: finalCheckItem.minutes } : lab,
       directory: this.store.directoryOf(lab.id),
       mode: opened.mode ?? 'practice',
       timeUsed: used,
@@ -142,6 +119,7 @@ export class Session {
       solved: opened.solvedAt !== undefined,
       helped: progress.attempts.some((one) => one.helped && one.lab === lab.id && one.startedAt === opened.startedAt),
       isAfterTest: opened.testTime !== undefined,
+      isFinalCheck: opened.finalCheck !== undefined,
       record: progress.labs[lab.id] ?? ensureLabRecord(createEmptyProgress(), lab.id),
       retry: opened.retry,
       steps,

@@ -19,8 +19,9 @@ import { readTimer, stopTimer, type TimerReading } from './timer.ts';
 /** For this long, a solution is fresh in the user's mind, and also applies to a new attempt at its lab. */
 const solutionMemory = 8 * 3600_000;
 
-/** The results of a retry and of a third-party lab are discarded. */
-const isDiscarded = ({ retry, lab }: Opened): boolean => retry !== undefined || lab.startsWith(playedLabPrefix);
+/** The results of a retry and of a third-party lab are discarded. A final check keeps only its submission. */
+const isDiscarded = ({ retry, finalCheck, lab }: Opened): boolean =>
+  (retry ?? finalCheck) !== undefined || lab.startsWith(playedLabPrefix);
 
 type AttemptUpdate = (attempt: LabAttempt, opened: Opened, draft: UserProgress, timer: TimerReading) => void;
 
@@ -51,6 +52,7 @@ function updateOpenAttempt(store: SessionStore, template: Lab, update: AttemptUp
       ...(real && { real: true }),
     };
     update(attempt, opened, draft, timer);
+    if (mode && opened.finalCheck) progress.finalChecks = [...(progress.finalChecks ?? []), ...draft.attempts];
   });
 }
 

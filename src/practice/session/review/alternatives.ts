@@ -18,9 +18,9 @@ const lastStateOf = ({ checkpoints }: RecordedAttempt): GradingTarget => ({ inde
 /** Each mistake runs at the start of the attempt. */
 const mistakeTarget = (script: string): GradingTarget => ({ index: 0, script });
 
-/** The checks that the user's changes left failing. Empty if the user has changed nothing. */
+/** The checks that the user's changes left failing. Empty if the user has changed nothing, or began with an answer. */
 const joinUserFailures = (attempt: RecordedAttempt): string =>
-  attempt.hasChanges ? joinFailures(attempt.gradeOf(lastStateOf(attempt))) : '';
+  attempt.hasChanges && !attempt.lab.answerFiles ? joinFailures(attempt.gradeOf(lastStateOf(attempt))) : '';
 
 /** Returns what has to be graded next to compare the lab's mistakes with the attempt. Empty when that is done. */
 export function listUngradedForMistakes(lab: Lab, attempt: RecordedAttempt): GradingTarget[] {

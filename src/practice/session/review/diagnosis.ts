@@ -11,6 +11,7 @@ import { forkCluster } from '../diagnosis/scripts.ts';
 import { listFailures } from '../diagnosis/trial.ts';
 import type { DiagnosisResult, WorkStep } from '../diagnosis/types.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
 import { findFailureChain } from '../why/failure.ts';
 import { isReadOnlyLine } from './commandText.ts';
 import { RecordedAttempt } from './grading.ts';
@@ -55,8 +56,9 @@ function listWorkSteps(attempt: RecordedAttempt): WorkStep[] {
   }));
 }
 
-/** A retry begins in the middle of the work, but the solution needs the task's own start. */
+/** A retry or a final check begins in the middle of the work, but the solution needs the task's own start. */
 function loadStart(store: SessionStore, attempt: RecordedAttempt): ClusterState | undefined {
+  if (attempt.lab.answerFiles) return loadOrPrepareStart(store, { lab: attempt.lab }).state;
   const { attempts } = store;
   const original = attempt.record.header.retryOf?.attempt;
   if (original === undefined) return attempt.checkpoints[0] && attempt.loadState(attempt.checkpoints[0]);
@@ -74,7 +76,8 @@ const countWorkSteps = ({ timeline }: RecordedAttempt): number =>
 export function mayHaveStarted(attempt: RecordedAttempt): boolean {
   const given = givenFilesOf(attempt.lab);
   const hasNewFile = Object.keys(attempt.timeline.files).some((name) => !Object.hasOwn(given, name));
-  return countWorkSteps(attempt) > 0 || hasNewFile || attempt.record.header.retryOf !== undefined;
+  const hasEarlierWork = (attempt.record.header.retryOf ?? attempt.lab.answerFiles) !== undefined;
+  return countWorkSteps(attempt) > 0 || hasNewFile || hasEarlierWork;
 }
 
 /** Time alone changes the cluster in use, so its state is identified by the user's steps and the failed checks. */

@@ -30,9 +30,13 @@ export interface DisputeReport extends DisputedAttempt {
   changes?: UserChanges | undefined;
 }
 
-function listResults({ attempts, exams }: UserProgress, target: DisputedAttempt): (LabAttempt | TaskRecord)[] {
+function listResults(
+  { attempts, exams, finalChecks = [] }: UserProgress,
+  target: DisputedAttempt,
+): (LabAttempt | TaskRecord)[] {
   const { lab, exam, starts } = target;
-  if (!exam) return attempts.filter((attempt) => attempt.lab === lab && starts.includes(attempt.startedAt));
+  if (!exam)
+    return [...attempts, ...finalChecks].filter((attempt) => attempt.lab === lab && starts.includes(attempt.startedAt));
   return exams.flatMap(({ startedAt, tasks }) =>
     tasks.filter(({ n }) => startedAt === exam.startedAt && n === exam.task),
   );
@@ -46,7 +50,10 @@ function findRecord(headers: readonly AttemptHeader[], { lab, startedAt, real }:
 }
 
 /** Oldest first. */
-function listAttempts({ attempts, exams }: UserProgress, headers: readonly AttemptHeader[]): DisputedAttempt[] {
+function listAttempts(
+  { attempts, exams, finalChecks = [] }: UserProgress,
+  headers: readonly AttemptHeader[],
+): DisputedAttempt[] {
   const found = new Map<number | object, DisputedAttempt & { at: Instant }>();
   for (const { id, lab, startedAt } of headers)
     found.set(id, {
@@ -58,7 +65,7 @@ function listAttempts({ attempts, exams }: UserProgress, headers: readonly Attem
       starts: [],
       at: startedAt,
     });
-  for (const attempt of attempts.toSorted((a, b) => a.startedAt - b.startedAt)) {
+  for (const attempt of [...attempts, ...finalChecks].sort((a, b) => a.startedAt - b.startedAt)) {
     const { lab, mode = 'practice', startedAt, withdrawn = false } = attempt;
     const record = findRecord(headers, attempt);
     const known = record === undefined ? undefined : found.get(record);

@@ -3,7 +3,13 @@ import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { originOf } from '#cluster/timeShift.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { makeDirectory } from '#linux/host/index.ts';
-import { captureBaselines, declaredReleaseOf, type Lab, listUnmetRequirements } from '../../labs/index.ts';
+import {
+  captureBaselines,
+  declaredReleaseOf,
+  type Lab,
+  listUnmetRequirements,
+  withoutAnswerFiles,
+} from '../../labs/index.ts';
 import { withTaskHosts } from '../exams/hosts.ts';
 import { deploymentKeyOf } from '../incidents/application.ts';
 import { type PreparedLabCluster, prepareLabCluster, runLabSetup } from '../labs/prepare.ts';
@@ -52,7 +58,8 @@ function withCurrentBaselines(lab: Lab, start: PreparedStart): PreparedStart {
 }
 
 /** Returns a state that the caller may mutate. Only the cache changes, so this can be canceled. */
-export function loadOrPrepareStart(store: SessionStore, input: StartInput): PreparedStart {
+export function loadOrPrepareStart(store: SessionStore, requested: StartInput): PreparedStart {
+  const input = { ...requested, lab: withoutAnswerFiles(requested.lab) };
   const cached = store.starts?.load(input);
   if (cached) return withCurrentBaselines(input.lab, cached);
   const start = runStartSetup(store, input);

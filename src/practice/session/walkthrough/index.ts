@@ -89,7 +89,8 @@ export class Solutions {
   /** A retry begins in the middle, so its start is that of the attempt that it continues. */
   private loadRecordedStart(id: number | undefined): StartingState | undefined {
     const attempt = this.openRecord(id);
-    if (!attempt) return undefined;
+    // The record of a final check starts with the answer.
+    if (!attempt || attempt.lab.answerFiles) return undefined;
     const { checkpoints, record } = attempt;
     if (record.header.retryOf) return this.loadRecordedStart(record.header.retryOf.attempt);
     const state = checkpoints[0] && attempt.loadState(checkpoints[0]);

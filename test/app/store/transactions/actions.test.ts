@@ -9,6 +9,8 @@ import { workHostOf } from '#cluster/state.ts';
 import { writeFile } from '#linux/host/index.ts';
 import { replaceCluster } from '#app/cluster/switch.ts';
 import { errorMessage } from '#lib/errors.ts';
+import { initialClusterState } from '../../../practice/labs/learner.ts';
+import { findFinalCheckSeed } from '../../../practice/session/finalChecks/seeds.ts';
 import { ciTier, fullTier, quickTier } from '../../../sampling.ts';
 import {
   captureDirectory,
@@ -19,6 +21,8 @@ import {
   restoreDirectory,
 } from './faultyDisk.ts';
 import { clusterTime, createTinyCluster, LabHome, scenario } from './labHome.ts';
+
+const finalCheckSeed = findFinalCheckSeed('gen-rbac-1-507', 'solution.sh');
 
 type Action = (home: LabHome) => unknown;
 
@@ -44,6 +48,16 @@ const inSecondAttempt: Action = (home) => {
   inLab(home);
   home.session.reset();
   work(home, 'again', 'wl-first');
+};
+const startFinalCheck: Action = ({ session, store }) => {
+  // A generated task needs a whole cluster.
+  store.createCluster = initialClusterState;
+  session.finalChecks.start(finalCheckSeed);
+};
+const inFinalCheck: Action = (home) => {
+  inSandbox(home);
+  startFinalCheck(home);
+  work(home, 'repair');
 };
 const inScenario: Action = (home) => {
   inSandbox(home);
@@ -83,6 +97,8 @@ const actions: [name: string, arrange: Action, act: Action][] = [
   ['resetting a lab', inLab, ({ session }) => session.reset()],
   ['retrying', inSecondAttempt, ({ session }) => session.reviews.retry(1, 1)],
   ['stopping a lab', inLab, ({ session }) => session.stop()],
+  ['starting another final check', inFinalCheck, startFinalCheck],
+  ['submitting a final check', inFinalCheck, ({ session }) => session.submit()],
   ['passing a step', inScenario, ({ session }) => session.check(() => ({ points: 100, passed: true, results: [] }))],
   ['skipping a step', inScenario, ({ session }) => session.skipStep()],
   ['opening a step of a tutorial', inTutorial, ({ session }) => session.tutorial.move(1)],
@@ -168,7 +184,9 @@ function prepare(arrange: Action, act: Action) {
 }
 
 describe.each(actions)('%s', (name, arrange, act) => {
-  it('is atomic if the process is killed', name === 'resetting a lab' ? quickTier : ciTier, async ({ annotate }) => {
+  const crashTier =
+    name === 'resetting a lab' ? quickTier : arrange === inFinalCheck ? fullTier(`${name} killed`) : ciTier;
+  it('is atomic if the process is killed', crashTier, async ({ annotate }) => {
     const { image, inspect, expectRepeatable } = prepare(arrange, act);
     const outcomes: string[] = [];
     let lastOld = image;

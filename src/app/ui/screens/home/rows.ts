@@ -75,7 +75,8 @@ export function findOpenWork(app: App): HomeRow | undefined {
   }
   if (!open || open.solved || open.isAfterTest) return undefined;
   const title = formatTaskTitle(app.deps.translations, open.lab);
-  return row(open.mode === 'test' ? 'test' : 'lab', title, inProgress, () => app.work('lab', open.lab.id));
+  const kind = open.isFinalCheck ? 'drill' : open.mode === 'test' ? 'test' : 'lab';
+  return row(kind, title, inProgress, () => app.work('lab', open.lab.id));
 }
 
 export const markOf = (app: App, { mark }: HomeRow): string | undefined => mark && renderMark(mark, app.theme);

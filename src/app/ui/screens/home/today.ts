@@ -1,10 +1,10 @@
 // Today's list: how its items are opened, and how one leads to the next.
 import type { ExamView } from '#practice/session/index.ts';
-import { isPending, type PlanItem, type StudyPlan } from '#practice/study/index.ts';
+import { finalCheckItem, isPending, type PlanItem, type StudyPlan } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { startDrills } from '../drill/start.ts';
 import { showExamTask, startExam } from '../exam/actions.ts';
-import { openLab, openTest } from '../lab/start.ts';
+import { openFinalCheck, openLab, openTest } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
 
 export const isToDo = (item: PlanItem): boolean => isPending(item) || item.cause.kind === 'in-progress';
@@ -13,8 +13,9 @@ export const isToDo = (item: PlanItem): boolean => isPending(item) || item.cause
 export function readToday(app: App): StudyPlan {
   const plan = app.session.progress.plan();
   const open = app.session.current();
+  const openId = open?.isFinalCheck && open.mode === 'test' ? finalCheckItem.id : open?.lab.id;
   const items = plan.items.map((item): PlanItem => {
-    const isOpen = isPending(item) && open?.lab.id === item.id && !open.solved;
+    const isOpen = isPending(item) && openId === item.id && !open?.solved;
     return isOpen ? { ...item, cause: { kind: 'in-progress' } } : item;
   });
   return { ...plan, items };
@@ -42,6 +43,7 @@ export function openPlanItem(app: App, item: PlanItem): void {
   const { kind, id } = item;
   if (kind === 'page') openPage(app, item);
   else if (kind === 'tutorial') openTutorial(app, id);
+  else if (id === finalCheckItem.id) openFinalCheck(app);
   else if (kind === 'drill') startDrills(app, id);
   else if (kind === 'exam' && session.exam.isRunning) app.navigate('exam');
   else if (kind === 'exam' && !isToDo(item)) app.navigate('exams');

@@ -1,7 +1,7 @@
 // The open lab, with checks, hints and the solution, or a test, which is submitted once.
 import { useMemo, useRef } from 'react';
 import { formatHint } from '#practice/session/diagnosis/hints.ts';
-import { type Lab, type LabScore, type OpenLab, type RevealedHint, taskHosts } from '#practice/session/index.ts';
+import { type LabScore, type OpenLab, type RevealedHint, taskHosts } from '#practice/session/index.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
@@ -10,6 +10,7 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { connectionNote, formatHintTitle } from '../../text/task.ts';
 import { completeInBackground } from '../results/background.ts';
+import { submitFinalCheck } from '../results/finalCheck.tsx';
 import { type NextRow, nextPlanRow } from '../results/next.tsx';
 import { scenarioScreen } from '../steps/scenario.tsx';
 import { liveAction } from '../work/actions.ts';
@@ -42,9 +43,10 @@ interface LabContext {
   next: NextRow | undefined;
 }
 
-function describeTask(app: App, lab: Lab): TaskText {
+function describeTask(app: App, { lab, isFinalCheck, mode }: OpenLab): TaskText {
   const { namespace, task } = lab;
   const lead = [
+    isFinalCheck && mode === 'test' && app.translate('finalCheck.lead'),
     connectionNote(taskHosts(lab), app.deps.translations),
     namespace !== undefined && !task.includes(namespace) && app.translate('lab.namespace', { namespace }),
   ];
@@ -80,7 +82,7 @@ function check(context: LabContext): LabScore {
   const wasSolved = session.opened().solved;
   const score = session.check();
   const open = session.opened();
-  const isNew = score.passed && !wasSolved && !open.retry;
+  const isNew = score.passed && !wasSolved && !open.retry && !open.isFinalCheck;
   const changes = isNew ? session.progress.changesOf({ kind: 'lab', id: open.lab.id }) : undefined;
   const outcome = { score, open, changes, diagnosis: session.reviews.openDiagnosis(score), isTest: false };
   context.outcome.current = outcome;
@@ -92,6 +94,8 @@ function check(context: LabContext): LabScore {
 
 function submit(context: LabContext): LabScore {
   const { session } = context.app;
+  if (context.open.isFinalCheck)
+    return submitFinalCheck(context.app, () => revealSolutionStep(context.app, context.panes));
   const { open, ...score } = session.submit();
   const changes = session.progress.changesOf({ kind: 'test', id: open.lab.id });
   context.outcome.current = { score, open, changes, diagnosis: session.reviews.openDiagnosis(score), isTest: true };
@@ -192,13 +196,15 @@ function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTe
   // biome-ignore lint/correctness/useExhaustiveDependencies: building the plan is slow, and only grading changes it
   const next = useMemo(() => findNextRow(app, open), [solved, isAfterTest, app.deps.translations]);
   const context = { app, open, panes, outcome, next };
-  const task = describeTask(app, lab);
+  const task = describeTask(app, open);
   const clock = (): string => formatClock(app, open, readAt);
   const leave = (): void => app.returnToOrigin();
   return (
     <WorkScreen
       {...{ terminals, panes, task, clock }}
-      label={app.translate(isTest ? 'work.labels.test' : 'work.labels.lab')}
+      label={app.translate(
+        isTest ? (open.isFinalCheck ? 'work.labels.finalCheck' : 'work.labels.test') : 'work.labels.lab',
+      )}
       isGraded={isTest}
       title={lab.title}
       readTimer={clock}

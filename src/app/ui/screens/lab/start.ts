@@ -1,14 +1,15 @@
 // Starts, continues and resets labs and tests. Prompts for confirmation if work would be lost or a test would end.
 import type { Lab, OpenLab } from '#practice/session/index.ts';
+import { finalCheckItem } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 
 /** Closes the terminals, lets `prepare` replace the cluster, and shows the lab. */
-export function enterLab(app: App, { id, title }: Pick<Lab, 'id' | 'title'>, prepare: () => void): void {
+export function enterLab(app: App, { title }: Pick<Lab, 'title'>, prepare: () => void): void {
   app.busy(app.translate('lab.preparing', { title }), () => {
     app.closeWork();
     prepare();
-    app.work('lab', id);
+    app.work('lab', app.session.opened().lab.id);
   });
 }
 
@@ -38,8 +39,8 @@ export function stopAction(app: App, open: OpenLab, onStopped: () => void): Acti
 }
 
 /** The question before the open lab is left. `key` is that for practice. */
-export const formatLeaveQuestion = (app: App, { lab, mode }: OpenLab, key: string): string =>
-  app.translate(mode === 'test' ? 'test.end' : key, { title: lab.title });
+export const formatLeaveQuestion = (app: App, { lab, mode, isFinalCheck }: OpenLab, key: string): string =>
+  app.translate(mode === 'test' ? (isFinalCheck ? 'finalCheck.end' : 'test.end') : key, { title: lab.title });
 
 export function startLab(
   app: App,
@@ -59,6 +60,14 @@ export function openTest(app: App, task: Pick<Lab, 'id' | 'title'>): void {
   const open = app.session.current();
   if (open?.lab.id === task.id && open.mode === 'test') app.busy('', () => app.work('lab', task.id));
   else startLab(app, task, () => app.session.startTest(task.id));
+}
+
+/** Continues the final check that is in progress, or else starts one. */
+export function openFinalCheck(app: App): void {
+  const open = app.session.current();
+  const { id } = finalCheckItem;
+  if (open?.isFinalCheck && open.mode === 'test') app.busy('', () => app.work('lab', open.lab.id));
+  else startLab(app, { id, title: app.translate(`drills.groups.${id}`) }, () => app.session.finalChecks.start());
 }
 
 /** Continues the task if it is in progress, and otherwise starts it. */

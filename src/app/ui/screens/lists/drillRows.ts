@@ -1,13 +1,13 @@
 // The rows of the drill list: the rounds, the groups with their progress, and the drills of open groups.
 import { drillGroups, type DrillSummary, searchDrills } from '#practice/session/index.ts';
-import { sprintRound } from '#practice/study/index.ts';
+import { finalCheckItem, sprintRound } from '#practice/study/index.ts';
 import type { ListRow } from '../../frame/list.tsx';
 import { formatShortDuration } from '../../text/duration.ts';
 import { renderBar, renderMark } from '../../text/glyphs.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { alignRight } from '../../text/width.ts';
 
-/** Each item is the name of a round: a drill, a group, `sprint`, `mixed`, or `missed`. */
+/** Each item is the name of a round: a drill, a group, `sprint`, `mixed`, `final-check`, or `missed`. */
 type DrillListRow = ListRow<string>;
 
 interface DrillListState {
@@ -45,6 +45,7 @@ function roundRows(offers: readonly DrillSummary[], { translations }: TextStyle)
   return [
     row('sprint', translations.format('drills.count', { count: sprintRound.length })),
     row('mixed', translations.format('drills.mixedDuration')),
+    row(finalCheckItem.id, translations.format('finalCheck.duration', finalCheckItem)),
     ...(count > 0 ? [row('missed', translations.format('drills.count', { count }))] : []),
     { cells: [] },
   ];

@@ -2,6 +2,7 @@
 import { Box } from 'ink';
 import { useState } from 'react';
 import { type DrillSummary, searchDrills } from '#practice/session/index.ts';
+import { finalCheckItem } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp, useUpcoming } from '../../frame/hooks.ts';
@@ -12,6 +13,7 @@ import { SearchField, useSearch } from '../../frame/search.tsx';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { startDrills } from '../drill/start.ts';
+import { openFinalCheck } from '../lab/start.ts';
 import { listSectionFooter } from './actions.ts';
 import { listRows } from './drillRows.ts';
 import { formatDrillTitle } from '../../text/titles.ts';
@@ -66,7 +68,10 @@ function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRo
     { name: 'drills.collapse', keys: ['left'], priority: 6, run: collapse },
   ];
   const actions = [
-    enterAction(() => selected && startDrills(app, selected), 'start'),
+    enterAction(
+      () => (selected === finalCheckItem.id ? openFinalCheck(app) : selected && startDrills(app, selected)),
+      'start',
+    ),
     selectAction,
     ...(query === '' ? browsing : []),
     ...listSectionFooter(app),

@@ -1,0 +1,72 @@
+// The result of a final check: the verdict, and the command that settles it.
+import type { FinalCheckReport, LabScore } from '#practice/session/index.ts';
+import { finalCheckItem, isPending } from '#practice/study/index.ts';
+import type { App } from '../../context.ts';
+import { type Action, backAction, enterAction } from '../../frame/actions.ts';
+import { useApp, useUpcoming } from '../../frame/hooks.ts';
+import { Panel, panelRows } from '../../frame/panel.tsx';
+import { bodyHeight, Screen } from '../../frame/screen.tsx';
+import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
+import { Lines } from '../../frame/text.tsx';
+import { formatVerificationTitle, renderPlantedMistake, renderVerification } from '../../text/finalCheck.ts';
+import { renderMark } from '../../text/glyphs.ts';
+import { alignLeftRight } from '../../text/width.ts';
+import { disputeAction } from '../lab/dispute.ts';
+import { renderChecks } from '../lab/help.ts';
+import { openFinalCheck } from '../lab/start.ts';
+import { joinParts } from '../work/fit.ts';
+import { allChecksAction } from './hints.tsx';
+import { nextPlanRow } from './next.tsx';
+
+function FinalCheckResult({ report, actions }: { report: FinalCheckReport; actions: readonly Action[] }) {
+  const app = useApp();
+  useUpcoming({ kind: 'round', name: finalCheckItem.id, drawnAt: app.upcoming.drawnAt });
+  const { outcome, score, open, recent } = report;
+  const [narrow, style] = [app.textStyle(app.size.columns - 4), app.textStyle(app.size.columns - 2)];
+  const mark = renderMark(score.passed ? 'passed' : 'failed', app.theme);
+  const verdict = `${mark} ${app.theme.strong(app.translate(`finalCheck.outcomes.${outcome}`))}`;
+  const tally = recent.of > 1 ? app.translate('finalCheck.recent', recent) : '';
+  const summary = ['', alignLeftRight(verdict, tally, narrow.width), ...renderPlantedMistake(report, narrow)];
+  // Only the checks describe a mistake of the user's own.
+  const hasOwnMistake = !score.passed && (outcome !== 'missed' || !report.difference);
+  const checks = hasOwnMistake ? [...joinParts(renderChecks(score.results, { isDiagnosed: false }, style)), ''] : [];
+  const lines = [...checks, ...renderVerification(report, style)];
+  const scroll = useScroll(lines.length, Math.max(1, bodyHeight(app.size) - summary.length - panelRows));
+  return (
+    <Screen label={app.translate('work.labels.finalCheck')} isGraded title={open.lab.title} actions={actions}>
+      <Lines lines={summary} marginLeft={2} />
+      <Panel title={formatVerificationTitle(report, style)} note={scroll.position}>
+        <ScrollView lines={lines} scroll={scroll} />
+      </Panel>
+    </Screen>
+  );
+}
+
+/** Enter continues today's list if the final check was on it, and otherwise starts another one. */
+export function submitFinalCheck(app: App, revealSolution: () => void): LabScore {
+  const { session } = app;
+  const isPlanned = session.progress.plan().items.some((item) => item.id === finalCheckItem.id && isPending(item));
+  const report = session.finalChecks.submit();
+  const { id } = report.open.lab;
+  const attempt = session.reviews.findCurrent();
+  const resume = (then?: () => void): void =>
+    app.busy('', () => {
+      if (session.current()?.lab.id !== id) throw new Error(app.translate('work.replaced'));
+      app.work('lab', id);
+      then?.();
+    });
+  const actions: Action[] = [
+    isPlanned
+      ? enterAction(nextPlanRow(app, finalCheckItem).run, 'result.next')
+      : enterAction(() => openFinalCheck(app), 'drill.finalCheck'),
+    { name: 'lab.solution', key: 'solution', priority: 7, run: () => resume(revealSolution) },
+    allChecksAction(app, report.score.results),
+    disputeAction(app, id, () => attempt),
+    { name: 'result.terminal', keys: ['tab'], priority: 6, run: () => resume() },
+    backAction(() => app.returnToOrigin()),
+  ];
+  app.show({ parent: app.screen, view: () => <FinalCheckResult report={report} actions={actions} /> });
+  // A second Enter was meant for the question or the prompt.
+  app.terminalLeft();
+  return report.score;
+}

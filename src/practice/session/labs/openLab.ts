@@ -1,0 +1,30 @@
+// The lab in progress, as the CLI and the app see it.
+import type { Lab, LabRecord, Opened } from '../../labs/index.ts';
+import type { StepView } from './steps.ts';
+
+export interface OpenLab {
+  /** In a lab with steps, it has the task, hints and checks of the current step. */
+  lab: Lab;
+  /** The directory with the user's files for this lab. */
+  directory: string;
+  mode: 'practice' | 'test';
+  /** The active milliseconds from showing the task until it was solved, or until now. */
+  timeUsed: number;
+  /** The timer is stopped, because the user is away. */
+  isPaused: boolean;
+  /** The hints that were shown for the present mistake, or of the lab's own. */
+  hintsShown: readonly string[];
+  /** The number of all hints in this attempt. */
+  hintsUsed: number;
+  hintsLeft: number;
+  solved: boolean;
+  /** The attempt has used the solution. */
+  helped?: boolean;
+  /** The lab continues a test that has been graded. */
+  isAfterTest?: boolean;
+  /** The task started with an answer. Stays set after the submission. */
+  isFinalCheck?: boolean;
+  record: LabRecord;
+  retry?: Opened['retry'];
+  steps?: StepView | undefined;
+}
