@@ -50,7 +50,7 @@ it('keeps what a seed draws', () => {
     [
       "gen-rbac-2-247 wrong/all-verbs.sh",
       "gen-rbac-2-824 solution.sh",
-      "gen-packaging-3-310 also/overlay-other-unit.sh",
+      "gen-packaging-3-310 solution.sh",
       "gen-queries-3-76 wrong/cpu-scope.sh",
     ]
   `);

@@ -16,6 +16,9 @@ const unsuitableGoals = [
   'gen-workloads/rollback',
 ];
 
+/** These right answers only test the grader. No candidate would type them. */
+const contrivedScripts = ['overlay-other-unit.sh', 'select-min.sh', 'sub-path-expression.sh', 'wildcard-off.sh'];
+
 /** Tasks of one family share most of their mistakes, so more would add little but time for proofs. */
 const maxMistakes = 3;
 
@@ -33,7 +36,9 @@ function surveyTask(id: string): TaskAnswers {
     return objection === undefined;
   };
   if (!isSuitable(solutionName)) return none;
-  const others = Object.keys(judge.task.lab.also).map((name) => `also/${name}`);
+  const others = Object.keys(judge.task.lab.also).flatMap((name) =>
+    contrivedScripts.includes(name) ? [] : `also/${name}`,
+  );
   const right = [solutionName, ...others.filter(isSuitable)];
   const wrong: string[] = [];
   for (const name of revealed) if (wrong.length < maxMistakes && isSuitable(name)) wrong.push(name);
