@@ -8,6 +8,7 @@ import { inEnglish, plainTheme } from '#app/cli/text/outputStyle.ts';
 import { docsLinkLines } from '#app/ui/text/task.ts';
 import { node, shippedPackageDir } from '../../shipped/package.ts';
 import { cleanProcessEnv } from '../../environment.ts';
+import { findFinalCheckSeed } from '../../practice/session/finalChecks/seeds.ts';
 import {
   collapseWhitespace,
   getLab,
@@ -371,4 +372,14 @@ Read the file before you attach it to a bug report.
     'You have recently seen this task or one like it, so it opened as a lab and not as a test.',
   );
   expect([JSON.parse(run('status --json')).lab.mode, countEvidence()]).toEqual(['practice', 1]);
+});
+
+it('starts and submits a final check', { tags: 'long' }, () => {
+  const options = { env: { CKA_LAB_HOME: join(home, 'final-check') } };
+  const seed = findFinalCheckSeed('gen-rbac-1-507', 'wrong/subject-kind.sh');
+  expect(type('cka-lab start final-check --level 2', options)).toBe(
+    '2> cka-lab: --level does not apply to a final check.\n=> 1\n',
+  );
+  expect(type(`cka-lab start final-check --seed ${seed}`, options)).toContain('This task has been answered');
+  expect(type('cka-lab submit', options)).toMatch(/\n× The mistake is still there\n.*\n=> 1\n$/s);
 });

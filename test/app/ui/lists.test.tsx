@@ -7,7 +7,7 @@ import { keys, openTestApp, sizes } from './window.tsx';
 it.each(sizes)('expands, collapses and searches the drills at %dx%d', async (columns, rows) => {
   const { app, frame, type } = openTestApp(columns, rows);
   app.navigate('drills');
-  await type(keys.down.repeat(3));
+  await type(keys.down.repeat(4));
   const collapsed = frame();
   await type(`${keys.right}${keys.down}`);
   expect(frame()).toMatchSnapshot('expanded');
