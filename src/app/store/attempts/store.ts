@@ -142,6 +142,10 @@ export class DiskAttemptStore implements AttemptStore {
     ignoreErrors(() => appendEvent(this.pathOf(id), { ...event, at: Date.now() }));
   }
 
+  appendAtCommit(id: number, event: AttemptEventBody): void {
+    this.stageEvents(id, [{ ...event, at: Date.now() }]);
+  }
+
   recordFiles(id: number, place: string): void {
     const files = ignoreErrors(() => recordWorkFiles(this.pathOf(id), this.workDirectoryOf(place)));
     if (files) this.append(id, { type: 'files', files, isSettled: true });

@@ -13,7 +13,9 @@ export const gradeOpenLab = (store: SessionStore, lab: Lab, { before }: Opened):
 export function recordCheck({ attempts }: SessionStore, { attempt, mode }: Opened, score: LabScore): void {
   if (attempt === undefined) return;
   const results = score.results.map(({ title, weight, points, findings }) => ({ title, weight, points, findings }));
-  attempts?.append(attempt, { type: 'check', score: { points: score.points, results, ...(mode && { mode }) } });
+  const event = { type: 'check', score: { points: score.points, results, ...(mode && { mode }) } } as const;
+  if (mode === 'test') attempts?.appendAtCommit(attempt, event);
+  else attempts?.append(attempt, event);
 }
 
 /**

@@ -143,6 +143,8 @@ export interface AttemptStore {
   /** Returns undefined if the record cannot be written. `place` names the attempt's working directory. */
   create(header: Omit<AttemptHeader, 'id'>, setup: AttemptSetup, place: string): number | undefined;
   append(id: number, event: AttemptEventBody): void;
+  /** Like `append`, but the event is saved only with the transaction in progress. */
+  appendAtCommit(id: number, event: AttemptEventBody): void;
   /** Records the current files of the working directory. */
   recordFiles(id: number, place: string): void;
   /** Ends the record with its final state. Events and files from after `deadline` do not count. */
