@@ -27,9 +27,9 @@ function FinalCheckResult({ report, actions }: { report: FinalCheckReport; actio
   const verdict = `${mark} ${app.theme.strong(app.translate(`finalCheck.outcomes.${outcome}`))}`;
   const tally = recent.of > 1 ? app.translate('finalCheck.recent', recent) : '';
   const summary = ['', alignLeftRight(verdict, tally, narrow.width), ...renderPlantedMistake(report, narrow)];
-  // Only the checks describe a mistake of the user's own.
-  const hasOwnMistake = !score.passed && (outcome !== 'missed' || !report.difference);
-  const checks = hasOwnMistake ? [...joinParts(renderChecks(score.results, { isDiagnosed: false }, style)), ''] : [];
+  // The checks explain lost points that the verification does not show.
+  const needsChecks = !score.passed && (outcome === 'found' || !report.difference);
+  const checks = needsChecks ? [...joinParts(renderChecks(score.results, { isDiagnosed: false }, style)), ''] : [];
   const lines = [...checks, ...renderVerification(report, style)];
   const scroll = useScroll(lines.length, Math.max(1, bodyHeight(app.size) - summary.length - panelRows));
   return (
