@@ -24,6 +24,14 @@ function run(line: string): string {
 
 const complete = (line: string): string => run(`__completeNoDesc ${line}`).trim().replaceAll('\n', ' ');
 
+it.each([
+  ['list', 'list', 'labs'],
+  ['get pods', 'get', 'kubectl get'],
+  ['exam a', 'a', 'exam start a'],
+])('names the likely command for `%s`', (line, word, likely) => {
+  expect(run(line)).toBe(`2> error: unknown command '${word}'\n2> (Did you mean \`cka-lab ${likely}\`?)\n=> 1\n`);
+});
+
 describe('help', () => {
   const listDescribed = (text: string): string[] =>
     text.slice(0, text.indexOf('Examples:')).match(/(?<=^ {2})[a-z]+/gm) ?? [];
@@ -39,11 +47,11 @@ describe('help', () => {
 
   const aliases = 'readiness next report open drills incident components parts dashboard'.split(' ');
 
-  it('describes 17 commands, and names the aliases only in the last line of the full help', () => {
+  it('describes 18 commands, and names the aliases only in the last line of the full help', () => {
     const brief = run('--help');
     expect(run('help')).toBe(brief);
     expect(listDescribed(brief).join(' ')).toBe(
-      'labs start check why hint solution reset test submit drill exam progress plan docs sandbox tutorial shell',
+      'labs start check why hint solution reset test submit drill exam progress plan docs sandbox tutorial shell kubectl',
     );
     expect(listLongLines(brief)).toEqual([]);
     expect(overview.trimEnd().split('\n').at(-1)).toBe(`Aliases: ${aliases.join(' ')}`);

@@ -252,7 +252,9 @@ it.each(['live', 'components', 'parts'])('%s requires a terminal', (name) => {
 
 it('rejects unknown commands and extra arguments', () => {
   expect(type('cka-lab chek')).toBe("2> error: unknown command 'chek'\n2> (Did you mean check?)\n=> 1\n");
-  expect(type('cka-lab frobnicate')).toBe("2> error: unknown command 'frobnicate'\n=> 1\n");
+  expect(type('cka-lab frobnicate')).toBe(
+    "2> error: unknown command 'frobnicate'\n2> (Run `cka-lab --help` to list the commands.)\n=> 1\n",
+  );
   expect(type('cka-lab next now')).toBe(
     "2> error: too many arguments for 'next'. Expected 0 arguments but got 1.\n=> 1\n",
   );

@@ -18,6 +18,8 @@ import { formatExamReport, reportMarkdown, type TaskSolutions } from '../text/re
 import { reportJson } from '../text/reviewText.ts';
 import { describeReplacedLab } from '../text/resultText.ts';
 import type { AddCommand } from './types.ts';
+import { readExams } from '../../content/labs.ts';
+import { rejectUnknownCommand } from './help.ts';
 
 export function parseNumber(text: string): number {
   if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Expected a whole number.');
@@ -156,8 +158,17 @@ export const report: AddCommand = (parent) => {
     });
 };
 
+/** The user may have left out `start` before an exam, or `task` before a number. */
+function rejectUnknownSubcommand(command: Command, word: string): never {
+  if (/^\d+$/.test(word)) rejectUnknownCommand(command, word, `exam task ${word}`);
+  const ids = [...readExams().map(({ id }) => id), 'generated', 'random', 'placement'];
+  const isExam = ids.includes(word) || ids.includes(`mock-${word.toLowerCase()}`);
+  return rejectUnknownCommand(command, word, isExam ? `exam start ${word}` : undefined);
+}
+
 export const exam: AddCommand = (program) => {
   const command = program.command('exam').description('take a timed mock exam');
+  command.on('command:*', ([word = '']: string[]) => rejectUnknownSubcommand(command, word));
   command
     .command('list')
     .description('list the available exams')

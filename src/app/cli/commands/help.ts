@@ -3,21 +3,28 @@ import type { Command } from 'commander';
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { readBuiltCommit } from '../../content/packageFolder.ts';
 import { writeOut } from '../../system/stdio.ts';
-import { fullHelp } from '../text/helpText.ts';
+import { substituteInvocation } from '../../system/invocation.ts';
+import { guessCommand } from '../text/guesses.ts';
+import { commandPathOf, fullHelp } from '../text/helpText.ts';
 import { toJson } from '../text/json.ts';
 import type { AddCommand } from './types.ts';
 
 export const findSubcommand = (parent: Command, name: string): Command | undefined =>
   parent.commands.find((command) => command.name() === name || command.aliases().includes(name));
 
-/** Exits with an error that suggests a similar subcommand. */
-export function rejectUnknownCommand(parent: Command, name: string): never {
-  const names = parent.createHelp().visibleCommands(parent);
-  const hint = didYouMean(
-    name,
-    names.map((command) => command.name()),
-  );
-  return parent.error(`error: unknown command '${name}'${hint && `\n(${hint.trim()})`}`);
+/** Exits with an error that suggests the likely command, or else the help. */
+export function rejectUnknownCommand(
+  parent: Command,
+  name: string,
+  likely = guessCommand(commandPathOf(parent), name),
+): never {
+  const commands = parent.createHelp().visibleCommands(parent);
+  const names = commands.map((command) => command.name());
+  const help = `cka-lab ${commandPathOf(parent)}`.trim();
+  const hint = likely
+    ? `Did you mean \`cka-lab ${likely}\`?`
+    : didYouMean(name, names).trim() || `Run \`${help} --help\` to list the commands.`;
+  return parent.error(`error: unknown command '${name}'\n(${substituteInvocation(hint)})`);
 }
 
 /**

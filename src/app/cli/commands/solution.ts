@@ -14,6 +14,8 @@ import type { AddCommand } from './types.ts';
  */
 const toPipeableScript = (script: string): string => `{\n${extractScriptCommands(script).join('\n')}\n} < /dev/null\n`;
 
+const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+
 export const solution: AddCommand = (program) => {
   program
     .command('solution')
@@ -25,10 +27,9 @@ export const solution: AddCommand = (program) => {
       if (options.script) return writeOut(toPipeableScript(script));
       const worked = session.peekSolution();
       const style = inEnglish(detectOutputStyle());
-      const lines = [
-        ...renderWorkedSolution(worked, style),
-        ...renderAlternatives(session.reviews.alternativesOfOpenLab(worked.lab), style),
-      ];
-      writeOut(`${lines.join('\n')}\n${formatRelatedPages(session.pages.for(worked.lab), style)}`);
+      // Ordering the common mistakes runs each of them, so the steps are printed first.
+      writeOut(joinLines(renderWorkedSolution(worked, style)));
+      writeOut(joinLines(renderAlternatives(session.reviews.alternativesOfOpenLab(worked.lab), style)));
+      writeOut(formatRelatedPages(session.pages.for(worked.lab), style));
     });
 };

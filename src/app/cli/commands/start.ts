@@ -140,7 +140,19 @@ export function startIncident({ level = '1', layer, seed: given }: StartOptions)
   writeOut(formatUserMessage(`To repeat this incident, run \`cka-lab start incident ${flags}\`.\n`));
 }
 
-function startLab(id: string | undefined, options: StartOptions): void {
+/** Returns the ID of the lab with this title, or else the text itself. Today's list also has generated tasks. */
+function resolveTitle(text: string): string {
+  if (/^[a-z\d-]+$/.test(text)) return text;
+  const session = openSession();
+  const hasTitle = ({ title }: { title: string }): boolean => title.toLowerCase() === text.trim().toLowerCase();
+  const listed = [...session.labs().map(({ lab }) => lab), ...listTaskFamilies()].find(hasTitle);
+  const found =
+    listed ?? session.progress.plan().items.find((item) => /^(lab|incident)$/.test(item.kind) && hasTitle(item));
+  return found?.id ?? text;
+}
+
+function startLab(name: string | undefined, options: StartOptions): void {
+  const id = name && resolveTitle(name);
   const isIncident = id === 'incident';
   if (options.layer && !isIncident) throw new SessionError('--layer applies only to `cka-lab start incident`.');
   const family = id?.startsWith('gen-') ? listTaskFamilies().find((candidate) => candidate.id === id) : undefined;
@@ -164,7 +176,7 @@ export const start: AddCommand = (program) => {
     .description('start a lab, by default the recommended one')
     .argument(
       '[lab]',
-      'an ID from `cka-lab labs` or `cka-lab labs --generated`, incident for a cluster with random faults, or next for the recommended lab (default)',
+      'an ID or a title from `cka-lab labs` or `cka-lab labs --generated`, incident for a cluster with random faults, or next for the recommended lab (default)',
     )
     .addOption(
       new Option(

@@ -40,12 +40,11 @@ export const tutorial: AddCommand = (program) => {
     .command('tutorial')
     .alias('walk')
     .description('start, continue, or list the tutorials')
-    .argument('[id]', 'the tutorial to open (default: the one in progress, or else the next one)')
+    .argument('[id]', 'its ID, number or title (default: the one in progress, or else the next one)')
     .option('--lang <language>', 'display language: en or ko')
     .action(async (id: string | undefined, _, command: Command) => {
       // An unknown ID is reported before the app takes over the terminal.
-      if (id !== undefined) openSession().tutorial.find(id);
-      await openAppAt('tutorial', command, id);
+      await openAppAt('tutorial', command, id === undefined ? id : openSession().tutorial.find(id).id);
     })
     .command('list')
     .description('list the tutorials and your progress')

@@ -106,7 +106,7 @@ const formatCommandTerm = (command: Command): string =>
 /** The commands that `cka-lab --help` describes. */
 const mainCommands = new Set([
   ...['labs', 'start', 'check', 'hint', 'solution', 'why', 'reset', 'test', 'submit', 'drill', 'exam'],
-  ...['tutorial', 'sandbox', 'plan', 'progress', 'docs', 'shell'],
+  ...['tutorial', 'sandbox', 'plan', 'progress', 'docs', 'shell', 'kubectl'],
 ]);
 
 /** Earlier names of commands. They keep their flags and output, and only a closing line of `help --all` names them. */

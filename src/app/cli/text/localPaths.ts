@@ -6,3 +6,13 @@ export const withLocalFindings = (result: CheckResult, lab: Lab): CheckResult =>
   title: withLocalPaths(result.title, lab),
   findings: result.findings.map((finding) => ({ ...finding, expected: withLocalPaths(finding.expected, lab) })),
 });
+
+/** Names the working directory if an answer file is missing from it, and the user is somewhere else. */
+export function describeWorkDirectory(results: readonly CheckResult[], lab: Lab, directory: string): string[] {
+  const lacksFile = results
+    .flatMap(({ findings }) => findings)
+    .some(({ slip, expected }) => slip === 'unwritten' && withLocalPaths(expected, lab) !== expected);
+  return lacksFile && process.env.PWD !== directory
+    ? ["Answer files belong in the lab's directory:", `  ${directory}`]
+    : [];
+}

@@ -73,14 +73,14 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
   const wrap = (text: string): string => formatUserMessage(text, width);
   const pending = items.filter(isPending);
   const minutes = pending.reduce((sum, item) => sum + targetOf(item), 0);
+  const hasUnsolved = items.some(({ cause }) => cause.kind === 'unsolved' || cause.kind === 'in-progress');
+  const ending = hasUnsolved ? 'nothing else is planned' : 'all done';
   const isLonger = pending.some((item) => item.kind === 'exam' && item.minutes > plan.minutes);
   const lines = [
     wrap(describeGoal(plan)),
     ...(time ? [time.enough ? wrap(describeTime(time)) : theme.warning(wrap(describeTime(time)))] : []),
     '',
-    theme.strong(
-      `Today, ${plan.today}: ${pending.length === 0 ? 'all done' : `${formatCount(minutes, 'minute')} to go`}`,
-    ),
+    theme.strong(`Today, ${plan.today}: ${pending.length === 0 ? ending : `${formatCount(minutes, 'minute')} to go`}`),
     ...items.flatMap((item) => formatItem(item, pending.indexOf(item) + 1, style)),
     ...(isLonger ? [wrap('The exam is longer than your daily time, so set aside extra time for it.')] : []),
     ...(mockExams.length > 0

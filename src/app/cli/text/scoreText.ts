@@ -4,7 +4,7 @@ import { mergeRepeatedFindings, renderCheckResult } from '../../ui/screens/pager
 import { renderDiagnosis } from '../../ui/text/diagnosis.ts';
 import { wrapText } from '../../ui/text/textStyle.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
-import { withLocalFindings } from './localPaths.ts';
+import { describeWorkDirectory, withLocalFindings } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 
 /** The checks that cannot be graded on a real cluster. */
@@ -15,7 +15,7 @@ function ungradedText({ left = [] }: LabScore): string {
 
 export function formatLabScore(
   score: DiagnosedScore,
-  { lab, timeUsed }: OpenLab,
+  { lab, timeUsed, directory }: OpenLab,
   { theme, width }: OutputStyle,
 ): string {
   const style = inEnglish({ theme, width });
@@ -30,6 +30,7 @@ export function formatLabScore(
     ...(diagnosis.length > 0 ? [...diagnosis, ''] : []),
     ...checks,
     '',
+    ...describeWorkDirectory(score.results, lab, directory),
     ...(score.suggestsWhy ? wrapText(style.translations.format('why.output.suggestion'), width) : []),
     `${theme.strong(verdict)} (time ${formatClockDuration(timeUsed)}, target ${lab.minutes}:00)`,
     ungradedText(score),

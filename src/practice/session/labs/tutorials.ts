@@ -89,7 +89,7 @@ export class TutorialRunner {
     const found =
       id === undefined
         ? (tutorials.find(isInProgress) ?? this.following(last?.walk) ?? tutorials[0])
-        : tutorials.find((one) => one.id === id);
+        : tutorials.find((one, i) => [one.id, String(i + 1), one.title.toLowerCase()].includes(id.toLowerCase()));
     if (found) return found;
     const suggestion = didYouMean(id ?? '', [...tutorials.map((one) => one.id), 'list']);
     throw new SessionError(
