@@ -71,7 +71,7 @@ export class BackgroundRunner {
     if (this.preparations.length > 0) this.scheduleNext();
   }
 
-  /** The user is looking at the result, so this precedes the preparations. It never settles after `stop`. */
+  /** The result belongs to the open screen, so this precedes the preparations. It never settles after `stop`. */
   runReviewJob(job: ReviewJob): Promise<ReviewJobResult> {
     return new Promise((resolve, reject) => {
       this.reviewJobs.push({

@@ -17,10 +17,13 @@ export class UpcomingItems {
   private timer: NodeJS.Timeout | undefined;
   private lastKeyAt = performance.now();
   private isClosed = false;
+  private isPreparingAttempt = false;
+  /** The revision of the session at which the open attempt had no job left. */
+  private preparedRevision: number | undefined;
   /** Code that the first task needs. Loading it blocks the app, so it is split into steps of a few frames. */
   private readonly loadingSteps = [loadHostCode, () => renderMarkdown('1. **a** `b`', 80, this.app.theme)];
 
-  constructor(private readonly app: Pick<App, 'deps' | 'exam' | 'session' | 'theme'>) {
+  constructor(private readonly app: Pick<App, 'deps' | 'exam' | 'session' | 'theme' | 'screen' | 'revision'>) {
     this.drawnAt = app.deps.now();
   }
 
@@ -46,8 +49,28 @@ export class UpcomingItems {
 
   /** Called once per second, because a check, a drill or another window can change what comes next. */
   tick(): void {
-    if (performance.now() - this.lastKeyAt > minReadingPause) this.loadingSteps.shift()?.();
+    if (performance.now() - this.lastKeyAt > minReadingPause) {
+      this.loadingSteps.shift()?.();
+      if (!this.isPreparingAttempt) void this.prepareAttempt();
+    }
     this.request();
+  }
+
+  /** Sends one job at a time, so that a job for which the user waits is behind at most one. */
+  private async prepareAttempt(): Promise<void> {
+    const { app } = this;
+    this.isPreparingAttempt = true;
+    try {
+      while (app.screen.isOfLab && app.revision !== this.preparedRevision && !this.isUserIdle && !this.isClosed) {
+        const job = app.session.preparation.takeJob();
+        if (job) app.session.preparation.accept(job, await app.deps.background.runReviewJob(job));
+        else this.preparedRevision = app.revision;
+      }
+    } catch {
+      // The action that needs the result computes it, and reports any error.
+    } finally {
+      this.isPreparingAttempt = false;
+    }
   }
 
   private request(): void {

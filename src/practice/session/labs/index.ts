@@ -34,6 +34,7 @@ import { recordScore } from './results.ts';
 import { readTimer, startTimer } from './timer.ts';
 import { ProgressTracker } from '../progress.ts';
 import { AttemptReviews } from '../review/index.ts';
+import { AttemptPreparation } from '../review/preparation.ts';
 import { StartRequests } from '../starts/index.ts';
 import { isStillAt, openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
@@ -78,6 +79,7 @@ export class Session {
   readonly pages: DocsCatalog;
   readonly reviews: AttemptReviews;
   readonly solutions: Solutions;
+  readonly preparation: AttemptPreparation;
   readonly generated: GeneratedTasks;
   readonly starts: StartRequests;
 
@@ -89,6 +91,7 @@ export class Session {
     this.pages = new DocsCatalog(store);
     this.reviews = new AttemptReviews(store);
     this.solutions = new Solutions(store);
+    this.preparation = new AttemptPreparation(store, this.solutions);
     this.generated = new GeneratedTasks(store);
     this.starts = new StartRequests(store);
   }

@@ -30,6 +30,9 @@ export interface AttemptSnapshot {
   live: ClusterState | undefined;
 }
 
+/** All events so far, and only the states that are saved. */
+export const savedSnapshot: AttemptSnapshot = { eventCount: Number.MAX_SAFE_INTEGER, live: undefined };
+
 /** The checkpoint with this index, or the result of running `script` there. */
 export interface GradingTarget {
   index: number;
@@ -154,6 +157,18 @@ export class RecordedAttempt {
   /** Takes the result of `computeGrade`, which may have run in another process. */
   setGrade(target: GradingTarget, grade: StateGrade | undefined): void {
     this.grades.set(this.keyOf(target), grade);
+  }
+
+  /** Takes the score of the latest check as the grade of the last state, unless the user has changed that since. */
+  adoptCheck(score: LabScore): void {
+    const { events, steps } = this.timeline;
+    const position = events.findLastIndex(({ type }) => type === 'check');
+    const check = events[position];
+    if (check?.type !== 'check' || check.score?.points !== score.points) return;
+    if (events.slice(position).some((event) => 'step' in event) || steps.some(({ at }) => at > check.at)) return;
+    const isRepaired = this.lab.incident && score.passed;
+    const grade = { points: score.points, checks: listCheckGrades(score), ...(isRepaired && { openFault: -1 }) };
+    this.setGrade({ index: this.checkpoints.length - 1 }, grade);
   }
 
   /** Slow. The grade is saved with the record, unless it depends on the cluster in use. */

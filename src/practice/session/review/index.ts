@@ -61,10 +61,12 @@ export class AttemptReviews {
     return listAttempts(this.attemptStore);
   }
 
-  /** Resolves an attempt's number, or a lab ID for its latest attempt. Defaults to the latest attempt. */
+  /** Resolves an attempt's number, or a lab's ID or title for its latest attempt. Defaults to the latest attempt. */
   resolve(name?: string): number {
     const all = this.list();
-    const found = all.findLast(({ id, header }) => name === undefined || String(id) === name || header?.lab === name);
+    const found = all.findLast(
+      ({ id, header }) => name === undefined || [String(id), header?.lab, header?.title].includes(name),
+    );
     if (found) return found.id;
     throw new SessionError(
       name === undefined
@@ -92,9 +94,11 @@ export class AttemptReviews {
     return completeStagedResult(this.stageReview(attempt));
   }
 
-  /** Like `review`, but grades nothing yet. */
-  open(id: number): StagedResult<AttemptReview> {
-    return this.stageReview(new RecordedAttempt(this.store, this.attemptStore, id));
+  /** Like `review`, but grades nothing yet. `checked` is the score of the attempt's latest check. */
+  open(id: number, checked?: LabScore): StagedResult<AttemptReview> {
+    const attempt = new RecordedAttempt(this.store, this.attemptStore, id);
+    if (checked) attempt.adoptCheck(checked);
+    return this.stageReview(attempt);
   }
 
   private stageReview(attempt: RecordedAttempt): StagedResult<AttemptReview> {

@@ -3,6 +3,7 @@ import { runCancelable } from '#lib/sim/index.ts';
 import type { CheckResult, Lab, TaskRecord } from '../../labs/index.ts';
 import { withoutAnswer } from '../diagnosis/phrases.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { Solutions, type WalkthroughStep } from '../walkthrough/index.ts';
 import { listAlternatives, listUngradedForMistakes, noAlternatives } from './alternatives.ts';
 import { traceFaults } from './chains.ts';
 import { type AttemptSnapshot, type GradingTarget, RecordedAttempt } from './grading.ts';
@@ -16,7 +17,9 @@ export interface ReviewJob {
   attempt: number;
   snapshot: AttemptSnapshot;
   /** Finding shorter commands, the chains of faults and the diagnosis are jobs too, because they load states. */
-  target: GradingTarget | 'shorter' | 'chains' | 'diagnosis';
+  target: GradingTarget | 'nextUngraded' | 'shorter' | 'chains' | 'diagnosis' | 'walkthrough';
+  /** For `walkthrough`: the lab as it is open. */
+  lab?: Lab;
   /** For `diagnosis`: the results of the last state. */
   results?: readonly CheckResult[];
 }
@@ -27,6 +30,7 @@ export interface ReviewJobResult {
   shorter?: readonly ShorterCommand[];
   chains?: readonly (FaultChain | null)[];
   diagnosis?: SavedDiagnosis;
+  steps?: WalkthroughStep[] | undefined;
 }
 
 export interface StagedResult<Result> {
@@ -45,8 +49,17 @@ export function completeStagedResult<Result>(staged: StagedResult<Result>): Resu
   return staged.read();
 }
 
-function runJob(store: SessionStore, attempt: RecordedAttempt, { target, results = [] }: ReviewJob): ReviewJobResult {
+function runJob(
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  { target, results = [], lab = attempt.lab }: ReviewJob,
+): ReviewJobResult {
   if (typeof target === 'object') return { grade: attempt.computeGrade(target) };
+  if (target === 'nextUngraded') {
+    const [next] = attempt.listUngraded();
+    return { grade: next && attempt.computeGrade(next) };
+  }
+  if (target === 'walkthrough') return { steps: new Solutions(store).deriveFromRecord(lab, attempt) };
   if (target === 'diagnosis') return { diagnosis: diagnoseGradedAttempt(store, attempt, results) };
   if (target === 'chains') {
     const [first] = attempt.checkpoints;

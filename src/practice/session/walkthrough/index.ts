@@ -5,7 +5,7 @@ import { type ExamRecord, explainLab, givenFilesOf, type Lab, type LabSnapshot }
 import { labForTask } from '../exams/hosts.ts';
 import { recordSolution } from '../labs/results.ts';
 import { scoreLab } from '../labs/score.ts';
-import { RecordedAttempt } from '../review/grading.ts';
+import { type AttemptSnapshot, RecordedAttempt, savedSnapshot } from '../review/grading.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
@@ -33,6 +33,8 @@ interface StartingState {
 
 const investigates = (step: WalkthroughStep): boolean =>
   listTypedLines([step]).every(({ command, edit }) => !edit && isInspection(command));
+
+const cacheKeyOf = (lab: Lab, attempt: number | undefined): string => JSON.stringify([attempt, lab.id, lab.solution]);
 
 export class Solutions {
   /** The steps that were derived last. Each F4 needs them again. */
@@ -76,10 +78,22 @@ export class Solutions {
     recordSolution(this.store, lab);
   }
 
-  private openRecord(id: number | undefined): RecordedAttempt | undefined {
+  /** Slow, and takes no lock. Returns undefined if the record lacks the starting state. */
+  deriveFromRecord(lab: Lab, attempt: RecordedAttempt): WalkthroughStep[] | undefined {
+    const start = this.loadRecordedStart(attempt);
+    return start && deriveOrListSteps(lab, start);
+  }
+
+  /** Takes the result of `deriveFromRecord` from another process. Steps that the user may have seen stay. */
+  adopt(lab: Lab, attempt: number, steps: WalkthroughStep[]): void {
+    const key = cacheKeyOf(lab, attempt);
+    if (this.cached?.key !== key) this.cached = { key, steps };
+  }
+
+  private openRecord(id: number | undefined, snapshot?: AttemptSnapshot): RecordedAttempt | undefined {
     const { store } = this;
     try {
-      return id === undefined ? undefined : store.attempts && new RecordedAttempt(store, store.attempts, id);
+      return id === undefined ? undefined : store.attempts && new RecordedAttempt(store, store.attempts, id, snapshot);
     } catch (error) {
       if (error instanceof SessionError) return undefined;
       throw error;
@@ -87,11 +101,11 @@ export class Solutions {
   }
 
   /** A retry begins in the middle, so its start is that of the attempt that it continues. */
-  private loadRecordedStart(id: number | undefined): StartingState | undefined {
-    const attempt = this.openRecord(id);
+  private loadRecordedStart(attempt: RecordedAttempt | undefined): StartingState | undefined {
     if (!attempt) return undefined;
     const { checkpoints, record } = attempt;
-    if (record.header.retryOf) return this.loadRecordedStart(record.header.retryOf.attempt);
+    if (record.header.retryOf)
+      return this.loadRecordedStart(this.openRecord(record.header.retryOf.attempt, savedSnapshot));
     const state = checkpoints[0] && attempt.loadState(checkpoints[0]);
     return state && { state, before: record.setup.before };
   }
@@ -106,10 +120,9 @@ export class Solutions {
   }
 
   private derive(lab: Lab, attempt: number | undefined, prepare: () => StartingState): WalkthroughStep[] {
-    const key = JSON.stringify([attempt, lab.id, lab.solution]);
+    const key = cacheKeyOf(lab, attempt);
     if (this.cached?.key === key) return this.cached.steps;
-    const start = this.loadRecordedStart(attempt) ?? prepare();
-    const steps = runCancelable(() => deriveSteps(lab, start)) ?? listScriptSteps(lab);
+    const steps = deriveOrListSteps(lab, this.loadRecordedStart(this.openRecord(attempt)) ?? prepare());
     this.cached = { key, steps };
     return steps;
   }
@@ -129,6 +142,9 @@ function deriveSteps(lab: Lab, { state, before }: StartingState): WalkthroughSte
   );
   return problems.length === 0 && scoreLab(lab, cluster, before, (path) => files[path]).passed ? steps : undefined;
 }
+
+const deriveOrListSteps = (lab: Lab, start: StartingState): WalkthroughStep[] =>
+  runCancelable(() => deriveSteps(lab, start)) ?? listScriptSteps(lab);
 
 function describeSolution(
   lab: Lab,

@@ -4,6 +4,7 @@ import { decodeReviewJob, encodeReviewJob } from '#app/background/messages.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview } from '#app/cli/text/reviewText.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { addDiagnoses } from '#practice/session/index.ts';
 import { type ReviewJob, runReviewJob, type StagedResult } from '#practice/session/review/index.ts';
@@ -33,7 +34,11 @@ const refuseLock = (): never => {
 };
 
 /** Runs up to `limit` jobs as the background process does, and returns what they graded. */
-function runJobs({ home, terminal }: AttemptFixture, staged: StagedResult<unknown>, limit = 100): string[] {
+function runJobs(
+  { home, terminal }: AttemptFixture,
+  staged: Pick<StagedResult<unknown>, 'nextJob' | 'accept'>,
+  limit = 100,
+): string[] {
   const disk = createDiskSessionStore(home, terminal.openLease());
   const store = { ...disk, readProgress: refuseLock, readExam: refuseLock, withCluster: refuseLock };
   const nameOf = ({ target }: ReviewJob): string =>
@@ -116,4 +121,33 @@ it('lists the common mistakes at once, and runs each of them only once in an att
   const second = open();
   expect(runJobs(fixture, second)).toEqual(['state']);
   expect(listMistakes(second)).toEqual(['Deletes the prices. true', 'Uses the default namespace. false']);
+});
+
+function prepareAttempt(fixture: AttemptFixture): string[] {
+  const { preparation } = fixture.session;
+  return runJobs(fixture, { nextJob: () => preparation.takeJob(), accept: (...args) => preparation.accept(...args) });
+}
+
+it('prepares the solution once and a grade after each change, so that a result has nothing left to grade', async () => {
+  const fixture = await attempt('kubectl get pods');
+  const { session } = fixture;
+  expect([prepareAttempt(fixture), prepareAttempt(fixture)]).toEqual([['walkthrough'], []]);
+  const work = new WorkBudget(0);
+  const { steps } = session.peekSolution();
+  expect(work.isSpent).toBe(false);
+  await fixture.type(create, 'kubectl get pods', answer);
+  expect([prepareAttempt(fixture), prepareAttempt(fixture)]).toEqual([['nextUngraded', 'nextUngraded'], []]);
+  const review = session.reviews.open(1, session.check()).read();
+  expect(review.grading).toBeUndefined();
+  expect(review.commands).toEqual(fixture.review().commands);
+  expect(steps).toEqual((await attempt()).session.peekSolution().steps);
+});
+
+it('does not reuse a check after another command', async () => {
+  const fixture = await attempt(create, answer);
+  const score = fixture.session.check();
+  await fixture.type('kubectl delete configmap prices -n shop');
+  const staged = fixture.session.reviews.open(1, score);
+  runJobs(fixture, staged);
+  expect([score.points, staged.read().points]).toEqual([100, 80]);
 });
