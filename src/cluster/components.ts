@@ -40,6 +40,8 @@ import { type RunningProgram, getProgramCommandLine, findRunningInstance } from 
 import { createScheduler } from '#kubernetes/scheduler/index.ts';
 import { programReleaseOf } from './serverFlags.ts';
 import { createPostStartHook } from './postStartHook.ts';
+import type { NodeRanking } from '#kubernetes/client/component.ts';
+import { recordObservation } from './observations.ts';
 
 /**
  * The credential for what a node's kubelet has cached. A real kubelet keeps the objects of its Pods after it loses the
@@ -140,6 +142,7 @@ export function createClusterComponents(
       seed,
       sleeps,
       isSandbox: () => state.isSandbox === true,
+      reportRanking: (ranking: NodeRanking) => recordObservation(state, { ranking }),
       recorder: new EventRecorder(recorded),
     };
     const watches = groupBy(component.watches, (watch) => watch.resource);

@@ -157,7 +157,7 @@ export class Cluster {
       load: (ip) => this.listening.load(ip),
       gather: () => this.listening.gather(),
       runHostProgram: this.runHostProgram,
-      caller: createKubeletCaller(this.server, this.hostsByPreference),
+      caller: createKubeletCaller(this.server, this.hostsByPreference, this.state),
     });
   }
 

@@ -3,9 +3,15 @@ import type { ApiServer } from '#kubernetes/apiserver/index.ts';
 import { findConnectionFailure, type HostState, readFile } from '#linux/host/index.ts';
 import type { KubeletCaller } from '#node/kubelet/index.ts';
 import { findRunningInstance, getProgramCommandLine } from './profiles/programs.ts';
+import { recordLogRequest } from './observations.ts';
+import type { ClusterState } from './state.ts';
 
 /** Describes the API server on the first of `hosts` that runs one as a client of the kubelets. */
-export function createKubeletCaller(server: ApiServer, hosts: readonly HostState[]): KubeletCaller | undefined {
+export function createKubeletCaller(
+  server: ApiServer,
+  hosts: readonly HostState[],
+  state: ClusterState,
+): KubeletCaller | undefined {
   const running = findRunningInstance('kube-apiserver', hosts);
   if (!running) return undefined;
   const flags = getProgramCommandLine<'kube-apiserver'>(running);
@@ -18,6 +24,7 @@ export function createKubeletCaller(server: ApiServer, hosts: readonly HostState
     certificate:
       certificatePath && (readFile(running.host, certificatePath) ?? flags.file('kubelet-client-certificate')),
     dial: (from, ip, port) => findConnectionFailure(hosts, from, { ip, port }, server.options.now()),
+    reportLogRequest: (node, isConnected) => recordLogRequest(state, running.host.name, node, isConnected),
     mayProxy: (user, verb, node) =>
       server.authorize({
         user,

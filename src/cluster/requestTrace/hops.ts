@@ -21,6 +21,10 @@ export interface Hop {
     | 'tunnel'
     | 'ingress'
     | 'gateway'
+    | 'kubectl'
+    | 'apiServer'
+    | 'kubelet'
+    | 'logFile'
     | 'reply';
   name?: string;
   /** The host on which the hop takes place. */

@@ -52,6 +52,14 @@ export interface ComponentInstance {
   log(text: string): void;
 }
 
+/** How the scheduler has chosen a node. */
+export interface NodeRanking {
+  chosen: string;
+  /** The weighted sum for each node that has passed the filters. Empty if only one has. */
+  scores: ReadonlyMap<string, number>;
+  rejections: ReadonlyMap<string, { reasons: readonly string[] }>;
+}
+
 /** The context passed to every call of a component. */
 export interface ComponentContext {
   now: Instant;
@@ -81,6 +89,8 @@ export interface ComponentContext {
   shouldYield?(): boolean;
   /** Whether the user is working without a task or a tutorial. */
   isSandbox?(): boolean;
+  /** Reports a decision of the scheduler to observers. */
+  reportRanking?(ranking: NodeRanking): void;
   /** The cluster's seed, for deterministic random values. */
   seed: string;
   /** Tracks recorded Events so that repeats increment a count. Without it, every call creates a new Event. */

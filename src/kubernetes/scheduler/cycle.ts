@@ -10,6 +10,7 @@ import type {
   PreparedPlugin,
   FilterRejection,
 } from './framework.ts';
+import type { NodeRanking } from '../client/component.ts';
 
 export interface Diagnosis {
   /** Set if the Pod was rejected before any node was evaluated. */
@@ -20,7 +21,7 @@ export interface Diagnosis {
   rejectedBy: Set<string>;
 }
 
-export type SchedulingResult = { node: NodeInfo } | { diagnosis: Diagnosis };
+export type SchedulingResult = { node: NodeInfo; ranking: NodeRanking } | { diagnosis: Diagnosis };
 
 export const createSchedulingCycle = (
   pod: Pod,
@@ -89,20 +90,14 @@ export function runCycle(plugins: readonly SchedulerPlugin[], cycle: SchedulingC
     if (rejection) diagnosis.nodes.set(info.name, rejection);
     else feasible.push(info);
   }
-  const best = selectBestNode(ready, feasible, cycle.pod, seed);
-  return best ? { node: best } : { diagnosis };
+  const scores = scoreNodes(ready, feasible);
+  const best = selectBestNode(feasible, scores, cycle.pod, seed);
+  return best ? { node: best, ranking: { chosen: best.name, scores, rejections: diagnosis.nodes } } : { diagnosis };
 }
 
-/**
- * Selects the node with the highest sum of weighted scores. Ties are broken by a seeded random choice keyed by the Pod.
- */
-function selectBestNode(
-  ready: readonly ActivePlugin[],
-  nodes: readonly NodeInfo[],
-  pod: Pod,
-  seed: string,
-): NodeInfo | undefined {
-  if (nodes.length < 2) return nodes[0];
+/** Sums the weighted scores of each node. As in upstream, a single node is not scored. */
+function scoreNodes(ready: readonly ActivePlugin[], nodes: readonly NodeInfo[]): NodeRanking['scores'] {
+  if (nodes.length < 2) return new Map();
   const sums = nodes.map(() => 0);
   for (const { plugin, prepared } of ready) {
     const scores = prepared.score?.(nodes);
@@ -110,7 +105,18 @@ function selectBestNode(
       sums[i] = (sums[i] ?? 0) + score * (plugin.weight ?? 1);
     });
   }
-  const max = Math.max(...sums);
-  const best = nodes.filter((_, i) => sums[i] === max);
+  return new Map(nodes.map(({ name }, i) => [name, sums[i] ?? 0]));
+}
+
+/** Selects the node with the highest score. Ties are broken by a seeded random choice keyed by the Pod. */
+function selectBestNode(
+  nodes: readonly NodeInfo[],
+  scores: NodeRanking['scores'],
+  pod: Pod,
+  seed: string,
+): NodeInfo | undefined {
+  if (nodes.length < 2) return nodes[0];
+  const max = Math.max(...scores.values());
+  const best = nodes.filter(({ name }) => scores.get(name) === max);
   return best[seededInt(best.length, seed, 'schedule', pod.metadata.namespace ?? '', pod.metadata.name)];
 }

@@ -80,7 +80,10 @@ function schedule(
   if (isVolumeBindingPending(pod, lister)) return undefined;
   const nodes = withNominated(takeSnapshot(lister), pod, lister);
   const outcome = runCycle(profile.plugins, createSchedulingCycle(pod, nodes, lister), context.seed);
-  if ('node' in outcome) return bind(name, pod, outcome.node, lister, context);
+  if ('node' in outcome) {
+    context.reportRanking?.(outcome.ranking);
+    return bind(name, pod, outcome.node, lister, context);
+  }
   handleSchedulingFailure(profile, pod, nodes, outcome.diagnosis, lister, failureCache, context);
   return computeNextRetry(pod, context);
 }

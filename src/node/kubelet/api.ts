@@ -104,8 +104,11 @@ export function createKubeletApi(found: HostState | undefined, deps: KubeletApiD
   };
   return {
     containerLogs(pod, container, query) {
+      // Connecting throws if it fails.
+      caller?.reportLogRequest(pod.spec.nodeName ?? '', false);
       const host = connect(`containerLogs/${keyOf(pod)}/${container}`, pod);
       throwIfDenied(caller && logsAuthError(host, caller, pod.metadata.name, now));
+      caller?.reportLogRequest(pod.spec.nodeName ?? '', true);
       gather?.();
       return containerLogs(host, context, pod, container, query);
     },

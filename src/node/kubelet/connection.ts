@@ -20,6 +20,8 @@ export interface KubeletCaller extends KubeletTlsClient {
   certificate: string | undefined;
   /** Returns how the firewalls stop a TCP connection, if they do. */
   dial(from: string, ip: string, port: number): 'refused' | 'timeout' | undefined;
+  /** Tells observers how far a request for a log has come. */
+  reportLogRequest(node: string, isConnected: boolean): void;
   /** Whether the API server's authorizers allow a user to access `nodes/proxy`. */
   mayProxy(user: { name: string; groups: string[] }, verb: string, node: string): boolean;
 }

@@ -54,7 +54,7 @@ function explainHandshake(host: HostState, server: HostState, error: string, con
 function explainAccess(host: HostState, context: WhyContext): Answer | undefined {
   const { server: api, state, now } = context.cluster;
   const server = findRunningInstance('kube-apiserver', state.hosts)?.host;
-  const caller = createKubeletCaller(api, state.hosts);
+  const caller = createKubeletCaller(api, state.hosts, state);
   if (!caller || !server || host.runtime === 'hollow') return undefined;
   const down = explainKubelet(host, context);
   if (down) return down;
