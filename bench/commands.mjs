@@ -131,15 +131,15 @@ export function solveOpenLab(build) {
 }
 
 /** `index` is from 0 to 2. */
-export function startRepairedIncident(build, index) {
+export function startIncident(build, index) {
   build.run(`cka-lab incident --layer ${['services', 'scheduler', 'dns'][index]} --seed 991`);
-  solveOpenLab(build);
 }
 
 export function incidents(build) {
   const starts = [1, 2, 3].map((level) => build.measure(`cka-lab incident --level ${level} --seed 1`));
   const checks = repeat(3, (index) => {
-    startRepairedIncident(build, index);
+    startIncident(build, index);
+    solveOpenLab(build);
     return build.measure('cka-lab check');
   });
   return [

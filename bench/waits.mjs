@@ -1,14 +1,14 @@
 // The scenarios for the waits between tasks in the app, from the key to the frame. The app prepares the next item while
 // the user reads, so each key follows a pause.
 import { setTimeout as pause } from 'node:timers/promises';
-import { median } from './build.mjs';
-import { solveOpenLab, startRepairedIncident } from './commands.mjs';
+import { Build, median } from './build.mjs';
+import { solveOpenLab, startIncident } from './commands.mjs';
 import { compareBuilds, millisecondRow as row, withApp } from './terminal.mjs';
 
 const aim = 150;
 /** Much less than any task takes, in milliseconds. */
 const readingTime = 5000;
-const keys = { f2: '\x1bOQ', f4: '\x1bOS', f7: '\x1b[18~', down: '\x1b[B', menu: '\x07', ctrlD: '\x04' };
+const keys = { f2: '\x1bOQ', f4: '\x1bOS', f7: '\x1b[18~', down: '\x1b[B', menu: '\x07' };
 const [prompt, solved] = [':~$', '✓ Solved'];
 
 const startNotice = 'Enter  Start';
@@ -34,7 +34,7 @@ async function finishItem(build, terminal) {
   if (terminal.screen.startsWith(' DRILLS')) {
     if (terminal.screen.includes(startNotice)) await terminal.send('\r', prompt);
     await terminal.send(keys.f4, 'Skip');
-    await terminal.send(keys.ctrlD, 'Next ─');
+    await terminal.send(`${keys.menu}x`, 'Next ─');
     return '\r';
   }
   if (terminal.screen.startsWith('  TEST')) {
@@ -60,7 +60,8 @@ export function nextItem(build) {
       const header = headerOf(terminal.screen);
       const isPage = (screen) => screen.startsWith(' Documentation ');
       const isOpen = (screen) => headerOf(screen) !== header && (screen.includes('1 base') || isPage(screen));
-      const time = await terminal.send(key, isOpen);
+      let time = await terminal.send(key, (screen) => isOpen(screen) || screen.includes('Your first test'));
+      if (!isOpen(terminal.screen)) time = await terminal.send('\r', isOpen);
       if (isPage(terminal.screen)) {
         await terminal.send('\x1b', 'Sandbox');
         key = '\r';
@@ -156,31 +157,44 @@ function measureExamTasks(build) {
   });
 }
 
-/** The result lists the commands at once, and their points follow. */
-async function measureReview(terminal) {
-  await terminal.waitFor(prompt);
-  const start = performance.now();
-  await terminal.send(keys.f2, solved);
-  // Release 1.0 lists the commands on a screen of their own.
-  if (!terminal.screen.includes('Your commands')) terminal.child.write(`${keys.menu}u`);
-  const open = await terminal.waitFor('Your commands', start);
-  return [open, await terminal.waitFor((screen) => !/Grading|Checking/.test(screen), start)];
+/** The user reads the task, opens the solution, repairs the incident, looks at the cluster, and checks. */
+async function measureIncident(build, index) {
+  startIncident(build, index);
+  // After this, F4 asks no question.
+  const script = build.run('cka-lab solution --script').stdout;
+  return withApp(build, 'cka-lab open', async (terminal) => {
+    await terminal.waitFor(prompt);
+    await pause(2 * readingTime);
+    const solution = await terminal.send(keys.f4, 'Solution ─');
+    build.run(['cka-lab', 'ssh', 'base', script]);
+    await terminal.runCommand('kubectl get nodes', 'VERSION');
+    await pause(2 * readingTime);
+    const start = performance.now();
+    terminal.child.write(keys.f2);
+    const verdict = await terminal.waitFor('Your commands', start);
+    const complete = await terminal.waitFor((screen) => !screen.includes('Checking'), start);
+    return { solution, verdict, result: complete - verdict };
+  });
 }
 
-export async function review(build) {
-  const results = [];
-  for (let i = 0; i < 3; i++) {
-    startRepairedIncident(build, i);
-    const skipped = await withApp(build, 'cka-lab open', async (terminal) => {
-      results.push(await measureReview(terminal));
-    });
-    if (skipped) return skipped;
-  }
-  return [
-    ...summarize(
-      'review a repaired incident',
-      results.map(([open]) => open),
-    ),
-    row('until all its points are shown', median(results.map(([, graded]) => graded))),
-  ];
+/** The builds take turns, each with a new lab home, because a command that blocks this process would delay the other. */
+export async function review({ root, other }) {
+  const roots = other ? [root, other.root] : [root];
+  const samples = roots.map(() => []);
+  for (let index = 0; index < 3; index++)
+    for (const [i, checkout] of roots.entries()) {
+      const build = new Build(checkout);
+      const sample = await measureIncident(build, index).finally(() => build.remove());
+      if (Array.isArray(sample)) return sample;
+      samples[i].push(sample);
+    }
+  const labels = {
+    solution: "an incident's solution",
+    verdict: 'its verdict',
+    result: 'from there to the whole result',
+  };
+  return Object.entries(labels).map(([name, label]) => {
+    const [value, otherValue] = samples.map((own) => median(own.map((sample) => sample[name])));
+    return { ...row(`${label}, median of 3`, value, name === 'verdict' ? undefined : aim), otherValue };
+  });
 }

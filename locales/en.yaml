@@ -34,6 +34,8 @@ app:
   noAction: Ctrl-G {letter} has no action on this screen.
   quitExam: The timer of the exam keeps running while the app is closed. Quit anyway?
   searchKey: Press / to search
+  working: 'Working...'
+  opening: 'Opening...'
 
 # The home screen.
 home:
@@ -140,7 +142,7 @@ home:
     new-lab: '{domain} is {weight}% of the exam'
     untested-skill: 'Trains {skill}'
     weak-skill: 'Trains {skill}'
-    missing-domain: 'The estimate needs {domain}'
+    missing-domain: 'Tests {domain}'
     failed-lab: 'Not solved {when}'
     copied-lab: Now without the solution
     practiced-skill: 'Can prove {skill}'
@@ -155,6 +157,8 @@ home:
     due-drills: Due again
     incident: Find the cause without a topic
     mock-exam: Take it in one sitting
+  dayPartlyDone: 'Done today: {list}.'
+  dayUnsolved: 'Not solved: {list}.'
 
 # The day's summary.
 
@@ -284,8 +288,6 @@ result:
     first: 'Your first estimate is {after}'
     same: 'Estimate {after}, unchanged'
     changed: 'Estimate {before} → {after}'
-  skillIs: 'Now {state}: {names}'
-  skillStays: '{names} stays {state}'
   finish: Finish this task from where you stopped
   startLab: Start this task as a lab
   dayDone: Today's list is done
@@ -314,6 +316,17 @@ result:
     skipped: You did not open this task, so it counts as 0.
     noSolution: The report has no solution for this task. Start it as a lab to see one.
     about: '{title} (task {n})'
+  gains:
+    proven: 'Now proven: {names}'
+    renewed: 'Proven again: {names}'
+    practiced: 'Now practiced: {names}'
+    provable: 'A test can now prove {names}'
+    first: 'Your first solved lab'
+    firstUnaided: 'Your first solved lab, without hints'
+    unaided: 'Without hints'
+  failedMark: '! failed'
+  dayOver: 'Nothing else is planned for today'
+  missedPredictions: 'Missed predictions'
 
 # The estimated score.
 
@@ -487,7 +500,7 @@ report:
 work:
   below: '{count} more below'
   closeBusy: Close this terminal and stop the running command?
-  exited: The terminal closed because you exited the shell.
+  exited: 'The last shell exited, so this is a new one. F6 goes back.'
   replaced: The cluster was replaced in another window, so this terminal was closed.
   sandbox: >-
     Use this cluster to experiment. Your changes are saved and are not graded. Run `ssh node01` to connect to a node. To
@@ -532,6 +545,7 @@ objects:
   selects:
     one: 'selects {count} Pod'
     other: 'selects {count} Pods'
+  noneOwn: 'Your workloads, Services and other objects appear here once you create them.'
 
 # Scenarios, and labs that have steps.
 steps:
@@ -565,6 +579,8 @@ test:
   none: 'No test is in progress. Run `cka-lab check` to check your work.'
   submitTitle: 'Submit?'
   keepWorking: 'Keep working'
+  introTitle: 'Your first test'
+  intro: 'A test is a new task with Docs, but without checks or hints. F2 submits it once, and full points prove its skill. Afterward, you can finish it as a lab.'
 
 dispute:
   withdraw: 'Withdraw this result and save a bug report in your home directory?'
@@ -603,6 +619,9 @@ lab:
   unsolved: Solve this lab first, or press F6 to choose another lab.
   inExam: Labs are not available during an exam.
   paused: 'paused'
+  findingHint: 'Looking for a hint...'
+  findingCause: 'Looking for the cause...'
+  preparingSolution: 'Preparing the solution...'
 
 check:
   passed: 'passed'
@@ -1188,7 +1207,7 @@ actions:
     fewer:
       label: Hide minor steps
     requests:
-      label: Requests
+      label: 'Traffic'
       help: Show the network requests between containers
     components:
       label: Components
@@ -1317,7 +1336,7 @@ help:
     interrupt: Interrupt the running command
     suspend: 'Suspend the command. Resume it with `bg` or `fg`'
     clear: Clear the terminal
-    exit: Exit the shell. Exiting the last shell closes the terminal
+    exit: 'Exit the shell. After the last one, a new shell opens'
     scroll: Scroll the terminal. The mouse wheel also works
   labCommands: 'At the prompt, you can also run `cka-lab check`, `cka-lab hint`, `cka-lab task`, and `cka-lab next`.'
 
@@ -1521,6 +1540,9 @@ tutorial:
   confirmSkip: 'Skip this step? It is completed for you.'
   wholeTutorial: Whole tutorial
   thisStep: This step
+  skipping: 'Skipping the wait...'
+  finishing: 'Finishing the tutorial...'
+  typo: 'You typed `{typed}` instead of `{wanted}`.'
 # The exam screens.
 exam:
   task:
@@ -1808,9 +1830,7 @@ parts:
       you stopped the component another way, undo that change in the terminal.
   # The view of network requests between containers (r).
   request:
-    none: >-
-      No requests since you opened this view. To trace one, send a request from a container, for example with
-      `kubectl exec POD -- curl SERVICE`.
+    none: 'This tab lists the traffic between Pods while it is open, and there has been none so far. To see the path of your own last request, press 5.'
     position: request {number} of {count}
     policies: "policies: {policies}"
     service: >-

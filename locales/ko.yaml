@@ -18,8 +18,8 @@ app:
   copied: 터미널이 지원하면 클립보드에 복사됩니다.
   selectionCopied: 복사했습니다. 안 되면 마우스를 끄고(Ctrl-G m) 다시 선택하세요.
   creatingCluster: 클러스터를 만드는 중입니다(처음 한 번만)...
-  waitingForLock: '실습 데이터를 사용 중인 {host}의 프로세스 {pid}을(를) 기다리는 중...'
-  mouseOn: 마우스를 켰습니다. 클릭, 스크롤, 드래그하여 복사할 수 있습니다.
+  waitingForLock: '실습 데이터를 사용 중인 프로세스({host}, PID {pid})를 기다리는 중...'
+  mouseOn: 마우스를 켰습니다. 클릭과 스크롤을 쓸 수 있고, 드래그로 복사할 수 있습니다.
   mouseOff: 마우스를 껐습니다. 이제 터미널이 선택과 붙여넣기를 처리합니다.
   about: 설명
   search: '검색:'
@@ -27,21 +27,23 @@ app:
   noAction: 이 화면에는 Ctrl-G {letter} 동작이 없습니다.
   quitExam: 앱을 닫아도 시험 시간은 계속 흐릅니다. 그래도 종료할까요?
   searchKey: '/ 키로 검색'
+  working: '처리 중...'
+  opening: '여는 중...'
 
 home:
   day: '{n}일째'
   openExam: 진행 중인 시험
   examTask: '진행 중인 시험, 문제 {n}/{of}'
-  paused: '일시 중지됨({time} 남음)'
+  paused: '일시 정지됨({time} 남음)'
   over: 시간 종료
   sandboxInExam: 시험 중에는 샌드박스를 사용할 수 없습니다.
   experience:
     new:
       label: 쿠버네티스가 처음
     some:
-      label: 사용 경험 있음
+      label: 경험이 조금 있음
     exam-soon:
-      label: 시험이 임박함
+      label: 곧 시험을 봄
   examIn:
     other: '시험까지 {count}일'
   examToday: 오늘 시험
@@ -49,7 +51,7 @@ home:
   toGo: '{count}분 남음'
   minutes: '{count}분'
   incidentLevel: '고장 난 클러스터 복구 (레벨 {level})'
-  notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 연습하지 않았거나 약한 역량부터 계획하므로, 나머지 역량의 랩과 테스트는 일부 빠집니다.'
+  notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 연습하지 않았거나 부족한 역량부터 계획하므로, 나머지 역량의 랩과 테스트는 일부 빠집니다.'
   kinds:
     tutorial: 튜토리얼
     drill: 드릴
@@ -75,18 +77,18 @@ home:
     untested-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량은 아직 평가되지 않았습니다.'
     weak-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량의 수준은 {strength}%입니다.'
     missing-domain: '예상 점수를 내려면 {domain} 테스트가 필요합니다.'
-    failed-lab: '{when} 시도했지만 스스로 풀지는 못한 과제입니다.'
+    failed-lab: '{when} 시도했지만 스스로 풀지는 못한 문제입니다.'
     copied-lab: '{when} 풀이를 보고 해결한 랩입니다. 이번에는 스스로 풀어 보세요.'
     practiced-skill: '{when} "{skill}" 역량을 연습했습니다. 테스트에서 만점을 받으면 검증됩니다.'
     due-lab: '{when} 해결한 랩이며, 복습할 때가 되었습니다.'
-    failed-skill: '{when} "{skill}" 과제에서 감점된 뒤 연습했습니다. 다시 테스트할 차례입니다.'
+    failed-skill: '{when} "{skill}" 문제에서 감점된 뒤 연습했습니다. 다시 테스트할 차례입니다.'
     due-skill: '"{skill}" 역량은 {when} 검증했으며, 다시 테스트할 때가 되었습니다.'
     lost-points: 지난 시험에서 이 문제로 {weight}점 중 {lost}점을 잃었습니다.
-    easier-lab: '"{skill}" 과제를 두 번 연속 풀지 못했습니다. 이 랩은 더 쉽습니다.'
-    smaller-page: '"{skill}" 과제를 두 번 연속 풀지 못했습니다. 이 문서부터 읽어 보세요.'
-    smaller-drill: '"{skill}" 과제를 두 번 연속 풀지 못했습니다. 이 드릴부터 연습해 보세요.'
+    easier-lab: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 랩은 더 쉽습니다.'
+    smaller-page: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 문서부터 읽어 보세요.'
+    smaller-drill: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 드릴부터 연습해 보세요.'
     early-review: 지금까지 배운 주제에는 새 랩이나 복습할 랩이 없습니다. 다음 복습 차례인 랩입니다.
-    new-drills: 짧은 시간제한 과제로 시험에 필요한 속도를 기릅니다.
+    new-drills: 짧은 시간제한 문제로 시험에 필요한 속도를 기릅니다.
     due-drills: 복습할 때가 된 드릴입니다.
     incident: 실제 시험처럼 주제를 모르는 상태에서 원인을 찾아야 합니다.
     mock-exam: 한 번에 끝까지 치르세요. 시험 결과는 예상 점수에 가장 크게 반영됩니다.
@@ -108,7 +110,7 @@ home:
   tomorrow: 내일 할 일
   done: '{count}개 완료'
   more: '{count}개 더'
-  unfold: Enter를 누르면 오늘 한 일을 펼칩니다.
+  unfold: Enter를 누르면 오늘 한 일을 볼 수 있습니다.
   nothingPlanned: 계획된 항목이 없습니다.
   dayDone: '오늘 할 일 완료: {list}'
   counts:
@@ -126,7 +128,7 @@ home:
     new-lab: '{domain}: 시험의 {weight}%'
     untested-skill: '{skill} 연습'
     weak-skill: '{skill} 연습'
-    missing-domain: '예상 점수에 {domain} 필요'
+    missing-domain: '{domain} 영역 평가'
     failed-lab: '{when} 해결하지 못함'
     copied-lab: 이번에는 풀이 없이
     practiced-skill: '{skill} 검증 가능'
@@ -134,13 +136,15 @@ home:
     due-skill: '{skill} 검증 유지'
     due-lab: '{when} 해결, 복습할 때'
     lost-points: '{weight}점 중 {lost}점을 잃은 문제'
-    easier-lab: '{skill}의 더 쉬운 랩'
-    smaller-page: '{skill}의 더 작은 단계'
-    smaller-drill: '{skill}의 더 작은 단계'
+    easier-lab: '더 쉬운 {skill} 랩'
+    smaller-page: '{skill} 기초 다지기'
+    smaller-drill: '{skill} 기초 다지기'
     new-drills: 속도 향상
     due-drills: 복습할 때
-    incident: 주제 없이 원인 찾기
+    incident: 주제를 모른 채 원인 찾기
     mock-exam: 한 번에 끝까지
+  dayPartlyDone: '오늘 완료: {list}.'
+  dayUnsolved: '미해결: {list}.'
 
 
 settings:
@@ -156,7 +160,7 @@ settings:
       about: 하루에 연습할 시간을 입력하세요. 시험이나 그날의 첫 튜토리얼 또는 랩은 더 오래 걸릴 수 있습니다.
     language:
       label: 언어
-      about: 앱과 튜토리얼의 언어입니다. 과제, 고정 힌트, 해설, 문서 페이지의 본문은 영어로 표시됩니다.
+      about: 앱과 튜토리얼의 언어입니다. 문제, 고정 힌트, 해설, 문서 페이지의 본문은 영어로 표시됩니다.
     marks:
       label: 기호와 선
       about: 글꼴이나 터미널에서 기호와 선이 깨지거나 너무 넓게 표시되면 ASCII를 선택하세요.
@@ -178,12 +182,12 @@ progress:
     domains: '예상 점수를 보려면 다음 영역의 테스트를 치르세요: {domains}.'
     level: 지금까지의 문제는 시험보다 쉬웠습니다. 예상 점수를 보려면 테스트를 치르세요.
   expected: '예상 점수: 100점 중 {expected}점 ({low}~{high}점 예상). 합격선은 {pass}점입니다.'
-  weakest: '가장 약한 역량: {skill}({strength}%).'
-  speed: 속도 때문에 약 {points}점을 잃습니다. 어떤 역량보다 큰 손실이니 드릴로 속도를 기르세요.
+  weakest: '가장 부족한 역량: {skill}({strength}%).'
+  speed: 속도 때문에 약 {points}점을 잃습니다. 어느 역량에서 잃는 점수보다도 많으니 드릴로 속도를 기르세요.
   points: '{weight}점 중 {expected}점'
   untested: 미평가
   skillLegend: '%: 그 역량의 테스트에서 예상되는 득점률. 결과가 적으면 낮게 추정합니다.'
-  legend: '날짜별 예상 점수   ┄ 합격 점수({pass}점)'
+  legend: '날짜별 예상 점수   ┄ 합격선({pass}점)'
   mockExams: '모의고사: {dates}'
   examDate: '시험: {date}'
   noExamDate: 시험 날짜를 정하지 않았습니다.
@@ -204,14 +208,14 @@ progress:
     domains: '다음 영역마다 테스트 1개: {domains}'
     score: '예상 점수의 하한이 {needed}점 이상이어야 합니다. 현재 하한은 {low}점입니다.'
     withdrawn: '철회한 결과를 포함한 예상 점수의 하한이 {needed}점 이상이어야 합니다. 현재 하한은 {low}점입니다.'
-    exam-minutes: '최근 {days}일 동안 여러 영역의 새 문제 위주로 치른 시간 제한 시험 {needed}분. 현재 {minutes}분입니다.'
-    exam-score: '가장 최근의 시간 제한 시험과 그 안의 새 문제에서 {needed}점. 현재 {score}점입니다.'
+    exam-minutes: '최근 {days}일 동안 여러 영역의 새 문제 위주로 치른 시간제한 시험 {needed}분. 현재 {minutes}분입니다.'
+    exam-score: '가장 최근의 시간제한 시험과 그 안의 새 문제에서 {needed}점. 현재 {score}점입니다.'
   verdicts:
     early: 아직 판단하기 이릅니다.
     not-ready: 아직 준비되지 않았습니다.
     close: 합격선에 가깝습니다.
     on-track: 순조롭습니다.
-    unconfirmed: 시간 제한이 있는 시험으로 아직 확인되지 않았습니다.
+    unconfirmed: 시간제한이 있는 시험으로 아직 확인되지 않았습니다.
     withdrawn: 철회한 결과를 포함하면 아직 합격이 유력하지 않습니다.
     ready: 합격이 유력합니다.
   states:
@@ -259,8 +263,6 @@ result:
     first: '첫 예상 점수 {after}'
     same: '예상 점수 {after}, 변화 없음'
     changed: '예상 점수 {before} → {after}'
-  skillIs: '{state}: {names}'
-  skillStays: '{names}: {state} 유지'
   finish: 멈춘 곳에서 이 문제 마무리하기
   startLab: 이 문제를 랩으로 시작하기
   dayDone: 오늘 할 일을 모두 마쳤습니다
@@ -285,13 +287,24 @@ result:
     skipped: 열지 않은 문제이므로 0점입니다.
     noSolution: 이 문제의 풀이가 보고서에 없습니다. 랩으로 시작하면 볼 수 있습니다.
     about: '{title} (문제 {n})'
+  gains:
+    proven: '검증됨: {names}'
+    renewed: '다시 검증됨: {names}'
+    practiced: '연습함: {names}'
+    provable: '이제 테스트로 검증 가능: {names}'
+    first: '처음으로 해결한 랩'
+    firstUnaided: '처음으로 해결한 랩, 힌트 없이 성공'
+    unaided: '힌트 없이 해결'
+  failedMark: '! 실패한 명령'
+  dayOver: '오늘 계획된 다른 항목이 없습니다'
+  missedPredictions: '빗나간 예상'
 
 
 map:
   title: 역량
   drills:
-    other: 짧은 시간제한 과제 {count}개
-  test: 도움 없이 푸는 새 과제
+    other: 짧은 시간제한 문제 {count}개
+  test: 도움 없이 푸는 새 문제
   moreLabs:
     other: 랩 {count}개 더 보기
   weakest: 점수를 가장 많이 올릴 영역
@@ -304,7 +317,7 @@ map:
     test: 테스트에서 만점을 받으면 이 역량이 검증됩니다.
     lostPoints: 지난 테스트에서 점수를 잃었습니다. 랩을 해결한 뒤 테스트를 다시 치르세요.
     proven: 이 역량의 최근 테스트에서 만점을 받았습니다.
-  noTest: 지금까지 배운 내용에 맞는 이 역량의 테스트가 없습니다.
+  noTest: 지금까지 배운 내용에 맞는 테스트가 이 역량에는 없습니다.
 
 firstStart:
   intro: CKA(Certified Kubernetes Administrator) 시험을 연습하세요.
@@ -318,7 +331,7 @@ firstStart:
     new: '{tutorial}분 튜토리얼'
     some: '{placement}분짜리 첫 시험'
     exam-soon: 첫 시험 후 시험 수준의 랩
-  shortage: '모든 랩을 하려면 하루 {count}분이 필요합니다. 시간이 부족하면 약한 역량부터 합니다.'
+  shortage: '모든 랩을 풀려면 하루 {count}분이 필요합니다. 시간이 모자라면 부족한 역량부터 연습합니다.'
 
 dates:
   months: 1월 2월 3월 4월 5월 6월 7월 8월 9월 10월 11월 12월
@@ -389,15 +402,15 @@ skillNames:
 
 report:
   wrongHost:
-    host: '문제 {task}의 호스트인 {host}'
-    node: '문제 {task}의 노드인 {host}'
+    host: '{task}번 문제의 호스트인 {host}'
+    node: '{task}번 문제의 노드인 {host}'
     created: '{place}에서 {targets}을(를) 생성했습니다.'
     changed: '{place}에서 {targets}을(를) 변경했습니다.'
     deleted: '{place}에서 {targets}을(를) 삭제했습니다.'
     right: 이 문제의 호스트는 {host}입니다.
     warning: 실제 시험에서는 이런 경고가 나오지 않습니다.
-  passed: '100점 중 {score}점: 합격(합격 점수 {pass}점)'
-  notPassed: '100점 중 {score}점: 불합격(합격 점수 {pass}점)'
+  passed: '100점 중 {score}점: 합격(합격선 {pass}점)'
+  notPassed: '100점 중 {score}점: 불합격(합격선 {pass}점)'
   startingLevel: '100점 중 {score}점'
   time: '{duration} 중 {time} 사용'
   change: 이전 시험 대비 {change}점
@@ -426,8 +439,8 @@ report:
     share: 득점률
     check: 검사 항목
     result: 결과
-    expected: 기대값
-    found: 실제값
+    expected: 기댓값
+    found: 실제 값
     why: 이유
     date: 날짜
     exam: 시험
@@ -450,7 +463,7 @@ report:
 work:
   below: '아래 {count}줄'
   closeBusy: 이 터미널을 닫고 실행 중인 명령을 중지할까요?
-  exited: 셸을 종료하여 터미널이 닫혔습니다.
+  exited: '마지막 셸이 종료되어 새 셸을 열었습니다. 나가려면 F6을 누르세요.'
   replaced: 다른 창에서 클러스터가 교체되어 이 터미널이 닫혔습니다.
   sandbox: >-
     이 클러스터에서 자유롭게 실험하세요. 변경 사항은 저장되며 채점되지 않습니다. 노드에 접속하려면 `ssh node01` 명령을 실행하세요. 클러스터를 초기화하려면 앱 밖에서 `cka-lab cluster
@@ -465,7 +478,7 @@ work:
     lab: 랩
     live: 실시간
   notes:
-    task: '과제'
+    task: '문제'
     step: '단계'
     namespace: '네임스페이스'
     insert: '입력'
@@ -482,7 +495,7 @@ work:
   keys: 앱에서 F2는 채점, F3은 힌트, F1은 키 목록, Ctrl-G는 메뉴입니다.
 
 objects:
-  none: '과제에 나오는 오브젝트가 생성되면 여기에 표시됩니다.'
+  none: '문제에 나오는 오브젝트가 생성되면 여기에 표시됩니다.'
   unavailable: 'API 서버에서 오브젝트를 조회할 수 없습니다.'
   ready: '{ready}/{count} 준비됨'
   complete: '{done}/{count} 완료'
@@ -492,6 +505,7 @@ objects:
     other: '키 {count}개'
   selects:
     other: '파드 {count}개 선택'
+  noneOwn: '워크로드나 서비스 같은 오브젝트를 생성하면 여기에 표시됩니다.'
 
 test:
   submit: '클러스터를 지금 상태 그대로 한 번만 채점합니다.'
@@ -501,6 +515,8 @@ test:
   none: '진행 중인 테스트가 없습니다. 작업을 채점하려면 `cka-lab check` 명령을 실행하세요.'
   submitTitle: '제출할까요?'
   keepWorking: '계속 풀기'
+  introTitle: '첫 테스트'
+  intro: '테스트는 채점이나 힌트 없이 문서만 보고 푸는 새 문제입니다. F2로 한 번만 제출하며, 만점을 받으면 역량이 검증됩니다. 제출한 뒤에는 랩으로 이어서 풀 수 있습니다.'
 
 dispute:
   withdraw: '이 결과를 철회하고 홈 디렉터리에 버그 보고서를 저장할까요?'
@@ -521,7 +537,7 @@ lab:
     check: '작업 채점'
     submit: '테스트 제출'
     hint: '다음 힌트 보기'
-    task: '과제 전체 보기'
+    task: '문제 전체 보기'
     next: '추천 랩 시작'
     why: '장애 원인 설명: why [KIND/NAME [-n NAMESPACE] | -- COMMAND]'
     more: '다른 동작은 Ctrl-G 키를 누르세요. 그 밖의 명령은 앱 밖에서 실행합니다.'
@@ -539,6 +555,9 @@ lab:
   unsolved: 먼저 이 랩을 해결하거나 F6 키로 다른 랩을 선택하세요.
   inExam: 시험 중에는 랩을 사용할 수 없습니다.
   paused: '일시 정지'
+  findingHint: '힌트를 찾는 중...'
+  findingCause: '원인을 찾는 중...'
+  preparingSolution: '풀이를 준비하는 중...'
 
 steps:
   warning: '경고: {warning}'
@@ -566,12 +585,12 @@ check:
   passed: '통과'
   failed: '실패'
   notScored: '점수 보류'
-  expected: '기대값:'
-  found: '실제값:'
+  expected: '기댓값:'
+  found: '실제 값:'
   why: '중요한 이유:'
   output: '출력:'
   more: '외 {count}개'
-  deferred: '조건을 충족했습니다. 다른 채점 항목을 통과하면 점수에 반영됩니다.'
+  deferred: '조건을 충족했습니다. 다른 검사를 통과하면 점수에 반영됩니다.'
   sameAsAbove: '위의 검사와 같은 이유로 실패합니다.'
   deferredTitle: '{title} (다른 항목을 통과하면 반영)'
   total: '100점 중 {points}점'
@@ -587,14 +606,14 @@ check:
     other: '다른 검사 {count}개는 위 항목 중 하나를 통과하면 채점됩니다'
 
 walkthrough:
-  start: 이 단계들은 문제의 시작 상태에서 출발합니다.
-  docs: '{site}에서 "{search}"을(를) 검색하고 "{title}" 문서를 여세요.'
-  docsSection: '{site}에서 "{search}"을(를) 검색하고 "{title}" 문서의 "{section}" 절로 이동하세요.'
+  start: 풀이는 문제의 초기 상태에서 시작합니다.
+  docs: '{site}에서 "{search}" 키워드로 검색하고 "{title}" 문서를 여세요.'
+  docsSection: '{site}에서 "{search}" 키워드로 검색하고 "{title}" 문서의 "{section}" 절로 이동하세요.'
   apiServerOutage: 테스트, 시험, 실제 클러스터에서는 이렇게 수정한 뒤 API 서버가 약 25초 동안 응답하지 않습니다.
   docsSamePage: '같은 문서의 "{section}" 절도 참고하세요.'
   wait:
     other: 약 {count}초 기다리세요.
-  copy: 자신의 출력에서 {name} 값을 복사하세요.
+  copy: 직접 실행한 결과에서 {name} 값을 복사하세요.
   reveal: 다음 단계에는 답의 일부가 있어 풀이를 본 것으로 기록됩니다. 볼까요?
 
 alternatives:
@@ -630,7 +649,7 @@ review:
       other: 'why {count}회'
     solution: '풀이 확인'
     inProgress: '진행 중'
-    retry: '시도 {attempt}의 명령 {command}부터 다시 풀기'
+    retry: '{attempt}번 시도의 {command}번 명령부터 다시 풀기'
     share: '배점의 {points}%'
     noScore: '점수 없음'
   columns:
@@ -641,8 +660,8 @@ review:
     share: '%'
   note:
     broke: '더 이상 통과하지 않음: {title}'
-    passed: '통과하기 시작함: {title}'
-    failed: '종료 상태 {status}로 실패했습니다.'
+    passed: '새로 통과함: {title}'
+    failed: '실패했습니다(종료 상태 {status}).'
     interrupted: '중단되었거나 아직 실행 중입니다.'
     shorter: '더 짧은 명령: {line} (드릴 {drill})'
     request: '이후 {time}: {request}.'
@@ -655,19 +674,19 @@ review:
     hint: '힌트'
     why: 'why'
     solution: '풀이'
-    after: '{time}: 명령 {number} 이후 {request}.'
+    after: '{time}: {number}번 명령 이후 {request}.'
     first: '{time}: 첫 명령 전에 {request}.'
   outcome:
     passed: '통과'
-    passedWith: '명령 {command}에서 통과'
+    passedWith: '{command}번 명령에서 통과'
     intact: '처음부터 끝까지 통과'
-    broken: '명령 {command} 때문에 실패'
+    broken: '{command}번 명령 때문에 실패'
     neverReached: '한 번도 통과하지 못함'
     failed: '실패'
     unknown: '채점하지 못함'
-  finding: '기대값: {expected}. 실제값: {found}'
+  finding: '기댓값: {expected}. 실제 값: {found}'
   time: '총 {total}: 읽기와 입력 {other}, 편집기 {editor}, 문서 {docs}, 명령 실행 {commands}.'
-  pause: '가장 오래 멈춘 시간: 명령 {before} 전 {duration}.'
+  pause: '가장 오래 멈춘 시간: {before}번 명령 전 {duration}.'
   fault:
     evidence: '{time}에 단서가 처음 표시됨(명령 {command})'
     noEvidence: '출력에서 단서를 찾지 못함'
@@ -680,7 +699,7 @@ review:
     failed: '명령 {number}, 종료 상태 {status}: {line}'
     shorter: '명령 {command}: {line} (드릴 {drill})'
   section:
-    checks: '채점 항목'
+    checks: '검사'
     requests: '요청한 채점과 도움'
     faults: '장애'
     slips: '실수'
@@ -692,21 +711,21 @@ review:
   command: '명령 {number}'
   earlierCommands: 다음 명령은 이미 실행되었습니다. 출력은 기록되지 않았습니다.
   practice: 연습
-  commands: 입력한 명령어
+  commands: 입력한 명령
 
 sentences:
   needsVim: '이 학습에는 vim이 필요합니다. 설치 명령: {command}'
   updated: 'cka-lab이 업데이트되어 다시 시작해야 합니다. 작업은 저장되어 있습니다.'
-  finding: '기대값: {expected}. 실제값: {found}.'
+  finding: '기댓값: {expected}. 실제 값: {found}.'
   otherNamespace: '실패한 뒤 {namespace} 네임스페이스에서 성공했습니다.'
   otherHost: '{first}에서 실패한 뒤 {second}에서 성공했습니다.'
-  unverified: '마지막 변경의 결과를 확인한 명령이 없고, 과제도 완료되지 않았습니다.'
+  unverified: '마지막 변경의 결과를 확인한 명령이 없고, 문제도 완료되지 않았습니다.'
   recordTruncated: '기록이 크기 제한에 도달해 이후의 명령과 점수가 없습니다.'
   recordOfOtherVersion: '다른 버전의 cka-lab에서 기록한 시도이므로 다시 채점하거나 다시 풀 수 없습니다.'
   recordIncomplete: '기록이 완전하지 않아 일부 명령이 빠졌을 수 있습니다.'
   statesMissing: '이 시도의 일부 상태가 저장되지 않아 해당 점수가 없습니다.'
-  cannotRetry: '시도 {id}은(는) 다른 버전의 cka-lab에서 기록했으므로 다시 풀 수 없습니다.'
-  cannotRetryCommand: '상태가 저장되지 않아 명령 {command}부터 다시 풀 수 없습니다.'
+  cannotRetry: '{id}번 시도는 다른 버전의 cka-lab에서 기록했으므로 다시 풀 수 없습니다.'
+  cannotRetryCommand: '상태가 저장되지 않아 {command}번 명령부터 다시 풀 수 없습니다.'
   noReviewsInExam: '시험 중에는 리뷰를 볼 수 없습니다.'
   taskOmitted: '{n}번 문제는 제외되었습니다. {lab} 랩을 사용할 수 없고, 대신할 {domains} 영역의 랩도 없습니다.'
   taskReplaced: '{lab} 랩을 사용할 수 없어 {n}번 문제는 "{title}" 랩으로 대체되었습니다.'
@@ -714,12 +733,12 @@ sentences:
   oneLabMatches: '문제 {tasks}개를 요청했지만 조건에 맞는 랩은 1개뿐입니다.'
   fewLabsMatch: '문제 {tasks}개를 요청했지만 조건에 맞는 랩은 {labs}개뿐입니다.'
   fewMinutes: '{minutes}분을 요청했지만 조건에 맞는 랩은 {filled}분 분량뿐입니다.'
-  noGeneratedTasks: '{domains} 영역에는 생성형 과제가 없습니다.'
+  noGeneratedTasks: '{domains} 영역에는 생성형 문제가 없습니다.'
   noLabsForExam: '이 시험에 사용할 수 있는 랩이 없습니다.'
   examInProgress: '이미 진행 중인 시험이 있습니다. 먼저 그 시험을 끝내세요.'
   notInExam: '시험 중에는 사용할 수 없습니다. 먼저 시험을 끝내세요.'
-  examChanged: '다른 창에서 시험을 일시 중지했거나 끝냈습니다.'
-  examPaused: '시험이 일시 중지되었습니다. 계속하려면 시험을 재개하세요.'
+  examChanged: '다른 창에서 시험을 일시 정지했거나 끝냈습니다.'
+  examPaused: '시험이 일시 정지되었습니다. 계속하려면 시험을 재개하세요.'
   timeIsUp: '시간이 끝났습니다. 결과를 보려면 시험을 끝내세요.'
   taskClusterMissing: '{n}번 문제의 저장된 클러스터를 찾을 수 없습니다.'
   noMissedDrills: '놓친 드릴이 없습니다.'
@@ -729,10 +748,10 @@ sentences:
 editor:
   position: '{line}/{count}행, {column}열'
   modified: '{name} (수정됨)'
-  standIn: '{name}이(가) 없어 내장 편집기를 열었습니다. 사용할 키는 아래에 있습니다.'
+  standIn: '{name} 프로그램이 없어 내장 편집기를 열었습니다. 사용할 키는 아래에 있습니다.'
   taskKey: 'F1 또는 :Task'
   docsKey: 'F8 또는 :Docs'
-  closeTask: '과제를 닫으려면 F1 키를 누르거나 :Task를 실행하세요'
+  closeTask: '문제를 닫으려면 F1 키를 누르거나 :Task를 실행하세요'
   listKeys: 'Enter 열기  / 검색  F8 닫기'
   pageKeys: 'Tab 다음 예제  Enter 삽입  Backspace 모든 페이지  F8 닫기'
 
@@ -740,7 +759,7 @@ docs:
   title: 문서
   noMatch: '"{query}"에 해당하는 페이지가 없습니다.'
   groups:
-    task: '이 과제의 문서'
+    task: '이 문제의 문서'
     kubectl: 'kubectl'
     cluster-architecture: '클러스터 아키텍처'
     workloads-scheduling: '워크로드와 스케줄링'
@@ -890,7 +909,7 @@ actions:
       help: '주제, 리소스 종류, 약어, 프로그램, 영역으로 검색(예: `taint`, `pvc`, `storage`)'
     difficulty:
       label: 난이도
-      help: '난이도로 필터링: 쉬움, 시험, 어려움'
+      help: '난이도로 필터링: 쉬움, 실전, 어려움'
     state:
       label: 상태
       help: '상태로 필터링: 새 랩, 진행 중, 시도함, 해결, 복습'
@@ -974,8 +993,8 @@ actions:
       label: 문제 크기
       help: 문제 영역을 키웁니다
     wholeTask:
-      label: 과제 전체
-      help: '다음 명령 전까지 과제 전체를 표시합니다'
+      label: 문제 전체
+      help: '다음 명령 전까지 문제 전체를 표시합니다'
     newTab:
       label: 새 터미널
       help: 새 탭에서 터미널 열기
@@ -996,7 +1015,7 @@ actions:
       label: '확대 해제'
     insert:
       label: '입력'
-      help: '도움말 패널의 다음 명령이나 과제의 다음 이름을 입력합니다'
+      help: '도움말 패널의 다음 명령이나 문제의 다음 이름을 입력합니다'
     insertPrevious:
       label: '이전 명령이나 이름 입력'
     focus:
@@ -1081,7 +1100,7 @@ actions:
     commands:
       label: 명령
     checks:
-      label: 모든 채점 항목
+      label: 모든 검사
       help: 항목별 점수와 결과를 모두 봅니다
     task:
       label: 내 명령
@@ -1133,7 +1152,7 @@ actions:
     fewer:
       label: 주요 단계만
     requests:
-      label: 요청
+      label: '트래픽'
       help: 컨테이너 간 네트워크 요청 보기
     components:
       label: 컴포넌트
@@ -1207,10 +1226,10 @@ actions:
   hints:
     after:
       where:
-        label: 무엇이 다른가
+        label: 다른 점
         help: 다음 힌트를 봅니다
       what:
-        label: 고치는 법
+        label: 수정 방법
         help: 마지막 힌트를 봅니다
     next:
       label: 다음 힌트
@@ -1223,7 +1242,7 @@ help:
   review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 Ctrl-G 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: '튜토리얼을 마치거나 풀이 없이 랩을 해결하면 역량은 연습함이 됩니다. 최근 테스트나 시험에서 만점을 받으면 검증됨이 됩니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
+  home: '튜토리얼을 마치거나 풀이 없이 랩을 해결하면 해당 역량이 "연습함"으로 표시됩니다. 최근 테스트나 시험에서 만점을 받으면 "검증됨"으로 바뀝니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
@@ -1231,8 +1250,8 @@ help:
     터미널은 `kubectl`(별칭 `k`)과 일반적인 셸 도구가 있는 `base` 호스트에서 시작합니다. 노드에 접속하려면 `ssh node01`, root가 되려면 `sudo -i` 명령을 실행하세요.
 
 
-    `vim`, `nano`, `kubectl edit`, `less` 명령은 컴퓨터에 설치된 프로그램으로 시뮬레이션된 호스트의 파일을 엽니다. 설치된 편집기가 없으면 내장 편집기가 열립니다. vim에서 과제를
-    보려면 `:Task` 명령을 실행하세요. Ctrl-Z 키로 편집기를 일시 중지하고 `fg` 명령으로 돌아갈 수 있습니다.
+    `vim`, `nano`, `kubectl edit`, `less` 명령은 컴퓨터에 설치된 프로그램으로 시뮬레이션된 호스트의 파일을 엽니다. 설치된 편집기가 없으면 내장 편집기가 열립니다. vim에서 문제를
+    보려면 `:Task` 명령을 실행하세요. Ctrl-Z 키로 편집기를 일시 정지하고 `fg` 명령으로 돌아갈 수 있습니다.
   examTask: >-
     터미널은 쿠버네티스 도구가 없는 `base` 호스트에서 시작합니다. 문제 위에 표시된 `ssh` 명령으로 해당 호스트에 접속하세요. 문제마다 호스트와 클러스터가 다릅니다. 다른 문제로 이동해도 터미널은
     그대로이므로 `exit` 명령 후에 다음 `ssh` 명령을 실행하세요. `vim`, `nano`, `kubectl edit` 명령은 컴퓨터에 설치된 편집기를 사용합니다.
@@ -1253,9 +1272,9 @@ help:
     lastWord: 이전 명령의 마지막 단어 삽입
     undo: 실행 취소
     interrupt: 실행 중인 명령 중단
-    suspend: '명령 일시 중지. `bg` 또는 `fg` 명령으로 재개'
+    suspend: '명령 일시 정지. `bg` 또는 `fg` 명령으로 재개'
     clear: 터미널 지우기
-    exit: 셸 종료. 마지막 셸을 종료하면 터미널이 닫힙니다
+    exit: '셸 종료. 마지막 셸을 종료하면 새 셸이 열립니다'
     scroll: 터미널 스크롤. 마우스 휠도 사용할 수 있습니다
   labCommands: '프롬프트에서 `cka-lab check`, `cka-lab hint`, `cka-lab task`, `cka-lab next` 명령을 실행할 수도 있습니다.'
 
@@ -1272,7 +1291,7 @@ sprint:
 
 drills:
   sprint: 서로 다른 그룹의 kubectl 명령 10개로 속도와 정확도를 재고 기록에 도전합니다. 조언은 마지막에 나옵니다.
-  mixed: 모든 주제의 짧은 시간제한 과제입니다. 놓친 드릴이 먼저 나오고, 그다음에는 복습할 드릴과 새 드릴이 번갈아 나옵니다.
+  mixed: 모든 주제의 짧은 시간제한 문제입니다. 놓친 드릴이 먼저 나오고, 그다음에는 복습할 드릴과 새 드릴이 번갈아 나옵니다.
   missed: 포기했거나, 답을 고쳤거나, 목표 시간의 두 배를 넘긴 드릴입니다.
   noMatch: '"{query}" 검색어와 일치하는 드릴이 없습니다.'
   preparing: 드릴을 준비하는 중...
@@ -1314,7 +1333,7 @@ drills:
     gateways: 게이트웨이와 인그레스
     context: 컨텍스트, 인증서, 패치
     lookup: kubernetes.io에서 예제 찾기
-  placeholder: 명령어나 주제 입력
+  placeholder: 명령이나 주제 입력
   target: '{seconds}초'
 
 drill:
@@ -1340,7 +1359,7 @@ drill:
   returnsLater: '시간이 남으면 이번 라운드에 다시 나옵니다.'
   returnsNextRound: 이 드릴은 다음 라운드에서 다시 나옵니다.
   notYet: 아직 아닙니다.
-  finding: '기대: {expected}. 실제: {found}.'
+  finding: '기댓값: {expected}. 실제 값: {found}.'
   totals: '{attempted}개 중 {done}개 완료, 목표 시간 내 {inPar}개'
   totalsWithPace: '{attempted}개 중 {done}개 완료, 목표 시간 내 {inPar}개, 목표 시간의 {pace}% 소요'
   previous: '이전 라운드: {totals}'
@@ -1351,7 +1370,7 @@ drill:
     target: 목표
     keys: 타수
     skipped: 건너뜀
-  intro: 드릴은 목표 시간이 있는 짧은 과제입니다. 명령을 실행할 때마다 채점되며, `k`는 `kubectl`의 줄임말입니다. 막히면 F4로 포기하고 풀이를 볼 수 있습니다. **Enter를 누르면 첫 목표가 나오고 타이머가 시작됩니다.**
+  intro: 드릴은 목표 시간이 있는 짧은 문제입니다. 명령을 실행할 때마다 채점되며, `k`는 `kubectl`의 줄임말입니다. 막히면 F4로 포기하고 풀이를 볼 수 있습니다. **Enter를 누르면 첫 목표가 나오고 타이머가 시작됩니다.**
   results: '이번 라운드'
   previousDrill: '이전 드릴: {title}'
   wrong: 틀렸습니다.
@@ -1372,7 +1391,7 @@ labs:
     easy: 쉬움
     exam: 실전
     hard: 어려움
-  aboutGenerated: 처음 보는 목표와 시작 상태로 과제가 매번 새로 생성됩니다. 레벨은 세 가지이며, 테스트로 풀 수도 있습니다.
+  aboutGenerated: 처음 보는 목표와 시작 상태로 문제가 매번 새로 생성됩니다. 레벨은 세 가지이며, 테스트로 풀 수도 있습니다.
   placeholder: '주제 입력(예: 파드, pvc)'
   all: 전체
   none: 사용할 수 있는 랩이 없습니다.
@@ -1380,19 +1399,19 @@ labs:
   noMatchForFilters: 필터에 해당하는 랩이 없습니다. Esc를 눌러 필터를 지우세요.
   fastest: 최고 기록 {time}
   kinds:
-    generated: 매번 새 과제
+    generated: 매번 새 문제
     test: 테스트
   incident: 고장 난 클러스터 복구
   level: 레벨 {level}
   level1: 시험보다 쉬움
   level2: 실전 수준
   level3: 시험보다 어려움
-  test: 도움 없이 푸는 새 과제
+  test: 도움 없이 푸는 새 문제
   reserved: '{count}개는 모의고사용으로 예약됨'
 
 dashboard:
-  node: '노드 {name}: {status}, 생성 후 {age}'
-  pod: '{namespace} 네임스페이스의 파드 {name}: {facts}'
+  node: '{name} 노드: {status}, 생성 후 {age}'
+  pod: '{name} 파드({namespace} 네임스페이스): {facts}'
   ready: '{ready} 준비됨'
   restarts: '재시작 {restarts}'
   age: '생성 후 {age}'
@@ -1419,18 +1438,18 @@ tutorial:
   confirmRestart: 샌드박스 클러스터를 삭제하고 다시 시작할까요?
   repairs: '튜토리얼에서 변경한 내용이 아직 클러스터에 영향을 줍니다. 되돌리려면 샌드박스 터미널에서 다음 명령을 실행하세요.'
   connect: '이 단계는 {host} 호스트에서 실행합니다. 먼저 `ssh {host}` 명령을 실행하세요.'
-  unexpectedOutput: 아직 완료되지 않았습니다. 이 단계에는 다른 출력이 필요합니다. 힌트(F3)를 보세요.
+  unexpectedOutput: 아직 완료되지 않았습니다. 출력이 이 단계에서 기대한 것과 다릅니다. 힌트(F3)를 보세요.
   challenge: '명령을 직접 작성하세요. 힌트를 보려면 F3 키를 누르세요.'
   task: 도움 없이 직접 풀어 보세요.
   confirmRestartOwn: 새 클러스터에서 다시 시작할까요? 샌드박스는 유지됩니다.
   derivedHint:
-    demonstration: '{commands} 명령을 표시된 인자와 함께 입력하세요. Tab 키로 이름을 자동 완성하고, ↑ 키로 이전 명령을 불러와 고칠 수 있습니다.'
+    demonstration: '{commands} 명령을 표시된 인수와 함께 입력하세요. Tab 키로 이름을 자동 완성하고, ↑ 키로 이전 명령을 불러와 고칠 수 있습니다.'
     challenge: '{commands} 명령으로 풀 수 있습니다. 예시는 이전 단계에서 확인하세요.'
     edit: '`+` 줄은 추가하고 `-` 줄은 삭제하세요. vim에서는 Esc와 `u`로 변경을 취소하고, `:wq`로 저장하고 종료합니다.'
     wait: 명령은 필요 없습니다. 시간이 지나면 완료되며, 대기 시간을 건너뛸 수도 있습니다.
   notRestored: 샌드박스 클러스터의 다른 변경 때문에 완전히 복원하지 못했습니다. `cka-lab why`로 찾거나 새 클러스터에서 튜토리얼을 다시 시작하세요.
   list:
-    intro: 튜토리얼은 한 번에 한 주제씩 가르칩니다. 쿠버네티스가 처음이라면 순서대로 진행하세요.
+    intro: 튜토리얼은 한 번에 한 주제씩 다룹니다. 쿠버네티스가 처음이라면 순서대로 진행하세요.
     note: '{total}개 중 {count}개 완료'
     minutes: '{count}분'
     new: 시작 전
@@ -1447,6 +1466,9 @@ tutorial:
   confirmSkip: '이 단계를 건너뛸까요? 단계는 자동으로 완료됩니다.'
   wholeTutorial: 튜토리얼 전체
   thisStep: 이 단계
+  skipping: '대기 시간을 건너뛰는 중...'
+  finishing: '튜토리얼을 마치는 중...'
+  typo: '`{wanted}` 자리에 입력한 값이 `{typed}`입니다.'
 # 시험 화면
 exam:
   task:
@@ -1469,7 +1491,7 @@ exam:
     notes: 시험 메모(자동 저장)
     grading: 채점
   confirm:
-    start: '{minutes}분 시험을 시작할까요? 일시 중지할 수 없습니다.'
+    start: '{minutes}분 시험을 시작할까요? 일시 정지할 수 없습니다.'
     practice: '{minutes}분 시험을 시작할까요?'
     discard: '"{title}" 랩을 중단하고 {minutes}분 시험을 시작할까요?'
     finish: 시험을 제출하고 결과를 볼까요?
@@ -1477,8 +1499,8 @@ exam:
     finishEarly: '시험을 제출할까요? 완료 표시가 없는 문제가 {count}개입니다.'
   stop:
     command: '터미널 {tab}의 "{command}"'
-    connect: 클러스터는 한 번에 하나만 실행할 수 있습니다. 문제 {n}의 클러스터에 연결할까요?
-    pause: 시험을 일시 중지할까요?
+    connect: 클러스터는 한 번에 하나만 실행할 수 있습니다. {n}번 문제의 클러스터에 연결할까요?
+    pause: 시험을 일시 정지할까요?
     effect: '{commands} 명령이 중지됩니다.'
     'yes': 예, 중지
     'no': 아니요
@@ -1486,17 +1508,17 @@ exam:
     atEnd: 시험이 끝나 {commands} 명령이 중지되었습니다.
   clock:
     left: '{time} 남음'
-    paused: '{left}, 일시 중지됨'
+    paused: '{left}, 일시 정지됨'
     warning: '{minutes}분 남았습니다'
     over: 시간 종료
-  intro: 문제마다 클러스터가 따로 있습니다. 시험을 마치면 채점되며, 합격 점수는 66점입니다.
+  intro: 문제마다 클러스터가 따로 있습니다. 시험을 마치면 채점되며, 합격선은 66점입니다.
   list:
     custom: 맞춤 시험
     unseen: 새 시험
     best: 최고 {best}점
     about:
       custom: 영역, 역량, 풀지 못한 랩을 고르고 제한 시간을 정합니다.
-      placement: 여러 영역의 짧은 과제로 어디서부터 시작할지 알아봅니다.
+      placement: 여러 영역의 짧은 문제로 어디서부터 시작할지 알아봅니다.
       generated: 문제는 매번 새로 만들어집니다.
       fixed: 문제 {tasks}개.
       unseen: '예약된 문제 {tasks}개입니다. 이 시험을 마치면 랩이 됩니다. 마지막에 치르세요.'
@@ -1515,9 +1537,9 @@ exam:
   grading: '문제 {n}/{of} 채점 중...'
   firstTask: 첫 번째 문제입니다.
   lastTask: 마지막 문제입니다.
-  pausing: 일시 중지하는 중...
+  pausing: 일시 정지하는 중...
   resuming: 재개하는 중...
-  isPaused: 시험이 일시 중지되었습니다. = 키를 누르면 다시 시작합니다.
+  isPaused: 시험이 일시 정지되었습니다. = 키를 누르면 재개합니다.
   cannotPause: 이 시험은 일시 정지할 수 없습니다.
   finishedElsewhere: 다른 창에서 시험이 제출되었습니다.
   continuedElsewhere: 다른 창에서 시험이 진행되었습니다.
@@ -1699,8 +1721,7 @@ parts:
       이 컴포넌트의 매니페스트가 /etc/kubernetes/manifests 디렉터리와 /etc/kubernetes 디렉터리에 없어 이 단축키로는 옮길 수 없습니다. 다른
       방법으로 중지했다면 터미널에서 그 변경을 되돌리세요.
   request:
-    none: >-
-      이 화면을 연 뒤로 요청이 없습니다. 요청을 추적하려면 `kubectl exec POD -- curl SERVICE` 같은 명령으로 컨테이너에서 요청을 보내세요.
+    none: '이 탭은 열려 있는 동안 파드 사이의 트래픽을 보여 주며, 아직은 트래픽이 없습니다. 직접 보낸 마지막 요청의 경로를 보려면 5를 누르세요.'
     position: "요청 {count}개 중 {number}번째"
     policies: "정책: {policies}"
     service: >-
@@ -1743,7 +1764,7 @@ estimate:
       other: '연습한 역량 (전체 {total}개)'
     proven:
       other: '검증된 역량 (전체 {total}개)'
-  howToPractice: 튜토리얼을 마치거나 랩을 해결하면 역량을 연습한 것이 됩니다. 테스트에서 만점을 받으면 검증됩니다.
+  howToPractice: 튜토리얼을 마치거나 랩을 해결하면 해당 역량이 "연습함"으로 표시됩니다. 테스트에서 만점을 받으면 검증됩니다.
   howToProve: 테스트에서 만점을 받으면 역량이 검증됩니다. 테스트나 시험 문제 10개를 풀면 예상 점수가 나옵니다.
   needsTasks: '예상 점수에 필요한 {needed}문제 중 {count}문제'
   needsDomain: '{domain} 테스트 필요'
@@ -1755,18 +1776,18 @@ estimate:
     skipped: '건너뜀 {count} (0점 처리)'
     withdrawn: '철회 {count} (제외)'
   verdicts:
-    early: 판단하기 이름
+    early: 아직 판단 불가
     not-ready: 아직 준비 부족
     close: 합격선에 가까움
     on-track: 순조로움
-    unconfirmed: 시간 제한 시험 필요
+    unconfirmed: 시간제한 시험 필요
     withdrawn: 이의 제기에 따라 다름
     ready: 합격 유력
   next:
-    score: '합격이 유력하려면 {low}점을 {pass}점으로 올리세요.'
+    score: '합격권에 들려면 {low}점을 {pass}점으로 올리세요.'
     withdrawn: '철회한 결과를 포함하면 {pass}점 미만일 수 있습니다.'
-    exam-minutes: 합격이 유력하려면 시간 제한 시험을 치르세요.
-    exam-score: 합격이 유력하려면 시간 제한 시험에 합격하세요.
-    domains: 합격이 유력하려면 영역마다 테스트를 치르세요.
-    exam-level-tasks: 합격이 유력하려면 테스트를 더 치르세요.
+    exam-minutes: 합격권에 들려면 시간제한 시험을 치르세요.
+    exam-score: 합격권에 들려면 시간제한 시험에 합격하세요.
+    domains: 합격권에 들려면 영역마다 테스트를 치르세요.
+    exam-level-tasks: 합격권에 들려면 테스트를 더 치르세요.
     none: 실제 시험 결과로 보정한 값은 아닙니다.

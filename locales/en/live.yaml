@@ -69,6 +69,10 @@ live:
     ingress: Ingress
     gateway: Gateway
     reply: Reply
+    kubectl: 'kubectl'
+    apiServer: 'API server'
+    kubelet: 'kubelet'
+    logFile: 'Log file'
   # What happened at a hop.
   events:
     sent: '{ip}'
@@ -129,3 +133,12 @@ live:
     noBackend: 'no endpoints for {url}: {status}'
     badBackend: 'invalid backend for {url}: {status}'
     unreached: not reached
+    logRequested: 'requests the log'
+    kubeletCalled: 'calls the node of the Pod'
+    noKubelet: 'no connection to port {port}'
+    logRead: 'in /var/log/pods'
+  cordoned: 'cordoned'
+  runs: 'runs {pods}'
+  filtered: 'filtered out: {reason}'
+  score: 'score {score}'
+  onlyNode: 'the only suitable node'

@@ -53,11 +53,11 @@ state:
   running: '{subject} 서비스가 아직 실행 중입니다'
   stopped: '{subject} 서비스가 실행 중이 아닙니다'
   staleUnit: '{subject} 서비스를 재시작해야 합니다'
-  stalePods: '{subject}의 Pod를 재시작해야 합니다'
+  stalePods: '{subject}의 파드를 재시작해야 합니다'
   staleObject: '{subject}을(를) 다시 생성해야 합니다'
   worker: '{host} 노드가 `--control-plane` 없이 워커 노드로 조인되었습니다'
   separateCluster: '{host} 노드가 이 클러스터에 조인하지 않고 별도의 클러스터를 이루고 있습니다'
-  initFlag: '{host}의 클러스터가 과제에 명시된 {flag} 값 없이 초기화되었습니다'
+  initFlag: '{host}의 클러스터가 문제에 명시된 {flag} 값 없이 초기화되었습니다'
 answer:
   empty: '{subject} 파일이 비어 있습니다'
   value: '{subject} 파일의 내용은 {line}입니다'
@@ -70,7 +70,7 @@ answer:
 verdict:
   none: '{state}.'
   change: '{state}. 이 부분을 바꿔야 합니다.'
-  stated: '{state}. 과제가 요구하는 값은 {value}입니다.'
+  stated: '{state}. 문제가 요구하는 값은 {value}입니다.'
   typo: '{state}. {word} 부분의 철자가 틀렸습니다.'
   fails: '{state}. 이 상태로는 "{title}" 검사를 통과하지 못합니다.'
   undo: 이 변경을 되돌리면 "{title}" 검사를 통과합니다.
@@ -109,7 +109,7 @@ lesson:
   peers: 한 항목 안의 셀렉터는 모두 일치해야 합니다(AND). 대시마다 새 항목이 시작되며, 항목은 하나만 일치해도 됩니다(OR).
   dash: YAML에서는 대시마다 목록의 새 항목이 시작됩니다.
   policyTypes: 정책은 `policyTypes`에 있는 방향만 제한하며, 규칙 없이 나열된 방향에서는 아무것도 허용하지 않습니다.
-  peerNamespace: '`namespaceSelector`가 없으면 `podSelector`는 정책과 같은 네임스페이스의 Pod만 선택합니다.'
+  peerNamespace: '`namespaceSelector`가 없으면 `podSelector`는 정책과 같은 네임스페이스의 파드만 선택합니다.'
   newline: '`echo`가 붙이는 줄 바꿈도 값에 포함됩니다. `echo -n`이나 `--from-literal`을 사용하세요.'
   encodedTwice: '`--from-literal`과 `stringData`에는 평문을 넣습니다. 인코딩은 자동으로 됩니다.'
   helmValues: '`helm upgrade`에 `--set`이나 `-f`를 쓸 때 `--reuse-values`가 없으면 이전 값이 사라집니다.'
@@ -117,8 +117,8 @@ lesson:
   memoryUnit: '`Mi`와 `Gi`는 1024 단위, `M`과 `G`는 1000 단위이며, `m`은 1000분의 1바이트입니다.'
   cpuUnit: 단위가 없는 CPU 값은 코어 수이며, `100m`은 0.1코어입니다.
   targetPort: 클라이언트는 `port`로 접속합니다. `targetPort`는 컨테이너가 수신하는 포트이며, 기본값은 `port`입니다.
-  selector: Service는 셀렉터의 레이블을 모두 가진 Pod에만 트래픽을 보냅니다.
-  backendPort: 백엔드에는 컨테이너의 포트가 아니라 Service의 `port`를 지정합니다.
+  selector: 서비스는 셀렉터의 레이블을 모두 가진 파드에만 트래픽을 보냅니다.
+  backendPort: 백엔드에는 컨테이너의 포트가 아니라 서비스의 `port`를 지정합니다.
   pathType: '`Exact`는 그 경로만, `Prefix`는 하위 경로까지 일치합니다. `--rule`에서는 경로 끝에 `*`를 붙이면 `Prefix`가 됩니다.'
   apiGroup: 규칙은 API 그룹이 맞는 리소스에만 적용되며, `""`는 코어 그룹입니다. 그룹은 `kubectl api-resources`로 확인합니다.
   subject: 주체는 종류와 이름이 맞아야 하고, ServiceAccount는 네임스페이스도 맞아야 합니다. 주체가 실제로 있는지는 검증되지 않습니다.
@@ -135,8 +135,8 @@ repair:
   restart: '{name}은(는) 시작할 때만 이 파일을 읽으므로 재시작하세요.'
   wait: 약 {seconds}초 동안 기다리세요.
   rescale: 롤링 업데이트만으로는 부족하므로, 0으로 줄였다가 다시 늘리세요.
-  retry: '{step} 이전의 상태에서 계속하세요. 그 상태에서는 과제를 해결할 수 있습니다.'
-  reset: 이 상태를 수정할 방법을 찾지 못했으므로 과제를 다시 시작하세요.
+  retry: '{step} 이전의 상태에서 계속하세요. 그 상태에서는 문제를 해결할 수 있습니다.'
+  reset: 이 상태를 수정할 방법을 찾지 못했으므로 문제를 다시 시작하세요.
   remaining: 이렇게 한 뒤에도 검사 {count}개는 실패합니다.
 hint:
   where: 살펴볼 곳
@@ -147,5 +147,5 @@ hint:
   failing: 아직 실패하는 부분이 있습니다.
   findCause: 직접 명령을 실행하여 이유를 찾아보세요.
   found: '찾았습니다:'
-  compare: 이 줄을 과제와 비교해 보세요.
+  compare: 이 줄을 문제와 비교해 보세요.
   noRepair: 간단한 수정 방법을 찾지 못했습니다. `cka-lab reset`으로 다시 시작하거나 풀이와 비교해 보세요.

@@ -63,6 +63,10 @@ live:
     ingress: 인그레스
     gateway: 게이트웨이
     reply: 응답
+    kubectl: 'kubectl'
+    apiServer: 'API 서버'
+    kubelet: 'kubelet'
+    logFile: '로그 파일'
   events:
     sent: '{ip}'
     resolved: '{name} = {address}'
@@ -121,3 +125,12 @@ live:
     noBackend: '{url}의 엔드포인트 없음: {status}'
     badBackend: '{url}의 백엔드가 잘못됨: {status}'
     unreached: 도달하지 못함
+    logRequested: '로그 요청'
+    kubeletCalled: '파드의 노드 호출'
+    noKubelet: '포트 {port}에 연결할 수 없음'
+    logRead: '/var/log/pods에 있음'
+  cordoned: '차단됨'
+  runs: '{pods} 실행 중'
+  filtered: '필터링됨: {reason}'
+  score: '{score}점'
+  onlyNode: '유일하게 적합한 노드'

@@ -61,6 +61,7 @@ steps:
       replica. The scheduler chose a node for each Pod. The kubelet, the agent on that node, started it.
   - id: list
     title: List the Pods
+    live: components
     text: >-
       Everything that the API server stores, such as a Pod, is an object. `kubectl get` lists the objects of a type. A
       label is a tag on an object, and `-l` selects objects by label. The Deployment gave its Pods the label
@@ -103,6 +104,7 @@ steps:
       compares the desired state with the current state, and creates any missing Pods.
   - id: cordon
     title: Cordon a node
+    live: components
     text: >-
       node01 needs maintenance. First, prevent new Pods from being scheduled on it. This is called cordoning the node.
     solution: kubectl cordon node01
@@ -116,6 +118,7 @@ steps:
       The Pods on node01 keep running. The scheduler, which selects a node for each new Pod, skips node01 from now on.
   - id: nodes
     title: List the nodes
+    live: components
     text: >-
       Together, the nodes form a cluster. They are objects too. List them, and find the one that you cordoned.
     hints:
@@ -161,6 +164,7 @@ steps:
       node01 without affecting the application.
   - id: uncordon
     title: Uncordon the node
+    live: components
     text: The maintenance is complete. Uncordon node01, so that it accepts new Pods again.
     prediction:
       question: Where will the 2 Pods run afterward?

@@ -51,7 +51,10 @@ steps:
     text: >-
       `ip link` lists the interfaces of a host, each with its index. Find the veth interfaces on node01.
     solution: ssh node01 ip link | grep veth
-    output: ['veth.* master cni0']
+    wrong:
+      other-node: ssh node02 ip link | grep veth
+    # The interface of the Pod near. Its name depends only on the node and the Pod's address.
+    output: ['veth8a489c74.* master cni0']
     diagram: |
       near ─ veth ─ cni0 ─ veth ─ neighbor
     explanation: >-

@@ -56,7 +56,7 @@ steps:
       little CPU. No node is left, so the Pod stays `Pending`.
   - id: score
     title: How the scheduler scores nodes
-    live: components
+    live: scores
     text: >-
       In the second stage, the scheduler scores nodes. The Pod in `tutorial/picky.yaml` prefers controlplane with
       weight 100, and node01 with weight 50. Apply it.
@@ -87,13 +87,12 @@ steps:
       spread of replicas also count toward a score.
   - id: logs
     title: Read a log
+    live: logs
     text: Print the log of the Pod `picky`.
     hints:
       - Use `kubectl logs`.
     solution: kubectl logs picky
     output: [^I am picky]
-    diagram: |
-      kubectl ──> API server ──> kubelet ──> log file
     explanation: >-
       Logs are not in etcd. They are files on the node, so the API server called the kubelet on node01, on port 10250,
       and passed on its response. `kubectl exec` takes the same path.
@@ -142,6 +141,7 @@ steps:
       if the container had crashed since.
   - id: refused
     title: Read the log again
+    live: logs
     text: Print the log of `picky` again.
     prediction:
       question: What will kubectl print?
@@ -158,6 +158,7 @@ steps:
       and `exec` fail, check the kubelet and the connection to it.
   - id: challenge
     title: 'Your turn: get the log back'
+    live: logs
     text: >-
       Make `kubectl logs` work again for the Pod `picky`, and print its log.
     challenge: true

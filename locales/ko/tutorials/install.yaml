@@ -116,7 +116,7 @@ steps:
       `kubectl apply -f`를 사용하세요.
     explanation: >-
       데몬셋이 모든 노드에서 Flannel을 실행하고 `/etc/cni/net.d`에 CNI 설정을 씁니다. Flannel 자체는 네트워크폴리시를
-      적용하지 않습니다. 네트워크폴리시가 필요한 과제에서는 Calico나 Cilium 같은 플러그인을 선택하세요.
+      적용하지 않습니다. 네트워크폴리시가 필요한 문제에서는 Calico나 Cilium 같은 플러그인을 선택하세요.
   token:
     title: join 명령 만들기
     text: >-

@@ -49,7 +49,7 @@ steps:
     hints: >-
       `crictl logs` 명령 뒤에 `2>&1 | grep unknown > /tmp/error.txt`를 붙이세요.
     explanation: >-
-      과제에서 요구하는 내용은 장애를 고치기 전에 저장하세요. 매니페스트가 바뀌면 kubelet이 파드를 교체하고 로그를
+      문제에서 요구하는 내용은 장애를 고치기 전에 저장하세요. 매니페스트가 바뀌면 kubelet이 파드를 교체하고 로그를
       삭제합니다.
   fix:
     title: 플래그 수정하기

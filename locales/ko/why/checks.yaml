@@ -3,7 +3,7 @@ stepFails: 튜토리얼의 "{title}" 단계가 완료되지 않았습니다.
 expected: '기대: {expected}.'
 found: '실제: {found}.'
 absent: '실제: {found}'
-checkAgain: 이 내용을 과제와 비교한 뒤 `cka-lab check`를 다시 실행하세요. 힌트는 `cka-lab hint`로 볼 수 있습니다.
+checkAgain: 이 내용을 문제와 비교한 뒤 `cka-lab check`를 다시 실행하세요. 힌트는 `cka-lab hint`로 볼 수 있습니다.
 hint: 이 내용을 단계의 설명과 비교하세요. 튜토리얼에서 F3을 누르면 힌트가 나옵니다.
 remove: 오브젝트가 다른 설정으로 이미 있습니다. `{command}` 명령을 실행한 뒤 다시 생성하세요.
 instead: '`{command}` 명령을 실행하세요.'

@@ -1,6 +1,7 @@
 // Watches the cluster while other processes use it. Holds the lock only long enough to read changes.
+import { readObservations } from '#cluster/observations.ts';
 import { observeTraffic } from '#cluster/trafficLog.ts';
-import type { Cluster, HostCommandLine } from '#practice/trace/index.ts';
+import type { Cluster, HostCommandLine, RequestTrace } from '#practice/trace/index.ts';
 import { runScriptOnHost } from '#practice/session/scripts/run.ts';
 import { catchUpIfDue, catchUpQuietly } from './background.ts';
 import type { LabLease } from './index.ts';
@@ -18,6 +19,12 @@ interface ObservedState {
   /** The most recently captured network exchange. */
   lastFlow: unknown;
   lastRequest: unknown;
+  observations: unknown;
+}
+
+export function readLastRequest(lease: LabLease): RequestTrace | undefined {
+  if (lease.isStale()) catchUpQuietly(lease);
+  return lease.isStale() ? undefined : lease.cluster.state.lastRequest;
 }
 
 export class ClusterPoller {
@@ -56,7 +63,14 @@ export class ClusterPoller {
     if (this.listens && this.pollCount++ % pollsPerSecond === 0) this.listen();
     const { cluster, seen } = this;
     const { etcd, programs, overheard, lastRequest } = cluster.state;
-    const now = { cluster, revision: etcd.revision, programs, lastFlow: overheard?.talks.at(-1), lastRequest };
+    const now = {
+      cluster,
+      revision: etcd.revision,
+      programs,
+      lastFlow: overheard?.talks.at(-1),
+      lastRequest,
+      observations: readObservations(cluster.state),
+    };
     const isNew = !seen || Object.entries(now).some(([name, value]) => seen[name as keyof ObservedState] !== value);
     if (isNew) this.seen = now;
     return isNew;

@@ -10,7 +10,8 @@ import { InteractiveShell } from './terminal.ts';
 export function createDrillShellOpener(lease: () => LabLease): () => InteractiveShell {
   let state = newTerminal();
   const keep = ({ shells }: TerminalState): void => {
-    state = { shells: shells.slice(0, 1).map((shell) => ({ ...shell, cwd: '/home/candidate' })) };
+    if (shells.length > 0)
+      state = { shells: shells.slice(0, 1).map((shell) => ({ ...shell, cwd: '/home/candidate' })) };
   };
   return () => new InteractiveShell(lease(), state, keep);
 }

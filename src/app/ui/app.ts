@@ -15,7 +15,7 @@ import type { KeyPress } from './tty/keyboard.ts';
 import type { CursorPosition } from './tty/screen.ts';
 import { EditState } from './screens/edit/state.ts';
 import { ExamClock } from './screens/exam/clock.ts';
-import { confirmStop } from './screens/exam/commands.ts';
+import { confirmQuit } from './screens/exam/commands.ts';
 import { screens } from './screens/index.ts';
 import { helpPage } from './screens/pager/help.ts';
 import { DocsOverlay } from './screens/docs/overlay.ts';
@@ -35,7 +35,7 @@ export interface AppOptions {
   /** Hands the terminal to another program while the work runs. */
   handOver: TerminalWindow['handOver'];
   /** Lets the user interrupt the action. Without it, actions run to completion. */
-  runAction?: App['runAction'];
+  runAction?<Result>(action: () => Result, label: string): Result;
   /** Draws a short notice on top of the program that currently has the terminal. */
   showNotice(text: string): void;
   /** Copies text to the clipboard. */
@@ -178,13 +178,11 @@ export class AppController implements App {
   }
 
   get actions(): Action[] {
-    const question = this.editor?.isChanged ? 'app.quitUnsaved' : this.exam.view?.state === 'running' && 'app.quitExam';
-    const quit = (): void => (question ? confirmStop(this, this.translate(question), () => this.quit()) : this.quit());
     return [
       { name: 'settings', key: 'settings', run: () => this.openSettings() },
       { name: this.hasMouse ? 'mouseOff' : 'mouseOn', key: 'mouse', run: () => this.toggleMouse() },
       { name: 'help', key: 'help', run: () => this.toggleHelp() },
-      { name: 'quit', key: 'quit', run: quit },
+      { name: 'quit', key: 'quit', run: () => confirmQuit(this, this.editor?.isChanged === true) },
     ];
   }
 
@@ -237,7 +235,7 @@ export class AppController implements App {
   }
 
   load(name: ScreenName): void {
-    this.busy('', () => this.navigate(name));
+    this.busy(this.translate('app.opening'), () => this.navigate(name));
   }
 
   openSection(section: SectionName): void {
@@ -358,15 +356,19 @@ export class AppController implements App {
     this.changed();
   }
 
+  confirmDiscard(text: string, yes: () => void, labels?: QuestionLabels): void {
+    this.confirm(text, yes, { ...labels, defaultsToNo: true });
+  }
+
   showMessage(message: string): void {
     this.message = message;
     this.changed();
   }
 
-  runAction<Result>(action: () => Result): Result {
+  runAction<Result>(action: () => Result, label = this.translate('app.working')): Result {
     const { working } = this;
     try {
-      return this.options.runAction ? this.options.runAction(action) : action();
+      return this.options.runAction ? this.options.runAction(action, label) : action();
     } catch (error) {
       if (!(error instanceof CanceledError)) throw error;
       // An action closes the terminal before it replaces the cluster, which is still there.
@@ -383,7 +385,7 @@ export class AppController implements App {
     this.typeAhead.schedule(() => {
       this.message = '';
       try {
-        this.runAction(action);
+        this.runAction(action, message === '' ? undefined : '');
       } catch (error) {
         this.message = translateSentence(this.deps.translations, errorMessage(error));
       }

@@ -17,6 +17,7 @@ import type { Preferences } from '../store/preferences.ts';
 import type { TutorialWatcher } from '../cluster/tutorialWatcher.ts';
 import type { ClusterPoller as LookingOn } from '../cluster/clusterPoller.ts';
 import type { Translations } from '#practice/i18n/index.ts';
+import type { RequestTrace } from '#practice/trace/index.ts';
 
 export type { LabCommandHandler, LabCommandResult, TerminalWindow, Running };
 export type { LineCompletions };
@@ -96,6 +97,8 @@ export interface AppDeps {
   /** `shell` is the one in which the user has typed `cka-lab why`. */
   openWhy(shell?: SavedShell): WhyFunction;
   observeCluster(): AppClusterObserver;
+  /** Returns the path of the last network request that a command has sent in the cluster in use. */
+  readLastRequest(): RequestTrace | undefined;
   /** Returns the terminal tabs of the current lab, task or sandbox in their saved state. */
   openTabs(options?: ShellOptions): TabShells;
   /** Opens a new shell on the drill cluster. */

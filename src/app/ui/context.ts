@@ -8,6 +8,7 @@ import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
 import type { Action, InputScope, KeyHandler } from './frame/actions.ts';
 import type { Regions } from './frame/regions.ts';
 import type { SectionName } from './frame/sections.ts';
+import type { RequestFollower } from './screens/work/requestFollower.ts';
 import type { KeyPress } from './tty/keyboard.ts';
 import type { TerminalTabs } from './terminal/tabs.ts';
 import type { Terminal } from './terminal/terminal.ts';
@@ -60,6 +61,8 @@ export interface AppScreen {
   listPages?(): readonly DocsPage[];
   /** The task whose objects Live shows. */
   readonly liveTask?: Pick<Lab, 'task' | 'namespace'>;
+  /** Live opens at the connection after a request. */
+  readonly requests?: RequestFollower | undefined;
   /** Called once per second while the screen is shown. */
   tick?(): void;
   /** Called each time the screen becomes visible. */
@@ -100,6 +103,8 @@ interface ExamTracker {
 /** A documentation page that stays above the terminal while the user types. */
 export interface KeptPage {
   lines(width: number): readonly string[];
+  /** Returns the lines of the selected example, which stays visible. */
+  findExample(width: number): { first: number; last: number } | undefined;
   /** The first visible line. */
   first: number;
 }
@@ -143,6 +148,8 @@ export interface AppInput {
   /** Returns a function that removes the handler. */
   listen(handler: KeyHandler): () => void;
   answer(choice: boolean | 'other'): void;
+  /** Call after a slow action. The presses of its key that arrived in the meantime are then ignored. */
+  dropRepeats(): void;
   readonly openMenu: () => void;
   readonly closeMenu: () => void;
 }
@@ -212,13 +219,18 @@ export interface App {
   toggleHelp(): void;
   /** Asks a question above the footer. Enter confirms, and Esc cancels. */
   confirm(text: string, yes: () => void, labels?: QuestionLabels): void;
+  /** Like `confirm`, for an action that discards work. Enter cancels, and only `y` confirms. */
+  confirmDiscard(text: string, yes: () => void, labels?: QuestionLabels): void;
   /** Shows a message in the footer until the next key press. */
   showMessage(message: string): void;
   /** Shows a notice to a user who is in a full-screen editor. */
   showNotice(text: string): void;
-  /** Runs work that may be slow. Throws if the user cancels it. */
-  runAction<Result>(action: () => Result): Result;
-  /** Shows a status message, then calls `runAction`. Keys wait for it, and an error is shown in the footer. */
+  /** Runs work that may be slow. Throws if the user cancels it. The footer shows `label` once it is slow. */
+  runAction<Result>(action: () => Result, label?: string): Result;
+  /**
+   * Shows a status message, then calls `runAction`. Keys wait for it, and an error is shown in the footer. If it is slow,
+   * repeated presses of its key are dropped. The message is empty for an action that is usually quick.
+   */
   busy(message: string, action: () => void): void;
   copy(text: string): void;
   quit(): void;

@@ -82,7 +82,7 @@ class AppWindow {
       size: readWindowSize(),
       first,
       handOver: this.terminal.handOver,
-      runAction: (action) => this.actions.run(action),
+      runAction: (action, label) => this.actions.run(action, label === '' ? undefined : () => this.showWait(label)),
       showNotice: drawNotice,
       copy: copyToClipboard,
       quit: () => this.close(this.closed),

@@ -2,6 +2,7 @@
 import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import { podRow } from '#kubernetes/apis/core/pod/columns.ts';
 import type { Json } from '#lib/json.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 
 export interface ObjectNode {
   /** Empty for the address of an endpoint. */
@@ -19,10 +20,16 @@ export interface ObjectNode {
 }
 
 export interface ObjectQuery {
-  /** The names in the task. */
-  names: readonly string[];
+  /** The names in the task. Without a task, the query finds the user's own objects. */
+  names: readonly string[] | undefined;
   namespace: string | undefined;
 }
+
+/** Excludes what a new cluster has. An object that has an owner appears below it. */
+const isUserObject = (object: KubeObject): boolean =>
+  !/^kube-|-(system|storage)$/.test(object.metadata.namespace ?? '') &&
+  !object.metadata.ownerReferences?.length &&
+  !['kubernetes', 'kube-root-ca.crt', 'default'].includes(object.metadata.name);
 
 /** Lists the objects of a resource. It returns none for a resource that the cluster does not have. */
 export type ObjectLister = (resource: string, namespace?: string) => readonly Json[];
@@ -165,6 +172,12 @@ function toNode(object: Json, list: ObjectLister): ObjectNode {
 
 /** Searches the task's own namespace, the namespaces that it names, and the cluster scope. */
 export function findTaskObjects({ names, namespace }: ObjectQuery, list: ObjectLister): ObjectNode[] {
+  if (!names)
+    return namespacedResources.flatMap((resource) =>
+      list(resource)
+        .filter(isUserObject)
+        .map((object) => toNode(object, list)),
+    );
   const named = new Set(names.flatMap((name) => name.split('/', 3).slice(0, name.startsWith('/') ? 0 : 2)));
   const listNamed = (resource: string, within?: string): Json[] =>
     list(resource, within).filter(({ metadata }) => named.has(metadata.name));

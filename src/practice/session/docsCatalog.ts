@@ -35,11 +35,12 @@ export class DocsCatalog {
     return pages.length > 0 ? pages : relatedPagesFor(lab, this.all());
   }
 
-  /** Returns the pages that cite the same documentation as these links, in their order. */
+  /** Returns the pages that cite the same documentation as these links, or else the best match for each title. */
   linkedBy(links: readonly DocsLink[]): DocsPage[] {
     const pageOf = ({ url }: DocsLink): string => url.replace(/\/?(#.*)?$/, '');
     const cites = (link: DocsLink) => (page: DocsPage) => page.docs?.some((own) => pageOf(own) === pageOf(link));
-    return [...new Set(links.flatMap((link) => this.all().filter(cites(link))))];
+    const citing = links.flatMap((link) => this.all().filter(cites(link)));
+    return [...new Set(citing.length > 0 ? citing : links.flatMap(({ title }) => this.search(title)[0]?.page ?? []))];
   }
 
   private forSkills(skills: readonly string[] = []): DocsPage[] {

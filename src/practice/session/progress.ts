@@ -99,6 +99,11 @@ export class ProgressTracker {
     return listSkillDrills(this.store, skill);
   }
 
+  get isBeforeFirstTest(): boolean {
+    const { attempts, opened } = this.store.readProgress();
+    return opened?.mode !== 'test' && !attempts.some(({ mode }) => mode === 'test');
+  }
+
   readiness(): Readiness {
     return computeReadiness(new StudyModel(this.store));
   }

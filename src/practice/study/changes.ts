@@ -26,6 +26,8 @@ export interface ProgressChanges {
   estimate?: { before: ScoreRange | undefined; after: ScoreRange };
   /** The best earlier time in milliseconds: that of the lab, or that of the tests of the same skill and level. */
   best?: number;
+  /** The subject is the first lab in which the user has earned full points. */
+  isFirstLab?: true;
 }
 
 /** The results of a subject, and the time of the last one. Later results are ignored. */
@@ -88,9 +90,11 @@ export function computeChanges(model: StudyModel, subject: ChangeSubject): Progr
   };
   const after = model.estimate.results.some(results.includes) ? scoreWith(isKnownAfter) : undefined;
   const best = subject.kind === 'lab' || subject.kind === 'test' ? findBestTime(model, results) : undefined;
+  const firstLab = model.history.results.find(({ kind, points }) => kind === 'lab' && points === 100);
   return {
     skills: listSkillChanges(model, subject),
     ...(after && { estimate: { before: scoreWith(isKnownBefore), after } }),
     ...(best !== undefined && { best }),
+    ...(subject.kind === 'lab' && firstLab && results.includes(firstLab) && { isFirstLab: true }),
   };
 }

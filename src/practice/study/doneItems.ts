@@ -133,6 +133,7 @@ function listDoneTasks(model: StudyModel): DoneItem[] {
       id: idToOpen,
       title,
       minutes: followsTest ? 0 : model.minutesFor(minutes),
+      ...(cause.kind === 'in-progress' && model.minutesFor(minutes) > minutes && { target: minutes }),
       ...(isTimed && { spent }),
       domain,
     } as const;

@@ -19,7 +19,7 @@ import {
   planTutorial,
   planTutorialDrills,
 } from './planItems.ts';
-import { explain, type PlanExplanation } from './reasons.ts';
+import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { listLackingDomains, placementTest } from './requirements.ts';
 import { computeTimeBudget, findExamDay, formatDay, type TimeBudget } from './schedule.ts';
 import { listCopiedLabs } from './setbacks.ts';
@@ -151,7 +151,8 @@ class DayList {
       if (isBeginner && count > 0) return;
       const task = findTestInDomain(model, domain, { accepts, syllabus }, skills);
       if (!task || model.history.isRecent(task, model.dayStart) || (count > 0 && !this.fits(task))) continue;
-      this.addTask(task, 'test', explain({ kind: 'missing-domain', domain }));
+      const skill = model.skills.get(task.skills?.[0] ?? '');
+      this.addTask(task, 'test', explain({ kind: 'missing-domain', domain, ...(skill && nameSkill(skill)) }));
       count += 1;
     }
   }

@@ -15,6 +15,7 @@ type PlanCause =
   | ({ kind: 'untested-skill'; domain: ExamDomain; weight: number } & SkillName)
   | ({ kind: 'weak-skill'; domain: ExamDomain; weight: number; strength: number } & SkillName)
   | { kind: 'missing-domain'; domain: ExamDomain }
+  | ({ kind: 'missing-domain'; domain: ExamDomain } & SkillName)
   | { kind: 'failed-lab' | 'copied-lab' | 'due-lab'; daysAgo: number }
   | ({ kind: 'practiced-skill' | 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
   | { kind: 'lost-points'; lost: number; weight: number }

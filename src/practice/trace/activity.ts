@@ -117,6 +117,23 @@ function fillBox(context: ActivityContext, box: ComponentBox, component: string,
   return { ...box, title: formatActor(last, translations), lines, isNumbered: true, isActive: last === steps.at(-1) };
 }
 
+const listCordonedNodes = (cluster: Cluster): string[] =>
+  listStoredObjects(cluster, 'nodes').flatMap(({ metadata, spec }) => (spec?.unschedulable ? [metadata.name] : []));
+
+/** Until a component acts, the rows show the cordoned nodes, and where the user's Pods run. */
+function describeIdleNode({ cluster, steps, translations }: ActivityContext, node: string): string[] {
+  if (!steps.every((step) => isByUser(step) && step.resource.kind === 'Node')) return [];
+  const names = listRunningPods(cluster, node);
+  const pods =
+    names.length > boxRows
+      ? translations.format('live.several', { count: names.length, kind: 'Pod' })
+      : names.join(', ');
+  return [
+    ...(listCordonedNodes(cluster).includes(node) ? [translations.format('live.cordoned')] : []),
+    ...(pods === '' ? [] : [translations.format('live.runs', { pods })]),
+  ];
+}
+
 /** `all` are the steps since the picture was opened. */
 export function summarizeActivity(
   cluster: Cluster,
@@ -133,6 +150,8 @@ export function summarizeActivity(
     const total = translations.format('live.several', { count: names.length, kind: 'Pod' });
     const pods = (names.length > boxRows ? [total] : names).map((name) => `● ${name}`);
     const filled = fillBox(context, box, box.component ?? '', pods);
+    if (listCordonedNodes(cluster).includes(box.title))
+      return { ...filled, title: `${filled.title} (${translations.format('live.cordoned')})` };
     // The first node runs the control plane, and usually nothing else.
     return i === 2 && filled.lines.length === 0 && boxes.length > 3 ? [] : filled;
   });
@@ -142,6 +161,7 @@ export function summarizeActivity(
   const server = isFailing ? base.server : { ...base.server, lines: describeOutcome(recent, translations) };
   const toRow = (mark: ActivityRow['mark'], actor: string, lines: readonly string[]): ActivityRow[] =>
     lines.length > 0 ? [{ mark, actor, actions: lines.map((text) => ({ text, rank: 0 })) }] : [];
+  const hasOutage = isFailing || boxes.some(({ isOff }) => isOff);
   const rows = [
     ...orderSteps(steps).map((group, i) => ({
       mark: i + 1,
@@ -150,6 +170,7 @@ export function summarizeActivity(
     })),
     ...toRow('failed', server.title, isFailing || steps.findLast(isByUser)?.write.refused ? server.lines : []),
     ...boxes.flatMap((box) => toRow(box.isOff ? 'failed' : 'current', box.title, describeState(context, box))),
+    ...boxes.flatMap(({ title }) => toRow('current', title, hasOutage ? [] : describeIdleNode(context, title))),
   ];
   return { diagram: { client: fillBox(context, base.client, 'you'), server, etcd: base.etcd, watchers }, rows };
 }

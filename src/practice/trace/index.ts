@@ -1,5 +1,6 @@
 // Traces the activity of cluster components for display to the user.
 export type { Cluster } from '#cluster/index.ts';
+export { type Observations, readObservations } from '#cluster/observations.ts';
 export type { Hop } from '#cluster/requestTrace/hops.ts';
 export type { RequestTrace } from '#cluster/requestTrace/tracer.ts';
 export { fitActions } from './actions.ts';

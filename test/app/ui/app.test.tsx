@@ -94,13 +94,13 @@ it('resizes the task pane', { tags: 'long' }, async () => {
 it('confirms before discarding an open lab', async () => {
   const { frame, type, app } = openTestApp(80, 24);
   await type('2', keys.down, '\r', 'touch a\r', keys.f6, '2', keys.down, '\r');
-  expect(frame()).toContain('\n Discard your work in "A web server" and switch labs?\n\n  Enter  Yes   Esc Cancel');
+  expect(frame()).toContain('\n Discard your work in "A web server" and switch labs?\n\n  Enter  Cancel   y Yes');
   app.resize({ columns: 50, rows: 20 });
   await waitForStableFrame();
   expect(frame()).toContain('\n Discard your work in "A web server" and switch\n labs?\n');
   await type(keys.escape);
   expect(app.session.current()?.lab.id).toBe('web');
-  await type('\r', '\r');
+  await type('\r', 'y');
   expect(app.session.current()?.lab.id).toBe('claim');
 });
 

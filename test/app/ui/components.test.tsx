@@ -83,8 +83,8 @@ it("shows a request's client, Service, rule and target, and the NetworkPolicy th
   type('exec client -- curl -s web');
   const app = openTestApp(80, 24, { observeCluster: observerFactory(cluster) });
   app.app.navigate('live');
-  await app.type('2');
-  expect(app.frame()).toContain('No requests since you opened this view.');
+  await app.type('3');
+  expect(app.frame()).toContain('This tab lists the traffic between Pods');
   expect(type('exec client -- curl -sI web')).toContain('HTTP/1.1 200 OK');
   await app.type('\x1b[F');
   expect(maskDiagram(app.frame())).toMatchSnapshot('answered');
@@ -105,7 +105,7 @@ it('shows the path of the last request, but not in a lab that hides a fault unti
   const { app, deps, frame, type: press } = openTestApp(80, 24, { observeCluster: observerFactory(cluster) });
   const show = async (open: object | undefined): Promise<string> => {
     Object.assign(deps.session, { current: () => open });
-    await press('1', '4');
+    await press('2', '5');
     return frame();
   };
   app.navigate('live');

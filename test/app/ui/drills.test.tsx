@@ -74,13 +74,15 @@ it.each(sizes)('runs a round of the announced length without function keys at %d
   expect(frame()).toContain('1 of 2 solved');
 });
 
-it('ends the round on Ctrl-D', async () => {
+it('opens a new shell on Ctrl-D, and ends the round on F6', async () => {
   const { frame, type, enter } = await openRound(80, 24);
   await type('\r');
   await enter(1, '?');
   await enter(1, '?');
   expect(frame()).toContain('The drill returns in the next round.');
   await type('\x04');
+  expect(frame()).toContain('The last shell exited, so this is a new one.');
+  await type(keys.f6);
   expect(frame()).toContain('× None solved');
 });
 

@@ -290,6 +290,7 @@ export function fakeMachine(): AppDeps & {
     background: { prepare() {}, runReviewJob: () => Promise.reject(new Error('there is no process')), stop() {} },
     setIdle: () => {},
     observeCluster: lookOn,
+    readLastRequest: () => undefined,
     openWhy: () => () => ({ steps: [], cause: undefined, state: 'healthy', subject: 'pod/web', base: 'base' }),
     shell,
     clock,

@@ -98,8 +98,10 @@ it.each([
     const startDrills = vi.spyOn(student.session.drills, 'start');
     for (const spy of [start, startTest, startDrills]) spy.mockImplementation(report);
     const stepOf = (skill: string) => student.progress.snapshot().describeSkill(skill).step;
-    const { type } = await openHome(student, columns, rows);
+    const { type, frame } = await openHome(student, columns, rows);
     await type(`\t${(keys.up + keys.left).repeat(20)}${across}\r`);
+    expect(frame()).toContain('Your first test');
+    await type('\r');
     expect(startTest.mock.calls).toEqual([[stepOf('rbac')?.id]]);
     await type(`\t${keys.up}\r`);
     expect(startDrills).toHaveBeenCalledWith('skill-rbac', expect.any(Number));

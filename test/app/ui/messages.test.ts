@@ -219,7 +219,7 @@ it('translates a saved sentence with its values, and keeps any other text', () =
   ];
   expect(texts.map((text) => translateSentence(loadTranslations('ko'), text))).toEqual([
     'old-lab 랩을 사용할 수 없어 3번 문제는 "Pay $& {n}" 랩으로 대체되었습니다.',
-    '스토리지, 트러블슈팅 영역에는 생성형 과제가 없습니다.',
+    '스토리지, 트러블슈팅 영역에는 생성형 문제가 없습니다.',
     'A note from an earlier version.',
   ]);
   expect(texts.map((text) => translateSentence(loadTranslations('en'), text))).toEqual(texts);

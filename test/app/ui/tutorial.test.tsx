@@ -80,7 +80,7 @@ it('restarts on a new cluster on request', async () => {
   deps.tutorial.completeStep();
   await type(`${keys.menu}r`, 'r');
   expect(frame()).toContain(' Delete the sandbox cluster and restart the tutorial?');
-  await type('\r');
+  await type('y');
   expect(frame()).toContain('\n Create a Deployment\n');
 });
 

@@ -6,6 +6,8 @@ import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { readLabs, readTutorials } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { openTutorial } from '#app/ui/screens/sandbox/open.ts';
+import { renderMissedPredictions } from '#app/ui/screens/tutorial/text.ts';
+import { stripStyles } from '#app/ui/text/width.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { maskDiagram } from '../../masks.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
@@ -51,7 +53,7 @@ async function openTutorialList(columns: number, rows: number, language = 'en') 
     redraw();
     await opened.type(`${line}\r`);
   };
-  return { ...opened, finish, run };
+  return { ...opened, finish, run, runner };
 }
 
 it.each(sizes)('leads from the list to the end of a tutorial at %dx%d', { tags: 'long' }, async (columns, rows) => {
@@ -150,4 +152,25 @@ it('skips a prediction when the user runs a command', { tags: 'long' }, async ()
   expect(frame()).toContain('Which Pods will exist afterward?');
   await type('ls\r', '1');
   expect(frame()).not.toMatch(/Which Pods|You chose/);
+});
+
+it("shows the scheduler's scores and the path of a log, and repeats a missed prediction", {
+  tags: 'long',
+}, async () => {
+  const { frame, type, app, run, runner } = await openTutorialList(80, 24);
+  runner.enter('request');
+  for (let step = 1; step < 4; step++) {
+    runner.skipStep();
+    if (runner.current().steps.done) runner.move(1);
+  }
+  app.work('tutorial', 'tutorial/request');
+  await type('', '1');
+  await run('kubectl apply -f /home/candidate/tutorial/picky.yaml');
+  expect(frame()).toMatchSnapshot('scores');
+  await type(keys.f7);
+  await run('kubectl logs picky');
+  expect(frame()).toMatchSnapshot('log');
+  expect(
+    renderMissedPredictions(runner.current().lab, { score: 0, get: 0 }, app.textStyle(100)).map(stripStyles),
+  ).toEqual(['~ How the scheduler scores nodes: Where will the Pod run? The answer is "On node01".']);
 });

@@ -148,7 +148,7 @@ it('confirms before closing a tab that is running a command', { tags: 'long' }, 
   const { frame, type } = await openSandbox();
   await type(`${keys.menu}t`, 'watch\r', `${keys.menu}w`);
   expect(frame()).toContain('\n Close this terminal and stop the running command?\n');
-  await type('\r');
+  await type('y');
   expect(frame()).toMatchSnapshot();
 });
 

@@ -15,11 +15,11 @@ import { watchTaskObjects } from '../../cluster/objectWatcher.ts';
 import { TutorialWatcher } from '../../cluster/tutorialWatcher.ts';
 import { userHomeDirectory } from '../../system/home.ts';
 import { saveAsNewFile } from '../../system/newFile.ts';
-import { ClusterPoller } from '../../cluster/clusterPoller.ts';
+import { ClusterPoller, readLastRequest } from '../../cluster/clusterPoller.ts';
 import { readPreferences, savePreferences } from '../../store/preferences.ts';
 import { availableLanguages, loadTranslations } from '../../content/translations.ts';
 import { createDrillShellOpener, InteractiveShell, openExamShell, SavedTabs } from '../../shell/index.ts';
-import { newTerminal, Session } from '#practice/session/index.ts';
+import { type ExamReport, newTerminal, Session } from '#practice/session/index.ts';
 import type { AppDeps } from '../../ui/appDeps.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
@@ -78,6 +78,12 @@ function createDrillLeaseOpener(): () => LabLease {
   };
 }
 
+async function saveReport(report: ExamReport, translations: Translations): Promise<string> {
+  const { reportMarkdown } = await import('../text/reportText.ts');
+  const name = `cka-lab-${report.exam}-${new Date(report.at).toISOString().slice(0, 10)}`;
+  return saveAsNewFile(name, '.md', reportMarkdown(report, translations));
+}
+
 /**
  * Builds the app's interface to the user's computer. The session and the terminals share leases, so each cluster is
  * loaded only once.
@@ -102,6 +108,7 @@ export function createAppEnvironment(language?: string): AppDeps {
     setIdle: runInBackground(lease),
     kubernetes: release.name,
     observeCluster: () => new ClusterPoller(lease),
+    readLastRequest: () => readLastRequest(lease),
     openDashboard: (changed) => new Dashboard(lease, changed),
     watchObjects: (query, changed) => watchTaskObjects(lease, query, changed),
     watchTutorial(changed) {
@@ -128,14 +135,7 @@ export function createAppEnvironment(language?: string): AppDeps {
     openDrillShell: createLazyDrillShellOpener(drillLease),
     now: () => steadyTime(readClock()),
     typeAheadDelays: { typing: 700, enter: 1000 },
-    async saveReport(report) {
-      const { reportMarkdown } = await import('../text/reportText.ts');
-      return saveAsNewFile(
-        `cka-lab-${report.exam}-${new Date(report.at).toISOString().slice(0, 10)}`,
-        '.md',
-        reportMarkdown(report, this.translations),
-      );
-    },
+    saveReport: (report) => saveReport(report, getTranslations()),
     saveDispute: (report) => basename(saveDisputeReport(report, userHomeDirectory())),
     get translations() {
       return getTranslations();

@@ -34,6 +34,9 @@ export class InputRouter implements AppInput {
   readonly selection = new TextSelection();
   /** When the pending question last received a key that is no answer. */
   private strayKeyAt = Number.NEGATIVE_INFINITY;
+  /** The name of the last key that ran an action, or `click`. */
+  private lastTrigger: string | undefined;
+  private droppedTrigger: string | undefined;
   private readonly handlers = new Set<KeyHandler>();
 
   constructor(
@@ -66,6 +69,20 @@ export class InputRouter implements AppInput {
     }
   }
 
+  dropRepeats(): void {
+    this.droppedTrigger = this.lastTrigger;
+    // The event loop reads the waiting input before it runs this callback.
+    setImmediate(() => {
+      this.droppedTrigger = undefined;
+    });
+  }
+
+  private runUnlessRepeated(trigger: string, run: () => void): void {
+    this.lastTrigger = trigger;
+    if (trigger === this.droppedTrigger) this.closeMenu();
+    else run();
+  }
+
   private callHandlers(key: KeyPress): void {
     for (const handler of [...this.handlers]) {
       const result = handler(key);
@@ -84,7 +101,7 @@ export class InputRouter implements AppInput {
   private route(key: KeyPress): void {
     const run = this.findShortcut(key);
     if (run) {
-      run();
+      this.runUnlessRepeated(shortcutOf(key), run);
       this.app.changed();
     } else this.callHandlers(toMoveKey(key));
   }
@@ -130,7 +147,7 @@ export class InputRouter implements AppInput {
     if (name === 'drag') this.selection.extend(position);
     else if (name === 'release') this.copySelection();
     else if (name === 'click' && this.menu) this.clickInMenu(position);
-    else if (name === 'click') this.click(position);
+    else if (name === 'click') this.runUnlessRepeated(name, () => this.click(position));
     else this.scroll(position, name === 'wheel-up' ? -1 : 1);
     this.app.changed();
   }
@@ -162,6 +179,7 @@ export class InputRouter implements AppInput {
 
   private copySelection(): void {
     const { app } = this;
+    this.selection.selectClickedName();
     const { text } = this.selection;
     if (text === '') return;
     app.copy(text);

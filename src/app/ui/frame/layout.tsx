@@ -49,12 +49,15 @@ export function Region({
   isPane,
   wrappedRows,
   cursor,
+  names,
   ...box
 }: ContainerProps & RegionOptions) {
   const { regions } = useApp();
   const ref = useRef<DOMElement>(null);
   useLayoutEffect(() =>
-    ref.current ? regions.add(ref.current, { onClick, onMenuClick, onWheel, isPane, wrappedRows, cursor }) : undefined,
+    ref.current
+      ? regions.add(ref.current, { onClick, onMenuClick, onWheel, isPane, wrappedRows, cursor, names })
+      : undefined,
   );
   return <Box ref={ref} flexDirection="column" flexShrink={0} {...box} />;
 }

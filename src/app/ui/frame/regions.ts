@@ -14,6 +14,8 @@ export interface RegionOptions {
   /** The rows whose text continues on the next row, so that copying them yields a single line. */
   wrappedRows?: readonly number[] | undefined;
   cursor?: CursorPosition | undefined;
+  /** The names in a pane that a single click copies. */
+  names?: readonly string[] | undefined;
 }
 
 /** A rectangle of the window. All positions are relative to the window. */
@@ -23,6 +25,7 @@ export interface Pane {
   width: number;
   height: number;
   wrappedRows?: readonly number[];
+  names?: readonly string[];
 }
 
 /** The lines that one step of the mouse wheel scrolls. */
@@ -31,7 +34,7 @@ export const wheelLines = 3;
 const listAncestors = (node: DOMElement | undefined): DOMElement[] =>
   node ? [...listAncestors(node.parentNode), node] : [];
 
-function locate(node: DOMElement, { wrappedRows = [] }: RegionOptions): Required<Pane> {
+function locate(node: DOMElement, { wrappedRows = [], names = [] }: RegionOptions): Required<Pane> {
   const path = listAncestors(node);
   const y = path.reduce((sum, { yogaNode }) => sum + (yogaNode?.getComputedTop() ?? 0), 0);
   return {
@@ -40,6 +43,7 @@ function locate(node: DOMElement, { wrappedRows = [] }: RegionOptions): Required
     width: node.yogaNode?.getComputedWidth() ?? 0,
     height: node.yogaNode?.getComputedHeight() ?? 0,
     wrappedRows: wrappedRows.map((row) => y + row),
+    names,
   };
 }
 

@@ -1,8 +1,9 @@
 // Selects text with the mouse. While the app receives mouse events, the terminal selects text only if Shift is held, and
 // its selection would span several panes.
 import type { CursorPosition } from '../tty/screen.ts';
+import { extractEditedText } from '../text/editDiff.ts';
 import type { Theme } from '../text/theme.ts';
-import { charWidth, stripStyles } from '../text/width.ts';
+import { charWidth, stripStyles, widthOf } from '../text/width.ts';
 import type { Pane } from './regions.ts';
 
 /** The longest pause between the clicks of a double click, in milliseconds. */
@@ -40,6 +41,22 @@ export class TextSelection {
     this.head = { x: x + right.length - 1, y };
   }
 
+  /** Call when the button is released. As in the exam, a single click on a name of the task selects it. */
+  selectClickedName(): void {
+    const { anchor } = this;
+    if (!anchor || this.head) return;
+    const [before, rest] = splitColumns(this.rows[anchor.y] ?? '', anchor.x, anchor.pane.x + anchor.pane.width);
+    const row = before + rest;
+    for (const name of (anchor.pane.names ?? []).toSorted((a, b) => b.length - a.length)) {
+      const start = row.lastIndexOf(name, before.length);
+      const end = start + name.length;
+      if (start < 0 || end <= before.length || /\w/.test(row.charAt(start - 1) + row.charAt(end))) continue;
+      anchor.x = widthOf(row.slice(0, start));
+      this.head = { x: anchor.x + widthOf(name) - 1, y: anchor.y };
+      return;
+    }
+  }
+
   extend({ x, y }: CursorPosition): void {
     const pane = this.anchor?.pane;
     if (pane) this.head = { x, y: Math.max(pane.y, Math.min(pane.y + pane.height - 1, y)) };
@@ -64,17 +81,21 @@ export class TextSelection {
     return [Math.max(x, y === from.y ? from.x : x), Math.min(x + width, y === to.y ? to.x + 1 : x + width)];
   }
 
-  /** The selected text. A line that wraps over several rows is joined again. */
+  /** The selected text. A line that wraps over several rows is joined again, and an edit yields its resulting lines. */
   get text(): string {
-    return this.rows
-      .map((row, y) => {
-        const range = this.rangeOf(y);
-        if (!range) return '';
-        const [, text] = splitColumns(row, ...range);
-        return this.anchor?.pane.wrappedRows?.includes(y) ? text : `${text.trimEnd()}\n`;
-      })
+    const pane = this.anchor?.pane;
+    const rows = this.rows.flatMap((row, y) => {
+      const range = this.rangeOf(y);
+      if (!range || !pane) return [];
+      const [, text] = splitColumns(row, ...range);
+      const [, before] = splitColumns(row, pane.x, range[0]);
+      return [{ before, text: pane.wrappedRows?.includes(y) ? text : `${text.trimEnd()}\n` }];
+    });
+    const selected = rows
+      .map(({ text }) => text)
       .join('')
       .trimEnd();
+    return extractEditedText(rows[0]?.before ?? '', selected) ?? selected;
   }
 
   /** Records the frame, and returns it with the selection highlighted. */

@@ -1,15 +1,17 @@
 // Decides what happens to keys that the user types faster than the screens change.
 import type { App } from '../context.ts';
+import { slowActionTime } from '../tty/actionRunner.ts';
 import type { KeyPress } from '../tty/keyboard.ts';
 
 export class TypeAhead {
   /** Set while the user may still be typing for a terminal that has closed. */
   private timer: NodeJS.Timeout | undefined;
   private pendingActions = 0;
+  private pendingSince = 0;
   private queue: KeyPress[] = [];
 
   constructor(
-    private readonly app: Pick<App, 'deps' | 'changed'>,
+    private readonly app: Pick<App, 'deps' | 'changed' | 'input'>,
     private readonly deliver: (key: KeyPress) => void,
   ) {}
 
@@ -24,10 +26,12 @@ export class TypeAhead {
 
   /** Runs the action after the current frame. Keys wait until then, so that each applies to the result of the last. */
   schedule(action: () => void): void {
+    if (this.pendingActions === 0) this.pendingSince = this.app.deps.now();
     this.pendingActions += 1;
     setTimeout(() => {
       action();
       this.pendingActions -= 1;
+      if (this.app.deps.now() - this.pendingSince > slowActionTime) this.app.input.dropRepeats();
       for (const key of this.queue.splice(0)) this.press(key);
     });
   }

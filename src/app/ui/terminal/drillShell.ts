@@ -62,6 +62,12 @@ export class DrillShell implements AppShell {
     return view;
   }
 
+  /** Replaces a shell that the user has exited. Returns false if the round is over. */
+  reopen(): boolean {
+    if (!this.isRoundOver) this.reopenAfter(ignore);
+    return !this.isRoundOver;
+  }
+
   /** A shell must be closed before its cluster is replaced. */
   private reopenAfter<Result>(replaceCluster: () => Result): Result {
     this.shell.close();

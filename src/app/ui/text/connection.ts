@@ -129,7 +129,7 @@ export function renderConnection({ hops }: RequestTrace, maxRows: number, style:
 }
 
 /** The picture, and below it every hop with its whole text. */
-export function renderConnectionPage(request: RequestTrace, style: TextStyle): string[] {
+export function renderConnectionPage(request: RequestTrace, style: TextStyle, pictureRows = 8): string[] {
   const hops = describeHops(request.hops, style);
   const columns = [hops.map(({ title }) => title), hops.map(({ host }) => host ?? '')];
   const [titleWidth = 0, hostWidth = 0] = columns.map((texts) => Math.min(28, Math.max(...texts.map(widthOf))));
@@ -137,5 +137,5 @@ export function renderConnectionPage(request: RequestTrace, style: TextStyle): s
     const start = `${hop.mark} ${renderTitle(hop, fitToWidth(hop.title, titleWidth), style)}  ${fitToWidth(hop.host ?? '', hostWidth)}  `;
     return hangIndent(start, wrapText(hop.text, style.width - widthOf(start)));
   });
-  return [...renderConnection(request, 8, style), '', ...rows];
+  return [...renderConnection(request, pictureRows, style), '', ...rows];
 }

@@ -33,3 +33,15 @@ export function renderEditDiff(edit: readonly string[], { width, theme }: Omit<T
     return rows.map((row) => theme.quiet(margin) + style(row));
   });
 }
+
+/**
+ * Returns the lines that the selected rows of an edit leave in the file, so that they can be pasted. `before` precedes
+ * the selection in its first row. Returns undefined if the selection has no added line, or is only a part of one row.
+ */
+export function extractEditedText(before: string, selected: string): string | undefined {
+  if (before.includes('+') && !selected.includes('\n')) return undefined;
+  const rows = `${before}${selected}`.split('\n').flatMap((row) => /^ *│ ?(.*)$/.exec(row)?.[1] ?? []);
+  const lines = rows.join('\n').replaceAll('\n↳ ', '').split('\n');
+  if (!lines.some((line) => line.startsWith('+'))) return undefined;
+  return lines.flatMap((line) => (/^([ +]|$)/.test(line) ? [line.slice(1).replaceAll('^I', '\t')] : [])).join('\n');
+}

@@ -5,7 +5,7 @@ import type { Theme } from './theme.ts';
 
 type GlyphStyle = (text: string) => string;
 
-export type MarkName = 'passed' | 'failed' | 'partial' | 'selected' | 'current' | 'cause' | 'link' | 'none';
+export type MarkName = 'passed' | 'failed' | 'partial' | 'selected' | 'current' | 'cause' | 'link' | 'pointer' | 'none';
 
 export function renderMark(name: MarkName, theme: Theme): string {
   const marks: Record<MarkName, [glyph: string, style: GlyphStyle]> = {
@@ -17,6 +17,7 @@ export function renderMark(name: MarkName, theme: Theme): string {
     current: ['●', theme.accent],
     cause: ['●', theme.failure],
     link: ['○', theme.quiet],
+    pointer: ['→', theme.accent],
     none: ['·', theme.quiet],
   };
   const [glyph, style] = marks[name];

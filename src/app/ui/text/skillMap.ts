@@ -43,7 +43,7 @@ export const measureMap = (width: number): { labelWidth: number; cellWidth: numb
   width >= 73 ? { labelWidth: 28, cellWidth: 3 } : { labelWidth: Math.min(28, width - 30), cellWidth: 2 };
 
 /** The cells start one column early, which leaves room for the bracket of a selected first cell. */
-export function renderCells(skills: readonly MapSkill[], cellWidth: number, theme: Theme, selected?: string): string {
+function renderCells(skills: readonly MapSkill[], cellWidth: number, theme: Theme, selected?: string): string {
   const position = skills.findIndex(({ id }) => id === selected);
   const cells = skills.map((skill, x) => {
     const cell = renderSkillCell(skill, theme);

@@ -7,6 +7,9 @@ import { monotonicNow } from '../../system/sleep.ts';
 /** The time between two reads of the keyboard, in milliseconds. */
 const sliceDuration = 50;
 
+/** An action that takes longer than this many milliseconds makes the user wait. */
+export const slowActionTime = 200;
+
 const ctrlC = '\x03';
 /** Ctrl-C, and the keys that quit: F10 and Ctrl-G q. */
 const cancelingKeys = [ctrlC, '\x1b[21~', '\x07q'];
@@ -35,17 +38,21 @@ export class ActionRunner {
 
   /**
    * Throws a `CanceledError` if the user cancels the action. A signal ends the process at once, which is safe because an
-   * action is saved in one transaction, and the lock of a dead process is free.
+   * action is saved in one transaction, and the lock of a dead process is free. `showWait` is called once the action is
+   * slow, and returns a function that removes its notice.
    */
-  run<Result>(action: () => Result): Result {
+  run<Result>(action: () => Result, showWait?: () => () => void): Result {
     // A Windows console cannot be read without waiting.
     if (this.isRunning || process.platform === 'win32') return action();
     this.cancelRestore ??= printIfKilled(this.restoreSequence);
     let typed = Buffer.alloc(0);
     let sliceEnd = monotonicNow() + sliceDuration;
+    const slowAt = monotonicNow() + slowActionTime;
+    let hideWait: (() => void) | undefined;
     const isCancelRequested = (): boolean => {
       if (monotonicNow() < sliceEnd) return false;
       sliceEnd = monotonicNow() + sliceDuration;
+      if (monotonicNow() >= slowAt) hideWait ??= showWait?.();
       typed = Buffer.concat([typed, readTypedBytes()]);
       return cancelingKeys.some((key) => typed.includes(key));
     };
@@ -56,6 +63,7 @@ export class ActionRunner {
     } finally {
       for (const resume of suspended) resume();
       this.isRunning = false;
+      hideWait?.();
       // As in a shell, Ctrl-C discards the keys before it.
       const keys = typed.subarray(typed.lastIndexOf(ctrlC) + 1).toString();
       if (keys !== '') queueMicrotask(() => this.feed(keys));

@@ -82,7 +82,7 @@ export const tutorialStepFields = {
   diagram: text('A small text diagram, which is shown below the explanation'),
   live: {
     type: 'string',
-    enum: ['components', 'connection'],
+    enum: ['components', 'connection', 'scores', 'logs'],
     description: 'The Live picture that is shown above the terminal',
   },
   prediction: predictionField,

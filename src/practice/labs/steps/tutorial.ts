@@ -20,7 +20,7 @@ export interface TutorialStep extends LabStep {
   title: string;
   explanation: string;
   diagram?: string;
-  live?: 'components' | 'connection';
+  live?: 'components' | 'connection' | 'scores' | 'logs';
   prediction?: Prediction;
   challenge?: boolean;
   host?: string;

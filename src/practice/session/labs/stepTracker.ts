@@ -18,6 +18,7 @@ import { createAnswerFileReader } from '../userFiles.ts';
 import { usesCluster } from '../why/usesCluster.ts';
 import { createLabWorld } from '../world.ts';
 import { commandNameOf } from './stepHint.ts';
+import { findStepTypo, type StepTypo } from './stepTypo.ts';
 
 export interface TypedCommand {
   line: string;
@@ -41,8 +42,9 @@ interface StepSubject {
  * - `broken`: `subject` cannot start. Without a subject, the last command failed. `why` explains both.
  */
 export type StepStatus =
-  | { kind: 'untouched' | 'partial' | 'waiting' | 'stalled' | 'incomplete' | 'done' }
-  | { kind: 'broken'; subject?: StepSubject };
+  | { kind: 'untouched' | 'partial' | 'waiting' | 'stalled' | 'done' }
+  | { kind: 'incomplete'; hasFailed?: true; typo?: StepTypo }
+  | { kind: 'broken'; subject?: StepSubject; typo?: StepTypo };
 
 /** The sandbox has no working directory on the user's computer. */
 export const readUserFile = (): undefined => undefined;
@@ -126,7 +128,10 @@ export class StepTracker {
   /** The status of a step that is not complete. */
   get status(): StepStatus {
     const status = this.currentStatus;
-    return this.isStalled && /^(waiting|incomplete)$/.test(status.kind) ? { kind: 'stalled' } : status;
+    if (this.isStalled && /^(waiting|incomplete)$/.test(status.kind)) return { kind: 'stalled' };
+    if (status.kind !== 'incomplete' && status.kind !== 'broken') return status;
+    const typo = findStepTypo(this.step, this.commands.at(-1)?.line ?? '');
+    return typo ? { ...status, typo } : status;
   }
 
   /** The status without regard to how long it has lasted. */
@@ -136,7 +141,7 @@ export class StepTracker {
     if (subject) return { kind: 'broken', subject };
     if (unmet?.isPending && (last || !this.step.solution)) return { kind: 'waiting' };
     if (!last) return { kind: 'untouched' };
-    if (hasFailed(last)) return { kind: usesCluster(last.line) ? 'broken' : 'incomplete' };
+    if (hasFailed(last)) return usesCluster(last.line) ? { kind: 'broken' } : { kind: 'incomplete', hasFailed: true };
     const hasAdvanced = this.failedCheck > this.previousCheck && this.previousCheck >= 0;
     return { kind: !hasAdvanced && this.endsSolution(last) ? 'incomplete' : 'partial' };
   }

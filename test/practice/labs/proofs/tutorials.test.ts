@@ -33,7 +33,7 @@ const renderRows = (shown: ShownStep, translations: Translations): string[] =>
   joinTask(renderStep(shown, { width: 78, theme: createTheme(1), translations }));
 
 /** The rows of text that leave room for each picture at 80x24. */
-const rowsAbovePicture = { components: 8, connection: 9 };
+const rowsAbovePicture = { components: 8, connection: 9, logs: 9, scores: 9 };
 
 function isTooLong(shown: ShownStep, translations: Translations): boolean {
   const rows = renderRows(shown, translations);

@@ -335,7 +335,7 @@ it('tells partial progress from a mistake, and names what is broken', () => {
   runner.enter();
   expect(runner.current().status).toEqual({ kind: 'untouched' });
   expect(type('kubectl get pods')).toEqual({ kind: 'partial' });
-  expect(type('ectl get pods')).toEqual({ kind: 'incomplete' });
+  expect(type('ectl get pods')).toEqual({ kind: 'incomplete', hasFailed: true });
   expect(type('kubectl expose deployment welcome --port=80')).toEqual({ kind: 'broken' });
   expect(type('kubectl create deployment welcome --image=httpd:none --replicas=3')).toEqual({ kind: 'partial' });
   expect(type('kubectl expose deployment welcome --port=81 --name=other')).toEqual({ kind: 'incomplete' });

@@ -15,7 +15,7 @@ import { Column } from '../../frame/layout.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { type ClusterWatch, Dashboard } from '../dashboard/screen.tsx';
 import { TaskObjects } from '../lab/objects.tsx';
-import { Connection } from './connection.tsx';
+import { Connection, hidesConnection } from './connection.tsx';
 import { ComponentsDiagram } from './drawing.tsx';
 import { objectPage } from './objectPage.ts';
 import { Requests } from './requests.tsx';
@@ -138,19 +138,19 @@ function Traffic({ poller, frame }: TraceProps) {
   );
 }
 
-const allTabs: readonly ClusterTab[] = ['objects', 'components', 'requests', 'dashboard', 'connection'];
-
-/** From a tutorial, Live opens at the picture of the step. */
-function findStepPicture({ screen, session }: App): ClusterTab | undefined {
+/** Live opens at the connection after a request, and otherwise at the picture of the task or the tutorial's step. */
+function chooseFirstTab({ screen, session }: App): ClusterTab {
+  screen?.requests?.poll();
+  if (screen?.requests?.latest && !hidesConnection(session.current())) return 'connection';
   const open = screen?.leads ? session.tutorial.current() : undefined;
-  return open && tutorialStepAt(open.lab, viewedPageOf(open.steps)).live;
+  if (open && tutorialStepAt(open.lab, viewedPageOf(open.steps)).live === 'connection') return 'connection';
+  return screen?.liveTask ? 'objects' : 'components';
 }
 
 function createClusterScreen(app: App, initial?: ClusterTab): AppScreen {
   const before = app.screen;
   const lab = before?.liveTask;
-  const tabs = lab ? allTabs : allTabs.slice(1);
-  let tab = initial ?? findStepPicture(app) ?? tabs[0] ?? 'components';
+  let tab = initial ?? chooseFirstTab(app);
   let poller: AppClusterObserver | undefined;
   let dashboard: ClusterWatch | undefined;
   const leave = (): void => (before ? app.show(before) : app.quit());
@@ -174,14 +174,14 @@ function createClusterScreen(app: App, initial?: ClusterTab): AppScreen {
   const view = () => {
     // The key that opened the view also closes it.
     const toggle: Action[] = before ? [{ name: 'close', key: 'live', run: leave }] : [];
-    const frame = createTabFrame(app, tabs, tab, select, [leaveAction(before, leave), ...toggle]);
+    const frame = createTabFrame(app, tab, select, [leaveAction(before, leave), ...toggle]);
     const props = poller && { poller, mayStop: !before?.leads, frame };
     // The components and the requests keep their selection while another tab is shown.
     return (
       <>
         <Activity mode={tab === 'components' ? 'visible' : 'hidden'}>{props && <Components {...props} />}</Activity>
         <Activity mode={tab === 'requests' ? 'visible' : 'hidden'}>{props && <Traffic {...props} />}</Activity>
-        {tab === 'objects' && lab && (
+        {tab === 'objects' && (
           <Screen {...frame}>
             <Column width={Math.min(100, app.size.columns - 2)} marginTop={1}>
               <TaskObjects lab={lab} rows={bodyHeight(app.size) - 1} />

@@ -2,7 +2,9 @@
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 
-export type ClusterTab = 'objects' | 'components' | 'requests' | 'dashboard' | 'connection';
+const clusterTabs = ['objects', 'components', 'requests', 'dashboard', 'connection'] as const;
+
+export type ClusterTab = (typeof clusterTabs)[number];
 
 /** What each view adds to its own header and actions. */
 export interface TabFrame {
@@ -12,7 +14,6 @@ export interface TabFrame {
 
 export function createTabFrame(
   app: App,
-  clusterTabs: readonly ClusterTab[],
   current: ClusterTab,
   select: (tab: ClusterTab) => void,
   leave: readonly Action[],
@@ -30,5 +31,7 @@ export function createTabFrame(
     { name: 'sections.next', keys: ['shift-right'], isShortcut: true, run: () => step(1) },
     ...leave,
   ];
-  return { title: [theme.selected(app.translate('work.labels.live')), ...titles].join('  '), actions };
+  // A narrow window needs the room for the tabs and their notes.
+  const label = app.size.columns < 90 ? [] : [theme.selected(app.translate('work.labels.live'))];
+  return { title: [...label, ...titles].join('  '), actions };
 }

@@ -51,13 +51,13 @@ function renderPage({ page, words }: FoundPage, style: TextStyle) {
 }
 
 /** The page is rendered once for each width, and not for each keystroke in the terminal. */
-function keepPage(app: App, found: FoundPage, first: number): KeptPage {
-  let rendered: { width: number; lines: string[] } | undefined;
-  const lines = (width: number): string[] => {
-    if (rendered?.width !== width) rendered = { width, lines: renderPage(found, app.textStyle(width)).lines };
-    return rendered.lines;
+function keepPage(app: App, found: FoundPage, first: number, example: number): KeptPage {
+  let rendered: ({ width: number } & ReturnType<typeof renderPage>) | undefined;
+  const render = (width: number) => {
+    if (rendered?.width !== width) rendered = { width, ...renderPage(found, app.textStyle(width)) };
+    return rendered;
   };
-  return { first, lines };
+  return { first, lines: (width) => render(width).lines, findExample: (width) => render(width).examples[example] };
 }
 
 /** Renders a page, and returns it with the line at which it opens: just above its first match. */
@@ -116,7 +116,7 @@ export function PageReader({ docs, found, list, actions }: PageReaderProps) {
     setMatchIndex(next);
     scroll.scrollTo((matches[next] ?? 0) - contextLines);
   };
-  const shown = keepPage(app, found, scroll.first);
+  const shown = keepPage(app, found, scroll.first, example ? examples.indexOf(example) : -1);
   const keep = closeAction(() => docs.keepPage(shown), 'pages.keep');
   const applyAction = ({ part }: CodeExample): Action => ({
     name: `pages.${docs.findExampleUse(part)}`,

@@ -168,7 +168,7 @@ export function drillScreen(app: App): AppScreen {
   const terminal = new Terminal({
     ...{ shell, changed, handOver },
     edit: (name, text, requested) => app.edit(name, text, terminals.tabs.reference(), requested),
-    onExit: finish,
+    onExit: () => (shell.reopen() ? app.showMessage(app.translate('work.exited')) : finish()),
     onCommand: (...args) => terminals.handlers.onCommand?.(...args),
   });
   const terminals: WorkTerminals = { tabs: new TerminalTabs(() => ({ terminal, discard() {} }), 1), handlers: {} };

@@ -9,7 +9,8 @@ export function startExam(app: App, id: string, minutes: number, chosen: ExamOpt
   const options = { ...chosen, drawnAt: app.upcoming.drawnAt };
   app.upcoming.select({ kind: 'exam', id, options });
   const open = app.session.current();
-  const question = hasUnsavedWork(app, open)
+  const discardsWork = hasUnsavedWork(app, open);
+  const question = discardsWork
     ? app.translate(open.mode === 'test' ? 'test.endForExam' : 'exam.confirm.discard', {
         title: open.lab.title,
         minutes,
@@ -23,7 +24,7 @@ export function startExam(app: App, id: string, minutes: number, chosen: ExamOpt
       app.navigate('exam');
       if (first) openTask(app, first.n);
     });
-  app.confirm(question, start);
+  app.confirm(question, start, { defaultsToNo: discardsWork });
 }
 
 /** Shows the displayed task with the exam's terminal, which stays open from one task to the next. */

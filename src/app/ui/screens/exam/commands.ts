@@ -56,6 +56,15 @@ export function confirmStop(
   else app.confirm(`${question} ${app.translate('exam.stop.effect', { commands })}`, yes, labels);
 }
 
+/** Asks first if the built-in editor has unsaved text, or if an exam is running. */
+export function confirmQuit(app: App, hasUnsavedText: boolean): void {
+  const question = app.translate(hasUnsavedText ? 'app.quitUnsaved' : 'app.quitExam');
+  const quit = (): void => app.quit();
+  if (hasUnsavedText && describeCommands(app) === '') app.confirmDiscard(question, quit);
+  else if (hasUnsavedText || app.exam.view?.state === 'running') confirmStop(app, question, quit);
+  else quit();
+}
+
 /** Like `confirmStop`, but asks only if a command is running. */
 export function confirmIfRunning(...args: Parameters<typeof confirmStop>): void {
   const [app, , yes, requester] = args;
@@ -91,7 +100,7 @@ export async function connectTask(app: App, request: TaskRequest): Promise<boole
     // The stopped command lines end in their own cluster.
     await new Promise((resolve) => setTimeout(resolve));
   }
-  app.runAction(() => (isLogin ? exam.open(task) : exam.connect(task)));
+  app.runAction(() => (isLogin ? exam.open(task) : exam.connect(task)), app.translate('exam.preparing'));
   app.exam.refresh();
   return true;
 }

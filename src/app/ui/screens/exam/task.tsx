@@ -17,10 +17,11 @@ import { connectTask, stopCommands } from './commands.ts';
 import { finishAction } from './grading.tsx';
 import { formatHostInstructions, formatTaskHeading, formatTaskText } from './taskText.ts';
 
-/** As in the real exam, the task names its host and its documentation pages. */
-function describeTask(app: App, task: ExamTask): TaskText {
+/** As in the real exam, the task names its host and its documentation pages. `host` is that of the terminal. */
+function describeTask(app: App, task: ExamTask, host = ''): TaskText {
   const { translations } = app.deps;
-  const warning = task.hosts.length > 0 ? ` · ${app.translate('exam.task.hostWarning')}` : '';
+  const warning =
+    task.hosts.length > 0 && !task.hosts.includes(host) ? ` · ${app.translate('exam.task.hostWarning')}` : '';
   const titles = listLinkedPages(task.lab.docs).map(({ title }) => title);
   const docs = titles.length > 0 ? `${app.translate('docs.title')}: ${titles.join('; ')}.` : '';
   return {
@@ -73,7 +74,7 @@ function ExamTaskScreen({ terminals }: { terminals: WorkTerminals }) {
       {...{ terminals, panes }}
       label={app.translate('work.labels.exam')}
       title={formatTaskHeading(current, view.tasks, app.deps.translations)}
-      task={describeTask(app, current)}
+      task={describeTask(app, current, terminals.tabs.current.remoteHost)}
       actions={listActions(app, current)}
       onCommand={() => warnOfWrongHost(app, terminals)}
       about={['help.examTask']}
@@ -85,7 +86,7 @@ function ExamTaskScreen({ terminals }: { terminals: WorkTerminals }) {
 
 export function examTaskScreen(app: App): AppScreen {
   app.exam.enter();
-  const terminals = openTerminals(app, 'exam', (request) => connectTask(app, request));
+  const terminals = openTerminals(app, (request) => connectTask(app, request));
   return {
     ticks: true,
     showsCluster: true,

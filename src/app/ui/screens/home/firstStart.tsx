@@ -113,7 +113,7 @@ function useQuestions({ initial, today }: FirstStartProps) {
   const submit = (): void => {
     const error = field === 'experience' ? undefined : findFieldError(app, answers, field, today);
     if (error || index < questions.length - 1) setPosition({ index: error ? index : index + 1, isUntouched: true });
-    else app.busy('', save);
+    else app.busy(app.translate('app.opening'), save);
     if (error) app.showMessage(error);
   };
   const back = backAction(() => setPosition({ index: index - 1, isUntouched: true }));

@@ -26,7 +26,8 @@ function formatCause(app: App, group: 'causes' | 'reasons', { id, cause }: Pick<
   if (parseIncidentId(id) && 'skill' in cause) return app.translate(`home.${group}.incident`);
   const days = 'daysAgo' in cause ? cause.daysAgo : 0;
   const formatSkill = group === 'causes' ? formatSkillTitle : formatShortName;
-  return app.translate(`home.${group}.${cause.kind}`, {
+  const namesSkill = group === 'reasons' && cause.kind === 'missing-domain' && 'skill' in cause;
+  return app.translate(`home.${group}.${namesSkill ? 'practiced-skill' : cause.kind}`, {
     ...cause,
     ...('lost' in cause && { lost: Math.ceil(cause.lost) }),
     ...('domain' in cause && { domain: app.translate(`home.domains.${cause.domain}`) }),

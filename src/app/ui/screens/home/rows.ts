@@ -60,7 +60,7 @@ export function findOpenWork(app: App): HomeRow | undefined {
   const row = (kind: string, title: string, right: string, run: () => void): HomeRow => ({
     ...{ kind: app.translate(`home.kinds.${kind}`), title, right, mark: 'current', isNext: true },
     about: app.translate('home.causes.in-progress'),
-    run: () => app.busy('', run),
+    run: () => app.busy(app.translate('app.opening'), run),
   });
   const inProgress = app.translate('home.states.in-progress');
   if (exam) {
@@ -117,7 +117,7 @@ export function listSkillRows(app: App, snapshot: ProgressSnapshot, skill: strin
   const test = step?.kind === 'test' ? step : undefined;
   // Drawing a test is slow, so it waits for Enter unless it is the next step.
   const startTest = (): void =>
-    app.busy('', () => {
+    app.busy(app.translate('app.opening'), () => {
       const task = test ?? snapshot.findTest(skill);
       if (task) openTest(app, task);
       else app.showMessage(app.translate('map.noTest'));

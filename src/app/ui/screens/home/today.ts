@@ -9,6 +9,11 @@ import { openTutorial } from '../sandbox/open.ts';
 
 export const isToDo = (item: PlanItem): boolean => isPending(item) || item.cause.kind === 'in-progress';
 
+/** A lab that the user has left unsolved, perhaps after reading its solution, is neither done nor to do today. */
+export const isUnsolved = ({ cause }: PlanItem): boolean => cause.kind === 'unsolved';
+
+export const isDone = (item: PlanItem): boolean => !isToDo(item) && !isUnsolved(item);
+
 /** The plan, in which the open lab is in progress. */
 export function readToday(app: App): StudyPlan {
   const plan = app.session.progress.plan();
@@ -47,7 +52,7 @@ export function openPlanItem(app: App, item: PlanItem): void {
   else if (kind === 'exam' && !isToDo(item)) app.navigate('exams');
   else if (kind === 'exam') startExam(app, id, item.minutes, {});
   else if (kind === 'test' && isToDo(item)) openTest(app, item);
-  else if (session.current()?.lab.id === id) app.busy('', () => app.work('lab', id));
+  else if (session.current()?.lab.id === id) app.busy(app.translate('app.opening'), () => app.work('lab', id));
   else openLab(app, item);
 }
 

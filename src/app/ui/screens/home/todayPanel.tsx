@@ -13,7 +13,7 @@ import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatExamTitle } from '../../text/titles.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { findOpenWork, formatMinutes, type HomeRow, markOf, toItemRow } from './rows.ts';
-import { isToDo } from './today.ts';
+import { isDone, isToDo, isUnsolved } from './today.ts';
 
 export interface DayList {
   plan: StudyPlan;
@@ -35,8 +35,11 @@ export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow']): DayL
     const open = plan.items.some(({ cause }) => cause.kind === 'in-progress') ? undefined : findOpenWork(app);
     const toRows = (items: readonly PlanItem[]): HomeRow[] => items.map((item) => toItemRow(app, item));
     return {
-      done: toRows(plan.items.filter((item) => !isToDo(item))),
-      others: [...(open ? [open] : []), ...toRows(tomorrow ?? plan.items.filter(isToDo))],
+      done: toRows(plan.items.filter(isDone)),
+      others: [
+        ...(open ? [open] : []),
+        ...toRows(tomorrow ?? [...plan.items.filter(isToDo), ...plan.items.filter(isUnsolved)]),
+      ],
     };
   }, [app, plan, tomorrow]);
   const folded = useMemo(
@@ -57,13 +60,18 @@ export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow']): DayL
 
 /** The sentence that ends a day, after a blank line. */
 export function renderDayDone({ items }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
-  const kinds = items.map(({ kind }) => (kind === 'incident' ? 'lab' : kind));
+  const kinds = items.filter(isDone).map(({ kind }) => (kind === 'incident' ? 'lab' : kind));
   const parts = [...new Set(kinds)].map((kind) =>
     translations.format(`home.counts.${kind}`, { count: kinds.filter((one) => one === kind).length }),
   );
   const list = new Intl.ListFormat(translations.language).format(parts);
-  const text = wrapText(translations.format('home.dayDone', { list }), width - 2);
-  return items.length === 0 ? [] : ['', ...hangIndent(`${renderMark('passed', theme)} `, text)];
+  const { length: count } = items.filter(isUnsolved);
+  const sentences = [
+    kinds.length > 0 && translations.format(count > 0 ? 'home.dayPartlyDone' : 'home.dayDone', { list }),
+    count > 0 && translations.format('home.dayUnsolved', { list: translations.format('home.counts.lab', { count }) }),
+  ];
+  const text = wrapText(sentences.filter(Boolean).join(' '), width - 2);
+  return items.length === 0 ? [] : ['', ...hangIndent(`${renderMark(count > 0 ? 'partial' : 'passed', theme)} `, text)];
 }
 
 function formatNote(app: App, { plan: { items }, tomorrow }: DayList): string {
@@ -75,7 +83,7 @@ function formatNote(app: App, { plan: { items }, tomorrow }: DayList): string {
 export function formatDayProgress(app: App, items: readonly PlanItem[], key: string): string {
   const toDo = items.filter(isToDo);
   const left = app.theme.quiet(app.translate(key, { count: sumTargets(toDo) }));
-  return toDo.length === 0 ? '' : `${renderSegments(items.length - toDo.length, items.length, 24, app.theme)} ${left}`;
+  return toDo.length === 0 ? '' : `${renderSegments(items.filter(isDone).length, items.length, 24, app.theme)} ${left}`;
 }
 
 /** Moves the column of the reasons toward the titles. */

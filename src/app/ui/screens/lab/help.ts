@@ -7,6 +7,7 @@ import {
   printable,
   type RevealedHint,
 } from '#practice/session/index.ts';
+import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 import { describeDiagnosis, renderRepairStep } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
@@ -97,18 +98,25 @@ function renderCause(diagnosis: Diagnosis, { theme, translations, width }: TextS
   );
 }
 
+/** Announces a diagnosis while it is being searched for. */
+export const renderPendingDiagnosis = (app: App, staged: StagedResult<unknown>): HelpPart[] =>
+  staged.nextJob() ? [{ lines: [`${renderMark('link', app.theme)} ${app.translate('lab.findingCause')}`] }] : [];
+
 /** Leads with the diagnosis, once it is known. */
 export const checkHelp = (
   app: App,
   results: readonly CheckResult[],
-  readDiagnosis: () => Diagnosis | undefined,
+  staged: StagedResult<Diagnosis | undefined>,
 ): HelpContent => ({
   title: app.translate('actions.lab.check.label'),
   note: `${renderMark(results.some(({ passed }) => passed) ? 'partial' : 'failed', app.theme)} ${formatCheckCount(app, results)}`,
-  readVersion: () => readDiagnosis()?.key,
+  namesFailure: true,
+  readVersion: () => staged.nextJob() === undefined,
   render(style) {
-    const diagnosis = readDiagnosis();
-    const cause = diagnosis ? [{ lines: renderCause(diagnosis, style) }, { lines: [''], rank: optionalRank }] : [];
+    const diagnosis = staged.read();
+    const cause = diagnosis
+      ? [{ lines: renderCause(diagnosis, style) }, { lines: [''], rank: optionalRank }]
+      : renderPendingDiagnosis(app, staged);
     return [...cause, ...renderChecks(results, { isDiagnosed: diagnosis !== undefined }, style)];
   },
 });
@@ -119,7 +127,7 @@ function renderFound(line: string, { width, theme, translations }: TextStyle): s
     ...wrapText(found, width - 2).map(theme.strong),
     ...wrapText(translations.format('diagnosis.hint.compare'), width - 2),
   ];
-  return hangIndent(`${renderMark('passed', theme)} `, rows);
+  return hangIndent(`${renderMark('pointer', theme)} `, rows);
 }
 
 /** The name of the action that shows the next hint, if there is one. */
@@ -137,6 +145,7 @@ export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[
     title: topic ? `${name}: ${app.translate(`diagnosis.hint.${topic}`)}` : name,
     note: `${renderSegments(number, of, 20, app.theme)} ${number}${app.theme.quiet(`/${of}`)}`,
     series: { key: 'hint', action: nameNextHint(hint) },
+    namesFailure: true,
     readVersion: () => found,
     onOutput(command, output) {
       const line = evidence && findEvidenceLine(evidence, command, output);

@@ -55,16 +55,19 @@ export function renderObjects(roots: readonly ObjectNode[], height: number, styl
   return count > 1 ? [...lines.slice(0, height - 1), translations.format('check.more', { count })] : lines;
 }
 
-function ObjectRows({ lab: { task, namespace }, rows }: { lab: Pick<Lab, 'task' | 'namespace'>; rows: number }) {
+function ObjectRows({ lab, rows }: { lab: Pick<Lab, 'task' | 'namespace'> | undefined; rows: number }) {
+  const { task, namespace } = lab ?? {};
   const app = useApp();
   const width = useColumnWidth();
   const [roots, setRoots] = useState<readonly ObjectNode[] | undefined>([]);
   useLayoutEffect(
-    () => app.deps.watchObjects({ names: extractTaskNames(task), namespace }, setRoots),
+    () =>
+      app.deps.watchObjects({ names: task === undefined ? undefined : extractTaskNames(task), namespace }, setRoots),
     [app, task, namespace],
   );
   if (roots?.length) return <Lines lines={renderObjects(roots, rows, app.textStyle(width))} />;
-  return <Lines lines={wrapText(app.translate(roots ? 'objects.none' : 'objects.unavailable'), width)} />;
+  const empty = lab ? 'objects.none' : 'objects.noneOwn';
+  return <Lines lines={wrapText(app.translate(roots ? empty : 'objects.unavailable'), width)} />;
 }
 
 /** Typing in the terminal neither reads the objects nor renders them again. */

@@ -5,7 +5,7 @@ import type { StagedResult } from '#practice/session/review/index.ts';
 import type { ProgressChanges } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
-import { formatClockDuration } from '../../text/duration.ts';
+import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
 import { markOfPoints } from '../../text/glyphs.ts';
 import { completeInBackground } from '../results/background.ts';
 import { hintAt } from '../results/hints.tsx';
@@ -13,6 +13,7 @@ import { type NextRow, nextPlanRow } from '../results/next.tsx';
 import { describeEstimateChange, describeSkillChanges, describeTime } from '../results/summary.tsx';
 import { taskResultScreen } from '../results/task.tsx';
 import { disputeAction } from './dispute.ts';
+import { renderPendingDiagnosis } from './help.ts';
 
 export interface LabOutcome {
   score: LabScore;
@@ -24,19 +25,28 @@ export interface LabOutcome {
   changes: ProgressChanges | undefined;
 }
 
-function describeOutcome(app: App, { score, open, changes, isTest }: LabOutcome): { verdict: string; lines: string[] } {
+/** What a lab that has just been solved without the solution has achieved. The result of a test opens with a hint. */
+function describeAchievement(app: App, { open, changes }: LabOutcome): string {
+  const isUnaided = open.hintsUsed === 0 && !open.isAfterTest;
+  if (changes?.isFirstLab) return app.translate(isUnaided ? 'result.gains.firstUnaided' : 'result.gains.first');
+  return changes && isUnaided ? app.translate('result.gains.unaided') : '';
+}
+
+function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; lines: string[] } {
+  const { score, open, changes, isTest } = outcome;
   const { timeUsed: time, lab, helped, retry } = open;
   const best = score.passed && !helped ? changes?.best : undefined;
   const verdict = app.translate(
-    `result.verdicts.${best !== undefined && time < best ? 'best' : markOfPoints(score.points)}`,
+    `result.verdicts.${best !== undefined && subtractDurations(best, time) > 0 ? 'best' : markOfPoints(score.points)}`,
     {
-      time: formatClockDuration(time),
+      time: formatSpokenDuration(time, app.deps.translations),
     },
   );
   const isEvidence = isTest && app.session.progress.describeTest(lab.id).isEvidence;
   const caveat = isTest ? !isEvidence && 'seen' : retry ? 'retry' : helped && 'solution';
   const pace = describeTime(app, { time, best, target: lab.minutes * 60_000, isUnsolved: !score.passed });
-  const note = caveat ? app.translate(`result.notes.${caveat}`) : describeEstimateChange(app, changes);
+  const gain = isTest ? describeEstimateChange(app, changes) : describeAchievement(app, outcome);
+  const note = caveat ? app.translate(`result.notes.${caveat}`) : gain;
   return {
     verdict,
     lines: [pace || app.translate('check.total', { points: Math.floor(score.points) }), note],
@@ -72,6 +82,8 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
         side: changes ? describeSkillChanges(app, changes, lab.skills?.[0]) : [],
       },
       results: score.results,
+      checked: score,
+      renderPreface: () => renderPendingDiagnosis(app, diagnosis),
       hasPoints: isTest,
       hints: score.passed
         ? undefined

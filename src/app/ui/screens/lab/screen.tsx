@@ -2,6 +2,7 @@
 import { useMemo, useRef } from 'react';
 import { formatHint } from '#practice/session/diagnosis/hints.ts';
 import { type Lab, type LabScore, type OpenLab, type RevealedHint, taskHosts } from '#practice/session/index.ts';
+import type { RequestTrace } from '#practice/trace/index.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
@@ -9,6 +10,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { connectionNote, formatHintTitle } from '../../text/task.ts';
+import { ConnectionPicture, hidesConnection } from '../components/connection.tsx';
 import { completeInBackground } from '../results/background.ts';
 import { type NextRow, nextPlanRow } from '../results/next.tsx';
 import { scenarioScreen } from '../steps/scenario.tsx';
@@ -40,6 +42,8 @@ interface LabContext {
   outcome: { current: LabOutcome | undefined };
   /** Set once the user can move on. */
   next: NextRow | undefined;
+  /** Of the latest command, unless its picture would give the fault away. */
+  request: RequestTrace | undefined;
 }
 
 function describeTask(app: App, lab: Lab): TaskText {
@@ -62,10 +66,10 @@ function formatClock({ deps, theme }: App, { timeUsed, solved, isPaused, lab }: 
 function showResult({ app, panes }: LabContext, outcome: LabOutcome): void {
   const { score, open, diagnosis } = outcome;
   showLabResult(app, outcome, (withSolution) =>
-    app.busy('', () => {
+    app.busy(withSolution ? app.translate('lab.preparingSolution') : '', () => {
       if (app.session.current()?.lab.id !== open.lab.id) throw new Error(app.translate('work.replaced'));
       app.work('lab', open.lab.id);
-      panes.showHelp(score.passed ? undefined : checkHelp(app, score.results, diagnosis.read));
+      panes.showHelp(score.passed ? undefined : checkHelp(app, score.results, diagnosis));
       if (withSolution) revealSolutionStep(app, panes);
       completeInBackground(app, diagnosis);
     }),
@@ -84,7 +88,7 @@ function check(context: LabContext): LabScore {
   const changes = isNew ? session.progress.changesOf({ kind: 'lab', id: open.lab.id }) : undefined;
   const outcome = { score, open, changes, diagnosis: session.reviews.openDiagnosis(score), isTest: false };
   context.outcome.current = outcome;
-  panes.showHelp(score.passed ? undefined : checkHelp(app, score.results, outcome.diagnosis.read));
+  panes.showHelp(score.passed ? undefined : checkHelp(app, score.results, outcome.diagnosis));
   if (score.passed) showResult(context, outcome);
   else completeInBackground(app, outcome.diagnosis);
   return score;
@@ -122,7 +126,7 @@ function listLabActions(context: LabContext): Action[] {
   const { solved, lab } = open;
   const grade = (): void => app.busy(app.translate('lab.checking'), () => check(context));
   const openResult = (): void =>
-    app.busy('', () => {
+    app.busy(app.translate('lab.checking'), () => {
       const last = outcome.current;
       if (last || !check(context).passed) showResult(context, last ?? (outcome.current as LabOutcome));
     });
@@ -131,11 +135,16 @@ function listLabActions(context: LabContext): Action[] {
     : [];
   return [
     { name: 'lab.check', key: 'grade', isMain: !solved, priority: solved ? undefined : 9, run: grade },
-    { name: 'lab.hint', key: 'hint', priority: solved ? undefined : 8, run: () => app.busy('', () => hint(context)) },
+    {
+      name: 'lab.hint',
+      key: 'hint',
+      priority: solved ? undefined : 8,
+      run: () => app.busy(app.translate('lab.findingHint'), () => hint(context)),
+    },
     solutionAction(app, panes),
     { name: 'lab.result', key: 'result', isUnlisted: !solved, run: openResult },
     ...goOn,
-    liveAction(app),
+    liveAction(app, context.request),
     ...(outcome.current ? [disputeAction(app, lab.id, () => app.session.reviews.findCurrent())] : []),
     resetAction(app, lab),
   ];
@@ -191,7 +200,10 @@ function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTe
   const outcome = useRef<LabOutcome>(undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: building the plan is slow, and only grading changes it
   const next = useMemo(() => findNextRow(app, open), [solved, isAfterTest, app.deps.translations]);
-  const context = { app, open, panes, outcome, next };
+  const request = hidesConnection(open) ? undefined : terminals.requests?.latest;
+  const viewLive = (rows: number) =>
+    request ? <ConnectionPicture {...{ request, rows }} /> : <TaskObjects lab={initial.lab} rows={rows} />;
+  const context = { app, open, panes, outcome, next, request };
   const task = describeTask(app, lab);
   const clock = (): string => formatClock(app, open, readAt);
   const leave = (): void => app.returnToOrigin();
@@ -203,7 +215,7 @@ function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTe
       title={lab.title}
       readTimer={clock}
       allowsBoxes
-      live={isTest ? undefined : { rows: liveRows, view: (rows) => <TaskObjects lab={initial.lab} rows={rows} /> }}
+      live={isTest ? undefined : { rows: liveRows, view: viewLive }}
       actions={[
         ...(isTest ? listTestActions(context) : listLabActions(context)),
         stopAction(app, open, leave),
@@ -221,15 +233,17 @@ export function labScreen(app: App): AppScreen {
   session.taskShown();
   const { steps, ...open } = session.opened();
   if (steps) return scenarioScreen(app, { ...open, steps });
-  const terminals = openTerminals(app, 'labs');
+  const terminals = openTerminals(app);
   const attempt = session.reviews.findCurrent();
   let seconds = 0;
   return {
     tick() {
       seconds += 1;
+      if (terminals.tabs.current.isBusy && terminals.requests?.poll()) app.changed();
       if (seconds % timerInterval === 0) app.sessionChanged();
     },
     showsCluster: true,
+    requests: terminals.requests,
     isOfLab: true,
     liveTask: open.lab,
     view: () => <LabScreen initial={open} terminals={terminals} />,

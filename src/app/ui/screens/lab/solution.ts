@@ -62,12 +62,12 @@ export const solutionAction = (app: App, panes: Panes): Action => ({
   name: 'lab.solution',
   key: 'solution',
   priority: 6,
-  run: () => app.busy('', () => revealSolutionStep(app, panes)),
+  run: () => app.busy(app.translate('lab.preparingSolution'), () => revealSolutionStep(app, panes)),
 });
 
 /** Opens a page with the first step. `find` returns undefined if the lab is no longer available. */
 export function readSolution(app: App, title: string, find: () => WorkedSolution | undefined): void {
-  app.busy('', () => {
+  app.busy(app.translate('lab.preparingSolution'), () => {
     const solution = find();
     if (!solution) {
       app.showMessage(app.translate('result.exam.noSolution'));

@@ -14,7 +14,12 @@ export function enterLab(app: App, { id, title }: Pick<Lab, 'id' | 'title'>, pre
 
 export function resetAction(app: App, lab: Lab, priority?: number): Action {
   const reset = (): void => enterLab(app, lab, () => app.session.reset());
-  return { name: 'lab.reset', key: 'restart', priority, run: () => app.confirm(app.translate('lab.reset'), reset) };
+  return {
+    name: 'lab.reset',
+    key: 'restart',
+    priority,
+    run: () => app.confirmDiscard(app.translate('lab.reset'), reset),
+  };
 }
 
 /** Whether to ask before the lab is left. A submitted test already has its result, and an untouched lab has no work. */
@@ -33,7 +38,7 @@ export function stopAction(app: App, open: OpenLab, onStopped: () => void): Acti
   return {
     name: 'labs.stop',
     key: 'finish',
-    run: () => (hasUnsavedWork(app, open) ? app.confirm(question, stop) : stop()),
+    run: () => (hasUnsavedWork(app, open) ? app.confirmDiscard(question, stop) : stop()),
   };
 }
 
@@ -51,19 +56,23 @@ export function startLab(
   const begin = (): void => enterLab(app, lab, start);
   if (session.exam.isRunning) app.showMessage(app.translate('lab.inExam'));
   else if (!hasUnsavedWork(app, open)) begin();
-  else app.confirm(formatLeaveQuestion(app, open, open.lab.id === lab.id ? 'lab.restart' : 'lab.switch'), begin);
+  else app.confirmDiscard(formatLeaveQuestion(app, open, open.lab.id === lab.id ? 'lab.restart' : 'lab.switch'), begin);
 }
 
-/** Continues the test if it is in progress, and otherwise starts it. */
+/** Continues the test if it is in progress, and otherwise starts it. The user's first test is introduced. */
 export function openTest(app: App, task: Pick<Lab, 'id' | 'title'>): void {
   const open = app.session.current();
-  if (open?.lab.id === task.id && open.mode === 'test') app.busy('', () => app.work('lab', task.id));
-  else startLab(app, task, () => app.session.startTest(task.id));
+  const start = (): void => startLab(app, task, () => app.session.startTest(task.id));
+  const labels = { title: app.translate('test.introTitle'), yes: app.translate('actions.start.label') };
+  if (open?.lab.id === task.id && open.mode === 'test')
+    app.busy(app.translate('app.opening'), () => app.work('lab', task.id));
+  else if (app.session.progress.isBeforeFirstTest) app.confirm(app.translate('test.intro'), start, labels);
+  else start();
 }
 
 /** Continues the task if it is in progress, and otherwise starts it. */
 export function openLab(app: App, lab: Pick<Lab, 'id' | 'title'>): void {
   const open = app.session.current();
-  if (open?.lab.id === lab.id && !open.solved) app.busy('', () => app.work('lab', lab.id));
+  if (open?.lab.id === lab.id && !open.solved) app.busy(app.translate('app.opening'), () => app.work('lab', lab.id));
   else startLab(app, lab);
 }

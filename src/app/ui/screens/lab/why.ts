@@ -72,5 +72,5 @@ export function whyAction(app: App, panes: Panes, priority?: number, target?: Wh
       render: (style) => [{ lines: renderDiagnosis(report.diagnosis, style) }, ...renderChain(report, style)],
     });
   };
-  return { name: 'why', key: 'hint', priority, run: () => app.busy('', show) };
+  return { name: 'why', key: 'hint', priority, run: () => app.busy(app.translate('lab.findingCause'), show) };
 }

@@ -32,7 +32,7 @@ const readLabs = ({ session, deps }: App) => ({
 function openSelection(app: App, { selected, selectedFamily, selectedId }: LabSearch): void {
   if (selectedFamily) showFamilyLevels(app, selectedFamily);
   else if (selectedId === incidentId) showIncidentLevels(app);
-  else if (selected?.state === 'open') app.busy('', () => app.work('lab', selected.lab.id));
+  else if (selected?.state === 'open') app.busy(app.translate('app.opening'), () => app.work('lab', selected.lab.id));
   else if (selected) startLab(app, selected.lab);
 }
 

@@ -53,13 +53,13 @@ export function showFamilyLevels(app: App, { id, title }: FamilySummary): void {
     kind: app.translate('labs.level', { level }),
     title: app.translate(`labs.level${level}`),
     about: app.translate('labs.aboutGenerated'),
-    run: () => app.busy('', () => startLab(app, { id: generated.pick(id, level), title })),
+    run: () => app.busy(app.translate('app.opening'), () => startLab(app, { id: generated.pick(id, level), title })),
   }));
   const test = {
     kind: app.translate('labs.kinds.test'),
     title: app.translate('labs.test'),
     about: app.translate('help.modes'),
-    run: () => app.busy('', () => openTest(app, progress.pickTest({ subject: id }).task)),
+    run: () => app.busy(app.translate('app.opening'), () => openTest(app, progress.pickTest({ subject: id }).task)),
   };
   showLevels(app, title, [...choices, test], 1);
 }

@@ -2,20 +2,20 @@
 import type { ReviewJobResult, StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 
-/** Redraws after each job, and stops when the user leaves the current screen. */
-export function completeInBackground(app: App, staged: StagedResult<unknown>): void {
-  const { screen } = app;
+/** Redraws after each job, and stops when the user leaves the current screen, unless that is the open task. */
+export function completeInBackground(app: App, staged: StagedResult<unknown>, screen = app.screen): void {
+  const isOpen = (): boolean => screen === app.screen || screen === app.working?.screen;
   const job = staged.nextJob();
   if (!job) return;
   const accept = (result: ReviewJobResult): void => {
-    if (app.screen !== screen) return;
+    if (!isOpen()) return;
     staged.accept(job, result);
     app.changed();
-    completeInBackground(app, staged);
+    completeInBackground(app, staged, screen);
   };
   // A job that fails in the background runs again here, where its error is reported.
   const runHere = (): void => {
-    if (app.screen === screen) app.busy('', () => accept(staged.run(job)));
+    if (isOpen()) app.busy('', () => accept(staged.run(job)));
   };
   app.deps.background.runReviewJob(job).then(accept, runHere);
 }

@@ -38,26 +38,40 @@ export function listCommandActions(app: App, review: AttemptReview, command: Rev
   return [{ name: 'review.details', keys: ['enter'], isMain: true, run: read }, ...(review.canRetry ? [retry] : [])];
 }
 
-/** The points that a command has gained or lost, or a mark if it failed. */
-function formatEffect({ commands, slips }: AttemptReview, command: ReviewedCommand, { theme }: TextStyle): string {
-  const { number, points, status, changed } = command;
+/** The points that a command has gained or lost, in a task that is worth `weight`. */
+function computeGain({ commands }: AttemptReview, { number, points, changed }: ReviewedCommand, weight = 100): number {
   const before = commands.slice(0, number - 1).findLast((one) => one.points !== null)?.points ?? 0;
-  const gain = changed && points !== null ? Math.floor(points) - Math.floor(before) : 0;
+  return changed && points !== null ? Math.floor((points * weight) / 100) - Math.floor((before * weight) / 100) : 0;
+}
+
+/** The gain of a command, or a mark if it failed. */
+function formatEffect({ slips }: AttemptReview, command: ReviewedCommand, gain: number, { theme }: TextStyle): string {
+  const { number, status } = command;
   if (gain !== 0) return gain > 0 ? theme.success(`+${gain}`) : theme.failure(String(gain));
   if (command.broke.length > 0) return renderMark('failed', theme);
   return isFailureStatus(status) || slips.some((slip) => slip.command === number) ? theme.warning('!') : '';
 }
 
+/** Only a command that has changed the score or caused the mistake has a colored bar. */
+function chooseBarColor(review: AttemptReview, command: ReviewedCommand, { theme }: TextStyle) {
+  const gain = computeGain(review, command);
+  if (gain < 0) return theme.failure;
+  if (review.diagnosis?.command === command.number) return theme.warning;
+  return gain > 0 ? theme.success : theme.quiet;
+}
+
 /** From 120 columns, a bar spans the time from each command to the next, and a line marks the target. */
-function listRows(app: App, review: AttemptReview, style: TextStyle) {
+function listRows(app: App, review: AttemptReview, weight: number, style: TextStyle) {
   const { theme, translations } = style;
   const { commands, time } = review;
   const width = isWide(app.size) ? Math.floor(style.width * 0.36) : 0;
   const columnOf = (at: number): number => Math.round((at / Math.max(1, time.total, time.target)) * (width - 1));
-  const renderBar = ({ at, number }: ReviewedCommand): string => {
+  const renderBar = (command: ReviewedCommand): string => {
+    const { at, number } = command;
+    const color = chooseBarColor(review, command, style);
     const [from, to] = [columnOf(at), columnOf(commands[number]?.at ?? time.total)];
     const cells = Array.from({ length: width }, (_, x) =>
-      x === from || (x > from && x < to) ? theme.accent('━') : x === columnOf(time.target) ? theme.quiet('│') : ' ',
+      x === from || (x > from && x < to) ? color('━') : x === columnOf(time.target) ? theme.quiet('│') : ' ',
     );
     return cells.join('');
   };
@@ -66,7 +80,7 @@ function listRows(app: App, review: AttemptReview, style: TextStyle) {
     cells: [
       formatClockDuration(command.at),
       formatCommandLine(command, translations),
-      alignRight(formatEffect(review, command, style), 4),
+      alignRight(formatEffect(review, command, computeGain(review, command, weight), style), 4),
       renderBar(command),
     ],
   }));
@@ -96,14 +110,15 @@ interface CommandsPanelProps {
   /** Undefined while the panel does not have the focus. It then shows the last commands. */
   selected: ReviewedCommand | undefined;
   onSelect(number: number): void;
+  weight: number;
   height: number;
 }
 
-export function CommandsPanel({ review, selected, onSelect, height }: CommandsPanelProps) {
+export function CommandsPanel({ review, selected, onSelect, weight, height }: CommandsPanelProps) {
   const app = useApp();
   if (height <= panelRows) return null;
   const style = app.textStyle(app.size.columns - 2);
-  const { rows, axis } = listRows(app, review, style);
+  const { rows, axis } = listRows(app, review, weight, style);
   const room = height - panelRows;
   const notes = renderNotes(review, selected, { ...style, width: style.width - 2 }).slice(0, Math.floor(room / 2));
   // With a selection, rows are kept free for its notes, so that the list does not move.
@@ -113,6 +128,9 @@ export function CommandsPanel({ review, selected, onSelect, height }: CommandsPa
   const { editor } = review.time;
   const facts = [
     review.grading && app.translate('lab.checking'),
+    // The advice explains the mark of a slip.
+    review.commands.some((one) => isFailureStatus(one.status) && computeGain(review, one, weight) === 0) &&
+      app.translate('result.failedMark'),
     count < rows.length && app.translate('review.headline.commands', { count: rows.length }),
     editor >= 1000 && app.translate('result.inEditor', { time: formatClockDuration(editor) }),
     !selected && `Tab ${app.translate('actions.select.label')}`,

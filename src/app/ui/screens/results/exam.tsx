@@ -125,7 +125,8 @@ function listReportActions(app: App, report: ExamReport): Action[] {
   const readAnalysis = read('report.analysis', (width) =>
     [renderDomainPoints, renderAnalysis].flatMap((render) => render(report, app.textStyle(width))),
   );
-  const goOn = (): void => app.busy('', () => nextPlanRow(app, { kind: 'exam', id: report.exam }).run());
+  const goOn = (): void =>
+    app.busy(app.translate('app.opening'), () => nextPlanRow(app, { kind: 'exam', id: report.exam }).run());
   const notes: Action = { name: 'exam.notes', key: 'notes', run: readNotes };
   return [
     { name: 'result.analysis', keys: ['tab'], priority: 1, run: readAnalysis },
@@ -170,7 +171,7 @@ function listTaskActions(subject: ReportedTask, onDispute: () => void, onShown: 
       name: 'result.task',
       keys: ['right'],
       priority: 7,
-      run: () => app.busy('', () => showTaskResult(subject, dispute, onShown)),
+      run: () => app.busy(app.translate('app.opening'), () => showTaskResult(subject, dispute, onShown)),
     },
     allChecksAction(app, results),
     dispute,

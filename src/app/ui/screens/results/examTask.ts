@@ -3,7 +3,7 @@ import { listChainHints, listDiagnosisHints } from '#practice/session/diagnosis/
 import type { ExamReport, RevealedHint, TaskReport } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
-import { formatClockDuration } from '../../text/duration.ts';
+import { formatSpokenDuration } from '../../text/duration.ts';
 import { markOfPoints } from '../../text/glyphs.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
 import { wrapText } from '../../text/textStyle.ts';
@@ -54,7 +54,12 @@ export function finishAsLab(subject: ReportedTask): NextRow {
     else startLab(app, { id: task.lab, title: task.title });
   };
   const name = isUnfinished ? 'result.finish' : 'result.startLab';
-  return { kind: 'lab', title: app.translate(name), action: name, run: () => app.busy('', run) };
+  return {
+    kind: 'lab',
+    title: app.translate(name),
+    action: name,
+    run: () => app.busy(app.translate('app.opening'), run),
+  };
 }
 
 export function examSolutionAction(subject: ReportedTask): Action {
@@ -72,7 +77,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
   const { screen } = app;
   const { time, minutes, points, earned, weight, opened, withdrawn, seen } = task;
   const verdict = app.translate(opened ? `result.verdicts.${markOfPoints(points)}` : 'result.verdicts.skipped', {
-    time: formatClockDuration(time),
+    time: formatSpokenDuration(time, app.deps.translations),
   });
   const note = withdrawn ? 'report.task.withdrawn' : seen ? 'result.notes.seen' : undefined;
   const score = [
@@ -97,6 +102,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
       results: opened ? task.results : [],
       renderPreface: () => renderWrongHost(app, task),
       hasPoints: false,
+      weight,
       hints: listTaskHints(subject),
       attempt: findAttempt(subject),
       next: [finishAsLab(subject)],

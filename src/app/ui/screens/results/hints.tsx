@@ -29,7 +29,7 @@ export function useResultHint(source: HintSource | undefined, subject = 0) {
   const hint = revealed?.subject === subject ? revealed.hint : source?.readFirst();
   const help = hint && hintHelp(app, hint);
   const reveal = (): void =>
-    app.busy('', () => {
+    app.busy(app.translate('lab.findingHint'), () => {
       const next = source?.reveal((hint?.number ?? 1) + 1);
       if (next) setRevealed({ subject, hint: next });
       else app.showMessage(app.translate('result.noHint'));

@@ -8,7 +8,7 @@ import { List } from '../../frame/list.tsx';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { formatItemTitle, formatShortReason } from '../home/itemText.ts';
 import { formatMinutes } from '../home/rows.ts';
-import { continueDay, findNextItem, readToday } from '../home/today.ts';
+import { continueDay, findNextItem, isDone, readToday } from '../home/today.ts';
 import { formatDayProgress, padReason } from '../home/todayPanel.tsx';
 
 export interface NextRow {
@@ -28,7 +28,8 @@ export function nextPlanRow(app: App, left: Pick<PlanItem, 'kind' | 'id'>): Next
   const { items } = readToday(app);
   const next = findNextItem(items, left);
   const run = (): void => continueDay(app, next);
-  if (!next) return { kind: 'home', title: app.translate('result.dayDone'), run };
+  if (!next)
+    return { kind: 'home', title: app.translate(items.every(isDone) ? 'result.dayDone' : 'result.dayOver'), run };
   const progress = formatDayProgress(app, items, 'result.leftToday');
   return {
     kind: next.kind,

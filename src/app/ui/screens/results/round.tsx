@@ -13,7 +13,7 @@ import {
   renderSolution,
   translateRoundTitle,
 } from '../../text/drillFeedback.ts';
-import { formatClockDuration } from '../../text/duration.ts';
+import { formatSpokenDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { renderTargetBar, targetColumnOf } from '../../text/scales.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
@@ -112,7 +112,10 @@ function summarize(app: App, { name, results, totals, earlier }: DrillRound): Su
         ? 'none'
         : 'failed';
   const best = isComplete && isRepeatable && times.length > 0 ? Math.min(...times) : undefined;
-  const verdict = app.translate(`result.round.${mark}`, { ...totals, time: formatClockDuration(time) });
+  const verdict = app.translate(`result.round.${mark}`, {
+    ...totals,
+    time: formatSpokenDuration(time, app.deps.translations),
+  });
   return {
     mark,
     verdict,

@@ -1,13 +1,13 @@
 // The first rows of every result: the points, the verdict, the time, and what has changed.
-import { levelOf, type ProgressChanges } from '#practice/study/index.ts';
+import type { ProgressChanges, SkillChange } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Lines } from '../../frame/text.tsx';
-import { formatClockDuration } from '../../text/duration.ts';
+import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
 import { renderCell, renderMark } from '../../text/glyphs.ts';
 import { type FigureParts, renderFigure } from '../../text/scales.ts';
-import { countProgress, formatShortName, listGained, renderCells, renderSkillCell } from '../../text/skillMap.ts';
-import { widthOf } from '../../text/width.ts';
+import { countProgress, formatShortName, listGained, renderSkillCell } from '../../text/skillMap.ts';
+import { stripStyles, widthOf } from '../../text/width.ts';
 
 export interface Summary extends Pick<FigureParts, 'value' | 'renderSide'> {
   mark: 'passed' | 'partial' | 'failed' | 'none';
@@ -22,7 +22,7 @@ export function renderSummary(app: App, { value, mark, verdict, lines, side = []
   const { theme } = app;
   const color = mark === 'passed' ? theme.success : String;
   const texts = [
-    (mark === 'none' ? '' : `${renderMark(mark, theme)} `) + theme.strong(color(verdict)),
+    (mark === 'none' ? '' : `${renderMark(mark, theme)} `) + theme.strong(verdict),
     ...lines.filter(Boolean),
   ];
   const style = app.textStyle(app.size.columns - 4);
@@ -45,13 +45,11 @@ export function describeTime(
   app: App,
   { time, best, target, isUnsolved }: { time: number; best?: number | undefined; target: number; isUnsolved?: boolean },
 ): string {
-  if (isUnsolved && time <= target) return '';
-  const toTarget = app.translate(time <= target ? 'result.underTarget' : 'result.overTarget', {
-    time: formatClockDuration(Math.abs(target - time)),
-  });
-  return best !== undefined && best - time >= 1000
-    ? app.translate('result.faster', { time: formatClockDuration(best - time), toTarget })
-    : toTarget;
+  const [spare, saved] = [subtractDurations(target, time), subtractDurations(best ?? time, time)];
+  if (isUnsolved && spare >= 0) return '';
+  const format = (duration: number): string => formatSpokenDuration(Math.abs(duration), app.deps.translations);
+  const toTarget = app.translate(spare >= 0 ? 'result.underTarget' : 'result.overTarget', { time: format(spare) });
+  return saved > 0 ? app.translate('result.faster', { time: format(saved), toTarget }) : toTarget;
 }
 
 export function describeEstimateChange(app: App, changes: ProgressChanges | undefined): string {
@@ -61,24 +59,30 @@ export function describeEstimateChange(app: App, changes: ProgressChanges | unde
   return app.translate(`result.estimate.${name}`, { before: before?.expected ?? 0, after: after.expected });
 }
 
-/** The skill that has changed, or else the main one; its domain; and the total. */
+/** The keys are those of the messages, and the greatest gain comes first. */
+const groupGains = (skills: readonly SkillChange[]): Record<string, SkillChange[]> => ({
+  proven: listGained(skills, 'proven'),
+  renewed: skills.filter(({ before, state }) => before === 'due' && state === 'proven'),
+  practiced: listGained(skills, 'practiced'),
+  provable: skills.filter(({ before, state }) => before === 'learned' && state === 'practiced'),
+});
+
+/** The skills with the greatest gain, the domain of the main one, and the total. Empty if no skill has gained. */
 export function describeSkillChanges(app: App, { skills }: ProgressChanges, main: string | undefined): string[] {
   const { theme, deps } = app;
-  const changed = skills.filter(({ before, state }) => levelOf(before) !== levelOf(state));
-  const skill = changed.find(({ id }) => id === main) ?? changed[0] ?? skills.find(({ id }) => id === main);
-  if (!skill || (changed.length === 0 && levelOf(skill.state) === 'new')) return [];
-  const name = formatShortName(deps.translations, skill);
-  const names = changed.length > 1 ? app.translate('result.andMore', { names: name, count: changed.length - 1 }) : name;
-  const state = app.translate(`progress.states.${levelOf(skill.state)}`);
+  const [gain, gained = []] = Object.entries(groupGains(skills)).find(([, group]) => group.length > 0) ?? [];
+  const skill = gained.find(({ id }) => id === main) ?? gained[0];
+  if (!skill) return [];
+  const names = [...new Set([skill, ...gained])].map((one) => formatShortName(deps.translations, one)).join(', ');
   const { level, count, total } = countProgress(skills);
-  const cells = renderCells(
-    skills.filter(({ domain }) => domain === skill.domain),
-    2,
-    theme,
-  ).trimEnd();
+  const cells = skills
+    .filter(({ domain }) => domain === skill.domain)
+    .map((one) =>
+      gained.includes(one) ? renderSkillCell(one, theme) : theme.quiet(stripStyles(renderSkillCell(one, theme))),
+    );
   return [
-    `${renderSkillCell(skill, theme)} ${app.translate(changed.length > 0 ? 'result.skillIs' : 'result.skillStays', { names, state })}`,
-    `${theme.quiet(app.translate(`home.domains.${skill.domain}`))} ${cells}`,
+    `${renderSkillCell(skill, theme)} ${theme.strong(app.translate(`result.gains.${gain}`, { names }))}`,
+    `${theme.quiet(app.translate(`home.domains.${skill.domain}`))}  ${cells.join(' ')}`,
     theme.quiet(app.translate(`map.counts.${level}`, { count, total })),
   ];
 }

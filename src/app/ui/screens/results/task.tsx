@@ -1,6 +1,6 @@
 // The result of a lab, a test or an exam task: the verdict, the hint, the checks, the commands, and what comes next.
 import { useState } from 'react';
-import { type CheckResult, SessionError } from '#practice/session/index.ts';
+import { type CheckResult, type LabScore, SessionError } from '#practice/session/index.ts';
 import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
@@ -23,6 +23,10 @@ interface TaskResultContent {
   title: string;
   summary: Summary;
   results: readonly CheckResult[];
+  /** The check that has led to this result, whose state is not graded again. */
+  checked?: LabScore;
+  /** The points of the whole task, if they are not 100. */
+  weight?: number;
   /** Returns what precedes the checks. */
   renderPreface?(): HelpPart[];
   hasPoints: boolean;
@@ -59,7 +63,7 @@ const findNotable = ({ commands, checks, slips, diagnosis }: AttemptReview): num
 
 function TaskResult({ content, review }: { content: TaskResultContent; review: AttemptReview | undefined }) {
   const app = useApp();
-  const { label, isGraded, title, results, hasPoints } = content;
+  const { label, isGraded, title, results, hasPoints, weight = 100 } = content;
   const [number, setNumber] = useState<number>();
   const selected = number === undefined ? undefined : review?.commands[number - 1];
   const next = useNextPanel(content.next, !selected);
@@ -112,16 +116,20 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
         height={checkRows}
         moreKey="d"
       />
-      {review && <CommandsPanel {...{ review, selected }} onSelect={setNumber} height={commandRows} />}
+      {review && <CommandsPanel {...{ review, selected, weight }} onSelect={setNumber} height={commandRows} />}
       {!selected && next.panel}
     </Screen>
   );
 }
 
 /** Undefined if there is no record, or if it cannot be read. */
-export function openReview({ session }: App, attempt: number | undefined): StagedResult<AttemptReview> | undefined {
+export function openReview(
+  { session }: App,
+  attempt: number | undefined,
+  checked?: LabScore,
+): StagedResult<AttemptReview> | undefined {
   try {
-    return attempt === undefined ? undefined : session.reviews.open(attempt);
+    return attempt === undefined ? undefined : session.reviews.open(attempt, checked);
   } catch (error) {
     if (error instanceof SessionError) return undefined;
     throw error;
@@ -130,7 +138,7 @@ export function openReview({ session }: App, attempt: number | undefined): Stage
 
 /** Shows the commands at once. Their points follow as the states are graded. */
 export function taskResultScreen(app: App, content: TaskResultContent): AppScreen {
-  const review = openReview(app, content.attempt);
+  const review = openReview(app, content.attempt, content.checked);
   return {
     parent: app.screen,
     view: () => <TaskResult content={content} review={review?.read()} />,

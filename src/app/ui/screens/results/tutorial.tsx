@@ -1,23 +1,23 @@
-// The result of a tutorial: its commands, the skills that it has taught, and what to do next.
+// The result of a tutorial: the skills that it has taught, the missed predictions, its commands, and what to do next.
 import type { Tutorial } from '#practice/session/index.ts';
 import { commandsOf } from '#practice/session/labs/steps.ts';
-import type { ProgressChanges } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { homeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { formatClockDuration } from '../../text/duration.ts';
+import { formatSpokenDuration } from '../../text/duration.ts';
 import { renderSegments } from '../../text/glyphs.ts';
+import { countProgress, formatShortName, type MapSkill, renderSkillCell } from '../../text/skillMap.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { fitToWidth } from '../../text/width.ts';
+import { fitToWidth, widthOf } from '../../text/width.ts';
 import { startDrills } from '../drill/start.ts';
 import { openLab } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
-import { tutorialText } from '../tutorial/text.ts';
+import { type PredictionAnswers, renderMissedPredictions, tutorialText } from '../tutorial/text.ts';
 import { type NextRow, nextPlanRow, useNextPanel } from './next.tsx';
-import { describeSkillChanges, ResultSummary, type Summary } from './summary.tsx';
+import { renderSummary, type Summary } from './summary.tsx';
 
 interface TutorialOutcome {
   tutorial: Tutorial;
@@ -25,8 +25,9 @@ interface TutorialOutcome {
   time: number | undefined;
   /** Whether the objects of the tutorial were deleted. */
   isCleaned: boolean;
-  /** Undefined if the tutorial had been finished before. */
-  changes: ProgressChanges | undefined;
+  /** All skills, with their present states. */
+  skills: readonly MapSkill[];
+  answers: PredictionAnswers;
   rows: readonly NextRow[];
 }
 
@@ -74,11 +75,40 @@ function listNextRows(app: App, tutorial: Tutorial): NextRow[] {
   return rows.filter((row, i) => rows.findIndex(({ kind, title }) => kind === row.kind && title === row.title) === i);
 }
 
+/** Names each skill after its cell. */
+function renderSkills(
+  tutorial: Tutorial,
+  skills: readonly MapSkill[],
+  { theme, translations, width }: TextStyle,
+): string[] {
+  const lines: string[] = [];
+  for (const skill of tutorial.skills.flatMap((id) => skills.filter((one) => one.id === id))) {
+    const item = `${renderSkillCell(skill, theme)} ${formatShortName(translations, skill)}`;
+    if (lines.length > 0 && widthOf(`${lines.at(-1)}   ${item}`) <= width) lines.push(`${lines.pop()}   ${item}`);
+    else lines.push(item);
+  }
+  return lines;
+}
+
+/** Keeps the panels that have content and fit, with precedence for the earlier ones. */
+function fitPanels<Content extends { lines: readonly string[] }>(
+  panels: readonly Content[],
+  height: number,
+): Content[] {
+  let spare = height;
+  return panels.filter(({ lines }) => {
+    const fits = lines.length > 0 && panelRows + lines.length <= spare;
+    if (fits) spare -= panelRows + lines.length;
+    return fits;
+  });
+}
+
 function TutorialResult({
   tutorial,
   time,
   isCleaned,
-  changes,
+  skills,
+  answers,
   rows,
   position,
 }: TutorialOutcome & { position: string }) {
@@ -89,16 +119,25 @@ function TutorialResult({
   const style = app.textStyle(size.columns - 2);
   const cleaned = isCleaned ? wrapText(app.translate('tutorial.finished.cleaned'), style.width - 2) : [];
   const details = [...renderCommands(tutorial, style), ...cleaned.map((line) => `  ${theme.quiet(line)}`)];
-  const hasDetails = details.length > 0 && bodyHeight(size) - 4 - next.height >= panelRows + details.length;
   const summary: Summary = {
     mark: 'passed',
     verdict:
       time === undefined
         ? app.translate('result.finished')
-        : app.translate('result.finishedIn', { time: formatClockDuration(time) }),
+        : app.translate('result.finishedIn', { time: formatSpokenDuration(time, app.deps.translations) }),
     lines: [position],
-    side: changes ? describeSkillChanges(app, changes, tutorial.skills[0]) : [],
   };
+  const heading = renderSummary(app, summary);
+  const { level, ...counts } = countProgress(skills);
+  const panels = [
+    {
+      title: app.translate('map.title'),
+      note: app.translate(`map.counts.${level}`, counts),
+      lines: renderSkills(tutorial, skills, style),
+    },
+    { title: app.translate('result.missedPredictions'), lines: renderMissedPredictions(tutorial, answers, style) },
+    { title: app.translate('result.commands'), lines: details },
+  ];
   return (
     <Screen
       label={app.translate('work.labels.tutorial')}
@@ -106,27 +145,29 @@ function TutorialResult({
       note={`${renderSegments(count, count, Math.floor(size.columns / 3) + 2, theme)} ${count}/${count}`}
       actions={[next.action, homeAction(app)]}
     >
-      <ResultSummary summary={summary} />
-      {hasDetails && (
-        <Panel title={app.translate('result.commands')}>
-          <Lines lines={details} />
+      <Lines lines={heading} marginLeft={2} />
+      {fitPanels(panels, bodyHeight(size) - heading.length - next.height).map(({ title, note, lines }) => (
+        <Panel key={title} {...{ title, note }}>
+          <Lines lines={lines} />
         </Panel>
-      )}
+      ))}
       {next.panel}
     </Screen>
   );
 }
 
 /** Records the open tutorial as finished, and returns its result. */
-export function finishTutorial(app: App, { time }: { time?: number | undefined } = {}): AppScreen {
+export function finishTutorial(
+  app: App,
+  { time, answers = {} }: Partial<Pick<TutorialOutcome, 'time' | 'answers'>> = {},
+): AppScreen {
   const { session } = app;
   const tutorial = session.tutorial.current().lab;
   const all = session.tutorial.list();
   const index = all.findIndex((one) => one.tutorial.id === tutorial.id);
   const isCleaned = session.tutorial.finish();
-  const isRepeat = all[index]?.finishedAt !== undefined;
-  const changes = isRepeat ? undefined : session.progress.changesOf({ kind: 'tutorial', id: tutorial.id });
-  const outcome = { tutorial, time, isCleaned, changes, rows: listNextRows(app, tutorial) };
+  const { skills } = session.progress.changesOf({ kind: 'day' });
+  const outcome = { tutorial, time, isCleaned, skills, answers, rows: listNextRows(app, tutorial) };
   const position = app.translate('result.tutorialPosition', { n: index + 1, of: all.length });
   return { view: () => <TutorialResult {...outcome} position={position} /> };
 }

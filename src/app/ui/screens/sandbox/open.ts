@@ -3,7 +3,10 @@ import type { App } from '../../context.ts';
 import { formatLeaveQuestion, hasUnsavedWork } from '../lab/start.ts';
 
 /** Opens the user's sandbox cluster, after confirmation if an unsolved lab is open. */
-export function openSandbox(app: App, enter = (): void => app.busy('', () => app.work('sandbox', 'sandbox'))): void {
+export function openSandbox(
+  app: App,
+  enter = (): void => app.busy(app.translate('app.opening'), () => app.work('sandbox', 'sandbox')),
+): void {
   const { session } = app;
   const open = session.current();
   const leave = (): void => {
@@ -13,7 +16,7 @@ export function openSandbox(app: App, enter = (): void => app.busy('', () => app
   };
   if (session.exam.isRunning) app.showMessage(app.translate('home.sandboxInExam'));
   else if (hasUnsavedWork(app, open))
-    app.confirm(formatLeaveQuestion(app, open, 'lab.stop'), () => app.busy('', leave));
+    app.confirmDiscard(formatLeaveQuestion(app, open, 'lab.stop'), () => app.busy(app.translate('app.opening'), leave));
   else if (open || session.tutorial.isOnOwnCluster) leave();
   else enter();
 }
@@ -21,7 +24,7 @@ export function openSandbox(app: App, enter = (): void => app.busy('', () => app
 /** Resumes a tutorial where the user left off. Without an ID, opens the one in progress, or else the next one. */
 export const openTutorial = (app: App, id?: string): void =>
   openSandbox(app, () =>
-    app.busy('', () => {
+    app.busy(app.translate('app.opening'), () => {
       const { tutorial } = app.session;
       const wanted = tutorial.find(id);
       if (!wanted.hasOwnCluster && !tutorial.isPossible) throw new Error(app.translate('tutorial.impossible'));

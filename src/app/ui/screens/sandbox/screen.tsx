@@ -32,6 +32,11 @@ function Sandbox({ terminals }: { terminals: WorkTerminals }) {
 }
 
 export function sandboxScreen(app: App): AppScreen {
-  const terminals = openTerminals(app, 'home');
-  return { showsCluster: true, view: () => <Sandbox terminals={terminals} />, close: () => terminals.tabs.close() };
+  const terminals = openTerminals(app);
+  return {
+    showsCluster: true,
+    requests: terminals.requests,
+    view: () => <Sandbox terminals={terminals} />,
+    close: () => terminals.tabs.close(),
+  };
 }

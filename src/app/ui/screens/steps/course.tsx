@@ -27,7 +27,7 @@ export function courseScreen(app: App, course: Course): AppScreen {
       columns={['right', 'fill', 'right']}
       rows={entries.map((item, index) => ({ cells: [String(index + 1), item.title, statusOf(item)], item }))}
       initial={entries.find(isOpen) ?? findNextEntry(course, completed)}
-      onOpen={(entry) => app.busy('', () => openEntry(entry))}
+      onOpen={(entry) => app.busy(app.translate('app.opening'), () => openEntry(entry))}
       actions={() => [homeAction(app)]}
       describe={({ error, description }) => error ?? description ?? ''}
     />

@@ -158,7 +158,7 @@ function listOtherActions(app: App, open: OpenScenario, viewed: number): Action[
     ...(viewed === steps.page && lab.checks.length > 0 ? [skipAction] : []),
     resetAction(app, lab),
     { ...leaveAction(app, open), ...(viewed > steps.count && { priority: undefined }) },
-    liveAction(app),
+    liveAction(app, app.screen.requests?.latest),
   ];
 }
 
@@ -232,10 +232,11 @@ function Scenario({ initial, terminals, isNew }: { initial: OpenScenario; termin
 
 export function scenarioScreen(app: App, open: OpenScenario): AppScreen {
   const isNew = app.session.terminal() === undefined;
-  const terminals = openTerminals(app, 'home');
+  const terminals = openTerminals(app);
   return {
     ticks: true,
     showsCluster: true,
+    requests: terminals.requests,
     isOfLab: true,
     view: () => <Scenario initial={open} terminals={terminals} isNew={isNew} />,
     close: () => terminals.tabs.close(),

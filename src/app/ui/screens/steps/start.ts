@@ -13,7 +13,7 @@ export function startScenario(app: App, lab: Lab): void {
     if (!hasUnsavedWork(app, open)) begin();
     else {
       const isSame = open.lab.source?.directory === lab.source?.directory;
-      app.confirm(formatLeaveQuestion(app, open, isSame ? 'lab.restart' : 'lab.switch'), begin);
+      app.confirmDiscard(formatLeaveQuestion(app, open, isSame ? 'lab.restart' : 'lab.switch'), begin);
     }
   };
   const preflight = lab.source ? formatPreflight(lab.source, app.deps.translations) : [];

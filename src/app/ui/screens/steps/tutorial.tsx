@@ -21,6 +21,7 @@ import {
   describeStep,
   hintHelp,
   isAsking,
+  type PredictionAnswers,
   type ShownStep,
   stepText,
   tutorialText,
@@ -33,6 +34,15 @@ import { openTerminals, type WorkTerminals } from '../work/terminals.ts';
 import { useSession } from '../work/useSession.ts';
 
 type TutorialWatcher = ReturnType<AppDeps['watchTutorial']>;
+
+/** The answers to each tutorial's predictions, for its result. They outlive the screen, which a restored step replaces. */
+const answersByApp = new WeakMap<App, Record<string, PredictionAnswers>>();
+
+const readAnswers = (app: App, id: string): PredictionAnswers => answersByApp.get(app)?.[id] ?? {};
+
+function saveAnswers(app: App, id: string, answers: PredictionAnswers): void {
+  answersByApp.set(app, { ...answersByApp.get(app), [id]: answers });
+}
 
 /** Closes the terminals while `change` replaces the cluster. It returns false if the result is incomplete. */
 function reopenAfter(app: App, id: string, change: () => boolean): void {
@@ -53,7 +63,12 @@ function listRecoveryActions(app: App, shown: ShownStep, panes: Panes, skipTime:
   const skip = (): void => reopenAfter(app, tutorial.id, () => runner.skipStep());
   const seconds = unmet?.isPending ? step.skip : undefined;
   const skipAction: Action = seconds
-    ? { name: 'tutorial.skip', params: { seconds }, isMain: true, run: () => app.busy('', () => skipTime(seconds)) }
+    ? {
+        name: 'tutorial.skip',
+        params: { seconds },
+        isMain: true,
+        run: () => app.busy(app.translate('tutorial.skipping'), () => skipTime(seconds)),
+      }
     : { name: 'tutorial.skipStep', run: () => app.confirm(app.translate('tutorial.confirmSkip'), skip) };
   const hint: Action = { name: 'lab.hint', key: 'hint', priority: 8, run: () => panes.showHelp(hintHelp(app, shown)) };
   const needsWhy = status.kind === 'stalled' || (status.kind === 'broken' && status.subject !== undefined);
@@ -74,9 +89,11 @@ function restartAction(app: App, { lab, steps, status }: OpenTutorial): Action {
       return true;
     });
   const question = app.translate(lab.hasOwnCluster ? 'tutorial.confirmRestartOwn' : 'tutorial.confirmRestart');
-  const other = { label: app.translate('tutorial.wholeTutorial'), run: () => app.confirm(question, restart) };
+  const other = { label: app.translate('tutorial.wholeTutorial'), run: () => app.confirmDiscard(question, restart) };
   const labels = { yes: app.translate('tutorial.thisStep'), other };
-  const run = steps.done ? other.run : () => app.confirm(app.translate('tutorial.confirmRestore'), restore, labels);
+  const run = steps.done
+    ? other.run
+    : () => app.confirmDiscard(app.translate('tutorial.confirmRestore'), restore, labels);
   const isStuck = !steps.done && (status.kind === 'broken' || status.kind === 'stalled');
   return { name: 'tutorial.restart', key: 'restart', priority: isStuck ? 6 : undefined, run };
 }
@@ -112,13 +129,18 @@ function listNavigation(app: App, { lab, steps }: OpenTutorial, startedAt: numbe
   const following = lab.steps[viewed];
   const finish = (): void => {
     if (lab.hasOwnCluster) app.closeWork();
-    app.show(finishTutorial(app, { time: startedAt === undefined ? undefined : app.deps.now() - startedAt }));
+    const time = startedAt === undefined ? undefined : app.deps.now() - startedAt;
+    app.show(finishTutorial(app, { time, answers: readAnswers(app, lab.id) }));
+    saveAnswers(app, lab.id, {});
     app.closeWork();
   };
   const next: Action = following
     ? { name: 'tutorial.next', params: { title: stepText(translations, { tutorial: lab, step: following }, 'title') } }
     : { name: 'tutorial.finish' };
-  const goOn = (): void => app.busy('', () => (following ? tutorial.move(1) : finish()));
+  const goOn = (): void =>
+    app.busy(app.translate(following ? 'steps.opening' : 'tutorial.finishing'), () =>
+      following ? tutorial.move(1) : finish(),
+    );
   const leave = (to: ScreenName) => (): void =>
     app.busy('', () => leaveTutorial(app, to, tutorialText(translations, lab, 'title')));
   return [
@@ -131,7 +153,7 @@ function listNavigation(app: App, { lab, steps }: OpenTutorial, startedAt: numbe
       run: () => app.busy('', () => tutorial.move(-1)),
     },
     { name: 'tutorial.exit', key: 'finish', run: leave('tutorials') },
-    liveAction(app),
+    liveAction(app, app.screen.requests?.latest),
     {
       name: 'back',
       key: 'back',
@@ -142,8 +164,12 @@ function listNavigation(app: App, { lab, steps }: OpenTutorial, startedAt: numbe
 }
 
 /** A digit at an empty prompt answers the step's prediction. Any command skips it, except one that prints a file. */
-function usePrediction({ step, done }: Pick<ShownStep, 'step' | 'done'>, terminal: WorkTerminals['tabs']['current']) {
-  const [answers, setAnswers] = useState<Readonly<Record<string, ShownStep['answer']>>>({});
+function usePrediction(
+  { tutorial, step, done }: Pick<ShownStep, 'tutorial' | 'step' | 'done'>,
+  terminal: WorkTerminals['tabs']['current'],
+) {
+  const app = useApp();
+  const [answers, setAnswers] = useState<PredictionAnswers>({});
   const answer = answers[step.id];
   const save = (value: ShownStep['answer']): void => setAnswers((before) => ({ [step.id]: value, ...before }));
   const digits = isAsking({ step, done, answer }) ? (step.prediction?.choices.map((_, i) => String(i + 1)) ?? []) : [];
@@ -151,8 +177,10 @@ function usePrediction({ step, done }: Pick<ShownStep, 'step' | 'done'>, termina
     digits.length > 0 ? [{ name: 'live.choose', keyLabel: digits.join(' '), isMain: true }] : [];
   const onKey = ({ name, text }: KeyPress): boolean => {
     const isAnswer = name === 'text' && digits.includes(text) && terminal.isAtEmptyPrompt;
-    if (isAnswer) save(digits.indexOf(text));
-    return isAnswer;
+    if (!isAnswer) return false;
+    save(digits.indexOf(text));
+    saveAnswers(app, tutorial.id, { ...readAnswers(app, tutorial.id), [step.id]: digits.indexOf(text) });
+    return true;
   };
   const skip = (line: string): void => void (/^\s*(cat\s|$)/.test(line) || save('skipped'));
   return { answer, actions, onKey, skip };
@@ -180,7 +208,7 @@ function TutorialScreen({ initial, terminals, startedAt }: TutorialProps) {
   const terminal = terminals.tabs.current;
   const step = tutorialStepAt(lab, viewed);
   const [failure, setFailure] = useState<{ viewed: number; cause: string | undefined }>();
-  const prediction = usePrediction({ step, done }, terminal);
+  const prediction = usePrediction({ tutorial: lab, step, done }, terminal);
   const isRetrying = useTerminalValue(terminal, () => failure !== undefined && terminal.isBusy);
   const shown = {
     answer: prediction.answer,
@@ -223,10 +251,11 @@ function TutorialScreen({ initial, terminals, startedAt }: TutorialProps) {
 /** Shows the tutorial that `openTutorial` entered. */
 export function tutorialScreen(app: App): AppScreen {
   const open = app.session.tutorial.current();
-  const terminals = openTerminals(app, 'home');
+  const terminals = openTerminals(app);
   const startedAt = open.steps.page === 1 ? app.deps.now() : undefined;
   return {
     showsCluster: true,
+    requests: terminals.requests,
     leads: true,
     view: () => <TutorialScreen initial={open} terminals={terminals} startedAt={startedAt} />,
     listPages: () => app.session.pages.forTask(open.lab),

@@ -4,6 +4,8 @@ import { printable } from '#practice/session/index.ts';
 import {
   type ClusterActivity,
   fitActions,
+  type Observations,
+  readObservations,
   type RequestTrace,
   summarizeActivity,
   TraceStepCache,
@@ -11,7 +13,7 @@ import {
 import { useApp } from '../../frame/hooks.ts';
 import { bodyHeight } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderMark } from '../../text/glyphs.ts';
+import { renderBar, renderMark } from '../../text/glyphs.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { renderConnection } from '../../text/connection.ts';
@@ -26,6 +28,7 @@ interface Scene {
   id: string;
   activity?: ClusterActivity;
   request?: RequestTrace | undefined;
+  ranking?: Observations['ranking'];
 }
 
 const boxes = { rows: 8, minWidth: 100 };
@@ -37,23 +40,27 @@ function useScene({ id, live }: ShownStep['step']): Scene | undefined {
   const { deps } = useApp();
   const { translations } = deps;
   const [scene, setScene] = useState<Scene>();
-  const opened = useRef<{ id: string; revision: number; serial: number | undefined }>(undefined);
+  const opened = useRef<Scene & { revision: number; serial: number | undefined }>(undefined);
   useLayoutEffect(() => {
     if (!live) return;
     const [poller, cache] = [deps.observeCluster(), new TraceStepCache()];
     const read = (): void => {
       const { cluster } = poller;
-      const { lastRequest, etcd } = cluster.state;
+      const { etcd } = cluster.state;
+      const { ranking, logRequest } = readObservations(cluster.state) ?? {};
+      const lastRequest = live === 'logs' ? logRequest : cluster.state.lastRequest;
       const steps = live === 'components' ? cache.of(cluster) : [];
       if (opened.current?.id !== id)
         opened.current = {
           id,
           revision: Math.max(etcd.revision, steps.at(-1)?.revision ?? 0),
           serial: lastRequest?.serial,
+          ranking,
         };
       const { revision, serial } = opened.current;
       const later = steps.filter((step) => step.revision > revision);
       if (live === 'components') setScene({ id, activity: summarizeActivity(cluster, later, translations) });
+      else if (live === 'scores') setScene({ id, ranking: ranking === opened.current.ranking ? undefined : ranking });
       else setScene({ id, request: lastRequest?.serial === serial ? undefined : lastRequest });
     };
     poller.watch(read);
@@ -73,7 +80,29 @@ function renderRows({ rows }: ClusterActivity, { theme, width }: TextStyle): str
   });
 }
 
-function choosePicture({ activity, request }: Scene, room: number, style: TextStyle): LivePicture | undefined {
+/** One row for each node: the reason of the filter that has removed it, or else its score. */
+function renderRanking({ ranking }: Scene, { theme, translations }: TextStyle): string[] {
+  if (!ranking) return [];
+  const { chosen, scores, rejections } = ranking;
+  const nodes = [...new Set([...rejections.keys(), chosen, ...scores.keys()])];
+  return nodes.map((node) => {
+    const [score, reason] = [scores.get(node), rejections.get(node)?.reasons[0]?.replace('node(s) ', '')];
+    const mark = renderMark(reason ? 'failed' : node === chosen ? 'passed' : 'link', theme);
+    const start = `${mark} ${theme.strong(fitToWidth(printable(node), Math.max(...nodes.map(widthOf))))}   `;
+    if (reason) return start + translations.format('live.filtered', { reason: printable(reason) });
+    if (score === undefined) return start + translations.format('live.onlyNode');
+    const bar = renderBar(
+      score / Math.max(1, ...scores.values()),
+      24,
+      theme,
+      node === chosen ? theme.success : theme.quiet,
+    );
+    return `${start}${bar} ${translations.format('live.score', { score })}`;
+  });
+}
+
+function choosePicture(scene: Scene, room: number, style: TextStyle): LivePicture | undefined {
+  const { activity, request } = scene;
   const isWide = style.width >= boxes.minWidth;
   if (activity && room >= boxes.rows && isWide && fitsShortBoxes(activity.diagram, style.width))
     return { rows: boxes.rows, isStacked: true, view: () => <ComponentBoxes diagram={activity.diagram} isShort /> };
@@ -81,7 +110,7 @@ function choosePicture({ activity, request }: Scene, room: number, style: TextSt
     ? renderRows(activity, style)
     : request
       ? renderConnection(request, isWide ? room : 0, style)
-      : [];
+      : renderRanking(scene, style);
   if (lines.length === 0 || lines.length > room) return undefined;
   return { rows: lines.length, isStacked: true, view: () => <Lines lines={lines} /> };
 }

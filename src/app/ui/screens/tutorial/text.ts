@@ -58,10 +58,19 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
     return translations.format('tutorial.broken', { name: status.subject.name });
   if (status.kind === 'broken') return shown.failure ? translations.format('tutorial.failed') : '';
   if (status.kind !== 'incomplete' && status.kind !== 'waiting') return '';
+  if (status.kind === 'incomplete' && status.hasFailed) return translations.format('tutorial.failed');
   if (!unmet) return translations.format('tutorial.unexpectedOutput');
   const name = unmet.expectation;
   const what = translateOr(translations, tutorial, `expectations.${name}`, tutorial.expectations?.[name] ?? name);
   return translations.format(status.kind === 'waiting' ? 'tutorial.waiting' : 'tutorial.missing', { what });
+}
+
+/** A misspelled word comes first, unless `why` has explained the failure. */
+function describeMistake(translations: Translations, shown: ShownStep): string {
+  const { status } = shown;
+  const problem = describeProblem(translations, shown);
+  const typo = problem !== '' && !(status.kind === 'broken' && shown.failure?.cause) && 'typo' in status && status.typo;
+  return typo ? `${translations.format('tutorial.typo', { ...typo })} ${problem}` : problem;
 }
 
 /** Returns what the user should do next: a sentence, if the commands need one, and the commands. */
@@ -82,18 +91,39 @@ function describeNextAction(
 export const isAsking = ({ step, done, answer }: Pick<ShownStep, 'step' | 'done' | 'answer'>): boolean =>
   step.prediction !== undefined && !done && answer === undefined;
 
-/** Renders the question with its choices, then the user's choice, and its verdict once the step is complete. */
-function renderPrediction(shown: ShownStep, style: TextStyle): readonly string[] {
-  const { tutorial, step, answer, done } = shown;
-  const { theme, width, translations } = style;
-  if (!step.prediction) return [];
+function translatePrediction({ tutorial, step }: Pick<ShownStep, 'tutorial' | 'step'>, translations: Translations) {
   const translate = (path: string, english = ''): string =>
     translateOr(translations, tutorial, `steps.${step.id}.prediction.${path}`, english);
-  const choices = step.prediction.choices.map(({ text, feedback }, i) => ({
+  const choices = (step.prediction?.choices ?? []).map(({ text, feedback }, i) => ({
     text: translate(`choices.${i}.text`, text),
     feedback: translate(`choices.${i}.feedback`, feedback),
   }));
-  const question = wrapText(translate('question', step.prediction.question), width).map(theme.strong);
+  const correct = translations.format('live.answer', { answer: choices.find(({ feedback }) => !feedback)?.text ?? '' });
+  return { question: translate('question', step.prediction?.question), choices, correct };
+}
+
+/** The user's answers to the predictions of a tutorial, by the ID of the step. */
+export type PredictionAnswers = Readonly<Record<string, ShownStep['answer']>>;
+
+/** Repeats each question that the user has answered wrongly, with the right answer. */
+export function renderMissedPredictions(tutorial: Tutorial, answers: PredictionAnswers, style: TextStyle): string[] {
+  const { translations, theme, width } = style;
+  return tutorial.steps.flatMap((step) => {
+    const answer = answers[step.id];
+    const { question, choices, correct } = translatePrediction({ tutorial, step }, translations);
+    if (typeof answer !== 'number' || !choices[answer]?.feedback) return [];
+    const text = `${stepText(translations, { tutorial, step }, 'title')}: ${question} ${correct}`;
+    return hangIndent(`${renderMark('partial', theme)} `, wrapText(text, width - 2));
+  });
+}
+
+/** Renders the question with its choices, then the user's choice, and its verdict once the step is complete. */
+function renderPrediction(shown: ShownStep, style: TextStyle): readonly string[] {
+  const { step, answer, done } = shown;
+  const { theme, width, translations } = style;
+  if (!step.prediction) return [];
+  const { choices, correct, ...prediction } = translatePrediction(shown, translations);
+  const question = wrapText(prediction.question, width).map(theme.strong);
   if (isAsking(shown)) {
     const items = choices.map(({ text }, i) => `  ${theme.selected(String(i + 1))} ${text}`);
     const row = ['    ', ' '].map((gap) => items.join(gap)).find((line) => widthOf(line) <= width);
@@ -102,7 +132,6 @@ function renderPrediction(shown: ShownStep, style: TextStyle): readonly string[]
   const choice = typeof answer === 'number' ? choices[answer] : undefined;
   if (!choice) return [];
   const chosen = translations.format('live.chosen', { choice: choice.text });
-  const correct = translations.format('live.answer', { answer: choices.find(({ feedback }) => !feedback)?.text ?? '' });
   // The feedback can refer to the user's choice, so it follows that directly.
   const verdict = done && choice.feedback ? `${chosen} ${choice.feedback} ${correct}` : chosen;
   const mark = renderMark(!done ? 'current' : choice.feedback ? 'partial' : 'passed', theme);
@@ -121,7 +150,7 @@ export function renderStep(shown: ShownStep, style: TextStyle): TaskLines {
     return { lead: [heading, ...renderPrediction(shown, style)], context: [], body };
   }
   const [sentence, ...commands] = describeNextAction(translations, shown);
-  const problem = renderProse(describeProblem(translations, shown), { ...style, width: width - 2 });
+  const problem = renderProse(describeMistake(translations, shown), { ...style, width: width - 2 });
   const mark = renderMark(shown.status.kind === 'broken' ? 'failed' : 'partial', theme);
   return {
     lead: [theme.title(title)],

@@ -1,4 +1,5 @@
 // The actions that all work screens share: terminal tabs, the panes, and inserting a command or a name.
+import type { RequestTrace } from '#practice/trace/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
 import type { TerminalTabs } from '../../terminal/tabs.ts';
@@ -9,7 +10,11 @@ import { joinParts } from './fit.ts';
 import type { WorkContent, WorkLayout } from './measure.ts';
 import type { Panes } from './panes.ts';
 
-export const liveAction = (app: App): Action => ({ name: 'live', key: 'live', run: () => app.load('live') });
+/** After a request that has failed, the footer offers its picture. */
+export function liveAction(app: App, request?: RequestTrace): Action {
+  const hasFailed = request?.hops.some(({ failure }) => failure);
+  return { name: 'live', key: 'live', priority: hasFailed ? 8 : undefined, run: () => app.load('live') };
+}
 
 export function tabActions(app: App, tabs: TerminalTabs): Action[] {
   const open: Action = { name: 'work.newTab', key: 'newTerminal', run: () => app.busy('', () => tabs.open()) };
@@ -24,7 +29,7 @@ export function tabActions(app: App, tabs: TerminalTabs): Action[] {
       key: 'closeTerminal',
       run: () =>
         terminal.isBusy || terminal.options.shell.listCommands?.().length
-          ? app.confirm(app.translate('work.closeBusy'), close)
+          ? app.confirmDiscard(app.translate('work.closeBusy'), close)
           : close(),
     },
     ...tabs.all.map((_, index) => ({

@@ -2,8 +2,8 @@
 
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
 
-/** The rows that the terminal keeps: usually, and while the whole task is shown. */
-const terminalRows = { usual: 8, min: 3 };
+/** The rows that the terminal keeps: usually, below a failing requirement and its help, and while the whole task is shown. */
+const terminalRows = { usual: 8, withHelp: 5, min: 3 };
 
 /** The rows of content that a panel needs for everything, and for what the user must see. */
 export interface RowDemand {
@@ -16,6 +16,8 @@ export interface LayoutDemand {
   rows: number;
   task: RowDemand;
   panel: RowDemand | undefined;
+  /** The rows of the requirement that the panel is about. */
+  requirement?: number;
   /** The rows that the terminal has filled. */
   usedRows: number;
   isTaskWhole: boolean;
@@ -29,7 +31,15 @@ export interface RowDivision {
   panel: number;
 }
 
-export function stackRows({ rows, task, panel, usedRows, isTaskWhole, share }: LayoutDemand): RowDivision {
+export function stackRows({
+  rows,
+  task,
+  panel,
+  requirement = 0,
+  usedRows,
+  isTaskWhole,
+  share,
+}: LayoutDemand): RowDivision {
   // The task has a blank row above it, and each panel also has a title.
   const shared = rows - 3;
   const usual = clamp(Math.floor(rows * 0.38), terminalRows.min, terminalRows.usual);
@@ -40,9 +50,11 @@ export function stackRows({ rows, task, panel, usedRows, isTaskWhole, share }: L
     const needed = isTaskWhole ? 0 : canBorrow ? Math.min(kept, usedRows) : kept;
     return { task: Math.min(task.all, shared - Math.max(terminalRows.min, needed)), panel: 0 };
   }
-  const room = shared - kept - 2;
-  const taskRows = Math.min(task.all, Math.max(task.essential, room - panel.all), room - panel.essential);
-  if (taskRows < clamp(task.all, 1, 2)) return { task: 0, panel: Math.min(panel.all, room + 1) };
+  const lacking = requirement > 0 && share === undefined ? requirement + panel.essential - (shared - kept - 2) : 0;
+  const room = shared - kept - 2 + clamp(lacking, 0, kept - terminalRows.withHelp);
+  const leftByPanel = Math.max(room - panel.essential, Math.min(requirement, Math.floor(room / 3)));
+  const taskRows = Math.min(task.all, Math.max(task.essential, room - panel.all), leftByPanel);
+  if (taskRows < clamp(requirement || task.all, 1, 2)) return { task: 0, panel: Math.min(panel.all, room + 1) };
   return { task: taskRows, panel: Math.min(panel.all, room - taskRows) };
 }
 

@@ -20,6 +20,7 @@ import {
 } from './fit.ts';
 import { divideBoxes, type RowDemand, stackRows } from './layout.ts';
 import type { Panes } from './panes.ts';
+import { findRequirement, fitAround, splitRequirements } from './requirement.ts';
 
 /** A picture of the cluster, which is shown while no other panel is open. */
 export interface LivePicture {
@@ -53,7 +54,8 @@ export interface WorkLayout {
   /** The width of the text in the task and in the panel. */
   textWidth: number;
   panel: PanelKind | undefined;
-  task: TextWindow & { cutAt?: number; hidden: number };
+  /** With `isExcerpt`, it shows only the failing requirement and its neighbors. */
+  task: TextWindow & { cutAt?: number; hidden: number; isExcerpt?: boolean };
   /** The rows of any panel, with the lines of the help or of the documentation. */
   content: TextWindow;
   parts: readonly HelpPart[];
@@ -78,10 +80,28 @@ function scrollText(all: readonly string[], fitted: readonly string[], rows: num
   return { lines, all, rows, first, next: missing < 0 || isWhole ? undefined : missing };
 }
 
-function scrollTask(text: TaskLines, rows: number, { taskFirst, revealed }: Panes): WorkLayout['task'] {
+interface FailingRequirement {
+  blocks: readonly (readonly string[])[];
+  index: number;
+}
+
+/** The parts of the help with the first rank describe the first failure. */
+function findFailing({ body }: TaskLines, parts: readonly HelpPart[]): FailingRequirement {
+  const blocks = splitRequirements(body);
+  return { blocks, index: findRequirement(blocks, joinParts(parts.filter(({ rank }) => !rank))) };
+}
+
+function scrollTask(
+  text: TaskLines,
+  rows: number,
+  { taskFirst, revealed }: Panes,
+  failing?: FailingRequirement,
+): WorkLayout['task'] {
   const [all, fitted] = [joinTask(text), fitTask(text, rows)];
   const target = revealed === undefined ? -1 : all.findLastIndex((line) => line.includes(revealed));
   const first = taskFirst ?? (target < 0 ? undefined : target - Math.floor(rows / 3));
+  if (failing && fitted.hidden > 0 && first === undefined)
+    return { ...scrollText(all, fitAround(failing.blocks, failing.index, rows), rows), hidden: 0, isExcerpt: true };
   const window = scrollText(all, fitted.lines, rows, first);
   return first === undefined ? { ...fitted, ...window } : { ...window, hidden: Math.max(0, all.length - rows) };
 }
@@ -104,6 +124,9 @@ function measurePanel(
 ): RowDemand {
   if (kind === 'help') return { all: joinParts(parts).length, essential: countEssentialRows(parts) };
   const half = Math.floor(app.size.rows / 2) - boxInset.rows;
+  const example = kind === 'docs' ? content.panes.page?.findExample(width) : undefined;
+  const exampleRows = example && example.last - example.first + 1;
+  if (exampleRows) return { all: Math.max(half, exampleRows), essential: Math.min(half, exampleRows) };
   const rows = { menu: menuRows(app, width), live: content.live?.rows ?? 0, docs: content.panes.page ? half : 0 }[kind];
   return { all: rows, essential: kind === 'live' && content.panes.isTaskWhole ? 0 : rows };
 }
@@ -128,7 +151,9 @@ export function measureWork(
   const marked = names[panes.inserted ?? -1];
   const text = content.task.render(app.textStyle(textWidth, marked ? { ...app.theme, marked } : app.theme));
   const body = bodyHeight(app.size);
+  const failing = chosen === 'help' && panes.help?.namesFailure ? findFailing(text, parts) : undefined;
   const demand = {
+    requirement: failing?.blocks[failing.index]?.length ?? 0,
     ...{ rows: body, usedRows, isTaskWhole: Boolean(panes.isTaskWhole) && !hasDocsFocus },
     task: panes.isZoomed ? { all: 0, essential: 0 } : { all: joinTask(text).length, essential: countCompactRows(text) },
     panel: chosen && measurePanel(app, chosen, content, textWidth, parts),
@@ -143,7 +168,7 @@ export function measureWork(
   const stackedHeight = (rows.task && rows.task + 1) + (panel ? contentRows + panelRows : 0);
   return {
     ...{ hasBoxes, textWidth, panel, parts },
-    task: scrollTask(text, rows.task, panes),
+    task: scrollTask(text, rows.task, panes, failing),
     content: scrollPanel(panel, panes, parts, textWidth, contentRows),
     lowerHeight: body - (hasBoxes ? rows.task + boxInset.rows + 1 : stackedHeight),
   };
@@ -157,7 +182,11 @@ function scrollPanel(
   rows: number,
 ): TextWindow {
   const { page, panelFirst } = panes;
-  if (kind === 'docs' && page) return scrollText(page.lines(width), [], rows, panelFirst ?? page.first);
+  if (kind === 'docs' && page) {
+    const example = page.findExample(width);
+    const first = example ? Math.min(example.first, Math.max(page.first, example.last + 1 - rows)) : page.first;
+    return scrollText(page.lines(width), [], rows, panelFirst ?? first);
+  }
   const shown = kind === 'help' ? parts : [];
   return scrollText(joinParts(shown), fitParts(shown, rows), rows, panelFirst ?? scrollToAnchor(shown, rows));
 }

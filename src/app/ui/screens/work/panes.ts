@@ -10,6 +10,8 @@ export interface HelpContent {
   note?: string;
   /** The key that shows more, with the name of its action. It has none once everything is shown. */
   series?: { key: 'hint' | 'solution'; action: string | undefined };
+  /** Whether it is about a failing requirement, which a shortened task then keeps. */
+  namesFailure?: boolean;
   /** The content is rendered again when this returns another value. */
   readVersion?(): unknown;
   /** Called with each command that the user runs while the panel is open. Returns a line of its output to mark. */

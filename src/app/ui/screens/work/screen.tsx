@@ -148,7 +148,7 @@ export function WorkScreen(props: WorkScreenProps) {
     if (pressWhileScrolling({ panes, layout, terminal }, key) || props.onKey?.(key)) return true;
     if (key.name === 'enter' && panes.isTaskWhole) panes.change({ isTaskWhole: false, taskFirst: undefined });
     if (key.isWheel) terminal.press({ ...key, name: `shift-${key.name}` });
-    else if (!isPaused || /^(shift-(page)?(up|down)|ctrl-d)$/.test(key.name)) terminal.press(key);
+    else if (!isPaused || /^shift-(page)?(up|down)$/.test(key.name)) terminal.press(key);
     return rendersItself;
   });
   const hasOwnInsert = isPaused || props.actions.some(({ key }) => key === 'insert');

@@ -1,10 +1,10 @@
 // Opens the terminals of a work screen. They outlive its components, because commands keep running behind other screens.
 import type { ShellOptions } from '../../appDeps.ts';
-import type { App, ScreenName } from '../../context.ts';
+import type { App } from '../../context.ts';
 import { type TabHandle, TerminalTabs } from '../../terminal/tabs.ts';
 import { Terminal, type TerminalOptions } from '../../terminal/terminal.ts';
-import { renderMark } from '../../text/glyphs.ts';
 import { stripStyles } from '../../text/width.ts';
+import { RequestFollower } from './requestFollower.ts';
 import type { HelpContent } from './panes.ts';
 import { createLabCommandHandler, type LabCommands, sandboxCommands } from '../lab/commands.ts';
 
@@ -18,6 +18,8 @@ export interface TerminalHandlers extends Pick<TerminalOptions, 'onCommand'> {
 export interface WorkTerminals {
   readonly tabs: TerminalTabs;
   handlers: TerminalHandlers;
+  /** Undefined if the task has no Live. */
+  readonly requests?: RequestFollower | undefined;
 }
 
 /** A tab of an exam needs the cluster of this task. A login also displays the task. */
@@ -28,15 +30,8 @@ export interface TaskRequest {
   tab: TabHandle;
 }
 
-/**
- * The app goes to `exitTo` when the user exits the last shell. With `connectTask`, as in an exam, a new shell opens
- * instead, and `cka-lab` does not exist.
- */
-export function openTerminals(
-  app: App,
-  exitTo: ScreenName,
-  connectTask?: (request: TaskRequest) => Promise<boolean>,
-): WorkTerminals {
+/** With `connectTask`, as in an exam, `cka-lab` does not exist. */
+export function openTerminals(app: App, connectTask?: (request: TaskRequest) => Promise<boolean>): WorkTerminals {
   const labCommand: ShellOptions['labCommand'] = (...args) =>
     createLabCommandHandler(app, terminals.handlers.commands ?? sandboxCommands(app))(...args);
   const shells = app.deps.openTabs(connectTask ? {} : { labCommand });
@@ -46,14 +41,12 @@ export function openTerminals(
     );
     if (tab.isFirst) app.workShell = shell;
     const onExit = (): void => {
-      // Candidates type `exit` between tasks, and the next `ssh` must reach a prompt.
-      if (connectTask && tabs.all.length === 1) tabs.open();
-      if (!tab.close()) {
-        app.closeWork();
-        app.navigate(exitTo);
-        app.terminalLeft();
-        app.showMessage(app.translate('work.exited'));
+      // Candidates type `exit` all the time, and the next command must reach a prompt.
+      if (tabs.all.length === 1) {
+        tabs.open();
+        if (!connectTask) app.showMessage(app.translate('work.exited'));
       }
+      tab.close();
       app.changed();
     };
     const terminal: Terminal = new Terminal({
@@ -63,9 +56,10 @@ export function openTerminals(
       edit: (name, text, requested) => tab.whenSelected().then(() => app.edit(name, text, tabs.reference(), requested)),
       onExit,
       onCommand(command, keys, output) {
+        terminals.requests?.commandEnded();
         terminals.handlers.onCommand?.(command, keys, output);
         const line = terminals.handlers.findLineToMark?.(command, stripStyles(output));
-        if (line !== undefined) terminal.markOutput(line, app.theme.strong, renderMark('passed', app.theme));
+        if (line !== undefined) terminal.markOutput(line, app.theme.strong, app.theme.accent('←'));
         // A newcomer tries these words, which bash does not know in this sense.
         if (/^\s*(help|hint)\s*$/.test(command)) terminal.printMessage(app.theme.strong(app.translate('work.keys')));
         app.sessionChanged();
@@ -73,7 +67,11 @@ export function openTerminals(
     });
     return { terminal, discard };
   });
-  const terminals: WorkTerminals = { tabs, handlers: {} };
+  const terminals: WorkTerminals = {
+    tabs,
+    handlers: {},
+    requests: connectTask ? undefined : new RequestFollower(app.deps),
+  };
   while (shells.hasUnopened() && tabs.canOpen) tabs.open();
   tabs.select(0);
   return terminals;

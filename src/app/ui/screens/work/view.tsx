@@ -10,6 +10,7 @@ import { boxInset, Panel, panelRows } from '../../frame/panel.tsx';
 import { TerminalPane, useTerminalValue } from '../../frame/terminalPane.tsx';
 import { Lines, Paragraph } from '../../frame/text.tsx';
 import type { TerminalTabs } from '../../terminal/tabs.ts';
+import { extractTaskNames } from '../../text/markdown.ts';
 import { alignLeftRight, stripStyles, truncateToWidth, widthOf } from '../../text/width.ts';
 import type { WorkContent, WorkLayout } from './measure.ts';
 
@@ -87,7 +88,7 @@ function cutAtWord(line: string, width: number): string {
 }
 
 /** A shortened task names the key that shows all of it, in the row at which it was cut. */
-function TaskRows({ layout: { task, textWidth }, panes }: WorkBodyProps) {
+function TaskRows({ layout: { task, textWidth }, panes, task: { markdown } }: WorkBodyProps) {
   const app = useApp();
   const marker = panes.focus === 'task' ? formatKeyNote(app, '↑↓', 'scroll') : formatKeyNote(app, '^T', 'wholeTask');
   const markedRow = task.cutAt ?? (task.hidden > 0 ? task.lines.length - 1 : undefined);
@@ -95,7 +96,11 @@ function TaskRows({ layout: { task, textWidth }, panes }: WorkBodyProps) {
     y === markedRow ? alignLeftRight(cutAtWord(line, textWidth - widthOf(marker) - 2), marker, textWidth) : line,
   );
   return (
-    <Region isPane onWheel={(step) => panes.change({ taskFirst: task.first + step })}>
+    <Region
+      isPane
+      names={extractTaskNames(markdown)}
+      onWheel={(step) => panes.change({ taskFirst: task.first + step })}
+    >
       <Lines lines={lines} height={task.rows} />
     </Region>
   );
@@ -117,7 +122,7 @@ function UpperPanel({ layout, panes, live }: WorkBodyProps) {
     content.next === undefined
       ? content.first > 0 && formatKeyNote(app, 'PgUp', 'more')
       : formatKeyNote(app, 'PgDn', 'more'),
-    task.rows === 0 && formatKeyNote(app, '^T', 'wholeTask'),
+    (task.rows === 0 || task.isExcerpt) && formatKeyNote(app, '^T', 'wholeTask'),
     help ? help.note : formatKeyNote(app, 'F8', 'enlarge'),
   );
   return (

@@ -1,0 +1,43 @@
+// Chooses the requirement of a task that a failed check or a hint is about. The lab format does not link a check to a
+// sentence of the task, so it is the one that shares the most distinctive words with the help.
+import { stripStyles } from '../../text/width.ts';
+
+const commonWord = /^(the|and|that|with|for|from|not|its|has|have|are|but|this|your?|must|any|all|only|task|use)$/;
+
+/** Names such as `books-guard` stay whole, and a plural matches its singular. */
+function listWords(lines: readonly string[]): Set<string> {
+  const words =
+    stripStyles(lines.join(' '))
+      .toLowerCase()
+      .match(/\w[\w-]+\w|\d\d/g) ?? [];
+  return new Set(words.filter((word) => !commonWord.test(word)).map((word) => word.replace(/(ed|es|e|s)$/, '')));
+}
+
+/** Splits rendered lines into their paragraphs and top-level list items. */
+export function splitRequirements(lines: readonly string[]): string[][] {
+  const blocks: string[][] = [];
+  for (const [y, line] of lines.entries()) {
+    const text = stripStyles(line);
+    const startsBlock = y === 0 || /^(\d+\.|•) /.test(text) || (lines[y - 1] === '' && /^\S/.test(text));
+    if (startsBlock) blocks.push([]);
+    if (line !== '') blocks.at(-1)?.push(line);
+  }
+  return blocks;
+}
+
+/** Returns the index of the best match, which is 0 if no word matches. */
+export function findRequirement(blocks: readonly (readonly string[])[], help: readonly string[]): number {
+  const [wanted, all] = [[...listWords(help)], blocks.map(listWords)];
+  const weigh = (word: string): number => 1 / all.filter((words) => words.has(word)).length ** 2;
+  const scores = all.map((words) => wanted.reduce((sum, word) => sum + (words.has(word) ? weigh(word) : 0), 0));
+  return Math.max(0, scores.indexOf(Math.max(...scores)));
+}
+
+/** Returns that requirement, with as many whole ones before it and after it as fit. */
+export function fitAround(blocks: readonly (readonly string[])[], index: number, height: number): string[] {
+  let [first, end] = [index, index + 1];
+  const fits = (from: number, to: number): boolean => blocks.slice(from, to).flat().length <= height;
+  while (first > 0 && fits(first - 1, end)) first--;
+  while (end < blocks.length && fits(first, end + 1)) end++;
+  return blocks.slice(first, end).flat().slice(0, height);
+}
