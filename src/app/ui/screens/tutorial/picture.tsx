@@ -133,8 +133,9 @@ export function useStepPicture(
   };
   const usual = measureRoom(panes.share);
   const most = panes.share === undefined ? rows - 5 - minTerminalRows - text : usual;
-  const live = choosePicture(scene, usual, style) ?? choosePicture(scene, most, style);
-  if (!live) return { panes };
+  const picture = choosePicture(scene, usual, style) ?? choosePicture(scene, most, style);
+  if (!picture) return { panes };
+  const live = { ...picture, isFullSize: step.live === 'scores' || step.live === 'logs' };
   if (live.rows <= usual || panes.help || panes.page) return { live, panes };
   return { live, panes: { ...panes, share: Math.ceil((100 * (text + live.rows + 2)) / (rows - 3)) } };
 }

@@ -27,6 +27,8 @@ export interface LivePicture {
   rows: number;
   /** Without it, the picture is shown only beside the task. */
   isStacked?: boolean;
+  /** Set if Live has no tab with a larger form of it. */
+  isFullSize?: boolean;
   view(rows: number): ReactNode;
 }
 

@@ -113,7 +113,11 @@ function UpperPanel({ layout, panes, live }: WorkBodyProps) {
   if (panel === 'menu') return <MenuPanel {...box} />;
   if (panel === 'live')
     return (
-      <Panel title={app.translate('actions.live.label')} note={formatKeyNote(app, 'F9', 'enlarge')} {...box}>
+      <Panel
+        title={app.translate('actions.live.label')}
+        note={live?.isFullSize ? '' : formatKeyNote(app, 'F9', 'enlarge')}
+        {...box}
+      >
         {live?.view(content.rows)}
       </Panel>
     );
