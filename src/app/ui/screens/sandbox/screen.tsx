@@ -34,7 +34,7 @@ function Sandbox({ terminals }: { terminals: WorkTerminals }) {
         {
           name: 'resetSandbox',
           key: 'restart',
-          run: () => app.confirm(app.translate('work.resetSandbox'), () => resetSandbox(app)),
+          run: () => app.confirmDiscard(app.translate('work.resetSandbox'), () => resetSandbox(app)),
         },
         { name: 'back', key: 'back', priority: 8, run: () => app.navigate('home') },
       ]}
@@ -44,6 +44,11 @@ function Sandbox({ terminals }: { terminals: WorkTerminals }) {
 }
 
 export function sandboxScreen(app: App): AppScreen {
-  const terminals = openTerminals(app, 'home');
-  return { showsCluster: true, view: () => <Sandbox terminals={terminals} />, close: () => terminals.tabs.close() };
+  const terminals = openTerminals(app);
+  return {
+    showsCluster: true,
+    requests: terminals.requests,
+    view: () => <Sandbox terminals={terminals} />,
+    close: () => terminals.tabs.close(),
+  };
 }
