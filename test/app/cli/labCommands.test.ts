@@ -86,7 +86,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
       'Cause: ClusterRole workload-creator would allow the request, but no binding grants it to ServiceAccount shipyard/crane-bot. Where: a new RoleBinding';
     expect(collapseWhitespace(type('cka-lab check'))).toBe(
       collapseWhitespace(`${lab.title}
-      Not done yet: The next requirement is "${permissions?.title}". RoleBinding crane-bot in namespace shipyard does not exist.
+      Not done yet: The next requirement is "${permissions?.title}". RoleBinding crane-bot does not exist.
       10/10 ✓ passed ${account?.title}
       0/40 × failed ${permissions?.title}
         ${forbidden('deployments')}; ${unbound}
