@@ -118,3 +118,4 @@ explanation: |
   kube-apiserver encrypts with the first provider in the list, and tries all of them to decrypt. If `identity` is first,
   nothing is encrypted. If it is missing, the Secrets that are still unencrypted become unreadable. If the API server
   does not come back, `crictl logs` shows the error.
+  Outside the exam, also add the flag and the volume to `kubeadm-config`, or an upgrade removes them.

@@ -1,8 +1,8 @@
 # Generate a key, and write the configuration
-# Keep `identity` last, so that unencrypted Secrets remain readable.
+# Keep `identity` last, so that unencrypted Secrets remain readable. Only root may read the key.
 #docs Write an encryption configuration file
 key=$(ssh controlplane openssl rand -base64 32)
-ssh controlplane sudo mkdir -p /etc/kubernetes/encryption
+ssh controlplane sudo mkdir -p -m 700 /etc/kubernetes/encryption
 ssh controlplane sudo tee /etc/kubernetes/encryption/config.yaml <<EOF
 apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration

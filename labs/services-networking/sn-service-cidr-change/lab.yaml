@@ -125,3 +125,4 @@ explanation: |
   The API server allocates cluster IPs from the ServiceCIDR objects. It uses `--service-cluster-ip-range` only to
   create the ServiceCIDR `kubernetes` if that is missing. A cluster IP is immutable, so a complete migration also
   recreates every Service, reissues the API server's certificate and updates the kubelets' `clusterDNS`.
+  On a real cluster, complete it, so that the flag matches the ServiceCIDR `kubernetes` again.

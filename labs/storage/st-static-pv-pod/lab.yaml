@@ -155,3 +155,4 @@ checks:
 explanation: |
   With static provisioning, `storageClassName` only has to match between the PVC and the PersistentVolume. A PVC that
   requests more than the capacity of a volume cannot bind to it, and one that requests less gets the whole volume.
+  A `hostPath` volume is only for tests, because a Pod on another node would not find its data.

@@ -44,3 +44,4 @@ repair: |
 explanation: >-
   Without its certificate, the kubelet falls back to a bootstrap kubeconfig, which kubeadm deleted after the node
   joined. Issue new credentials for the user `system:node:__NODE__` in the group `system:nodes`.
+  The embedded certificate expires, so outside the exam, point the file to `kubelet-client-current.pem` afterward.

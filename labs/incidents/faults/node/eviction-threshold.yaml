@@ -21,9 +21,9 @@ investigation: |
   ssh __NODE__ sudo grep eviction /var/lib/kubelet/config.yaml
   #> evictionHard
 repair: |
-  # Restore the default threshold of 100Mi
-  # The kubelet reads its settings only at startup, so restart it.
-  ssh __NODE__ sudo sed -i s/99%/100Mi/ /var/lib/kubelet/config.yaml
+  # Restore the default thresholds
+  # Setting one threshold disables the others, so delete the line. Then restart the kubelet.
+  ssh __NODE__ sudo sed -i /^evictionHard/d /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=MemoryPressure=false node/__NODE__ --timeout=2m
 explanation: >-

@@ -188,7 +188,8 @@ function addName({ dnsName }: CertificatesSpec): Subtask {
       ),
     ],
     hint: '`kubeadm init phase certs apiserver` creates the certificate if its files do not exist, and has a flag for extra names.',
-    explanation: '`kubeadm certs renew` copies the names from the old certificate, so it cannot add one.',
+    explanation:
+      '`kubeadm certs renew` copies the names from the old certificate, so it cannot add one. Outside the exam, also add the name to `certSANs` in `kubeadm-config`.',
   };
 }
 

@@ -166,7 +166,7 @@ export function buildKubeletTask(node: string, settings: readonly KubeletSetting
     ],
     hint: `Edit ${code(path)}, and restart the kubelet.`,
     explanation:
-      'The kubelet reads its configuration only when it starts. The allocatable resources of a node are its capacity, minus the reservations and the eviction threshold.',
+      'The kubelet reads its configuration only when it starts. The allocatable resources of a node are its capacity, minus the reservations and the eviction threshold. `kubeadm upgrade` overwrites the file.',
   };
   return composeTask([subtask], {
     host: node,

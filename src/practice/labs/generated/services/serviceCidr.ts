@@ -208,7 +208,7 @@ function setFlags(spec: ServiceCidrSpec): Subtask {
     ],
     hint: 'Both manifests in `/etc/kubernetes/manifests` have the flag `--service-cluster-ip-range`.',
     explanation:
-      'The API server uses its flag only to create the ServiceCIDR `kubernetes` if that is missing. Changing the flag alone therefore adds no addresses, and moves no Service. A full migration also changes the certificate of the API server, `kubeadm-config` and `clusterDNS`.',
+      'The API server uses its flag only to create the ServiceCIDR `kubernetes` if that is missing. Changing the flag alone therefore adds no addresses, and moves no Service. A real cluster needs the full migration, which also changes that ServiceCIDR, the certificate of the API server, `kubeadm-config` and `clusterDNS`.',
   };
 }
 
