@@ -146,7 +146,7 @@ home:
     weak-skill: 'Trains {skill}'
     missing-domain: 'Tests {domain}'
     failed-lab: 'Not solved {when}'
-    exam-slips: Finished exam answers lost points
+    exam-slips: Slips cost points in your exam
     copied-lab: Now without the solution
     practiced-skill: 'Can prove {skill}'
     failed-skill: 'Can prove {skill}'
@@ -509,6 +509,7 @@ work:
     Use this cluster to experiment. Your changes are saved and are not graded. Run `ssh node01` to connect to a node. To
     reset the cluster, press Ctrl-G r.
   resetSandbox: Delete the sandbox cluster and its files, and create a new one?
+  newSandbox: The sandbox has a new cluster.
   labels:
     test: 'TEST'
     finalCheck: FINAL CHECK
@@ -809,7 +810,7 @@ editor:
   standIn: '{name} is not installed. This is the built-in editor: its keys are below.'
   taskKey: 'F1 or :Task'
   docsKey: 'F8 or :Docs'
-  closeTask: 'Press F1 or run :Task to close the task'
+  closeTask: 'F1 or :Task closes the task'
   listKeys: 'Enter Open  / Search  F8 Close'
   pageKeys: 'Tab Next example  Enter Insert  Backspace All pages  F8 Close'
 
@@ -1550,7 +1551,7 @@ tutorial:
   confirmRestartOwn: Restart the tutorial on a new cluster? Your sandbox is kept.
   derivedHint:
     demonstration: 'Type {commands} with the arguments that are shown. Tab completes a name, and ↑ recalls a command so that you can correct it.'
-    challenge: 'Commands that you can use: {commands}. Go back through the earlier steps for examples.'
+    challenge: 'Commands that you can use: {commands}. Add `--help` to see how a command is used.'
     edit: 'Add the lines with `+`, and remove those with `-`. In vim, Esc and `u` undo a change, and `:wq` saves and quits.'
     wait: No command is needed. The step completes as time passes, and you can skip the wait.
   notRestored: Other changes to the sandbox cluster prevented a full restore. Run `cka-lab why` to find them, or restart the tutorial on a new cluster.

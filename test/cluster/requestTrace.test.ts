@@ -173,7 +173,7 @@ kubectl run broken --image=nginx:missing --port=80 --expose`,
     × Service web: internalTrafficPolicy Local, no Pod on this node: dropped
     × Service broken: its Pods are not ready: refused
     × Pod db: no valid HTTP response
-    × Pod near: TLS handshake fails
+    × Pod near: TLS handshake fails: the port does not use TLS
     × Host controlplane: TLS verification fails: unable to get local issuer certificate
     × Host controlplane: TLS verification fails: unable to get local issuer certificate
     × Pod web: TLS handshake fails: the port does not use TLS"

@@ -1,7 +1,7 @@
 # Why a request of a command fails.
 command: the command or its manifest
 prints: 'The command prints: {line}'
-exists: '{kind} {name} already exists, so it cannot be created again. Keep it, choose another name, or delete it first.'
+exists: '{kind} {name} already exists, so it cannot be created again. Edit it, choose another name, or delete it first.'
 invalid: '{kind} {name} is invalid: {message}'
 immutable: The field {field} of an existing {kind} cannot be changed. Undo the change, or delete {kind} {name} and create it again.
 unknownField: A {kind} has no field {field}. Check its spelling and its indentation.

@@ -1,6 +1,6 @@
 command: 명령 또는 매니페스트
 prints: '명령의 출력: {line}'
-exists: '{kind} {name} 오브젝트가 이미 있어 다시 생성할 수 없습니다. 그대로 사용하거나, 다른 이름을 쓰거나, 먼저 삭제하세요.'
+exists: '{kind} {name} 오브젝트가 이미 있어 다시 생성할 수 없습니다. 수정하거나, 다른 이름을 쓰거나, 먼저 삭제하세요.'
 invalid: '{kind} {name} 오브젝트가 유효하지 않습니다: {message}'
 immutable: 이미 있는 {kind}의 {field} 필드는 변경할 수 없습니다. 변경을 되돌리거나, {kind} {name} 오브젝트를 삭제하고 다시 생성하세요.
 unknownField: '{kind}에는 {field} 필드가 없습니다. 철자와 들여쓰기를 확인하세요.'

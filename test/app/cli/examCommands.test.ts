@@ -173,12 +173,21 @@ node/node02 uncordoned
 ✓ Practiced. The drill returns in the next round.
 
 uncordon: 0 of 1 done, 0 within target
+0 of 1 right the first time
 Missed: dr-uncordon
 These come first in the next round. To retry now, run \`cka-lab drill missed\`.
 => 1
 `);
   expect(type('cka-lab drills no such words')).toBe('2> cka-lab: No drill matches "no such words".\n=> 1\n');
   expect(type('cka-lab drills')).toMatch(/dr-uncordon .* missed\n/);
+});
+
+it('promises no solution and no repetition in a sprint', () => {
+  const lines = type('cka-lab drill sprint --seed 1', '?\n').split('\n');
+  expect([lines[0], lines.at(-3)]).toEqual([
+    'Run commands to reach the goal. Enter `?` to skip it, or Ctrl-D to quit.',
+    'To retry now, run `cka-lab drill missed`.',
+  ]);
 });
 
 it('a custom lab can be created, broken, fixed and verified', () => {

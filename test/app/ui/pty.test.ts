@@ -160,7 +160,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     child.write('\r');
     await see('base:~$');
     child.write('vim x\r');
-    await see('Press F1 or run :Task to close the task');
+    await see('F1 or :Task closes the task');
     child.write('ione\x1b');
     await see(/\nCollect information about a cluster +[|│]one/);
     child.write('ZZ');
@@ -181,7 +181,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
       await see(new RegExp(`${step}/\\d {2}\\w`));
     }
     child.write('vim x\r');
-    await see(/\n2\/\d {2}\w.*close the task/s);
+    await see(/\n2\/\d {2}\w.*closes the task/s);
     child.write(':q\r');
     await see('base:~$');
   });
@@ -196,7 +196,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     child.write('vim x\r');
     await see(/^ Collect information about a cluster +\d:\d\d \/ \d+:00 {2}F1 or :Task {2}F8 or :Docs \n/);
     child.write('ione\x1bOP');
-    await see(/\n1\. `?control-plane-nodes.*\n Press F1 or run :Task to close the task *\none\n/s);
+    await see(/\n1\. `?control-plane-nodes.*\n F1 or :Task closes the task *\none\n/s);
     child.write('\x1b:help\r');
     await see('VIM - main help file');
     child.write(':q\r:wq\r');

@@ -12,5 +12,5 @@ it('resets the sandbox only after confirmation', async () => {
   expect(newCluster).not.toHaveBeenCalled();
   await type('\x07', 'r', 'y');
   expect(newCluster.mock.calls).toEqual([[{ keepsProfile: true }]]);
-  expect(frame()).toContain('SANDBOX');
+  expect(frame()).toContain('The sandbox has a new cluster.');
 });

@@ -2,6 +2,7 @@
 import { CanceledError } from '#lib/sim/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
 import { type DrillRunner, searchDrills, Session } from '#practice/session/index.ts';
+import { sprintRound } from '#practice/study/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
 import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';
@@ -18,7 +19,9 @@ import { parseNumber } from './exam.ts';
 import type { AddCommand } from './types.ts';
 import { removeTree } from '../../system/remove.ts';
 
-const help = 'Run commands to reach the goal. Enter `?` for the solution, or Ctrl-D to quit.\n';
+/** A sprint shows solutions only in its result. */
+const formatHelp = (name: string): string =>
+  `Run commands to reach the goal. Enter \`?\` ${name === sprintRound.name ? 'to skip it' : 'for the solution'}, or Ctrl-D to quit.\n`;
 
 /** Reads one line, or returns undefined at EOF. Echoes the line unless a terminal already has. */
 function promptLine(prompt: string): string | undefined {
@@ -146,7 +149,7 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
   const isInteractive = isStdoutTerminal() && process.stdin.isTTY;
   const isWaiting = isInteractive && shell.pauseForStart();
   writeOut(
-    `${help}${isWaiting ? 'Press Enter to show the first goal and start the timer.' : formatDrillGoal(first, detectOutputStyle())}\n`,
+    `${formatHelp(name)}${isWaiting ? 'Press Enter to show the first goal and start the timer.' : formatDrillGoal(first, detectOutputStyle())}\n`,
   );
   await (isInteractive ? runInTerminal : runPiped)(drills, shell);
   const round = drills.stop();

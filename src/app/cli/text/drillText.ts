@@ -1,4 +1,5 @@
 // Formats drills for the terminal: the list with personal bests, a goal, and a round summary.
+import { sprintRound } from '#practice/study/index.ts';
 import Table from 'cli-table3';
 import { type DrillSummary, type DrillRound, type DrillView, drillGroups } from '#practice/session/index.ts';
 import { renderRoundTotals } from '../../ui/text/drillFeedback.ts';
@@ -62,7 +63,7 @@ export function formatDrillRound(round: DrillRound, style: TextStyle): string {
   }
   const offer = [
     `Missed: ${round.missed.join(', ')}`,
-    'These come first in the next round. To retry now, run `cka-lab drill missed`.',
+    `${round.name === sprintRound.name ? '' : 'These come first in the next round. '}To retry now, run \`cka-lab drill missed\`.`,
   ];
   return ['', ...renderRoundTotals(round, style), ...(round.missed.length > 0 ? offer : []), ''].join('\n');
 }

@@ -381,7 +381,7 @@ it('derives a hint for a step that has none', () => {
     'Type `systemctl stop` with the arguments that are shown. Tab completes a name, and ↑ recalls a command so that you can correct it.',
     'No command is needed. The step completes as time passes, and you can skip the wait.',
     'Use the command that stopped it, with `start` instead of `stop`.',
-    'Commands that you can use: `kubectl create deployment`, `kubectl expose`. Go back through the earlier steps for examples.',
+    'Commands that you can use: `kubectl create deployment`, `kubectl expose`. Add `--help` to see how a command is used.',
   ]);
 });
 

@@ -19,9 +19,9 @@ function listParts(
 ): HelpPart[] {
   const start = wrapText(style.translations.format('walkthrough.start'), style.width).map(style.theme.quiet);
   const stepParts = steps.slice(0, shown).flatMap((_, i): HelpPart[] => {
-    const parts = renderStep(steps, i, style);
+    const parts = [...(i === 0 ? [{ lines: start }] : []), ...renderStep(steps, i, style)];
     return [
-      { lines: i > 0 ? [''] : start, rank: optionalRank },
+      ...(i > 0 ? [{ lines: [''], rank: optionalRank }] : []),
       ...parts.map((part, y) => (i < shown - 1 ? { ...part, rank: optionalRank } : { ...part, isAnchor: y === 0 })),
     ];
   });

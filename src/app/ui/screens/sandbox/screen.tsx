@@ -13,6 +13,7 @@ const resetSandbox = (app: App): void =>
     app.closeWork();
     app.deps.newCluster({ keepsProfile: true });
     app.work('sandbox', 'sandbox');
+    app.showMessage(app.translate('work.newSandbox'));
   });
 
 function Sandbox({ terminals }: { terminals: WorkTerminals }) {
