@@ -114,3 +114,13 @@ it('explains a notice in a script that was piped to ssh, although the script suc
     "
   `);
 });
+
+it('does not repeat an earlier script that has caused a fault, once that is repaired', () => {
+  const { type } = openHome();
+  const healthy = type('cka-lab why');
+  const setPort = (from: number, to: number): string =>
+    type('cka-lab ssh controlplane bash -s', `sed -i s/:${from}/:${to}/ .kube/config\nkubectl get nodes\n`);
+  expect(setPort(6443, 6444)).toContain('refused');
+  expect(setPort(6444, 6443)).toContain('Ready');
+  expect(type('cka-lab why')).toBe(healthy);
+});

@@ -13,7 +13,7 @@ it('builds a directory of a repository with kustomize', async () => {
       `kubectl kustomize "${fabric}" | grep -m1 bundle-version`,
       "mkdir k; printf 'namePrefix: a-\\nresources:\\n- github.com/rancher/local-path-provisioner//deploy?ref=v0.0.32' > k/kustomization.yaml",
       'kubectl create -k k --dry-run=client -o name | grep deployment',
-      'kubectl apply -k github.com/istio/istio/manifests?ref=1.24.0 2>&1 | sed "s/ and the releases.*//"',
+      'kubectl apply -k github.com/istio/istio/manifests?ref=1.24.0 2>&1 | cat',
     ]),
   ).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl kustomize "https://github.com/nginx/nginx-gateway-fabric/config/crd/gateway-api/standard?ref=v2.3.0" | grep -m1 bundle-version
@@ -21,10 +21,10 @@ it('builds a directory of a repository with kustomize', async () => {
     candidate@base:~$ mkdir k; printf 'namePrefix: a-\\nresources:\\n- github.com/rancher/local-path-provisioner//deploy?ref=v0.0.32' > k/kustomization.yaml
     candidate@base:~$ kubectl create -k k --dry-run=client -o name | grep deployment
     deployment.apps/a-local-path-provisioner
-    candidate@base:~$ kubectl apply -k github.com/istio/istio/manifests?ref=1.24.0 2>&1 | sed "s/ and the releases.*//"
+    candidate@base:~$ kubectl apply -k github.com/istio/istio/manifests?ref=1.24.0 2>&1 | cat
     error: failed to run '/usr/bin/git fetch --depth=1 https://github.com/istio/istio 1.24.0': fatal: unable to access 'https://github.com/istio/istio/': Could not resolve host: github.com
     : exit status 128
-    cka-lab: this URL is not simulated. This is a limit of the lab. The lab is offline, but serves k8s.io/examples
+    cka-lab: this URL is not simulated. This is a limit of the lab. Download the file on your computer, and copy it with "cka-lab scp".
     "
   `);
 });

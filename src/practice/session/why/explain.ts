@@ -205,6 +205,14 @@ export function explainCommand(state: ClusterState, command: UserCommand): Expla
     : explainOverTime(state, first, (later) => askAboutCommand(later, command));
 }
 
+/** Running such a line again can bring back a fault that the user has repaired since. */
+export function changesConfiguration(state: ClusterState, command: UserCommand): boolean {
+  const { programs = [], writes = [] } = traceCommand(copyCluster(state), command).effects ?? {};
+  // A client Pod that the line creates and deletes leaves nothing behind.
+  const hasWritten = writes.some(({ outcome, kind }) => outcome === 'accepted' && kind !== 'Pod');
+  return hasWritten || programs.some(({ filesEdited }) => filesEdited);
+}
+
 function askAboutSymptoms(state: ClusterState): Explanation {
   const context = createWhyContext(state);
   const [first, ...others] = listSymptoms(context);

@@ -17,6 +17,7 @@ import type { UserCommand } from './context.ts';
 import { verifyChain } from './evidence.ts';
 import {
   type Explanation,
+  changesConfiguration,
   explainCommand,
   explainObject,
   explainSymptoms,
@@ -121,7 +122,8 @@ function explainWithoutTarget(
   const { state } = cluster;
   const symptoms = explainSymptoms(state);
   const isIntended = step?.output && matchesStepOutput(step, failure?.command.recordedOutput ?? '');
-  const failed = failure && !isIntended && explainCommand(state, failure.command);
+  const isOutdated = failure?.isLatest === false && changesConfiguration(state, failure.command);
+  const failed = failure && !isIntended && !isOutdated && explainCommand(state, failure.command);
   if (failed && isStillRelevant(failed, failure.isLatest, symptoms))
     return { ...verifyChain(state, failed, failure), others: listOthers(failed, symptoms), origin: 'failure' };
   return addOpenTask(store, cluster, symptoms, step !== undefined || store.readProgress().opened !== undefined);
