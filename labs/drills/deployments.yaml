@@ -8,29 +8,27 @@ values:
 drills:
   - id: dr-create-deploy
     title: create deploy
-    par_seconds: 27
-    goal: In namespace `__SPACE__`, create a Deployment named `__APP__` with the image `nginx:1.29` and __COUNT__ replicas.
+    par_seconds: 23
+    goal: Create a Deployment named `__APP__` with the image `nginx:1.29` and __COUNT__ replicas.
     tip: '`create deploy` takes `--replicas`, and `--port` for a container port, so you need no manifest. It labels the Pods `app=NAME`.'
     values:
       count: [4, 3, 5]
-    prepare:
-      - kubectl create namespace __SPACE__
     checks:
       - kind: converge
         resource: deployments.apps
-        namespace: __SPACE__
+        namespace: default
         name: __APP__
         conditions:
           - {that: 'object.spec.replicas == __COUNT__', expect: __COUNT__ replicas}
           - {that: 'object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: the image nginx:1.29}
           - {that: 'replicas(object).available == __COUNT__', expect: __COUNT__ available replicas, found: 'replicas(object).available'}
     solution:
-      - kubectl create deploy __APP__ -n __SPACE__ --image=nginx:1.29 --replicas=__COUNT__
+      - kubectl create deploy __APP__ --image=nginx:1.29 --replicas=__COUNT__
     also:
-      - ['kubectl create deployment __APP__ -n __SPACE__ --image=nginx:1.29', 'kubectl scale deployment __APP__ -n __SPACE__ --replicas=__COUNT__']
+      - ['kubectl create deployment __APP__ --image=nginx:1.29', 'kubectl scale deployment __APP__ --replicas=__COUNT__']
     wrong:
-      - ['kubectl run __APP__ -n __SPACE__ --image=nginx:1.29']
-      - ['kubectl create deployment __APP__ -n __SPACE__ --image=nginx:1.29']
+      - ['kubectl run __APP__ --image=nginx:1.29']
+      - ['kubectl create deployment __APP__ --image=nginx:1.29']
   - id: dr-scale
     title: scale
     par_seconds: 17

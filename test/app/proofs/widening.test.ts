@@ -93,7 +93,7 @@ describe('exemptions', ciTier, () => {
     [{ proof: 'widening', reason: ' ' }, 'must not be empty'],
     [
       { proof: 'coverage', reason: 'R' },
-      'must be one of widening, other-changes, findings, waiting, test-pods, test-objects',
+      'must be one of widening, other-changes, findings, verification, waiting, test-pods, test-objects',
     ],
   ])('refuse %j', (exemption, message) => {
     expect(() => createLab({ checks: [exact], solution, exemptions: [exemption] })).toThrow(message);

@@ -73,8 +73,8 @@ it.each<[name: string, isRight: boolean, drill: string, ...lines: string[]]>([
     'a replaced default',
     true,
     'create-deploy',
-    'k create deploy __APP__ -n __SPACE__ --image=nginx:1.29',
-    'k scale deploy __APP__ -n __SPACE__ --replicas=__COUNT__',
+    'k create deploy __APP__ --image=nginx:1.29',
+    'k scale deploy __APP__ --replicas=__COUNT__',
   ],
   [
     'a wrong number that is also the default',
