@@ -86,7 +86,7 @@ it('gives the cause in a failed check, and hints for the mistake that was made',
   expect(why).toEqual(expect.any(String));
   expect(type('cka-lab check')).toMatch(/^ +Cause: +The subject of RoleBinding/m);
   expect(type('cka-lab hint')).toMatch(/^Hint 1 of 3: where to look\nLook at `?subjects`? of RoleBinding /);
-  expect(type('cka-lab hint')).toMatch(/^Hint 2 of 3: what differs\nIn RoleBinding .*`?default`?,/s);
+  expect(type('cka-lab hint')).toMatch(/^Hint 2 of 3: what differs\nRoleBinding .*namespace: default`? /s);
   const last = type('cka-lab hint');
   expect(last).toMatch(/^Hint 3 of 3: the repair\n.*kubectl edit rolebinding .*- +namespace: default\n/s);
   expect(type('cka-lab hint')).toBe(last);
@@ -108,8 +108,8 @@ it('explains a notice in a script that was piped to ssh, although the script suc
   type('cka-lab ssh node01', 'git status | cat\n');
   expect(type('cka-lab why')).toMatchInlineSnapshot(`
     "This command failed: ssh node01
-    Cause: This is a limit of the lab, which does not simulate git. Download files with curl, or pass a URL to
-           "kubectl apply -f" or "kubectl apply -k".
+    Cause: This is a limit of the lab, which does not simulate git. Clone the repository on your computer, and
+           copy it with "cka-lab scp -r".
     Where: the simulator
     "
   `);
