@@ -1367,9 +1367,9 @@ finalCheck:
   how: How to see it
   howBefore: How to see it, before your repair
   differences:
-    also: 'A right answer also prints:'
-    instead: 'A right answer prints instead:'
-    without: 'A right answer does not print:'
+    also: 'The solution also prints:'
+    instead: 'The solution prints instead:'
+    without: 'The solution does not print:'
   others: 'The rest of the verification:'
 
 sprint:

@@ -1303,9 +1303,9 @@ finalCheck:
   how: 확인 방법
   howBefore: 확인 방법 (고치기 전)
   differences:
-    also: '올바른 답안에서는 다음도 출력됩니다:'
-    instead: '올바른 답안에서는 대신 다음이 출력됩니다:'
-    without: '올바른 답안에서는 다음이 출력되지 않습니다:'
+    also: '모범 풀이에서는 다음도 출력됩니다:'
+    instead: '모범 풀이에서는 대신 다음이 출력됩니다:'
+    without: '모범 풀이에서는 다음이 출력되지 않습니다:'
   others: '나머지 검증 명령:'
 
 sprint:

@@ -8,6 +8,7 @@ import { type TextStyle, wrapText } from './textStyle.ts';
 import { formatDrillTitle } from './titles.ts';
 import { alignLeftRight, widthOf } from './width.ts';
 
+/** Every mistake is explained, and shorter commands fill the list up to this length. */
 const maxAdvice = 3;
 const maxWidth = 110;
 
@@ -67,7 +68,8 @@ export function renderSprint(
   const marks = results.map((result) => renderMark(markOfDrill(result), theme)).join(' ');
   const rows = [top, middle, hasTrend ? alignLeftRight(bottom, trend, width) : bottom, '', marks, ''];
   const mistakes = results.filter(({ done, slip }) => slip || !done);
-  for (const result of [...new Set([...mistakes, ...results.filter(({ solution }) => solution)])].slice(0, maxAdvice)) {
+  const advised = [...new Set([...mistakes, ...results.filter(({ solution }) => solution)])];
+  for (const result of advised.slice(0, Math.max(maxAdvice, mistakes.length))) {
     const advice = renderAdvice(result, style);
     if (rows.length + advice.length <= height) rows.push(...advice);
   }

@@ -103,10 +103,10 @@ export class AnswerHistory {
   private isWrong(step: Answer, final: Answer): boolean {
     const isOverwritten = ([path, lines]: [string, readonly string[]]): boolean => {
       const original = new Set(this.startFiles.get(path));
-      return !isSubsequence(
-        lines.filter((line) => !original.has(line)),
-        final.files.get(path) ?? [],
-      );
+      const [given, last = []] = [lines.filter((line) => !original.has(line)), final.files.get(path)];
+      // A manifest can grow anywhere, but saved output only at its end. Otherwise, it was written again.
+      const isOutput = original.size === 0 && path.endsWith('.txt');
+      return !isSubsequence(given, isOutput ? last.slice(0, given.length) : last);
     };
     return (
       [...step.files].some(isOverwritten) ||

@@ -90,6 +90,13 @@ it.each<[name: string, isRight: boolean, drill: string, ...lines: string[]]>([
     expose,
     `k patch svc __APP__-svc -n __SPACE__ -p '{"spec":{"ports":[{"port":__PORT__,"targetPort":80}]}}'`,
   ],
+  [
+    'output that was replaced with a longer one',
+    false,
+    'can-i-list',
+    'k auth can-i --list --as system:serviceaccount:__SPACE__:__ACCOUNT__ > /opt/drill/out.txt',
+    'SOLUTION',
+  ],
   ['the wrong scope', false, 'role', 'k create clusterrole __ROLE__ --verb=get --resource=po', 'SOLUTION'],
   ['an overwritten file', false, 'jsonpath-pod-ip', 'k get po -n __SPACE__ > /opt/drill/out.txt', 'SOLUTION'],
   [

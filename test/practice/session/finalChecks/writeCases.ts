@@ -11,8 +11,9 @@ import { FinalCheckJudge } from './eligibility.ts';
 const unsuitableGoals = [
   // The Verify step only prints the answer.
   'gen-rbac/audit',
-  // The answer replaces what it would have to be compared with: a certificate, and the order of the revisions.
+  // The answer replaces what it would have to be compared with: a certificate, a rule, or the order of the revisions.
   'gen-cluster/certificates',
+  'gen-network-policy/extend',
   'gen-workloads/rollback',
 ];
 
