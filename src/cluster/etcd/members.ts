@@ -312,7 +312,6 @@ export function reconcileEtcdQuorum(state: ClusterState, enqueue: EnqueueReconci
 export function syncEtcdMembers(state: ClusterState, enqueue: EnqueueReconcile): boolean {
   const { hosts, sim } = state;
   const running = runningIn(hosts);
-  const previousRevision = state.etcd.revision;
   const isNew = state.data?.members === undefined;
   const known = state.data?.openedAt;
   const members = new Members(state, enqueue);
@@ -322,6 +321,8 @@ export function syncEtcdMembers(state: ClusterState, enqueue: EnqueueReconcile):
   for (const name of Object.keys(open))
     if (!running.some((each) => each.host.name === name && startOf(each) === open[name]?.startedAt))
       members.close(name);
+  // The live database can receive a few writes after its last member has saved it.
+  const { revision: previousRevision } = state.data?.closed[state.data.last ?? ''] ?? state.etcd;
   for (const each of running) if (!open[each.host.name]) members.start(each);
   if (!reconcileEtcdQuorum(state, enqueue)) return false;
   reportRestoreUnderApiServer(state, previousRevision);
