@@ -34,14 +34,13 @@ const labSteps: readonly Step[] = [
   [`${addPort}\r`, /hatter patched[^$]*:~\$ *\n/, 1.5],
   ...typeCommand('k -n arcade create svc nodeport hatter-svc --tcp=80:web --node-port=30180', 'created', 1),
   ...typeCommand('curl node01:30180', 'connect to server', 1.5),
-  ['\x1b[20~', /5 Connection.*Menu *$/s, 0],
-  ['5', /no ready endpoints.*Menu *$/s, 4],
+  ['\x1b[20~', /no ready endpoints.*Menu *$/s, 4],
   ['\x1b[17~', /:~\$ *\n.*Menu *$/s, 0],
   ['\x1bOQ', /Check ─.*● .*Menu *$/s, 5],
   ['\x1bOR', /Hint: what differs ─.*Menu *$/s, 3],
   ['\x1bOR', /Hint: the repair ─.*Menu *$/s, 5],
   ...typeCommand('k -n arcade set selector svc hatter-svc shop=hatter', 'selector updated', 1),
-  ['\x1bOQ', /Solved.*Your commands ─+ Tab Select *\n.*F6 Home.*Menu *$/s, 5],
+  ['\x1bOQ', /Solved.*Your commands ─+ ! failed · Tab Select *\n.*F6 Home.*Menu *$/s, 5],
   ['\x1b[17~', /skills practiced of 60.*Menu *$/s, 5],
 ];
 

@@ -44,12 +44,13 @@ it.each([
   ['cluster new --profile old', '', 'old', '1.35'],
   ['cluster new --profile old --kubernetes current', '', 'old', '1.36'],
 ])('%s with CKA_LAB_KUBERNETES=%s', (line, variable, profile, version) => {
+  const workers = profile === 'old' ? 'node01' : 'node01, node02';
   const notice =
     /--profile \w+$/.test(line) && variable === ''
       ? 'cka-lab: a profile without a version selects Kubernetes 1.36. Add "--kubernetes current" to select 1.37.\n'
       : '';
   expect(run('cka-lab', line, variable)).toBe(
-    `Created a new cluster with the ${profile} profile. Kubernetes version: ${version}.\nHosts: base, controlplane, node01, node02.\n${notice}`,
+    `Created a new cluster with the ${profile} profile. Kubernetes version: ${version}.\nHosts: base, controlplane, ${workers}.\n${notice}`,
   );
   expect(run('kubectl', 'version')).toContain(`Server Version: v${version}.`);
 });
