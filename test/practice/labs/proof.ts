@@ -65,8 +65,9 @@ async function expectSolvedInBash(lab: Lab): Promise<void> {
 const needsHost = ({ host, solution }: Lab): boolean => host !== undefined || /\bssh\b/.test(solution);
 
 /**
- * Defines the tests for every lab in a domain. CI proves that each lab's first variant fails untouched, passes with its
- * solution, and refuses its first wrong answer, and it types every fourth walkthrough. The other proofs reuse each other's runs, so they are in one share.
+ * Defines the tests for every lab in a domain. CI proves that each lab's first variant fails untouched and passes with
+ * its solution. It also runs a wrong answer of every second lab, and the walkthrough of every fourth. The other proofs
+ * reuse each other's runs, so they are in one share.
  */
 export function proveDomain(domain: ExamDomain): void {
   const variants = readLabs()
@@ -81,7 +82,8 @@ export function proveDomain(domain: ExamDomain): void {
         if (!isFirst) return share;
         if (proof.kind === 'steps' || proof.name === 'solution.sh') return sampledTier(50, solutions++);
         if (proof === proofs.find(({ kind }) => kind === 'walkthrough') && solutions % 4 === 1) return ciTier;
-        return proof.kind === 'untouched' || proof === proofs.find(({ kind }) => kind === 'wrong') ? ciTier : share;
+        if (proof === proofs.find(({ kind }) => kind === 'wrong') && solutions % 2 === 1) return ciTier;
+        return proof.kind === 'untouched' ? ciTier : share;
       };
       for (const proof of proofs)
         it(proof.name, tierOf(proof), () => {

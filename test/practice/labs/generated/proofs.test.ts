@@ -1,5 +1,5 @@
-// Runs the proofs of `cka-lab lab test` on generated tasks, where a warning counts as a failure: one task of each goal
-// in the CI tier, and in the full tier one of each other level and the solution of every shape. `GENERATED_SEEDS=1-200`
+// Runs the proofs of `cka-lab lab test` on one generated task of each goal and level, where a warning counts as a
+// failure, and solves every shape. CI solves each goal, and runs all proofs of every third. `GENERATED_SEEDS=1-200`
 // replaces the tasks of all tiers.
 import { describe, expect, it } from 'vitest';
 import { generatedProofs } from '#app/proofs/generated.ts';
@@ -125,13 +125,18 @@ for (const { id, goals } of listTaskFamilies()) {
       recorded.expectRetries();
     });
   }
-  for (const goal of goals) {
+  for (const [i, goal] of goals.entries()) {
+    const isSampled = i % 3 === 0;
+    if (!isSampled)
+      it(`${id}/${goal.id} fails untouched, and is solved`, ciTier, () =>
+        expectProved(sharedRunsOf(fillTask(taskOfGoal(id, goal))), ['untouched', 'solution']),
+      );
     it(`${id}/${goal.id} is solved after idle time`, fullTier(goal.id), () =>
       expect(proveAfterIdleTime(sharedRunsOf(fillTask(taskOfGoal(id, goal))))).toEqual([]),
     );
     for (const level of goal.levels) {
       const full = fullTier(`${id}/${goal.id}/${level}`);
-      const tier = level === 2 ? ciTier : full;
+      const tier = level === 2 && isSampled ? ciTier : full;
       defineProofs(taskOfGoal(id, goal, level), tier, goal === goals[0] ? tier : full);
     }
   }
