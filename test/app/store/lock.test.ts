@@ -20,9 +20,12 @@ function waitWith(between: (minutes: number) => void): void {
 
 it('times out when one command holds the lock for two minutes', () => {
   writeFileSync(path, JSON.stringify(currentOwner()));
-  expect(() => waitWith(() => {})).toThrow(
-    `timed out after 120 seconds waiting for a lock held by process ${process.pid} on `,
+  const notice = interceptFileOperations(() =>
+    expect(() => waitWith(() => {})).toThrow(
+      `timed out after 120 seconds waiting for a lock held by process ${process.pid} on `,
+    ),
   );
+  expect(notice).toContain(`waiting for process ${process.pid} on `);
 });
 
 it('restarts the timeout for each new lock holder', () => {
