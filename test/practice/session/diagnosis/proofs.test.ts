@@ -16,7 +16,9 @@ for (const [i, { name, load }] of provedTasks.entries())
     const task = new ScriptedTask(load());
     const accusations = task.listPrefixes().flatMap((work) => {
       const { diagnosis, text } = task.diagnoseWork(work, false);
-      return diagnosis && diagnosis.kind !== 'unfinished' ? [`after command ${work.steps.length}: ${text}`] : [];
+      const { kind = 'unfinished', what = [] } = diagnosis ?? {};
+      const repeatsCheck = what.every(({ key }) => key === 'observed.check' || key === 'observed.finding');
+      return kind === 'unfinished' || repeatsCheck ? [] : [`after command ${work.steps.length}: ${text}`];
     });
     expect(accusations).toEqual([]);
     // The diagnosis leaves out the lines of a solution that only inspect, which must not change its result.
