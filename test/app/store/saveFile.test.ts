@@ -1,6 +1,6 @@
 // Tests that the save file survives concurrent commands, kills at any point, and corruption.
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
-import { chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
@@ -11,6 +11,7 @@ import { labHome, userHomeDirectory } from '#app/system/home.ts';
 import { FileLock } from '#app/store/lock.ts';
 import { currentOwner } from '#app/store/lockOwner.ts';
 import { cleanProcessEnv } from '../../environment.ts';
+import { waitUntil } from '../../until.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'store-'));
 const program = join(folder, 'counter.mjs');
@@ -30,7 +31,7 @@ const start = (home: string, ...words: string[]): ChildProcess =>
   spawn(process.execPath, [program, home, ...words], { env: cleanProcessEnv, stdio: 'ignore' });
 const ended = (child: ChildProcess): Promise<number | null> => new Promise((done) => child.on('close', done));
 const names = (home: string): string[] =>
-  execFileSync(process.execPath, [program, home, 'list'], { env: cleanProcessEnv, encoding: 'utf8', stdio: 'pipe' })
+  execFileSync(process.execPath, [program, home, 'list'], { env: cleanProcessEnv, encoding: 'utf8' })
     .split('\n')
     .filter(Boolean);
 const newHome = (): string => mkdtempSync(join(folder, 'home-'));
@@ -48,15 +49,11 @@ describe('save file', () => {
     const home = newHome();
     let before = 0;
     for (let round = 0; round < 6; round++) {
-      const writers = [
-        start(home, 'forever', `a${round}`),
-        start(home, 'forever', `b${round}`),
-        start(home, 'forever', `c${round}`),
-      ];
+      const marker = `${home}.${round}`;
+      const writers = ['a', 'b', 'c'].map((name) => start(home, 'forever', `${name}${round}`, marker));
       const ends = writers.map(ended);
-      // Wait until the writers are running, however slow the computer is.
-      for (let tries = 0; names(home).length === before && tries < 100; tries++)
-        await new Promise((done) => setTimeout(done, 20));
+      // A reader could wait for minutes, because the writers take the lock again as soon as they release it.
+      await waitUntil(() => existsSync(marker));
       for (const writer of writers) {
         await new Promise((done) => setTimeout(done, 60 + ((round * 37) % 50)));
         writer.kill('SIGKILL');
