@@ -167,7 +167,7 @@ export const app: AddCommand = (program) => {
   program.allowExcessArguments();
   program.option(
     '--lang <language>',
-    "language of the app and the reports: en or ko (default: the app's setting, or else the locale)",
+    'language of the app, why, progress and exam reports: en or ko',
     (language: string) => loadTranslations(language).language,
   );
   program

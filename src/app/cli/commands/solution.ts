@@ -1,4 +1,5 @@
 // cka-lab solution: prints the worked solution of the current lab.
+import { joinLines } from '#lib/strings.ts';
 import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
@@ -13,8 +14,6 @@ import type { AddCommand } from './types.ts';
  * consume the rest of a script that is piped to bash.
  */
 const toPipeableScript = (script: string): string => `{\n${extractScriptCommands(script).join('\n')}\n} < /dev/null\n`;
-
-const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 
 export const solution: AddCommand = (program) => {
   program

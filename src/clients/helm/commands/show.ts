@@ -1,4 +1,5 @@
 // helm show: prints a chart's metadata, values, README or CRDs.
+import { joinLines } from '#lib/strings.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { parseJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
@@ -22,8 +23,6 @@ const parts: Readonly<Record<Part, (chart: Chart) => string[]>> = {
       chartFileText(file).startsWith('---') ? chartFileText(file) : `---\n${chartFileText(file)}`,
     ),
 };
-
-const joinLines = (texts: readonly string[]): string => texts.map((text) => `${text}\n`).join('');
 
 function queryValues(path: string, { values }: Chart): string {
   return withErrorPrefix(`error parsing jsonpath ${path}: `, () =>
