@@ -27,8 +27,8 @@ task: |
 
   **Task**
 
-  1. Create a PriorityClass named `__CLASS__`. Of the classes that are not built in, only the most important one may outrank it.
-     Give it the largest value that still ranks below that class.
+  1. Find the PriorityClass with the largest value, ignoring the built-in classes. Create a PriorityClass named `__CLASS__`
+     with that value minus 1.
   2. Update `__APP__` to use this PriorityClass, and ensure that its Pod is running. It must be able to preempt Pods with a lower priority.
 
   Do not make `__CLASS__` the global default. Do not modify the other Deployments or the existing PriorityClasses.
@@ -51,7 +51,7 @@ checks:
     name: __CLASS__
     conditions:
       - that: object.value == __TOP__ - 1
-        expect: the largest value that ranks below the most important class that is not built in
+        expect: the largest value of the other classes minus 1, ignoring the built-in classes
         main: true
       - that: '!object.?globalDefault.orValue(false)'
         expect: a PriorityClass that is not the global default

@@ -1,5 +1,5 @@
-# Find the class that must stay ahead
-# The two `system-` classes are built in, so the most important of the others is `gale`.
+# Find the class with the largest value
+# The two `system-` classes are built in. Of the others, `gale` has the largest value.
 kubectl get priorityclasses --sort-by=.value
 #> (VALUE)
 

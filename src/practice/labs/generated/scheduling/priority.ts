@@ -34,12 +34,16 @@ interface PrioritySpec extends TaskApp {
 /** The solution calculates the value as the text describes it, so it fails if the check expects another one. */
 const references = {
   highest: {
-    text: 'the largest value at which its Pods still yield to those of the most important class that is not built in',
+    lookup: 'Find the PriorityClass with the largest value, ignoring the built-in classes.',
+    text: 'that value minus 1',
+    expect: 'the largest value of the other classes minus 1, ignoring the built-in classes',
     filter: 'tail -n 1',
     offset: '- 1',
   },
   lowest: {
-    text: 'the smallest value at which its Pods outrank those of the least important class',
+    lookup: 'Find the PriorityClass with the smallest value.',
+    text: 'that value plus 1',
+    expect: 'the smallest value of the other classes plus 1',
     filter: 'head -n 1',
     offset: '+ 1',
   },
@@ -104,7 +108,7 @@ function defineClass(spec: PrioritySpec): Subtask {
     'class',
     `PriorityClass ${name} has the required settings`,
     'The value orders the scheduling queue, and decides which Pods can be preempted.',
-    { that: `object.value == ${value}`, expect: plainText(valueText) },
+    { that: `object.value == ${value}`, expect: reference ? references[reference].expect : plainText(valueText) },
     {
       that: `object.preemptionPolicy == "${neverPreempts ? 'Never' : 'PreemptLowerPriority'}"`,
       expect: `Pods that ${neverPreempts ? 'never preempt' : 'can preempt'} other Pods`,
@@ -117,6 +121,7 @@ function defineClass(spec: PrioritySpec): Subtask {
   return {
     steps: [
       paragraph(
+        reference && references[reference].lookup,
         `Create a PriorityClass named ${code(name)} with ${valueText}.`,
         `Its Pods must ${neverPreempts ? 'never' : 'be able to'} preempt other Pods.`,
         isDefault && 'It must apply to all new Pods that name no PriorityClass.',
