@@ -18,7 +18,7 @@ ssh controlplane "sudo sed -i 's,path: /var/lib/etcd$,path: /var/lib/__FOLDER__,
 sleep 20
 
 # Start the components again, and restart the kubelet
-# Do this when `sudo crictl ps` shows the new etcd container. The kubelet has a cache too.
+# Do this when `sudo crictl ps` shows the new etcd container. Each kubelet has a cache too, so on a real cluster, restart it on every node.
 ssh controlplane "sudo mv /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/"
 ssh controlplane sudo systemctl restart kubelet
 

@@ -21,6 +21,7 @@ ssh controlplane "sudo sed -i 's,path: /var/lib/__FOLDER__,path: /var/lib/etcd,'
 sleep 20
 
 # Start the components again, and restart the kubelet
+# Each kubelet has a cache too, so on a real cluster, restart it on every node.
 ssh controlplane "sudo mv /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/"
 ssh controlplane sudo systemctl restart kubelet
 

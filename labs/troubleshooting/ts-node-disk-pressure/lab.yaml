@@ -24,13 +24,13 @@ task: |
 
   1. Investigate why `node01` evicts Pods, and fix the cause.
   2. Ensure that all 3 replicas of `press` are available on `node01`.
-  3. Delete the evicted Pods (phase `Failed`) in namespace `batch`.
+  3. Delete the evicted Pods in namespace `batch`.
 
   Do not change the kubelet's eviction thresholds. Do not modify or delete `/var/log/batch/summary.log` on `node01`.
 hints:
   - '`kubectl describe node node01` shows the node''s conditions, taints and events.'
   - On the node, `df -h /` shows the disk usage, and `sudo du -ah /var/log | sort -h | tail` shows the largest files.
-  - Delete the large file in `/var/log/batch`. The condition clears after five minutes, or immediately if you restart the kubelet. Then run `kubectl delete pods -n batch --field-selector status.phase=Failed`.
+  - Delete the large file in `/var/log/batch`. The condition clears after five minutes, or immediately if you restart the kubelet. Then run `kubectl delete pods -n batch --field-selector status.phase!=Running`.
 prepare:
   - kubectl create -f batch.yaml
   - settle

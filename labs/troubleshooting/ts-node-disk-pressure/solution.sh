@@ -17,8 +17,8 @@ ssh node01 sudo rm /var/log/batch/__FILE__
 ssh node01 sudo systemctl restart kubelet
 
 # Delete the evicted Pods
-# Select them by phase, because their STATUS can be `Completed` or `Error`.
-kubectl delete pods -n batch --field-selector status.phase=Failed
+# Their phase is `Failed`, but on a real cluster it can be `Succeeded` if the containers exit with code 0. This also deletes any Pending Pods, which the ReplicaSet replaces.
+kubectl delete pods -n batch --field-selector status.phase!=Running
 
 # Verify that the pressure is gone, and that only running Pods remain
 # The disk itself must have free space again.

@@ -31,14 +31,18 @@ investigation: |
   # The database is damaged, so it must be restored.
   ssh controlplane "sudo find / -name '*.db' -path '*snapshot*' 2> /dev/null || true"
 repair: |
+  # Stop the kubelet
+  # It keeps restarting etcd, which would create an empty database once the damaged one is gone.
+  ssh controlplane sudo systemctl stop kubelet
+
   # Restore the snapshot
   # `etcdutl` needs a new directory, so move the damaged one away. The manifest can then stay as it is.
   ssh controlplane sudo mv /var/lib/etcd /var/lib/etcd.corrupted
   ssh controlplane sudo etcdutl snapshot restore /var/backups/etcd-snapshot.db --data-dir /var/lib/etcd 2>&1
 
-  # Restart the kubelet
-  # This resets its back-off delays, so it starts the crashing components at once. A restore needs new processes, because they cache objects.
-  ssh controlplane sudo systemctl restart kubelet
+  # Start the kubelet
+  # It starts the crashed components at once, with empty caches. On a real cluster, restart the other kubelets too.
+  ssh controlplane sudo systemctl start kubelet
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 wrong:
   - ssh controlplane sudo rm -r /var/lib/etcd/member

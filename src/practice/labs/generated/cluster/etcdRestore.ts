@@ -137,7 +137,7 @@ const withComponentsStopped = (...commands: string[]): string =>
     'sleep 20',
     stepComment(
       'Start the components again, and restart the kubelet',
-      'Do this when `sudo crictl ps` shows the new etcd container. The kubelet has a cache too.',
+      'Do this when `sudo crictl ps` shows the new etcd container. Each kubelet has a cache too, so on a real cluster, restart it on every node.',
     ),
     onHost(host, 'sudo mv /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/', 'sudo systemctl restart kubelet'),
     'sleep 60',

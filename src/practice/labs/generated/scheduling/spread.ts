@@ -188,6 +188,7 @@ export const spreadGoal = defineGoal<SpreadSpec>({
       ],
       explanation: [
         'Each value of the `topologyKey` is a domain. The scheduler compares the numbers of matching Pods in the domains when it places a Pod, and never moves running Pods.',
+        'The old Pods also count during a rollout, so the final difference can exceed `maxSkew`. `matchLabelKeys: [pod-template-hash]` counts each revision separately.',
       ],
     };
   },

@@ -140,7 +140,7 @@ function solveTaint(spec: TaintSpec, pod: object): string {
   const { target, mode, label, taints } = spec;
   const effect =
     taints[0].effect === 'NoExecute'
-      ? '`NoExecute` also evicts running Pods.'
+      ? '`NoExecute` also evicts the running Pods that do not tolerate it, in all namespaces.'
       : '`NoSchedule` keeps new Pods away, and leaves running Pods alone.';
   return script(
     mode === 'reserve'
@@ -245,6 +245,8 @@ export const taintGoal = defineGoal<TaintSpec>({
       ],
       explanation: [
         'A taint repels Pods, and a toleration does not attract them. A dedicated node therefore needs both a taint and a label that its Pods select.',
+        taints.some(({ effect }) => effect === 'NoExecute') &&
+          '`NoExecute` also evicts DaemonSet Pods, such as those of Flannel. In production, add the toleration to the network plugin and other node agents before you taint the node.',
       ],
     };
   },
