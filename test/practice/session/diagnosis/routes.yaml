@@ -360,3 +360,10 @@ a static Pod on the wrong node:
   values: { node: node01, image: 'nginx:1.29' }
   script: |
     ssh controlplane 'kubectl run beacon --image=nginx:1.29 --port=80 --dry-run=client -o yaml | sudo tee /etc/kubernetes/manifests/my.yaml'
+
+a backup that resembles the export of the solution:
+  lab: wl-tls-config-immutable
+  values: {ns: keep, app: drawbridge, conf: gate-conf}
+  script: |
+    kubectl get configmap gate-conf -n keep -o yaml > backup.yaml
+    kubectl rollout restart deployment drawbridge -n keep

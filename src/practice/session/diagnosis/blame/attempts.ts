@@ -5,6 +5,7 @@ import type { CommandEffects, KubectlInvocation, ObjectTarget } from '#lib/effec
 import { isInspection } from '../../walkthrough/inspection.ts';
 import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
+import { baseNameOf, isScratchFile } from '../files.ts';
 import { isReadOnly } from '../lines.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
@@ -101,7 +102,8 @@ export class Attempts {
     for (const step of changes) {
       const rated = commands.map((command) => ({ command, resemblance: measureResemblance(step, command) }));
       const [best] = rated.sort((a, b) => b.resemblance - a.resemblance);
-      if (best && best.resemblance >= minResemblance.intent) this.intents.set(step, best);
+      if (best && best.resemblance >= minResemblance.intent && !this.isBackup(step, best.command))
+        this.intents.set(step, best);
     }
     const isIneffective = (step: WorkStep): boolean => hasError(step) || isPlainDryRun(step);
     this.unresolved = changes.filter((step, i) => {
@@ -110,6 +112,21 @@ export class Attempts {
       if (!isIneffective(step) || (intent && isIneffective(intent.command))) return false;
       return !changes.slice(i + 1).some((later) => this.isRepetition(step, later));
     });
+  }
+
+  /** A backup looks like the solution's export of an object to edit, but it has another name, and nothing reads it. */
+  private isBackup(step: WorkStep, command: ScriptStep): boolean {
+    const { steps, state } = this.work;
+    const [saved, draft] = [step, command].map(
+      ({ effects }) => effects?.filesWritten.map((file) => toPlace(state, file))[0],
+    );
+    if (!saved || !draft || !step.effects?.kubectl.length || listWrites(step).length > 0) return false;
+    const reads = steps.slice(steps.indexOf(step) + 1).flatMap(({ effects }) => effects?.filesRead ?? []);
+    return (
+      isScratchFile(this.task, draft.host ?? '', draft.subject) &&
+      !isSimilar(baseNameOf(saved.subject), baseNameOf(draft.subject)) &&
+      !reads.some((file) => isSameSubject(toPlace(state, file), saved))
+    );
   }
 
   /** If the repetition fails too, its error is the one that still matters. */
