@@ -68,14 +68,13 @@ function damageAndRestore(user: User, target: Target, damage: DamageName): void 
   if (log !== undefined) expectHealthy(user);
 }
 
-let caseCount = 0;
-const nextTier = () => (caseCount++ % 23 === 0 ? ciTier : fullTier(caseCount));
-
-for (const target of targets)
+// CI damages every file, each in another way.
+for (const [i, target] of targets.entries())
   describe(titleOf(target), () => {
     let prepared: ClusterState | undefined;
-    for (const damage of damagesByFormat[target.format])
-      it(damage, nextTier(), () => {
+    const kinds = damagesByFormat[target.format];
+    for (const damage of kinds)
+      it(damage, damage === kinds[i % kinds.length] ? ciTier : fullTier(`${titleOf(target)} ${damage}`), () => {
         prepared ??= prepare(target);
         damageAndRestore(new User(copyClusterState(prepared)), target, damage);
       });

@@ -5,7 +5,7 @@ import { assert, describe, expect, it } from 'vitest';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
 import { releaseOf } from '#releases/index.ts';
-import { ciTier, fullTier, sampledTier, type Tier } from '../sampling.ts';
+import { ciTier, sampledTier, type Tier } from '../sampling.ts';
 import { HostUser } from './hostUser.ts';
 import { type Mask, maskClientOutput, maskNodeOutput } from './mask.ts';
 import { matchesRecording } from './match.ts';
@@ -123,11 +123,7 @@ export function expectRecorded(session: string, verdicts: readonly Verdict[]): v
   }
 }
 
-/** CI has time for only half of the recordings of nodes. */
-function tierOf(session: string, index: number): Tier {
-  if (!isNodeSession(session)) return sampledTier(6, index);
-  return index % 2 === 0 ? ciTier : fullTier(session);
-}
+const tierOf = (session: string, index: number): Tier => (isNodeSession(session) ? ciTier : sampledTier(6, index));
 
 /** Defines the tests for one topic. */
 export function testTopic(topic: string): void {

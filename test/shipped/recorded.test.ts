@@ -2,7 +2,7 @@
 // @module-tag long
 import { afterAll, describe, it } from 'vitest';
 import { recordingStartTime, expectRecorded, profileOf, replay, sessionsOf, topics } from '../recorded/recordings.ts';
-import { fullTier } from '../sampling.ts';
+import { ciTier, fullTier } from '../sampling.ts';
 import { ShippedUser } from './user.ts';
 
 // Sampling interval. A process per command is 50 times slower than running in-process.
@@ -25,7 +25,7 @@ describe('replayed against the built kubectl', () => {
   }
 
   for (const [i, session] of sessions.entries())
-    it(session, fullTier(i), async () =>
+    it(session, i === 0 ? ciTier : fullTier(i), async () =>
       expectRecorded(
         session,
         await replay(session, (files) => new ShippedUser(userForProfile(profileOf(session)), files)),

@@ -6,7 +6,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { fullTier, sampleCases } from '../../sampling.ts';
+import { sampleCases } from '../../sampling.ts';
 import {
   type AdvanceStrategy,
   createAdminClient,
@@ -149,7 +149,7 @@ describe('a 30-second component outage does not change the final outcome', { tag
   });
 
   for (const at of scenarioSteps.keys())
-    it.each(programs)(`%s, after step ${at}`, fullTier(at), (program) => {
+    it.each(programs)(`%s, after step ${at}`, (program) => {
       const cluster = new Cluster(deepCopy(states[at] as ClusterState));
       runScenarioSteps(cluster, (now, until) => withoutProgram(now, program, until), scenarioSteps.slice(at, at + 1));
       expect(inTheEnd(runScenarioSteps(cluster, atOnce, scenarioSteps.slice(at + 1)))).toEqual(undisturbed);

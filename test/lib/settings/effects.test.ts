@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { listNotices } from '#cluster/notices.ts';
 import { type ConfigurableProgram, settingsDeclarations } from '#lib/settings/index.ts';
-import { ciTier, fullTier } from '../../sampling.ts';
+import { ciTier } from '../../sampling.ts';
 import { configure, openSessionFor } from './configure.ts';
 import { addonEffects } from './effects/addons.ts';
 import { etcdEffects } from './effects/etcd.ts';
@@ -30,8 +30,8 @@ it('every simulated setting has a row', () => {
 
 for (const [program, rows] of effects)
   describe(program, () => {
-    for (const [i, [name, { value, setup = '', flags = {}, probe, shows }]] of Object.entries(rows).entries())
-      it(name, i % 4 === 0 ? ciTier : fullTier(name), async () => {
+    for (const [name, { value, setup = '', flags = {}, probe, shows }] of Object.entries(rows))
+      it(name, ciTier, async () => {
         const session = await openSessionFor(program);
         await session.run(setup);
         for (const [flag, text] of Object.entries(flags)) await configure(session, program, flag, text);

@@ -1,6 +1,5 @@
 // Playing Killercoda scenarios: steps, the environment, and the scripts with their limits.
 // @module-tag long
-// @module-tag share-10
 import { describe, expect, it } from 'vitest';
 import { currentRelease } from '#releases/index.ts';
 import { bakery, play, writeScenario } from './fixture.ts';

@@ -1,7 +1,6 @@
 // Compares the estimate with the true expected score of 200 simulated learners after six weeks.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { fullTier } from '../../sampling.ts';
 import { Learner, otherLearners, planFollowers } from './learner.ts';
 
 const kinds = [
@@ -12,7 +11,7 @@ const kinds = [
 const percentOf = <Item>(items: readonly Item[], holds: (item: Item) => boolean): number =>
   (100 * items.filter(holds).length) / items.length;
 
-it('the estimate follows the truth, and `ready` is rarely wrong', fullTier(8), () => {
+it('the estimate follows the truth, and `ready` is rarely wrong', () => {
   const all = kinds.map((kind, seed) => ({ kind, ...new Learner(kind, seed + 1).run() }));
   const followers = all.filter(({ kind }) => planFollowers.includes(kind));
   const [weak, strong] = [all.filter(({ truth }) => truth < 60), followers.filter(({ truth }) => truth > 80)];

@@ -1,6 +1,5 @@
 // Simulated students follow the plan for 30 days, with an injected clock. Exact results use the fixed catalog.
 // @module-tag long
-// @module-tag share-8
 import { beforeAll, describe, expect, it } from 'vitest';
 import { domainWeights, type ExamDomain } from '#practice/labs/index.ts';
 import type { PlanItem } from '#practice/study/index.ts';

@@ -6,7 +6,7 @@ import type { ProfileName } from '#cluster/profiles/names.ts';
 import { commandOnHost, traceCommand } from '#practice/session/why/context.ts';
 import { mayFailSilently, usesCluster } from '#practice/session/why/usesCluster.ts';
 import { findRemovedUsage, removedUsages } from '#practice/why/slips/removed.ts';
-import { fullTier } from '../../sampling.ts';
+import { ciTier } from '../../sampling.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { apply } from './hostMistakes.ts';
 import { askWhy, newSandbox, runSetup } from './sandbox.ts';
@@ -99,7 +99,7 @@ const rare: Readonly<Record<string, Failure>> = {
 };
 
 for (const [name, [setup, args, profile = 'standard']] of Object.entries({ ...common, ...rare }))
-  it(`explains ${name}`, name in rare ? fullTier(name) : {}, () => {
+  it(`explains ${name}`, name in rare ? ciTier : {}, () => {
     const cluster = new Cluster({ ...initialClusterState(profile), isSandbox: true });
     if (setup) runSetup(cluster, `${setup}\nsleep 70`);
     expect(askWhy(cluster, args)).toMatchSnapshot();

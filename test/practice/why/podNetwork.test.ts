@@ -4,12 +4,12 @@ import { generateTask, drawValues, withValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
 import { verifyChain } from '#practice/session/why/evidence.ts';
 import { explainSymptoms } from '#practice/session/why/explain.ts';
-import { fullTier } from '../../sampling.ts';
+import { ciTier } from '../../sampling.ts';
 import { sharedRunsOf } from '../labs/learner.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';
 import { expectSentences, rejectObsoleteSentences } from './sentences.ts';
 
-it('names the pool that the Calico operator rejects', fullTier('calico pool'), () => {
+it('names the pool that the Calico operator rejects', ciTier, () => {
   const template = generateTask({ family: 'gen-cluster', level: 2, seed: 70 });
   const lab = withValues(template, drawValues(template, 0));
   const { cluster } = sharedRunsOf(lab).fork();

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import { copyCluster } from '#practice/session/why/context.ts';
-import { fullTier } from '../../sampling.ts';
+import { ciTier } from '../../sampling.ts';
 import { application } from './hostMistakes.ts';
 import { rareMistakes } from './rareMistakes.ts';
 import { askWhy, newSandbox, runSetup } from './sandbox.ts';
@@ -17,7 +17,7 @@ function startApplication(): ClusterState {
 }
 
 for (const [name, [setup, args = '']] of Object.entries(rareMistakes))
-  it(`explains ${name}`, fullTier(name), () => {
+  it(`explains ${name}`, ciTier, () => {
     healthy ??= startApplication();
     const cluster = copyCluster(healthy);
     runSetup(cluster, `${setup}\nsleep 70`);

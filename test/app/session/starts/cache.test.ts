@@ -1,6 +1,5 @@
 // Tests when a session uses a prepared starting state, and that the cache can be lost or damaged at any time.
 // @module-tag long
-// @module-tag share-2
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';

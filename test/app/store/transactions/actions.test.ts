@@ -184,9 +184,8 @@ function prepare(arrange: Action, act: Action) {
 }
 
 describe.each(actions)('%s', (name, arrange, act) => {
-  const crashTier =
-    name === 'resetting a lab' ? quickTier : arrange === inFinalCheck ? fullTier(`${name} killed`) : ciTier;
-  it('is atomic if the process is killed', crashTier, async ({ annotate }) => {
+  const isSample = name === 'resetting a lab';
+  it('is atomic if the process is killed', isSample ? quickTier : ciTier, async ({ annotate }) => {
     const { image, inspect, expectRepeatable } = prepare(arrange, act);
     const outcomes: string[] = [];
     let lastOld = image;
@@ -200,28 +199,34 @@ describe.each(actions)('%s', (name, arrange, act) => {
     await annotate(`${points} crash points, ${outcomes.length} distinct`);
   });
 
-  for (const [condition, staysFull, tier] of [
-    ['stays full', true, name === 'resetting a lab' ? ciTier : fullTier(`${name} on a full disk`)],
-    ['is full for one operation', false, fullTier(name)],
+  for (const [condition, staysFull] of [
+    ['stays full', true],
+    ['is full for one operation', false],
   ] as const)
-    it(`is atomic if the disk ${condition}`, tier, async ({ annotate }) => {
-      const { image, inspect, expectRepeatable } = prepare(arrange, act);
-      const outcomes: string[] = [];
-      const failAt = (home: LabHome, index: number): boolean => {
-        const result = fillDiskAt(index, staysFull, () => act(home));
-        if (!result) return false;
-        const message = result.error === undefined ? undefined : errorMessage(result.error);
-        if (message !== undefined) expect(message).toContain('the disk is full');
-        expect(result.stderr).toBe('');
-        // The app keeps running after an error, and a command does not.
-        const outcome = inspect(index % 2 === 0 ? home : new LabHome(home.path));
-        expect(outcome, message).toBe(message === undefined || message.includes('The change is saved') ? 'new' : 'old');
-        if (outcome === 'old' && index % 16 === 0) expectRepeatable(home);
-        outcomes.push(outcome);
-        return true;
-      };
-      while (withHome(image, (home) => failAt(home, outcomes.length)));
-      expect(new Set(outcomes)).toEqual(new Set(['old', 'new']));
-      await annotate(`${outcomes.length} failed operations`);
-    });
+    it(
+      `is atomic if the disk ${condition}`,
+      isSample ? ciTier : fullTier(`${name} ${condition}`),
+      async ({ annotate }) => {
+        const { image, inspect, expectRepeatable } = prepare(arrange, act);
+        const outcomes: string[] = [];
+        const failAt = (home: LabHome, index: number): boolean => {
+          const result = fillDiskAt(index, staysFull, () => act(home));
+          if (!result) return false;
+          const message = result.error === undefined ? undefined : errorMessage(result.error);
+          if (message !== undefined) expect(message).toContain('the disk is full');
+          expect(result.stderr).toBe('');
+          // The app keeps running after an error, and a command does not.
+          const outcome = inspect(index % 2 === 0 ? home : new LabHome(home.path));
+          expect(outcome, message).toBe(
+            message === undefined || message.includes('The change is saved') ? 'new' : 'old',
+          );
+          if (outcome === 'old' && index % 16 === 0) expectRepeatable(home);
+          outcomes.push(outcome);
+          return true;
+        };
+        while (withHome(image, (home) => failAt(home, outcomes.length)));
+        expect(new Set(outcomes)).toEqual(new Set(['old', 'new']));
+        await annotate(`${outcomes.length} failed operations`);
+      },
+    );
 });

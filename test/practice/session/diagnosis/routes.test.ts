@@ -5,22 +5,20 @@ import { readLabs } from '#app/content/labs.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { drawValues, generateTask, parseGeneratedId, withValues } from '#practice/labs/index.ts';
 import { expectMasked } from '../../../masks.ts';
-import { ciTier, fullTier } from '../../../sampling.ts';
+import { ciTier } from '../../../sampling.ts';
 import { formatDiagnosis, ScriptedTask } from './scripts.ts';
 
 interface MistakeCase {
   lab: string;
   values?: Record<string, string | number>;
-  /** Takes more than five seconds. */
-  slow?: boolean;
   /** The commands, or the name of a `wrong` script. */
   script: string;
 }
 
 const cases: Record<string, MistakeCase> = parseYaml(readFileSync(new URL('routes.yaml', import.meta.url), 'utf8'));
 
-for (const [name, { lab, values, slow, script }] of Object.entries(cases))
-  it(`diagnoses ${name}`, slow ? fullTier(name) : ciTier, () => {
+for (const [name, { lab, values, script }] of Object.entries(cases))
+  it(`diagnoses ${name}`, ciTier, () => {
     const options = parseGeneratedId(lab);
     const template = options ? generateTask(options) : readLabs().find(({ id }) => id === lab);
     if (!template) throw new Error(`no lab ${lab}`);

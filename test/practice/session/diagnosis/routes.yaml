@@ -37,7 +37,6 @@ a wrong key next to a hidden fault:
     kubectl -n kube-system scale deploy coredns --replicas 2
 
 a join without --control-plane:
-  slow: true
   lab: ca-etcd-member-replace
   values: {node: controlplane2}
   script: |
@@ -62,7 +61,6 @@ a removed finalizer:
     kubectl -n fair patch pvc ticket-scans -p '{"metadata":{"finalizers":null}}'
 
 the same wrong request in two containers:
-  slow: true
   lab: wl-requests-share-node
   values: {ns: printshop, app: signature, replicas: 3}
   script: |
@@ -153,7 +151,6 @@ a PVC with the default class:
     EOF
 
 providers in the wrong order:
-  slow: true
   lab: ca-encrypt-secrets
   values: {provider: secretbox, key: vintage}
   script: |
@@ -188,12 +185,10 @@ an answer from the wrong column:
     kubectl top po -A -l team=data --sort-by memory --no-headers | head -1 | awk '{print $1}' > memory.txt
 
 an init instead of a join:
-  slow: true
   lab: ca-ha-join-control-plane
   script: separate-cluster.sh
 
 an init with another Pod CIDR:
-  slow: true
   lab: ca-kubeadm-init
   script: default-networks.sh
 
@@ -316,7 +311,6 @@ a unit that is not enabled:
   script: started-not-enabled.sh
 
 an upgrade that has only begun:
-  slow: true
   lab: ca-upgrade-worker
   values: {node: node01}
   script: ssh node01 sudo apt-mark unhold kubeadm
