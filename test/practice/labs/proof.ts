@@ -65,9 +65,8 @@ async function expectSolvedInBash(lab: Lab): Promise<void> {
 const needsHost = ({ host, solution }: Lab): boolean => host !== undefined || /\bssh\b/.test(solution);
 
 /**
- * Defines the tests for every lab in a domain. CI proves that each lab's first variant fails untouched and passes with
- * its solution. It also runs a wrong answer of every second lab, and the walkthrough of every fourth. The other proofs
- * reuse each other's runs, so they are in one share.
+ * Defines the tests for every lab in a domain. CI proves that each lab's first variant passes with its solution, and runs
+ * one proof of each kind on every twelfth lab. The other proofs reuse each other's runs, so they are in one share.
  */
 export function proveDomain(domain: ExamDomain): void {
   const variants = readLabs()
@@ -78,12 +77,12 @@ export function proveDomain(domain: ExamDomain): void {
     describe(name, tier, () => {
       const share = fullTier(name);
       const proofs = listProofs(lab, isFirst && lab.steps !== undefined);
+      const isSampled = solutions % 12 === 0;
       const tierOf = (proof: LabProof): Tier => {
         if (!isFirst) return share;
         if (proof.kind === 'steps' || proof.name === 'solution.sh') return sampledTier(50, solutions++);
-        if (proof === proofs.find(({ kind }) => kind === 'walkthrough') && solutions % 4 === 1) return ciTier;
-        if (proof === proofs.find(({ kind }) => kind === 'wrong') && solutions % 2 === 1) return ciTier;
-        return proof.kind === 'untouched' ? ciTier : share;
+        const isFirstOfKind = proof === proofs.find(({ kind }) => kind === proof.kind);
+        return isSampled && isFirstOfKind ? ciTier : share;
       };
       for (const proof of proofs)
         it(proof.name, tierOf(proof), () => {

@@ -74,10 +74,10 @@ function prepareAsExamTask(options: GeneratedOptions): ProofRuns {
 
 const requested = readRequestedSeeds();
 
-/** The walkthroughs have their own test, in a later tier. */
+/** The walkthroughs have their own test. */
 const scriptKinds = ['untouched', 'solution', 'also', 'wrong', ...generatedProofs.map(({ kind }) => kind)] as const;
 
-function defineProofs(options: GeneratedOptions, tier: Tier, laterTier: Tier = tier): void {
+function defineProofs(options: GeneratedOptions, tier: Tier): void {
   const name = `${options.family}/${findGoal(options).id} ${formatGeneratedId(options)}`;
   let lab: Lab | undefined;
   const getRuns = (): ProofRuns => {
@@ -88,8 +88,8 @@ function defineProofs(options: GeneratedOptions, tier: Tier, laterTier: Tier = t
     expectProved(getRuns(), scriptKinds);
     expectSavedVerification(getRuns());
   });
-  it(`${name} has a walkthrough that can be typed`, laterTier, () => expectProved(getRuns(), ['walkthrough']));
-  it(`${name} works with the hostnames of an exam`, laterTier, () =>
+  it(`${name} has a walkthrough that can be typed`, tier, () => expectProved(getRuns(), ['walkthrough']));
+  it(`${name} works with the hostnames of an exam`, tier, () =>
     expectProved(prepareAsExamTask(options), ['solution'], onTaskHost),
   );
 }
@@ -125,11 +125,11 @@ for (const { id, goals } of listTaskFamilies()) {
       recorded.expectRetries();
     });
   }
-  for (const [i, goal] of goals.entries()) {
-    const isSampled = i % 3 === 0;
+  for (const goal of goals) {
+    const isSampled = goal === goals[0];
     if (!isSampled)
-      it(`${id}/${goal.id} fails untouched, and is solved`, ciTier, () =>
-        expectProved(sharedRunsOf(fillTask(taskOfGoal(id, goal))), ['untouched', 'solution']),
+      it(`${id}/${goal.id} is solved`, ciTier, () =>
+        expectProved(sharedRunsOf(fillTask(taskOfGoal(id, goal))), ['solution']),
       );
     it(`${id}/${goal.id} is solved after idle time`, fullTier(goal.id), () =>
       expect(proveAfterIdleTime(sharedRunsOf(fillTask(taskOfGoal(id, goal))))).toEqual([]),
@@ -137,7 +137,7 @@ for (const { id, goals } of listTaskFamilies()) {
     for (const level of goal.levels) {
       const full = fullTier(`${id}/${goal.id}/${level}`);
       const tier = level === 2 && isSampled ? ciTier : full;
-      defineProofs(taskOfGoal(id, goal, level), tier, goal === goals[0] ? tier : full);
+      defineProofs(taskOfGoal(id, goal, level), tier);
     }
   }
 }

@@ -8,7 +8,7 @@ import { proveLab } from '#app/proofs/lab.ts';
 import { renderStep, type ShownStep, tutorialText } from '#app/ui/screens/tutorial/text.ts';
 import { joinTask } from '#app/ui/screens/work/fit.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
-import { ciTier, quickTier } from '../../../sampling.ts';
+import { ciTier, fullTier, quickTier } from '../../../sampling.ts';
 import { initialClusterState } from '../learner.ts';
 
 /** The rows that the task pane keeps in a window of 80x24 when the terminal is full. */
@@ -67,7 +67,8 @@ function listFailures(results: ProofResults): string[][] {
 }
 
 describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s', (_, tutorial) => {
-  const tier = tutorial.order <= lastQuickTutorial ? quickTier : ciTier;
+  const laterTier = tutorial.order % 4 === 1 ? ciTier : fullTier(tutorial.id);
+  const tier = tutorial.order <= lastQuickTutorial ? quickTier : laterTier;
   it('can be completed step by step, and explains only output that is still visible', tier, () => {
     const results = prove(tutorial);
     expect([listFailures(results), listScrolledOff(tutorial, results)]).toEqual([[], []]);
