@@ -1,5 +1,5 @@
 // Runs the proofs of `cka-lab lab test` on one generated task of each goal and level, where a warning counts as a
-// failure, and solves every shape. CI solves each goal, and runs all proofs of every third. `GENERATED_SEEDS=1-200`
+// failure, and solves every shape. CI solves each goal, and runs all proofs of one per family. `GENERATED_SEEDS=1-200`
 // replaces the tasks of all tiers.
 import { describe, expect, it } from 'vitest';
 import { generatedProofs } from '#app/proofs/generated.ts';
