@@ -31,6 +31,25 @@ it('keeps an immutable Secret on a node until its last Pod ends or the kubelet r
   expect(await readInPod('restarted', 'node01')).toBe('3\n');
 });
 
+it('updates the mount of a recreated immutable ConfigMap only after the kubelet restarts', async () => {
+  const { run } = await openRootSession();
+  const recreate = (value: string) =>
+    run(`kubectl delete configmap c --ignore-not-found
+      echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, immutable: true, data: {v: ${value}}}' | kubectl create -f -`);
+  const readMount = () => run('sleep 100; kubectl exec web -- cat /c/v');
+  const spec = {
+    nodeName: 'node01',
+    containers: [{ name: 'web', image: 'nginx', volumeMounts: [{ name: 'c', mountPath: '/c' }] }],
+    volumes: [{ name: 'c', configMap: { name: 'c' } }],
+  };
+  await recreate('old');
+  await run(`kubectl run web --image=nginx --overrides='${JSON.stringify({ spec })}'; sleep 20`);
+  await recreate('new');
+  expect(await readMount()).toBe('old');
+  await run('ssh node01 systemctl restart kubelet');
+  expect(await readMount()).toBe('new');
+});
+
 it.each([
   ['running', 'true', 1],
   ['stopped', 'mv kube-*.yaml ..; sleep 20', 0],

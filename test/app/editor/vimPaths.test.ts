@@ -30,6 +30,14 @@ it.skipIf(!vim || process.platform === 'win32')(
   },
 );
 
+it('converts every path of a command, as in `:!ls %:p %:p:h`', () => {
+  const root = '/tmp/mirror/root';
+  writeFileSync(join(base, 'rootName'), root);
+  expect(readEditorCommand({ directory: base, root }, ['-c', `ls ${root}/etc/hosts ${root}/etc ${root}`])).toBe(
+    'ls /etc/hosts /etc /',
+  );
+});
+
 it('reads the last command of Vim for Windows from its log', () => {
   const rootName = 'C:/Users/A (B)/Temp/root';
   const escaped = 'C:/Users/A ^(B^)/Temp/root';

@@ -203,6 +203,43 @@ it("names the user's harmful change in a lab with steps, and not the work of an 
   `);
 });
 
+it('finds the harmful change among many harmless ones in a lab without a solution', ciTier, async () => {
+  const names = ['a', 'b', 'c', 'd'];
+  const lines = [
+    ...names.map((name) => `kubectl label namespace shop ${name}=seen`),
+    `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`,
+    ...names.map((name) => `kubectl create configmap ${name}`),
+  ];
+  expect(readDiagnosis(await attempt(lines, { solution: '' })).replace(/\d:\d\d/g, '0:00')).toMatchInlineSnapshot(`
+    "Mistake: \`apple\` of ConfigMap prices was changed from \`3\` to \`4\`. You set it at 0:00, with \`kubectl
+    patch … -p '{"data":{"apple":"4"}}'\`. Undoing this makes the check "The prices are unchanged" pass."
+  `);
+});
+
+it('gives the chain of `why` as the last hint for a mistake without a repair', ciTier, async () => {
+  const conditions = [{ that: 'object.status.phase == "Running"', expect: 'a running Pod' }];
+  const target = { resource: 'pods', namespace: 'default', name: 'web', conditions };
+  const fixture = await attempt(['kubectl set image pod web web=nginx:nope'], {
+    profile: 'standard',
+    solution: '',
+    prepare: ['kubectl run web --image=nginx:1.999'],
+    checks: [{ id: 'runs', kind: 'object', title: 'It runs', weight: 100, ...target }],
+  });
+  fixture.wait(30);
+  const hints = [1, 2, 3].map(() => readHint(fixture));
+  expect(hints.join('\n').replace(/\d:\d\d/g, '0:00')).toMatchInlineSnapshot(`
+    "1 of 3: Look at \`containers.image\` of Pod web in namespace default. Find what is wrong there, with a command of your own.
+    2 of 3: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
+    3 of 3: See for yourself:
+
+    \`\`\`
+    kubectl describe pod web -n default
+    \`\`\`
+
+    The image nginx:nope does not exist: its repository has no such tag. Look at pod/web -n default, spec.containers\\[0\\].image."
+  `);
+});
+
 it('has the diagnosis in --json and in Korean', async () => {
   const { session } = await attempt([create, 'echo undone > answer.txt']);
   const score = session.reviews.addDiagnosis(session.check());

@@ -7,6 +7,7 @@ import { finalCheckJson, formatFinalCheck } from '#app/cli/text/finalCheckText.t
 import { taskJson } from '#app/cli/text/json.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { describeReplacedLab } from '#app/cli/text/resultText.ts';
+import { readLastRequest } from '#app/cluster/clusterPoller.ts';
 import { formatProgressExport, parseProgressExport } from '#practice/session/progressExport.ts';
 import { listTypedLines } from '#practice/session/walkthrough/types.ts';
 import { findFinalCheckSeed } from '../../../practice/session/finalChecks/seeds.ts';
@@ -65,6 +66,14 @@ it('looks the same with a right and a wrong answer, and gives no help', async ()
     () => session.reviews.list(),
   ])
     expect(help).toThrow('A final check is in progress');
+});
+
+it("gives Live the user's requests, and not those of the answer", async () => {
+  const fixture = start('gen-services-2-10', 'wrong/response.sh');
+  const readClient = () => readLastRequest(fixture.terminal.openLease())?.hops[0]?.name;
+  expect(readClient()).toBeUndefined();
+  await fixture.type('kubectl exec orders -n comet -- curl -sk https://10.96.0.1/healthz');
+  expect(readClient()).toBe('orders');
 });
 
 it.each(['base host', 'working directory'])('accepts the repair of an answer file in the %s', async (place) => {

@@ -69,6 +69,17 @@ environment:
     no restart: [restart, status]
     no patience: [sleep 40, '']
 
+slow rollout:
+  prepare:
+    - kubectl create deployment web --image=nginx:1.29 --replicas=0
+    - kubectl patch deployment web -p '{"spec":{"minReadySeconds":20}}'
+  solution: |
+    kubectl scale deployment web --replicas=2
+    sleep 40
+  read: kubectl get deployment web -o jsonpath='{.status.availableReplicas}'
+  mistakes:
+    too few replicas: ['=2', '=1']
+
 Ingress:
   solution: kubectl create ingress web --rule='shop.example/*=web:80'
   read: kubectl get ingress -o jsonpath='{.items[*].spec}'
@@ -143,6 +154,12 @@ file:
     a missing setting: ['  size 3\n', '']
     a missing brace: ['}\n', '']
     another mode: ['600', '640']
+
+private copy:
+  solution: ssh node01 sudo install -m 600 /etc/hostname /etc/web.conf
+  read: ssh node01 stat -c %a /etc/web.conf
+  mistakes:
+    the default mode: [install -m 600, cp]
 
 certificate:
   solution: |
