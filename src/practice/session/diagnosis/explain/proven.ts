@@ -61,7 +61,10 @@ function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): 
     const edit = narrowAnswer(verifier, necessary.edit);
     const isRecreation =
       commands.length > 0 && proof.edits.includes(edit) && !context.comparison.differences.includes(edit);
-    return { necessary, edit, isRecreation, origin: isRecreation ? { kind: 'untouched' } : traceOrigin(context, edit) };
+    // Only the whole file can be recognized as a stage of the solution.
+    const place = context.comparison.isPending(necessary.edit) ? necessary.edit : edit;
+    const origin: Origin = isRecreation ? { kind: 'untouched' } : traceOrigin(context, place);
+    return { necessary, edit, isRecreation, origin };
   });
   return traced.sort((a, b) => {
     const other = rankOf(context, b);
