@@ -115,6 +115,8 @@ drills:
     wrong:
       - ['for verb in __FIRST__ __SECOND__; do kubectl auth can-i $verb pods -n __SPACE__ --as=__ACCOUNT__; done > /opt/drill/cani.txt']
       - ['for verb in __FIRST__ __SECOND__; do kubectl auth can-i $verb pods -n __SPACE__; done > /opt/drill/cani.txt']
+    exemptions:
+      - {proof: findings, scripts: ['1', '2'], reason: The missing result is the answer.}
   - id: dr-sa-token
     skills: [service-accounts]
     title: create token
