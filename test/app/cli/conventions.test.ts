@@ -208,7 +208,10 @@ Run \`cka-lab task\` to show the task, or \`cka-lab check\` to check your work.
   });
 
   it('exam start a starts mock-a, during which the sandbox is unavailable', () => {
-    run('exam start a');
+    run('start gen-rbac-1-1');
+    expect(run('exam start a')).toMatch(
+      /^Your work in the previous lab, gen-rbac-1-1, was discarded\.\n.*\nRun `cka-lab exam finish` when you are done\.\n$/s,
+    );
     expect(JSON.parse(run('status --json'))).toMatchObject({
       mode: 'exam',
       lab: null,

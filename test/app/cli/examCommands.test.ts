@@ -98,6 +98,8 @@ describe('an exam', () => {
     writeFileSync(join(home, 'aside', 'entering'), '');
     expect(type(`kubectl get namespace ${own} -o name`)).toBe(`namespace/${own}\n`);
 
+    expect(type('cka-lab shell', 'echo "<$CKA_LAB_SHELL>"\n')).toContain('<exam>');
+
     // Ends with a report and restores the sandbox cluster.
     const screen = type('cka-lab exam finish');
     expect(screen).toMatch(
@@ -105,6 +107,7 @@ describe('an exam', () => {
     );
     expect(screen).toMatch(/\nTask 17: [^\n]* never opened\n.*--solutions/s);
     expect(screen).toContain('Run `cka-lab exam report` to also find the mistakes in your unsolved tasks.');
+    expect(screen).toMatch(/\n\n\d+ of 100 points: not passed \(66 to pass\)\n$/);
     const report = type('cka-lab exam report');
     expect(report.split('\nTask 1:')[0]).toBe(screen.split('\nTask 1:')[0]);
     expect(report).toContain('Not done yet: The next requirement is');

@@ -11,6 +11,7 @@ import { completeStagedResult } from '#practice/session/review/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
+import { describeVerdict } from '../../ui/text/report.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatExamClock, formatExamStatus, formatExamTask, formatExamList } from '../text/examText.ts';
 import { detectOutputStyle, detectTextStyle } from '../text/outputStyle.ts';
@@ -52,13 +53,14 @@ function revealSolutions({ tasks, startedAt }: ExamReport): TaskSolutions {
   return revealed;
 }
 
-/** Does not wait for the diagnoses. */
+/** Does not wait for the diagnoses. Repeats the score at the end, because the report is longer than a screen. */
 function finishExam(style: TextStyle): void {
   const { exam, reviews } = openSession();
   const report = exam.finish();
   writeOut(formatExamReport(report, style));
   if (reviews.openExamDiagnoses(report).nextJob())
     writeOut(formatUserMessage(`\n${style.translations.format('report.findMistakes')}\n`));
+  writeOut(`\n${style.theme.strong(describeVerdict(report, style.translations))}\n`);
 }
 
 /** Collects the values of a repeatable option. */
@@ -100,11 +102,12 @@ function addStart(command: Command): void {
       const session = openSession();
       const [{ exam }, before] = [session, session.current()];
       exam.start(id, options);
-      if (before?.mode === 'test') writeOut(describeReplacedLab(session, before));
+      writeOut(describeReplacedLab(session, before));
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));
       writeOut(
         formatUserMessage(
-          'Run `cka-lab exam task N` to open a task. Then run `cka-lab shell`, and connect to the host of the task with `ssh HOST`.\n',
+          'Run `cka-lab exam task N` to open a task. Then run `cka-lab shell`, and connect to the host of the task with `ssh HOST`.\n' +
+            'Run `cka-lab exam finish` when you are done.\n',
         ),
       );
     });

@@ -11,7 +11,8 @@ import type { AddCommand } from './types.ts';
 function currentWorkspace(session: Session): { lab: string; directory: string } | undefined {
   const exam = session.exam.view();
   const task = exam?.tasks.find(({ n }) => n === exam.connected);
-  if (task) return { lab: `task ${task.n}`, directory: task.directory };
+  // The prompt does not change, so it must not name the task.
+  if (task) return { lab: 'exam', directory: task.directory };
   const open = session.current();
   return open && { lab: open.lab.id, directory: open.directory };
 }
