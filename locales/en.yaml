@@ -1378,7 +1378,7 @@ sprint:
   newRecord: A new record, {gain} more than before
   record: Your record is {record}
   seeded: 'Seed {seed}: a chosen seed sets no record'
-  unsolved: '{done} of {attempted} solved: a record needs all'
+  unsolved: '{done} of {attempted} solved, so no record is set'
   count: '{count} sprints'
   time: '{seconds} s of {target} s'
   overview: Your sprint record is {record}, where 100 is the target pace.

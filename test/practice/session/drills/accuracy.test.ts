@@ -206,7 +206,7 @@ describe('a sprint', () => {
       ✓ events --types                                                  10 s of 20 s
         Shorter: k events -n canyon --types=Warning > /opt/drill/warn.txt
 
-      ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   9 of 10 solved: a record needs all
+      ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   9 of 10 solved, so no record is set
         ▄▀ █  █ █  █   Speed, where 100 is the target pace
       ▄█▄▄ ▀▄▄▀ ▀▄▄▀   9 of 10 right the first time                   ▅██  3 sprints
 
