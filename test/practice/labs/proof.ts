@@ -65,24 +65,24 @@ async function expectSolvedInBash(lab: Lab): Promise<void> {
 const needsHost = ({ host, solution }: Lab): boolean => host !== undefined || /\bssh\b/.test(solution);
 
 /**
- * Defines the tests for every lab in a domain. CI proves that each lab's first variant passes with its solution, and runs
- * one proof of each kind on every twelfth lab. The other proofs reuse each other's runs, so they are in one share.
+ * Defines the tests for every lab in a domain. CI solves the first variant of every second lab, and runs one proof of each
+ * kind on the first lab. The other proofs reuse each other's runs, so they are in one share.
  */
 export function proveDomain(domain: ExamDomain): void {
   const variants = readLabs()
     .filter((lab) => lab.domain === domain)
     .flatMap(labVariants);
-  let solutions = 0;
+  let labCount = 0;
   for (const [name, lab, isFirst, tier] of variants)
     describe(name, tier, () => {
       const share = fullTier(name);
       const proofs = listProofs(lab, isFirst && lab.steps !== undefined);
-      const isSampled = solutions % 12 === 0;
+      const index = isFirst ? labCount++ : -1;
       const tierOf = (proof: LabProof): Tier => {
-        if (!isFirst) return share;
-        if (proof.kind === 'steps' || proof.name === 'solution.sh') return sampledTier(50, solutions++);
+        if (!isFirst || index % 2 === 1) return share;
+        if (proof.kind === 'steps' || proof.name === 'solution.sh') return sampledTier(50, index);
         const isFirstOfKind = proof === proofs.find(({ kind }) => kind === proof.kind);
-        return isSampled && isFirstOfKind ? ciTier : share;
+        return index === 0 && isFirstOfKind ? ciTier : share;
       };
       for (const proof of proofs)
         it(proof.name, tierOf(proof), () => {

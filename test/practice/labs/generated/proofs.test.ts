@@ -1,5 +1,5 @@
 // Runs the proofs of `cka-lab lab test` on one generated task of each goal and level, where a warning counts as a
-// failure, and solves every shape. CI solves each goal, and runs all proofs of one per family. `GENERATED_SEEDS=1-200`
+// failure, and solves every shape. CI solves every third goal, and runs all proofs of one. `GENERATED_SEEDS=1-200`
 // replaces the tasks of all tiers.
 import { describe, expect, it } from 'vitest';
 import { generatedProofs } from '#app/proofs/generated.ts';
@@ -125,9 +125,9 @@ for (const { id, goals } of listTaskFamilies()) {
       recorded.expectRetries();
     });
   }
-  for (const goal of goals) {
-    const isSampled = goal === goals[0];
-    if (!isSampled)
+  for (const [i, goal] of goals.entries()) {
+    const isSampled = i === 0 && id === 'gen-rbac';
+    if (i % 3 === 2)
       it(`${id}/${goal.id} is solved`, ciTier, () =>
         expectProved(sharedRunsOf(fillTask(taskOfGoal(id, goal))), ['solution']),
       );

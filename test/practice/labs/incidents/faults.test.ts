@@ -1,4 +1,4 @@
-// Verifies that every application is healthy, and proves every fault on its own. CI runs every 24th fault.
+// Verifies that every application is healthy, and proves every fault on its own. CI runs every 48th fault.
 // @module-tag long
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
@@ -20,10 +20,10 @@ it.each(catalog.applications.map((application) => [application.id, application] 
 );
 
 for (const [i, { id }] of catalog.faults.entries()) {
-  it(id, i % 24 === 0 ? ciTier : fullTier(id), () => {
+  it(id, i % 48 === 0 ? ciTier : fullTier(id), () => {
     expect(proveIncident(createIncidentWith(id))).toEqual([]);
   });
-  it(`${id} has a walkthrough that can be typed`, i % 48 === 0 ? ciTier : fullTier(id), () => {
+  it(`${id} has a walkthrough that can be typed`, i === 48 ? ciTier : fullTier(id), () => {
     const runs = createRuns(createIncidentWith(id));
     const failures = typingSpeeds.map((speed) => proveWalkthrough(runs, speed)).filter(({ passed }) => !passed);
     expect(failures.map(({ name, details }) => [name, ...details])).toEqual([]);

@@ -1,6 +1,5 @@
 // Verifies exams through the exam terminal: the labs' solutions score 100, and each lab's first wrong answer scores the
 // same as in the standalone lab.
-// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { type ExamPlan, givenFilesOf, type Lab, withValues } from '#practice/labs/index.ts';
@@ -8,7 +7,7 @@ import { scoreLab } from '#practice/session/labs/score.ts';
 import type { ExamReport } from '#practice/session/index.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
-import { ciTier, fullTier } from '../../../sampling.ts';
+import { fullTier } from '../../../sampling.ts';
 import { Candidate } from '../../session/exams/candidate.ts';
 import { prepareLabCached } from '../learner.ts';
 
@@ -56,7 +55,7 @@ function pointsFor(lab: Lab, script: string): number {
 
 for (const [i, plan] of plans.entries())
   describe(plan.id, () => {
-    it('scores 100 with the solutions', i === 0 ? ciTier : fullTier(i), async () => {
+    it('scores 100 with the solutions', fullTier(i), async () => {
       const { report, screens } = await takeExam(plan, ({ solution }) => solution);
       const failed = report.tasks
         .filter(({ points }) => points < 100)

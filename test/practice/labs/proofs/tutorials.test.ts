@@ -67,7 +67,7 @@ function listFailures(results: ProofResults): string[][] {
 }
 
 describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s', (_, tutorial) => {
-  const laterTier = tutorial.order % 4 === 1 ? ciTier : fullTier(tutorial.id);
+  const laterTier = tutorial.order % 10 === 5 ? ciTier : fullTier(tutorial.id);
   const tier = tutorial.order <= lastQuickTutorial ? quickTier : laterTier;
   it('can be completed step by step, and explains only output that is still visible', tier, () => {
     const results = prove(tutorial);
