@@ -23,7 +23,7 @@ for (const [i, { id }] of catalog.faults.entries()) {
   it(id, i % 48 === 0 ? ciTier : fullTier(id), () => {
     expect(proveIncident(createIncidentWith(id))).toEqual([]);
   });
-  it(`${id} has a walkthrough that can be typed`, i === 48 ? ciTier : fullTier(id), () => {
+  it(`${id} has a walkthrough that can be typed`, id === 'kubelet-flag' ? ciTier : fullTier(id), () => {
     const runs = createRuns(createIncidentWith(id));
     const failures = typingSpeeds.map((speed) => proveWalkthrough(runs, speed)).filter(({ passed }) => !passed);
     expect(failures.map(({ name, details }) => [name, ...details])).toEqual([]);

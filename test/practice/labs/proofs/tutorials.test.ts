@@ -16,6 +16,7 @@ const paneRows = 11;
 
 /** The `order` of the last tutorial whose proof runs in the quick tier. */
 const lastQuickTutorial = 1;
+const ciTutorials = ['deployments', 'autoscaling', 'install'];
 
 const tutorials = readTutorials();
 const english = loadTranslations('en');
@@ -67,7 +68,7 @@ function listFailures(results: ProofResults): string[][] {
 }
 
 describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s', (_, tutorial) => {
-  const laterTier = tutorial.order % 10 === 5 ? ciTier : fullTier(tutorial.id);
+  const laterTier = ciTutorials.includes(tutorial.id) ? ciTier : fullTier(tutorial.id);
   const tier = tutorial.order <= lastQuickTutorial ? quickTier : laterTier;
   it('can be completed step by step, and explains only output that is still visible', tier, () => {
     const results = prove(tutorial);

@@ -11,8 +11,11 @@ for (const [i, { name, load }] of provedTasks.entries())
     expect(summarizeWrongScripts(load())).toMatchSnapshot();
   });
 
+/** The solution of ca-csr-new-admin builds its answer file with several commands, which no other test in CI covers. */
+const isSampled = (name: string, index: number) => index % 50 === 0 || name === 'ca-csr-new-admin';
+
 for (const [i, { name, load }] of provedTasks.entries())
-  it(`${name}: no prefix of the solution gets an accusation`, i % 50 === 0 ? ciTier : fullTier(name), () => {
+  it(`${name}: no prefix of the solution gets an accusation`, isSampled(name, i) ? ciTier : fullTier(name), () => {
     const task = new ScriptedTask(load());
     const accusations = task.listPrefixes().flatMap((work) => {
       const { diagnosis, text } = task.diagnoseWork(work, false);
