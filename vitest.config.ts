@@ -3,7 +3,10 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { inkInTests, patchedPackages } from './build/ink.mjs';
+import { plainExports } from './build/plainExports.mjs';
 import { allShares, longTag, shareTag } from './build/tiers.mjs';
+
+const root = fileURLToPath(new URL('.', import.meta.url));
 
 /**
  * The files that use node-pty. Its native code calls fork(), which is unsafe while other test threads in the same
@@ -48,7 +51,7 @@ export default defineConfig({
     globalSetup: 'test/shipped/folder.ts',
     projects: [
       {
-        plugins: [inkInTests(fileURLToPath(new URL('.', import.meta.url)))],
+        plugins: [inkInTests(root), plainExports(root)],
         test: {
           ...shared,
           name: 'main',
