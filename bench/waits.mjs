@@ -14,6 +14,7 @@ const [prompt, solved] = [':~$', '✓ Solved'];
 const startNotice = 'Enter  Start';
 
 const headerOf = (screen) => screen.slice(0, 60);
+const selectionOf = (screen) => /▌.{20}/.exec(screen)?.[0] ?? '';
 
 const summarize = (label, times) => [
   row(`${label}, median of ${times.length}`, median(times), aim),
@@ -80,16 +81,17 @@ function skipFirstStart(build) {
   for (const command of ['cka-lab plan --experience some', 'kubectl get nodes']) build.run(command);
 }
 
-export function nextDrill(build) {
+export const nextDrill = (build) => compareBuilds(build, measureDrills);
+
+function measureDrills(build) {
   skipFirstStart(build);
   return withApp(build, 'cka-lab', async (terminal) => {
     await terminal.waitFor('Sandbox');
-    let list = '';
-    await terminal.send('3', (screen) => {
-      list = screen;
-      return screen.includes('Mixed round');
-    });
-    await terminal.send(keys.down.repeat(list.includes('Sprint') ? 2 : 1), /▌.*Pods/);
+    await terminal.send('3', 'Mixed round');
+    while (!selectionOf(terminal.screen).includes('Pods')) {
+      const previous = selectionOf(terminal.screen);
+      await terminal.send(keys.down, (screen) => ![previous, ''].includes(selectionOf(screen)));
+    }
     await pause(readingTime);
     const first = await terminal.send('\r', (screen) => screen.startsWith(' DRILLS'));
     await terminal.send('\r', prompt);
