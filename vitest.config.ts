@@ -1,7 +1,7 @@
 // Vitest configuration.
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { BaseSequencer, type ProjectConfig, type TestSpecification } from 'vitest/node';
 import { inkInTests, patchedPackages } from './build/ink.mjs';
 import { plainExports } from './build/plainExports.mjs';
 import { allShares, longTag, shareTag } from './build/tiers.mjs';
@@ -44,27 +44,26 @@ const shared = {
   env: { NODE_EXTRA_CA_CERTS: '' },
 };
 
+/** All projects have the same plugins, because Vitest would otherwise transform every module once for each of them. */
+const createProject = (options: ProjectConfig) => ({
+  plugins: [inkInTests(root), plainExports(root)],
+  test: {
+    ...shared,
+    server: { deps: { inline: patchedPackages } },
+    // Tests do not modify shared state, and reloading the simulator for each file would take as long as most files' tests.
+    isolate: false,
+    ...options,
+  },
+});
+
 export default defineConfig({
   test: {
     ...shared,
     sequence: { sequencer: ProofsFirstSequencer },
     globalSetup: 'test/shipped/folder.ts',
     projects: [
-      {
-        plugins: [inkInTests(root), plainExports(root)],
-        test: {
-          ...shared,
-          name: 'main',
-          server: { deps: { inline: patchedPackages } },
-          include: ['test/**/*.test.{ts,tsx}'],
-          exclude: ptyTests,
-          pool: 'threads',
-          // Tests do not modify shared state, and reloading the simulator for each file would take as long as most
-          // files' tests.
-          isolate: false,
-        },
-      },
-      { test: { ...shared, name: 'pty', include: ptyTests, pool: 'forks' } },
+      createProject({ name: 'main', include: ['test/**/*.test.{ts,tsx}'], exclude: ptyTests, pool: 'threads' }),
+      createProject({ name: 'pty', include: ptyTests, pool: 'forks' }),
     ],
   },
 });
