@@ -4,13 +4,13 @@ import { expect, it } from 'vitest';
 import { deriveWalkthrough } from '#practice/session/walkthrough/derive.ts';
 import { Cluster } from '#cluster/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
-import { fullTier } from '../../../sampling.ts';
+import { ciTier, fullTier } from '../../../sampling.ts';
 import { brokenState, createIncident, proveIncident } from './proof.ts';
 
 const options = Array.from({ length: 100 }, (_, seed) => ({ level: seed % 4 === 0 ? 3 : 2, seed }) as const);
 
 for (const incident of options)
-  it(`level ${incident.level}, seed ${incident.seed}`, fullTier(incident.seed), () => {
+  it(`level ${incident.level}, seed ${incident.seed}`, incident.seed === 0 ? ciTier : fullTier(incident.seed), () => {
     const lab = createIncident(incident);
     const state = brokenState(lab);
     expect(deriveWalkthrough(lab, new Cluster(copyClusterState(state), false))?.problems).toEqual([]);

@@ -1,7 +1,7 @@
 // Tests repairs that a user would write and that no rule derives: shortcuts score 60 with a finding that explains why,
 // and unusual repairs of the cause score 100.
+// @module-tag long
 import { expect, it } from 'vitest';
-import { ciTier, fullTier, type Tier } from '../../../sampling.ts';
 import { imageTags } from '../../../versions.ts';
 import { container, editCorefile, gradeRepair, manifests, patch, waitForApi } from './repairs.ts';
 
@@ -387,10 +387,8 @@ const unusualRepairs: Repair[] = [
   ['tracker', 'sandbox-image', `${tagPauseImage}\nREPAIR`],
 ];
 
-const tierOf = (index: number): Tier => (index === 0 ? ciTier : fullTier(index));
-
 for (const [i, [application, fault, script, finding]] of shortcuts.entries())
-  it(`shortcut ${i} for ${fault} scores 60`, tierOf(i), () => {
+  it(`shortcut ${i} for ${fault} scores 60`, () => {
     const { points, findings } = gradeRepair(application, fault, script);
     expect(points).toBe(60);
     expect(findings.map((each) => each.replace(/\b10\.\d+\.\d+\.\d+\b/, 'IP'))).toContain(
@@ -398,7 +396,7 @@ for (const [i, [application, fault, script, finding]] of shortcuts.entries())
     );
   });
 
-it("a new default class scores 0 while the ticket's Pod is still Pending", fullTier(14), () => {
+it("a new default class scores 0 while the ticket's Pod is still Pending", () => {
   const script = `kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class-
     echo '{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "rancher.io/local-path", "volumeBindingMode": "WaitForFirstConsumer",
       "metadata": {"name": "local", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}' | kubectl create -f -`;
@@ -409,6 +407,6 @@ it("a new default class scores 0 while the ticket's Pod is still Pending", fullT
 });
 
 for (const [i, [application, fault, script]] of unusualRepairs.entries())
-  it(`unusual repair ${i} of ${fault} scores 100`, tierOf(i), () => {
+  it(`unusual repair ${i} of ${fault} scores 100`, () => {
     expect(gradeRepair(application, fault, script)).toEqual({ points: 100, findings: [] });
   });

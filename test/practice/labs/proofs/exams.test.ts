@@ -7,7 +7,7 @@ import { scoreLab } from '#practice/session/labs/score.ts';
 import type { ExamReport } from '#practice/session/index.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
-import { fullTier } from '../../../sampling.ts';
+import { ciTier, fullTier } from '../../../sampling.ts';
 import { Candidate } from '../../session/exams/candidate.ts';
 import { prepareLabCached } from '../learner.ts';
 
@@ -55,7 +55,7 @@ function pointsFor(lab: Lab, script: string): number {
 
 for (const [i, plan] of plans.entries())
   describe(plan.id, () => {
-    it('scores 100 with the solutions', fullTier(i), async () => {
+    it('scores 100 with the solutions', plan.id === 'mock-a' ? ciTier : fullTier(i), async () => {
       const { report, screens } = await takeExam(plan, ({ solution }) => solution);
       const failed = report.tasks
         .filter(({ points }) => points < 100)
