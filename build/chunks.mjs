@@ -12,7 +12,7 @@ export const largeModules = [
   'src/node/commands/index.ts',
   'src/clients/helm/commands/',
   // One family represents all, because the bundler drops their registry if it is unused, but keeps the families.
-  'src/practice/labs/generated/workloads/',
+  'src/practice/families/workloads/',
 ];
 
 /** Chunks of both programs. */
@@ -113,7 +113,7 @@ export const sharedChunks = {
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */
   configs: ['src/kubernetes/componentconfig/encryption.ts', 'src/kubernetes/componentconfig/pem.ts'],
   /** The commands of hosts, which kubectl needs only if a container runs one. `appChunks` has a longer list. */
-  terminals: ['src/practice/session/terminal/commandEnvironment.ts'],
+  terminals: ['src/practice/terminal/commandEnvironment.ts'],
   /** Interpreters that few containers run. */
   interpreters: [
     'src/linux/shell/python/',
@@ -175,24 +175,24 @@ export const appChunks = {
   /** Labs on real clusters. */
   real: ['src/practice/session/real/', 'src/app/remote/connection.ts'],
   /** The families of generated tasks. */
-  families: ['src/practice/labs/generated/families.ts'],
+  families: ['src/practice/families/families.ts'],
   /** The explainers of `why`. */
   why: [
-    'src/practice/session/why/explain.ts',
-    'src/practice/session/why/context.ts',
-    'src/practice/session/why/checks.ts',
+    'src/practice/diagnosis/why/explain.ts',
+    'src/practice/diagnosis/why/context.ts',
+    'src/practice/diagnosis/why/checks.ts',
     'src/practice/session/why/requirement.ts',
     'src/app/shell/whyCaller.ts',
   ],
   /** The experiments of a diagnosis. */
   diagnosis: [
-    'src/practice/session/diagnosis/index.ts',
-    'src/practice/session/diagnosis/scripts.ts',
-    'src/practice/session/diagnosis/trial.ts',
+    'src/practice/diagnosis/index.ts',
+    'src/practice/diagnosis/scripts.ts',
+    'src/practice/diagnosis/trial.ts',
     'src/practice/session/drills/solvable.ts',
   ],
   /** Runs a solution to show it as a user would type it. */
-  walkthrough: ['src/practice/session/walkthrough/derive.ts', 'src/practice/session/walkthrough/typing.ts'],
+  walkthrough: ['src/practice/walkthrough/derive.ts', 'src/practice/walkthrough/typing.ts'],
   /** Answers the task of a final check, and explains its result. */
   finalChecks: ['src/practice/session/finalChecks/answer.ts', 'src/practice/session/finalChecks/explanation.ts'],
   /** The grader of incidents. */
@@ -200,16 +200,16 @@ export const appChunks = {
   /** `cka-lab lab test`. */
   proofs: ['src/app/proofs/lab.ts'],
   /** The importer of Killercoda scenarios. */
-  scenarios: ['src/practice/scenarios/index.ts', 'src/practice/scenarios/course.ts'],
+  scenarios: ['src/practice/labs/scenarios/index.ts', 'src/practice/labs/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
-    'src/practice/session/terminal/commandEnvironment.ts',
+    'src/practice/terminal/commandEnvironment.ts',
     'src/practice/session/labs/tutorialReplay.ts',
-    'src/practice/session/scripts/run.ts',
-    'src/practice/session/scripts/setup.ts',
-    'src/practice/session/scripts/trace.ts',
-    'src/practice/session/scripts/unattended.ts',
-    'src/practice/session/terminal/index.ts',
+    'src/practice/runner/scripts/run.ts',
+    'src/practice/runner/scripts/setup.ts',
+    'src/practice/runner/scripts/trace.ts',
+    'src/practice/terminal/scripts/unattended.ts',
+    'src/practice/terminal/index.ts',
     'src/node/commands/index.ts',
     'src/app/shell/index.ts',
     'src/app/shell/userShell.ts',

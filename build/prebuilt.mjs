@@ -8,10 +8,13 @@ import { join } from 'node:path';
 const parts = {
   profiles: { files: /^profiles\/(?!application-).*\.br$/, inputs: ['src/releases', 'src/cluster/profiles/names.ts'] },
   applications: { files: /^profiles\/application-.*\.br$/, inputs: ['src/releases', 'labs/incidents/applications'] },
-  content: { files: /^[^/]+\.json$/, inputs: ['labs', 'locales', 'src/practice/labs', 'src/app/content'] },
+  content: {
+    files: /^[^/]+\.json$/,
+    inputs: ['labs', 'locales', 'src/practice/labs', 'src/practice/families', 'src/app/content'],
+  },
 };
 
-/** The rule of src/practice/scenarios/sourceFiles.ts, which a build script cannot import. */
+/** The rule of src/practice/labs/scenarios/sourceFiles.ts, which a build script cannot import. */
 const strayName = /^[.#]|~$|\.(?:bak|orig|rej|swp|tmp)$|^(?:__MACOSX|Thumbs\.db|desktop\.ini|Icon\r)$/i;
 
 function isStrayPath(path) {

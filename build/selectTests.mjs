@@ -10,7 +10,7 @@ const listPaths = (path) =>
   readdirSync(join(root, path), { recursive: true }).map((name) => `${path}/${name.replaceAll('\\', '/')}`);
 const escapeRegExp = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
-/** The files in test/practice/labs/generated that test each family and goal. */
+/** The files in test/practice/families that test each family and goal. */
 const generatedTests = ['families', 'goals', 'proofs'];
 
 /** Yields each item of self-testing data: its path, the file that tests it, and its test name. */
@@ -26,10 +26,10 @@ function* listSelfTestingData() {
     const page = /^labs\/pages\/.*\/([^/]+)\.md$/.exec(path)?.[1];
     if (page) yield { path, file: 'test/practice/labs/pages.test.ts', test: `'${page}'` };
   }
-  for (const path of listPaths('src/practice/labs/generated').filter((path) => path.endsWith('.ts')))
+  for (const path of listPaths('src/practice/families').filter((path) => path.endsWith('.ts')))
     for (const [, family] of read(path).matchAll(/\bid: '(gen-[a-z-]+)'/g))
       for (const name of generatedTests)
-        yield { path: family, file: `test/practice/labs/generated/${name}.test.ts`, test: family };
+        yield { path: family, file: `test/practice/families/${name}.test.ts`, test: family };
   for (const path of listPaths('test/recorded').filter((path) => path.endsWith('.session')))
     yield { path, file: `${dirname(path)}.test.ts`, test: path.replace('test/recorded/', '') };
 }
@@ -37,7 +37,7 @@ function* listSelfTestingData() {
 /** A goal, such as `gen-rbac/audit`, is found by the names of its tests, because its ID may be computed. */
 const listGoalTests = (word) =>
   /^gen-[a-z-]+\/[a-z-]+$/.test(word)
-    ? generatedTests.map((name) => ({ file: `test/practice/labs/generated/${name}.test.ts`, test: `${word} ` }))
+    ? generatedTests.map((name) => ({ file: `test/practice/families/${name}.test.ts`, test: `${word} ` }))
     : [];
 
 /** Maps each matching file to a test name pattern, or to undefined if all its tests match. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
-import { copyClusterState } from '#practice/session/world.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const clusterCache = new Map<string, ClusterState>();

@@ -3,6 +3,22 @@
 /** The top-level directories. Each may import only from itself and from the directories before it. */
 export const layers = ['lib', 'releases', 'linux', 'kubernetes', 'clients', 'node', 'cluster', 'practice', 'app'];
 
+/** The directories of src/practice/, in the same kind of order. */
+export const practiceLayers = [
+  'i18n',
+  'terminal',
+  'live',
+  'why',
+  'labs',
+  'families',
+  'progress',
+  'runner',
+  'walkthrough',
+  'diagnosis',
+  'review',
+  'session',
+];
+
 export interface ModuleRule {
   /** The modules that it may import, including their submodules. Every module may import itself, lib/ and releases/. */
   imports: readonly string[];
@@ -12,6 +28,32 @@ export interface ModuleRule {
 
 /** Enough to be a client of the API. */
 const api = ['kubernetes/client', 'kubernetes/apis', 'kubernetes/apimachinery'];
+
+/** What the definitions of tasks and their checks need. They reach a cluster only through `LabCluster`. */
+const labBase = [
+  ...api,
+  'kubernetes/network',
+  'kubernetes/scheduler',
+  'linux/host',
+  'node/containers',
+  'cluster/profiles',
+];
+
+/** Enough to run commands on a simulated cluster. */
+const practiceBase = [...api, 'kubernetes/addons', 'clients', 'linux', 'node/commands', 'cluster', 'practice/i18n'];
+
+/** The session, and the directories that define what it accepts and returns. */
+const session = [
+  'terminal',
+  'labs',
+  'families',
+  'progress',
+  'runner',
+  'walkthrough',
+  'diagnosis',
+  'review',
+  'session',
+].map((name) => `practice/${name}`);
 
 /** The modules of the app below its user interfaces. Each may import only those before it. */
 const appBase = ['system', 'store', 'content', 'cluster', 'run', 'editor', 'session', 'shell'].map(
@@ -113,24 +155,9 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
 
   'practice/i18n': { imports: [] },
-  'practice/dashboard': { imports: api },
-  'practice/labs': {
-    imports: [
-      ...api,
-      'kubernetes/network',
-      'kubernetes/scheduler',
-      'linux/host',
-      'node/containers',
-      'cluster/profiles',
-    ],
-    packages: ['yaml', '@marcbachmann/cel-js', 'node:crypto', 'node:zlib'],
-  },
-  'practice/study': { imports: ['practice/labs'], packages: ['ts-fsrs'] },
-  'practice/scenarios': {
-    imports: ['practice/labs', 'cluster', 'linux/shell', 'node/commands'],
-    packages: ['unbash'],
-  },
-  'practice/trace': {
+  'practice/terminal': { imports: [...practiceBase, 'kubernetes/apiserver/route'] },
+  'practice/live/dashboard': { imports: api },
+  'practice/live/trace': {
     imports: [
       ...api,
       'kubernetes/apiserver',
@@ -143,46 +170,21 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   // The explainers of `why` call the functions that decide, in every layer. They never read a lab.
   'practice/why': { imports: ['linux', 'kubernetes', 'clients', 'node', 'cluster', 'practice/i18n'] },
-  'practice/session': {
-    imports: [
-      'kubernetes/addons',
-      'kubernetes/apimachinery',
-      'kubernetes/apis',
-      'kubernetes/apiserver/route',
-      'kubernetes/client',
-      'clients',
-      'linux',
-      'node/commands',
-      'cluster',
-      'practice/i18n',
-      'practice/labs',
-      'practice/study',
-      'practice/why',
-      'practice/session/diagnosis',
-      'practice/session/review',
-      'practice/session/walkthrough',
-    ],
+  'practice/labs': { imports: labBase, packages: ['yaml', '@marcbachmann/cel-js', 'node:crypto', 'node:zlib'] },
+  'practice/labs/scenarios': {
+    imports: ['practice/labs', 'cluster', 'linux/shell', 'node/commands'],
+    packages: ['unbash'],
   },
-  'practice/session/walkthrough': {
-    imports: ['linux', 'node/commands', 'cluster', 'practice/labs', 'practice/session', 'practice/session/review'],
-    packages: ['diff', 're2js', 'unbash'],
+  'practice/families': { imports: [...labBase, 'practice/labs'], packages: ['yaml', 'node:crypto'] },
+  'practice/progress': {
+    imports: ['linux/host', 'cluster/profiles', 'practice/labs', 'practice/families'],
+    packages: ['ts-fsrs', 'node:crypto'],
   },
-  'practice/session/diagnosis': {
-    imports: [
-      ...api,
-      'clients/helm',
-      'linux',
-      'cluster',
-      'practice/i18n',
-      'practice/labs',
-      'practice/session',
-      'practice/why',
-    ],
-    packages: ['diff'],
-  },
-  'practice/session/review': {
-    imports: [...api, 'linux/shell', 'cluster', 'practice/labs', 'practice/session', 'practice/why'],
-  },
+  'practice/runner': { imports: [...practiceBase, 'practice'] },
+  'practice/walkthrough': { imports: [...practiceBase, 'practice'], packages: ['diff', 're2js', 'unbash'] },
+  'practice/diagnosis': { imports: [...practiceBase, 'practice'], packages: ['diff'] },
+  'practice/review': { imports: [...practiceBase, 'practice'] },
+  'practice/session': { imports: [...practiceBase, 'practice', 'kubernetes/apiserver/route'] },
 
   'app/system': { imports: ['linux/shell'], packages: [...files, 'node:child_process', 'node:tty'] },
   'app/store': {
@@ -193,20 +195,12 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'kubernetes/client',
       'clients/kubectl',
       'cluster',
-      'practice/labs',
-      'practice/session',
+      ...session,
     ],
     packages: [...files, 'lowdb', 'node:buffer', 'node:child_process', 'node:zlib'],
   },
   'app/content': {
-    imports: [
-      ...below('app/content'),
-      'cluster',
-      'practice/i18n',
-      'practice/labs',
-      'practice/scenarios',
-      'practice/session',
-    ],
+    imports: [...below('app/content'), 'cluster', 'practice/i18n', ...session],
     packages: [...files, 'node:url', 'node:zlib'],
   },
   'app/cluster': {
@@ -215,9 +209,8 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'kubernetes/apimachinery',
       'kubernetes/client',
       'cluster',
-      'practice/dashboard',
-      'practice/session',
-      'practice/trace',
+      'practice/live',
+      ...session,
     ],
     packages: files,
   },
@@ -234,11 +227,11 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
     packages: [...files, 'cross-spawn', 'node:child_process'],
   },
   'app/editor': {
-    imports: [...below('app/editor'), 'linux/shell', 'node/commands', 'cluster', 'practice/session'],
+    imports: [...below('app/editor'), 'linux/shell', 'node/commands', 'cluster', ...session],
     packages: [...files, 'cross-spawn', 'node:child_process'],
   },
   'app/session': {
-    imports: [...below('app/session'), 'cluster', 'practice/labs', 'practice/session'],
+    imports: [...below('app/session'), 'cluster', ...session],
     packages: [...files, 'node:crypto'],
   },
   'app/shell': {
@@ -250,47 +243,28 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'linux/shell',
       'node/commands',
       'cluster',
-      'practice/session',
+      ...session,
     ],
     packages: [...files, 'node:child_process', 'node:tty'],
   },
   'app/background': {
-    imports: [...below('app/shell'), 'practice/session'],
+    imports: [...below('app/shell'), ...session],
     packages: [...files, 'node:child_process'],
   },
   'app/remote': {
-    imports: [...below('app/shell'), 'kubernetes/client', 'clients/kubectl', 'practice/session'],
+    imports: [...below('app/shell'), 'kubernetes/client', 'clients/kubectl', ...session],
     packages: [...files, 'cross-spawn', 'node:net', 'node:tls', 'node:worker_threads'],
   },
   'app/proofs': {
-    imports: [
-      ...below('app/run'),
-      ...api,
-      'linux',
-      'cluster',
-      'practice/i18n',
-      'practice/labs',
-      'practice/session',
-      'app/ui',
-    ],
+    imports: [...below('app/run'), ...api, 'linux', 'cluster', 'practice/i18n', ...session, 'app/ui'],
     packages: [...files, 'node:util'],
   },
   'app/serve': {
-    imports: [...api, 'app/system', 'kubernetes/apiserver', 'cluster', 'practice/session'],
+    imports: [...api, 'app/system', 'kubernetes/apiserver', 'cluster', ...session],
     packages: ['node:http', 'node:https', 'node:net', 'node:tls', 'node:stream', 'node:zlib', 'node:crypto'],
   },
   'app/ui': {
-    imports: [
-      ...appBase,
-      'app/background',
-      'practice/session',
-      'practice/scenarios',
-      'practice/i18n',
-      'practice/dashboard',
-      'practice/study',
-      'practice/trace',
-      'practice/why',
-    ],
+    imports: [...appBase, 'app/background', ...session, 'practice/i18n', 'practice/live', 'practice/why'],
     packages: ['ink', 'react', 'chalk', 'marked'],
   },
   'app/cli': {

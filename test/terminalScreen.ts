@@ -1,6 +1,6 @@
 import type { Cluster } from '#cluster/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
-import { runInSimulatedTime } from '#practice/session/scripts/userScript.ts';
+import { runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 
 /** Runs a line at a terminal and returns its output, completing waits immediately. */
 export async function runLineForOutput(line: string, terminal: UserTerminal, cluster: Cluster): Promise<string> {

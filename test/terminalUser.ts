@@ -2,7 +2,7 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { ShellInterrupted, resolveShellPath } from '#linux/shell/index.ts';
 import { UserTerminal, type TerminalState } from '#practice/session/index.ts';
-import type { TerminalDeps } from '#practice/session/terminal/index.ts';
+import type { TerminalDeps } from '#practice/terminal/index.ts';
 import { connectToApiServer } from '#app/cluster/index.ts';
 
 export class TerminalDriver {

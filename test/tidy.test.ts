@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parseAst } from 'vitest/node';
-import { layers, modules } from './modules.ts';
+import { layers, modules, practiceLayers } from './modules.ts';
 
 const root = resolve(import.meta.dirname, '..');
 const longestFile = 400;
@@ -96,6 +96,13 @@ describe('imports', () => {
         .filter(({ from, to }) => layers.indexOf(layerOf(to)) > layers.indexOf(layerOf(from)))
         .map(describeImport),
     ).toEqual([]);
+  });
+
+  it('a directory of practice/ imports only from those before it', () => {
+    const rankOf = (path: string): number => practiceLayers.indexOf(path.split('/')[2] as string);
+    const inPractice = internal.filter(({ from, to }) => layerOf(from) === 'practice' && layerOf(to) === 'practice');
+    expect(readdirSync(join(root, 'src/practice')).sort()).toEqual(practiceLayers.toSorted());
+    expect(inPractice.filter(({ from, to }) => rankOf(to) > rankOf(from)).map(describeImport)).toEqual([]);
   });
 
   it('imports use a subpath across top-level directories, and a relative path within one', () => {

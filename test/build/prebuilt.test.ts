@@ -14,6 +14,7 @@ const otherInputs = [
   'src/releases/a.ts',
   'src/cluster/profiles/names.ts',
   'src/practice/labs/a.ts',
+  'src/practice/families/a.ts',
   'src/app/content/a.ts',
   'locales/en.yaml',
 ];

@@ -69,7 +69,7 @@ describe('files', () => {
   });
 
   it('a goal selects its own tests, and not those of a goal with a longer name', () => {
-    const proofs = 'test/practice/labs/generated/proofs.test.ts';
+    const proofs = 'test/practice/families/proofs.test.ts';
     const pattern = selectTests(files, parse('--proofs gen-routing/create-ingress')).get(proofs);
     const names = ['create-ingress', 'create-ingress-class', 'gateway'].map((goal) => `gen-routing/${goal} passes`);
     expect(names.map((name) => pattern?.test(name))).toEqual([true, false, false]);

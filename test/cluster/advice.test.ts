@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { getProgramCoverage } from '#cluster/coverage.ts';
 import { hostPrograms } from '#lib/unsimulated/names.ts';
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
-import { commandOnHost, traceCommand } from '#practice/session/why/context.ts';
+import { commandOnHost, traceCommand } from '#practice/diagnosis/why/context.ts';
 import { newSandbox } from '../practice/why/sandbox.ts';
 
 const source = new URL('../../src/', import.meta.url);

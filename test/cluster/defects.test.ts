@@ -5,7 +5,7 @@ import { markNoticesSeen, takeUnseenNotices } from '#cluster/notices.ts';
 import { ApiClient } from '#kubernetes/client/index.ts';
 import { deepCopy } from '#lib/json.ts';
 import { CanceledError } from '#lib/sim/index.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { settledClusterState } from '../initialClusters.ts';
 
 afterEach(() => void vi.restoreAllMocks());

@@ -1,7 +1,7 @@
 // Tests changes that look like repairs, but that a real cluster undoes or refuses.
 import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState } from '../practice/labs/learner.ts';
 
 const run = (script: string): string =>

@@ -10,8 +10,8 @@ import { widthOf } from '#app/ui/text/width.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import { seededInt } from '#lib/sim/index.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
-import { copyClusterState } from '#practice/session/world.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { initialClusterState } from '../practice/labs/learner.ts';
 
 const onNode = (node: string): string => `--overrides='{"spec":{"nodeName":"${node}"}}'`;

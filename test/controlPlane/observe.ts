@@ -2,7 +2,7 @@
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
-import { TaskDraw } from '#practice/labs/generated/draw.ts';
+import { TaskDraw } from '#practice/families/draw.ts';
 import type { ClusterApi } from './api.ts';
 import { provisionedBy, requestedProvisioner } from './realCluster.ts';
 

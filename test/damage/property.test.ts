@@ -3,7 +3,7 @@
 // strict).
 import { describe, expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
-import { copyClusterState } from '#practice/session/world.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { ciTier, fullTier } from '../sampling.ts';
 import { type DamageName, damages, damagesByFormat } from './damages.ts';
 import { type Target, targets } from './targets.ts';

@@ -2,7 +2,7 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { LabCommandResult } from '#practice/labs/index.ts';
 import { readFile } from '#linux/host/index.ts';
-import { runScriptOnHost } from '#practice/session/scripts/run.ts';
+import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
 import { initialClusterState } from '../practice/labs/learner.ts';
 import type { Target } from './targets.ts';
 

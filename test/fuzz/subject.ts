@@ -3,7 +3,7 @@ import { Cluster } from '#cluster/index.ts';
 import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
 import { run } from '#clients/kubectl/index.ts';
-import { EndlessWait, runToCompletion } from '#practice/session/scripts/driver.ts';
+import { EndlessWait, runToCompletion } from '#practice/terminal/scripts/driver.ts';
 import { adminKubeconfig, connectToApiServer } from '#app/cluster/index.ts';
 
 const createdAt = Date.parse('2026-03-02T10:00:00Z');

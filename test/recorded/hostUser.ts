@@ -3,8 +3,8 @@ import { dirname } from 'node:path/posix';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { writeFile } from '#linux/host/index.ts';
-import { EndlessWait } from '#practice/session/scripts/driver.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { commandTime, type UserCommandResult } from './user.ts';
 
 /** A path that is masked like the working directory of the recording. */

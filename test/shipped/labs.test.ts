@@ -3,11 +3,14 @@
 // @module-tag long
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { taskLevels } from '#practice/labs/generated/family.ts';
-import { formatGeneratedId, type Lab, listOfferedLabs, listTaskFamilies } from '#practice/labs/index.ts';
+import { taskLevels } from '#practice/families/family.ts';
+import { formatGeneratedId } from '#practice/families/id.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { listOfferedLabs } from '#practice/progress/index.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
 import { packageDirectory } from '#app/content/packageFolder.ts';
-import { taskOfGoal } from '../practice/labs/generated/seeds.ts';
+import { taskOfGoal } from '../practice/families/seeds.ts';
 import { recordingStartTime } from '../recorded/recordings.ts';
 import { ciTier, fullTier } from '../sampling.ts';
 import { ShippedUser } from './user.ts';

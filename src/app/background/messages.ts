@@ -1,5 +1,5 @@
 // The messages between the app and its background process. All of them are plain JSON.
-import type { RunningExam, UserProgress } from '#practice/session/index.ts';
+import type { RunningExam, UserProgress } from '#practice/progress/index.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';

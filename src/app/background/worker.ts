@@ -1,6 +1,7 @@
 // The app's background process: runs the jobs that runner.ts sends. It takes no lock and writes only caches.
 import { withCancellation, WorkBudget } from '#lib/sim/index.ts';
-import { listOfferedLabs, type SessionStore } from '#practice/session/index.ts';
+import { listOfferedLabs } from '#practice/progress/index.ts';
+import type { SessionStore } from '#practice/session/index.ts';
 import { runReviewJob } from '#practice/session/review/index.ts';
 import { prepareUpcomingItem } from '#practice/session/upcoming.ts';
 import { readLabs } from '../content/labs.ts';

@@ -1,8 +1,8 @@
 // Watches the cluster while other processes use it. Holds the lock only long enough to read changes.
 import { readObservations } from '#cluster/observations.ts';
 import { observeTraffic } from '#cluster/trafficLog.ts';
-import type { Cluster, HostCommandLine, RequestTrace } from '#practice/trace/index.ts';
-import { runScriptOnHost } from '#practice/session/scripts/run.ts';
+import type { Cluster, HostCommandLine, RequestTrace } from '#practice/live/trace/index.ts';
+import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
 import { catchUpIfDue, catchUpQuietly } from './background.ts';
 import type { LabLease } from './index.ts';
 import { withLease } from './lease.ts';

@@ -1,7 +1,7 @@
 // Keeps the dashboard's view of the cluster up to date while it is open.
 import { errorMessage } from '#lib/errors.ts';
-import { createApiGetter, ClusterOverviewReader, type ClusterOverview } from '#practice/dashboard/index.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createApiGetter, ClusterOverviewReader, type ClusterOverview } from '#practice/live/dashboard/index.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import type { LabLease } from './index.ts';
 import { withLease } from './lease.ts';
 import { ClusterPoller } from './clusterPoller.ts';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Transport, ConnectionRefusedError } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterOptions, type ClusterState, profileNames } from '#cluster/index.ts';
-import { runHostProgram } from '#practice/session/terminal/commandEnvironment.ts';
+import { runHostProgram } from '#practice/terminal/commandEnvironment.ts';
 import { connectToApiServer } from '#cluster/connect.ts';
 import { hasSandboxBackup, switchMarkerPath } from '../store/sandboxBackup.ts';
 import { ClusterLease } from './lease.ts';

@@ -2,7 +2,7 @@
 import type { Cluster } from '#cluster/index.ts';
 import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import { deepEqual } from '#lib/json.ts';
-import { findTaskObjects, type ObjectNode, type ObjectQuery } from '#practice/dashboard/objects.ts';
+import { findTaskObjects, type ObjectNode, type ObjectQuery } from '#practice/live/dashboard/objects.ts';
 import { catchUpQuietly } from './background.ts';
 import type { LabLease } from './index.ts';
 

@@ -1,8 +1,8 @@
 // Loads the bundled labs, exams, drills, tutorials and documentation pages from disk.
 import { basename, dirname, join, relative } from 'node:path';
 import { maxPageBytes } from '#lib/limits.ts';
-import { readLabFiles, readText } from '#practice/scenarios/directory.ts';
-import { isStrayPath } from '#practice/scenarios/sourceFiles.ts';
+import { readLabFiles, readText } from '#practice/labs/scenarios/directory.ts';
+import { isStrayPath } from '#practice/labs/scenarios/sourceFiles.ts';
 import {
   type DocsPage,
   type Drill,
@@ -25,7 +25,7 @@ import {
   declaredReleaseOf,
   pinRelease,
   withReleaseValues,
-} from '#practice/session/index.ts';
+} from '#practice/labs/index.ts';
 import { getPrebuiltContent, packageDirectory, createContentReader } from './packageFolder.ts';
 import { getChosenRelease } from './release.ts';
 import { openScenarioDirectory, readSources } from './scenarioDirectory.ts';

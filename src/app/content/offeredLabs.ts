@@ -1,5 +1,6 @@
 // The bundled labs that are offered to the user, given their saved progress.
-import { type Lab, listOfferedLabs } from '#practice/session/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { listOfferedLabs } from '#practice/progress/index.ts';
 import { labHome } from '../system/home.ts';
 import { readExams, readLabs } from './labs.ts';
 import { ProgressFile } from '../store/progress.ts';

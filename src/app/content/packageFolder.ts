@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, statSync, watchFile } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isStrayPath } from '#practice/scenarios/sourceFiles.ts';
+import { isStrayPath } from '#practice/labs/scenarios/sourceFiles.ts';
 import { checksum } from '../store/checksum.ts';
 
 /** Finds the package root, regardless of where the build placed this module. */

@@ -9,7 +9,7 @@ import {
   readText,
   type ScenarioDirectory,
   ScenarioError,
-} from '#practice/scenarios/directory.ts';
+} from '#practice/labs/scenarios/directory.ts';
 import { errorCode } from '../system/errors.ts';
 
 const maxTotalBytes = 32 * 1024 * 1024;

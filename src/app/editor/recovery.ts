@@ -3,7 +3,7 @@ import { errorMessage } from '#lib/errors.ts';
 import { getUserAccount } from '#node/commands/index.ts';
 import { HostFiles } from '#linux/shell/index.ts';
 import { allMachines } from '#cluster/state.ts';
-import { watchHostFiles } from '#practice/session/terminal/hostFileWatcher.ts';
+import { watchHostFiles } from '#practice/terminal/hostFileWatcher.ts';
 import { recordEditorSave } from '../store/attempts/stepRecorder.ts';
 import type { LabLease } from '../cluster/index.ts';
 import { ownerIsAlive } from '../store/lockOwner.ts';

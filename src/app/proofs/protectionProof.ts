@@ -4,8 +4,8 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
-import type { Lab } from '#practice/session/index.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import type { ProofRun, ProofRuns } from './runs.ts';
 import { ensureScriptRun, type LabProofResult, type ProofOptions, quickChecksOf, solutionOf } from './scriptProof.ts';
 

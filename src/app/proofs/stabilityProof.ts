@@ -2,9 +2,8 @@
 import type { Cluster } from '#cluster/index.ts';
 import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import type { UnchangedSpec } from '#practice/labs/checks/unchanged.ts';
-import type { LabCluster } from '#practice/labs/index.ts';
-import type { Lab } from '#practice/session/index.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import type { LabCluster, Lab } from '#practice/labs/index.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import type { ProofRuns } from './runs.ts';
 import {
   describeFindings,

@@ -1,7 +1,7 @@
 // Proves that the solution's Verify step prints something different after each wrong answer.
 import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import { protects } from '#practice/labs/grade.ts';
-import { findRevealingCommands, runVerification } from '#practice/session/walkthrough/verification.ts';
+import { findRevealingCommands, runVerification } from '#practice/walkthrough/verification.ts';
 import type { ProofRun, ProofRuns } from './runs.ts';
 import { isScriptExempt, reportUnneededExemptions } from './scriptExemptions.ts';
 import {

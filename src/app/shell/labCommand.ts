@@ -1,6 +1,6 @@
 // The `cka-lab` program on the simulated hosts. It passes its arguments to the app, which owns the current lab.
 import type { ShellCommand } from '#linux/shell/index.ts';
-import type { SavedShell, TerminalState } from '#practice/session/terminal/index.ts';
+import type { SavedShell, TerminalState } from '#practice/terminal/index.ts';
 
 export interface LabCommandResult {
   status: number;

@@ -2,11 +2,11 @@
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
-import { isReadOnlyLine } from '#practice/session/review/commandText.ts';
-import type { StepOrigin } from '#practice/session/review/record.ts';
+import { isReadOnlyLine } from '#practice/walkthrough/commandText.ts';
+import type { StepOrigin } from '#practice/review/record.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
-import { usesCluster } from '#practice/session/why/usesCluster.ts';
+import { usesCluster } from '#practice/diagnosis/why/usesCluster.ts';
 import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
 import { type RecordedLease, recordStep, type StepRecorder } from '../store/attempts/stepRecorder.ts';
 

@@ -7,7 +7,7 @@ import {
   ShellInterrupted,
   type ShellWindowSize,
 } from '#linux/shell/index.ts';
-import type { TerminalDeps } from '#practice/session/terminal/index.ts';
+import type { TerminalDeps } from '#practice/terminal/index.ts';
 import {
   type LineCompletions,
   type HistoryExpansionResult,

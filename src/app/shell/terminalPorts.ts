@@ -2,7 +2,7 @@
 // request, served concurrently with other commands, and closed when the program exits.
 import type { LocalPortService } from '#kubernetes/client/localPortServices.ts';
 import type { ListenResult, ListenWait, ServeWait } from '#lib/sim/index.ts';
-import { listenInSimulation } from '#practice/session/scripts/unattended.ts';
+import { listenInSimulation } from '#practice/terminal/scripts/unattended.ts';
 import type { SharedLease } from '../cluster/sharedLease.ts';
 
 type Ports = import('../serve/ports.ts').Ports;

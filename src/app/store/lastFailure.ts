@@ -1,9 +1,9 @@
 // The last command that failed, which `cka-lab why` explains. It is kept outside the cluster, because it has local paths.
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SavedShell } from '#practice/session/terminal/index.ts';
+import type { SavedShell } from '#practice/terminal/index.ts';
 import { ignoreErrors } from './attempts/journal.ts';
-import { mayFailSilently } from '#practice/session/why/usesCluster.ts';
+import { mayFailSilently } from '#practice/diagnosis/why/usesCluster.ts';
 
 type FailedCommand =
   /** kubectl or helm in the user's own shell. */

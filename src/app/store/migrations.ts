@@ -3,8 +3,8 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
 import { migrateLegacyHosts } from '#cluster/migrations.ts';
-import { upgradeLegacyProgress } from '#practice/labs/index.ts';
-import type { Lab, UserProgress, RunningExam } from '#practice/session/index.ts';
+import { upgradeLegacyProgress, type UserProgress, type RunningExam } from '#practice/progress/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
 import { oldestSaveFormat, type SaveOrigin } from './format.ts';
 
 /**

@@ -1,6 +1,6 @@
 // The app's dependencies, which the CLI supplies: the session and a shell for the terminal.
-import type { ObjectNode, ObjectQuery } from '#practice/dashboard/objects.ts';
-import type { SavedShell } from '#practice/session/terminal/index.ts';
+import type { ObjectNode, ObjectQuery } from '#practice/live/dashboard/objects.ts';
+import type { SavedShell } from '#practice/terminal/index.ts';
 import type { WhyFunction } from './text/why.ts';
 import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/index.ts';
 import type { DisputeReport } from '#practice/session/review/index.ts';
@@ -17,7 +17,7 @@ import type { Preferences } from '../store/preferences.ts';
 import type { TutorialWatcher } from '../cluster/tutorialWatcher.ts';
 import type { ClusterPoller as LookingOn } from '../cluster/clusterPoller.ts';
 import type { Translations } from '#practice/i18n/index.ts';
-import type { RequestTrace } from '#practice/trace/index.ts';
+import type { RequestTrace } from '#practice/live/trace/index.ts';
 
 export type { LabCommandHandler, LabCommandResult, TerminalWindow, Running };
 export type { LineCompletions };

@@ -1,7 +1,8 @@
 // The interface between the app and its screens. Screens import this file and never app.ts, which imports them.
 import type { ReactNode } from 'react';
 import type { MessageParams } from '#practice/i18n/index.ts';
-import type { DocsPage, ExamTask, ExamView, Lab, Session } from '#practice/session/index.ts';
+import type { DocsPage, Lab } from '#practice/labs/index.ts';
+import type { ExamTask, ExamView, Session } from '#practice/session/index.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import type { EditorReference } from '../system/terminalWindow.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';

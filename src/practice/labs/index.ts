@@ -9,16 +9,9 @@ export { countKeystrokes, markDifferences, type SolutionLine, shortestSolution }
 export { loadDrills } from './drills/load.ts';
 export { drawCustomExam } from './exams/custom.ts';
 export { countAvailableTasks, fillExamPlan } from './exams/fill.ts';
-export { drawGeneratedExam, generatedExamId } from './exams/generated.ts';
 export { loadExam } from './exams/load.ts';
-export type { ExamPlan, RunningExam, RunningTask } from './exams/plan.ts';
+export type { ExamPlan } from './exams/plan.ts';
 export { drawExam, examMinutes, shuffleLabs, targetTimeShare } from './exams/random.ts';
-export type { ExamRecord, TaskRecord } from './exams/record.ts';
-export { findReservingExam, isUnseenExam, listOfferedLabs } from './exams/reserved.ts';
-export type { TaskFamily, TaskLevel } from './generated/family.ts';
-export { listTaskFamilies } from './generated/families.ts';
-export { formatGeneratedId, type GeneratedOptions, parseGeneratedId } from './generated/id.ts';
-export { generateTask, outlineGeneratedTask, pickGeneratedTask } from './generated/index.ts';
 export {
   gradeLab,
   unopenedScore,
@@ -40,8 +33,6 @@ export type {
   InjectionStep,
   PlannedFault,
 } from './incidents/types.ts';
-export { failedLabs } from './failed.ts';
-export { classifyMistakes } from './mistakes.ts';
 export {
   type DocsLink,
   type ExamDomain,
@@ -69,28 +60,6 @@ export {
 export { type FoundPage, bestMatchingLines, searchPages } from './pages/search.ts';
 export { LabError } from './positionedYaml.ts';
 export { maxSettleMs, PreparationError, prepareLab, runSetupStep, runSetupSteps } from './prepare.ts';
-export {
-  dailyMinutesRange,
-  experienceLevels,
-  type StudyGoal,
-  normalizeProgress,
-  type DrillRun,
-  type LabRecord,
-  mergeProgress,
-  createEmptyProgress,
-  recordAttempt,
-  recordDrillRun,
-  type ClusterObjectRef,
-  type Opened,
-  type UserProgress,
-  type RealCluster,
-  type SavedTerminalState,
-  ensureLabRecord,
-} from './progress.ts';
-export { validateProgress } from './progressSchema.ts';
-export { isPlausibleTime, repairDurations } from './durations.ts';
-export { upgradeLegacyProgress } from './legacy/index.ts';
-export type { LabAttempt, SavedResult } from './attempt.ts';
 export type { SavedOutline } from './outline.ts';
 export { captureBaselines, captureLabSnapshot } from './captureSnapshot.ts';
 export { createLabMatcher } from './search.ts';
@@ -100,7 +69,6 @@ export { type CheckResult, maxPointsOf, type LabScore, checkStatusOf } from './s
 export type { LabSnapshot } from './snapshot.ts';
 export { loadSkills, type Skill } from './skills.ts';
 export { applyEdit } from './steps/edit.ts';
-export { findFollowUp } from './steps/followUp.ts';
 export { Syllabus } from './steps/syllabus.ts';
 export { stepLabDefaults } from './steps/load.ts';
 export { formatBlockLabel, parsePage, renderPage, type RunnableBlock } from './steps/markup.ts';
@@ -117,18 +85,6 @@ export type {
 } from './steps/types.ts';
 export { isScriptCheck } from './checks/script.ts';
 export { isDomain, createLabTemplate } from './template.ts';
-export {
-  findReplacementStep,
-  finishTutorial,
-  forgetTutorialPositions,
-  positionAt,
-  saveTutorialPosition,
-  type StepPosition,
-  tutorialPositionOf,
-  type TutorialState,
-  tutorialStateOf,
-  viewedPageOf,
-} from './steps/position.ts';
 export {
   commandsOf,
   findUnmetCondition,

@@ -1,16 +1,9 @@
 // The labs that are generated from their IDs rather than bundled: incidents, and the tasks of families.
 import { deepEqual } from '#lib/json.ts';
-import {
-  generateIncident,
-  generateTask,
-  type Lab,
-  outlineGeneratedTask,
-  parseGeneratedId,
-  parseIncidentId,
-  pinRelease,
-  type SavedOutline,
-  type UserProgress,
-} from '../labs/index.ts';
+import { generateIncident, type Lab, parseIncidentId, pinRelease, type SavedOutline } from '../labs/index.ts';
+import { generateTask, outlineGeneratedTask } from '../families/index.ts';
+import { parseGeneratedId } from '../families/id.ts';
+import type { UserProgress } from '../progress/index.ts';
 import type { SessionStore } from './sessionStore.ts';
 
 /** Such a lab is saved when it is opened and then read from there, so a new version does not change it. */

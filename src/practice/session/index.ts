@@ -1,67 +1,6 @@
 // The entry point for the CLI and the app: the session, and the types and functions that its results need.
-export { Session } from './labs/index.ts';
+export { Session } from './session.ts';
 export type { OpenLab } from './labs/openLab.ts';
-export {
-  type CheckResult,
-  type DocsLink,
-  type DocsPage,
-  type ExamDomain,
-  domains,
-  type ExamRecord,
-  type FoundPage,
-  type IncidentCatalog,
-  type IncidentOptions,
-  type Lab,
-  type UserProgress,
-  type LabScore,
-} from '../labs/index.ts';
-export {
-  allLabVariants,
-  declaredReleaseOf,
-  pinRelease,
-  withReleaseValues,
-  type Drill,
-  type SolutionLine,
-  drillGroups,
-  type ExamPlan,
-  codeBlockLines,
-  manifestFileName,
-  firstSentence,
-  givenFilesOf,
-  isDomain,
-  labSchema,
-  listOfferedLabs,
-  bestMatchingLines,
-  faultLayerNames,
-  formatIncidentId,
-  maxIncidentSeed,
-  loadDistraction,
-  loadDrills,
-  loadFault,
-  loadIncidentApplication,
-  generateTask,
-  parseGeneratedId,
-  parseIncidentId,
-  listTaskFamilies,
-  type TaskLevel,
-  loadExam,
-  loadLab,
-  maxPointsOf,
-  isTutorial,
-  loadPage,
-  loadSkills,
-  type Skill,
-  createLabTemplate,
-  createEmptyProgress,
-  type PagePart,
-  pageGroups,
-  splitPageParts,
-  type RunningExam,
-  type Tutorial,
-  checkStatusOf,
-  taskHosts,
-  withLocalPaths,
-} from '../labs/index.ts';
 export { type SessionStore, SessionError } from './sessionStore.ts';
 export { isGeneratedLabId } from './generatedLabs.ts';
 export { searchDrills } from './drills/rounds.ts';
@@ -81,7 +20,7 @@ export type { ExamSummary, ExamOptions } from './exams/start.ts';
 export { type ExamTask, type ExamView, examWarnings } from './exams/view.ts';
 export type { PracticeSuggestion } from './exams/suggestions.ts';
 export { addDiagnoses, type ExamReport, type TaskReport } from './exams/report.ts';
-export type { DiagnosedScore, Diagnosis } from './diagnosis/types.ts';
+export type { DiagnosedScore, Diagnosis } from '../diagnosis/types.ts';
 export type { RevealedHint, RevealedSolution } from './labs/help.ts';
 export { printable } from '#lib/formats/printable.ts';
 export {
@@ -94,8 +33,8 @@ export {
   previewLab,
 } from './labs/filter.ts';
 export { DocsCatalog } from './docsCatalog.ts';
-export { deployApplication, deploymentKeyOf, listApplicationDeployments } from './incidents/application.ts';
-export { type PreparedLabCluster, prepareLabCluster } from './labs/prepare.ts';
+export { deployApplication, deploymentKeyOf, listApplicationDeployments } from '../runner/incidents/application.ts';
+export { type PreparedLabCluster, prepareLabCluster } from '../runner/prepare.ts';
 export {
   createRealClusterStore,
   formatObjectName,
@@ -103,14 +42,13 @@ export {
   RealLabs,
   type RealServer,
 } from './real/index.ts';
-export { scoreLab } from './labs/score.ts';
+export { scoreLab } from '../runner/score.ts';
 export type { FamilySummary } from './labs/generatedTasks.ts';
 export type { ProgressOverview, ProgressTracker } from './progress.ts';
 export type { DailyEstimate, ProgressSnapshot, SkillDetail } from './progressSnapshot.ts';
 export type { ProgressView } from './progressView.ts';
 export type { OpenTutorial, TutorialSummary } from './labs/tutorials.ts';
-export type { LineCompletions } from './completion/index.ts';
-export { type HistoryExpansionResult, splitHistoryWords } from './terminal/historyExpansion.ts';
-export { newTerminal, UserTerminal, type TerminalState } from './terminal/index.ts';
-export { translateKoreanTerms } from '../labs/index.ts';
-export type { WorkedSolution } from './walkthrough/index.ts';
+export type { LineCompletions } from '../terminal/completion/index.ts';
+export { type HistoryExpansionResult, splitHistoryWords } from '../terminal/historyExpansion.ts';
+export { newTerminal, UserTerminal, type TerminalState } from '../terminal/index.ts';
+export type { WorkedSolution } from './labs/solution.ts';

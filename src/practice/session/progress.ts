@@ -1,16 +1,13 @@
 // The user's readiness, plan and statistics, and the export and import of the progress.
 import { didYouMean } from '#lib/formats/editDistance.ts';
+import { chooseIncidentSeed, type Drill, type IncidentOptions, type Skill } from '../labs/index.ts';
 import {
-  chooseIncidentSeed,
   dailyMinutesRange,
-  type Drill,
-  type IncidentOptions,
   type ExamRecord,
   mergeProgress,
-  type Skill,
   type StudyGoal,
   type UserProgress,
-} from '../labs/index.ts';
+} from '../progress/index.ts';
 import {
   buildStudyCalendar,
   computeDrillStatistics,
@@ -35,7 +32,7 @@ import {
   type StudyPlan,
   type TestChoice,
   type TestRequest,
-} from '../study/index.ts';
+} from '../progress/study/index.ts';
 import { listSkillDrills } from './drills/skillRound.ts';
 import { formatProgressExport, parseProgressExport } from './progressExport.ts';
 import { type DailyEstimate, ProgressSnapshot } from './progressSnapshot.ts';

@@ -9,7 +9,7 @@ import {
   type UserProgress,
   upgradeLegacyProgress,
   validateProgress,
-} from '../labs/index.ts';
+} from '../progress/index.ts';
 import { SessionError } from './sessionStore.ts';
 
 /** Formats 2, 3 and 5 added optional fields. In format 4, results say what their task was and whether they are evidence. */

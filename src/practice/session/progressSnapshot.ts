@@ -14,7 +14,7 @@ import {
   findSkillTest,
   type SkillStep,
   type StudyModel,
-} from '../study/index.ts';
+} from '../progress/study/index.ts';
 import { listPracticeDays } from './progressView.ts';
 
 export interface DailyEstimate {

@@ -1,16 +1,12 @@
 // The statistics of `progress --json`: totals by domain, best results, and the streak.
+import { domains, domainWeights, type ExamDomain, type Lab, parseIncidentId } from '../labs/index.ts';
 import {
-  domains,
-  domainWeights,
-  type ExamDomain,
   type ExamRecord,
   isPlausibleTime,
-  type Lab,
   type LabAttempt,
   type LabRecord,
-  parseIncidentId,
   type UserProgress,
-} from '../labs/index.ts';
+} from '../progress/index.ts';
 import { examDomains } from '../labs/lab.ts';
 import {
   buildStudyPlan,
@@ -23,7 +19,7 @@ import {
   type LabRecommendation,
   listDecidedTasks,
   type StudyModel,
-} from '../study/index.ts';
+} from '../progress/study/index.ts';
 import { isGeneratedLabId } from './generatedLabs.ts';
 
 interface ProgressTotals {

@@ -1,7 +1,7 @@
 // The items that the user may open next, and how to prepare their starting states ahead of time.
 import { linkTarget } from '#linux/host/files.ts';
-import type { UserProgress } from '../labs/index.ts';
-import { finalCheckItem, isPending, type PlanItem } from '../study/index.ts';
+import type { UserProgress } from '../progress/index.ts';
+import { finalCheckItem, isPending, type PlanItem } from '../progress/study/index.ts';
 import { DrillRunner } from './drills/index.ts';
 import { createRunningExam, type ExamOptions } from './exams/start.ts';
 import { pickFinalCheckTask } from './finalChecks/index.ts';

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { BackgroundRunner } from '#app/background/runner.ts';
 import { processExists } from '#app/store/lockOwner.ts';
 import * as time from '#app/system/sleep.ts';
-import { createEmptyProgress } from '#practice/session/index.ts';
+import { createEmptyProgress } from '#practice/progress/index.ts';
 import type { ReviewJob } from '#practice/session/review/index.ts';
 import { waitUntil } from '../../until.ts';
 

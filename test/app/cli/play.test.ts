@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { cleanProcessEnv } from '../../environment.ts';
-import { bakery } from '../../practice/scenarios/fixture.ts';
+import { bakery } from '../../practice/labs/scenarios/fixture.ts';
 import { node, programs } from '../../shipped/package.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'play-'));

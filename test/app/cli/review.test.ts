@@ -1,7 +1,7 @@
 // Tests `cka-lab review` with the built programs, as separate processes in the user's own shell.
 // @module-tag long
 import { expect, it, onTestFinished } from 'vitest';
-import { isInspection } from '#practice/session/walkthrough/inspection.ts';
+import { isInspection } from '#practice/walkthrough/inspection.ts';
 import { getLab } from '../../practice/labs/labText.ts';
 import { ShippedUser } from '../../shipped/user.ts';
 

@@ -5,7 +5,7 @@ import { Cluster } from '#cluster/index.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { prepareLab } from '#practice/labs/index.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const built = Date.parse('2026-12-31T23:30:00Z');

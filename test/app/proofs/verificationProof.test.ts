@@ -1,7 +1,7 @@
 // Tests which wrong answers the verification proof examines, and which differences in the output count.
 import { describe, expect, it } from 'vitest';
 import { surveyVerification } from '#app/proofs/verificationProof.ts';
-import { normalizeOutputs } from '#practice/session/walkthrough/normalize.ts';
+import { normalizeOutputs } from '#practice/walkthrough/normalize.ts';
 import { configMapExists, createRuns, prove, type SmallLab } from './fixture.ts';
 
 describe('the proof', { tags: 'long' }, () => {

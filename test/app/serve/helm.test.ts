@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '#clients/helm/index.ts';
-import { runToCompletion } from '#practice/session/scripts/driver.ts';
+import { runToCompletion } from '#practice/terminal/scripts/driver.ts';
 import { createRealFileSystem } from '#app/run/files.ts';
 import { TestApiServer } from './fixture.ts';
 

@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { createClusterHolder, TestApiServer } from './fixture.ts';
 
 const program = ['/usr/bin/kubectl', '/usr/local/bin/kubectl'].find(

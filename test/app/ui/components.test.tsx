@@ -1,8 +1,8 @@
 // Tests full frames of the components view while commands run against a cluster.
 import { expect, it } from 'vitest';
 import { observeTraffic } from '#cluster/trafficLog.ts';
-import type { Cluster } from '#practice/trace/index.ts';
-import { runScriptOnHost } from '#practice/session/scripts/run.ts';
+import type { Cluster } from '#practice/live/trace/index.ts';
+import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppClusterObserver } from '#app/ui/appDeps.ts';
 import { openTutorial } from '#app/ui/screens/sandbox/open.ts';

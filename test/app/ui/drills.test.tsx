@@ -2,8 +2,9 @@
 import { expect, it } from 'vitest';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { createLabWorld } from '#practice/session/world.ts';
-import { DrillRunner, drillGroups } from '#practice/session/index.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
+import { DrillRunner } from '#practice/session/index.ts';
+import { drillGroups } from '#practice/labs/index.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppShell } from '#app/ui/appDeps.ts';

@@ -1,18 +1,18 @@
 // Fake exams, drills and progress with canned data, for screen tests.
-import type {
-  DrillRunner,
-  DrillSummary,
-  DrillView,
-  ExamRunner,
-  ExamReport,
-  ExamTask,
-  ExamView,
-  Lab,
-  ProgressTracker,
-  ProgressView,
-  TaskReport,
+import {
+  type DrillRunner,
+  type DrillSummary,
+  type DrillView,
+  type ExamRunner,
+  type ExamReport,
+  type ExamTask,
+  type ExamView,
+  type ProgressTracker,
+  type ProgressView,
+  type TaskReport,
+  Session,
 } from '#practice/session/index.ts';
-import { Session } from '#practice/session/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';

@@ -1,7 +1,8 @@
 // A tutorial runner without a cluster, on two steps of the first tutorial.
 import { readTutorials } from '#app/content/labs.ts';
-import { positionAt, tutorialStepAt } from '#practice/labs/index.ts';
-import type { OpenTutorial, Tutorial, TutorialSummary } from '#practice/session/index.ts';
+import { positionAt } from '#practice/progress/index.ts';
+import { tutorialStepAt, type Tutorial } from '#practice/labs/index.ts';
+import type { OpenTutorial, TutorialSummary } from '#practice/session/index.ts';
 import { viewSteps } from '#practice/session/labs/steps.ts';
 
 function loadShortTutorial(): Tutorial {

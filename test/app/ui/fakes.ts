@@ -1,19 +1,11 @@
 // A fake app backend for screen tests: three in-memory labs and a shell that supports two commands.
-import type { ClusterOverview } from '#practice/dashboard/index.ts';
-import {
-  type CheckResult,
-  type DocsPage,
-  type Lab,
-  type OpenLab,
-  DocsCatalog,
-  type LabScore,
-  type Session,
-  type WorkedSolution,
-} from '#practice/session/index.ts';
+import type { ClusterOverview } from '#practice/live/dashboard/index.ts';
+import type { CheckResult, DocsPage, Lab, LabScore } from '#practice/labs/index.ts';
+import { type OpenLab, DocsCatalog, type Session, type WorkedSolution } from '#practice/session/index.ts';
 import { GeneratedTasks } from '#practice/session/labs/generatedTasks.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { AttemptReviews } from '#practice/session/review/index.ts';
-import { listScriptSteps } from '#practice/session/walkthrough/derive.ts';
+import { listScriptSteps } from '#practice/walkthrough/derive.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { FakeTutorial } from './fakeTutorial.ts';
 import { fakeDrills, fakeExam, fakeProgress } from './fakeRounds.ts';

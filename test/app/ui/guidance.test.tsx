@@ -5,8 +5,8 @@ import { describeSkillChanges, describeTime } from '#app/ui/screens/results/summ
 import { extractEditedText, renderEditDiff } from '#app/ui/text/editDiff.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
-import type { Lab } from '#practice/session/index.ts';
-import type { SkillChange } from '#practice/study/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import type { SkillChange } from '#practice/progress/study/index.ts';
 import { keys, openTestApp } from './window.tsx';
 
 async function openLab(changes: Partial<Lab> = {}, columns = 80) {

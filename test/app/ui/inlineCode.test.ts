@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { inEnglish } from '#app/cli/text/outputStyle.ts';
 import { renderDiagnosis } from '#app/ui/text/diagnosis.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
-import { sampleDiagnosis } from '../../practice/session/diagnosis/sample.ts';
+import { sampleDiagnosis } from '../../practice/diagnosis/sample.ts';
 
 it.each([
   [true, 'You did not set `readOnly`.', 'You did not set [readOnly].'],

@@ -2,10 +2,11 @@
 import { describe, expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';
-import type { Lab, LabSummary } from '#practice/session/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import type { LabSummary } from '#practice/session/index.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
-import { fixedCatalog } from '../../practice/study/catalog.ts';
-import { Student } from '../../practice/study/student.ts';
+import { fixedCatalog } from '../../practice/progress/study/catalog.ts';
+import { Student } from '../../practice/progress/study/student.ts';
 import { openHome } from './study.ts';
 import { keys, openTestApp } from './window.tsx';
 

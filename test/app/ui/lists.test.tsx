@@ -1,6 +1,6 @@
 // Tests whole frames of the lists of drills and exams, and of the custom exam.
 import { expect, it, vi } from 'vitest';
-import { Student } from '../../practice/study/student.ts';
+import { Student } from '../../practice/progress/study/student.ts';
 import { openHome } from './study.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 

@@ -7,7 +7,7 @@ import { parseAst } from 'vitest/node';
 import { readDrills, readExams, readIncidentCatalog, readPages, readSkills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { translateSentence } from '#app/ui/text/titles.ts';
-import { listTaskFamilies } from '#practice/labs/index.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
 import { parseMessageCatalog } from '#practice/i18n/index.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -184,14 +184,14 @@ it('has a Korean summary for every page, and a Korean tip for every drill', () =
 
 /** The sentences in these files of src/practice appear in reviews and reports, unless they are errors. */
 const sentenceSources =
-  /^(session\/review\/(slips|report)|session\/exams\/(start|plan|generated)|labs\/exams\/fill)\.ts$/;
+  /^(review\/slips|session\/review\/report|session\/exams\/(start|plan|generated)|labs\/exams\/fill)\.ts$/;
 
 it('translates the slips, notices and exam notes of the core, and knows only sentences that the core has', () => {
   const korean = loadTranslations('ko');
   const core = join(root, 'src/practice');
   const sentences = readdirSync(core, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => /^(session|labs\/exams)\/.*\.ts$/.test(path))
+    .filter((path) => /^(session|review|runner|diagnosis|walkthrough|terminal|labs\/exams)\/.*\.ts$/.test(path))
     .flatMap((path) => {
       const tree: unknown = parseAst(readFileSync(join(core, path), 'utf8'), { lang: 'ts' });
       const nodes = (isNode(tree) ? [...walk(tree)] : []).map(([node]) => node);

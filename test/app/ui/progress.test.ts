@@ -4,7 +4,7 @@ import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatProgress } from '#app/cli/text/progressText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { renderChart } from '#app/ui/text/chart.ts';
-import { Student } from '../../practice/study/student.ts';
+import { Student } from '../../practice/progress/study/student.ts';
 import { createBusyStudent } from './study.ts';
 
 const style = { theme: plainTheme, width: 80, translations: loadTranslations('en') };

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { node, programs } from '../../shipped/package.ts';
-import { writeScenario } from '../../practice/scenarios/fixture.ts';
+import { writeScenario } from '../../practice/labs/scenarios/fixture.ts';
 import { pty, start } from './ptyApp.ts';
 
 /** A minimal editor that shows the file and replaces a word on input. */

@@ -8,11 +8,12 @@ import { finishTutorial } from '#app/ui/screens/results/tutorial.tsx';
 import { renderTaskChecks } from '#app/ui/text/report.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { computeRoundTotals } from '#practice/session/drills/rounds.ts';
-import type { CheckResult, DrillResult, DrillRound, Lab } from '#practice/session/index.ts';
-import { listScriptSteps } from '#practice/session/walkthrough/derive.ts';
-import { isPending } from '#practice/study/index.ts';
-import { sampleDiagnosis } from '../../practice/session/diagnosis/sample.ts';
-import { Student } from '../../practice/study/student.ts';
+import type { CheckResult, Lab } from '#practice/labs/index.ts';
+import type { DrillResult, DrillRound } from '#practice/session/index.ts';
+import { listScriptSteps } from '#practice/walkthrough/derive.ts';
+import { isPending } from '#practice/progress/study/index.ts';
+import { sampleDiagnosis } from '../../practice/diagnosis/sample.ts';
+import { Student } from '../../practice/progress/study/student.ts';
 import { openHome } from './study.ts';
 import { keys, waitForStableFrame } from './window.tsx';
 

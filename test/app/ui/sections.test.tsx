@@ -4,7 +4,7 @@ import { loadTranslations } from '#app/content/translations.ts';
 import { renderLargeNumber, toAscii } from '#app/ui/text/glyphs.ts';
 import { createTheme, needsAscii } from '#app/ui/text/theme.ts';
 import { toLatinKeys } from '#app/ui/tty/hangulKeys.ts';
-import { Student } from '../../practice/study/student.ts';
+import { Student } from '../../practice/progress/study/student.ts';
 import { openHome } from './study.ts';
 import { keys, openTestApp } from './window.tsx';
 

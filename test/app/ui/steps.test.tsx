@@ -7,7 +7,7 @@ import { entryPoints } from '#app/ui/screens/home/entryPoints.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
-import { bakery, writeScenario } from '../../practice/scenarios/fixture.ts';
+import { bakery, writeScenario } from '../../practice/labs/scenarios/fixture.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
 /** The shell is a fake that repeats each line, so only the scenario's scripts change the cluster. */

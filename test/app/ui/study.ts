@@ -1,6 +1,6 @@
 // Opens the app on the real skill model, for a simulated student.
 import { loadTranslations } from '#app/content/translations.ts';
-import { Student } from '../../practice/study/student.ts';
+import { Student } from '../../practice/progress/study/student.ts';
 import { openTestApp, waitForStableFrame } from './window.tsx';
 
 export async function openHome(student: Student, columns: number, rows: number, language = 'en') {

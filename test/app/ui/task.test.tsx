@@ -3,8 +3,9 @@ import { expect, it } from 'vitest';
 import { cutAtSentence } from '#app/ui/text/wrap.ts';
 import { startExam } from '#app/ui/screens/exam/actions.ts';
 import { startLab } from '#app/ui/screens/lab/start.ts';
-import type { SkillState } from '#practice/study/index.ts';
-import type { CheckResult, Session } from '#practice/session/index.ts';
+import type { SkillState } from '#practice/progress/study/index.ts';
+import type { CheckResult } from '#practice/labs/index.ts';
+import type { Session } from '#practice/session/index.ts';
 import { keys, pauseTyping, openTestApp, sizes } from './window.tsx';
 
 async function openLab(columns: number, rows: number, id = 'web') {

@@ -1,6 +1,6 @@
 // Tests full frames of the tutorial list, a step that hides its commands, and the screen after a tutorial.
 import { expect, it } from 'vitest';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { readLabs, readTutorials } from '#app/content/labs.ts';

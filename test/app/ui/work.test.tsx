@@ -1,6 +1,6 @@
 // Tests the work screen: the size of the task, the help panels, zooming, terminal tabs and the menu.
 import { expect, it, vi } from 'vitest';
-import type { Lab } from '#practice/session/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
 const numbered = (word: string, count: number): string =>

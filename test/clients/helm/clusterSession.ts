@@ -7,7 +7,7 @@ import { download } from '#kubernetes/addons/published.ts';
 import { Cluster } from '#cluster/index.ts';
 import { run as helm } from '#clients/helm/index.ts';
 import { type KubectlEnvironment, run as kubectl } from '#clients/kubectl/index.ts';
-import { runToCompletion } from '#practice/session/scripts/driver.ts';
+import { runToCompletion } from '#practice/terminal/scripts/driver.ts';
 import { createLabPathRedirect, createRealFileSystem } from '#app/run/files.ts';
 import { adminKubeconfig } from '#app/cluster/index.ts';
 import { currentRelease } from '#releases/index.ts';

@@ -2,7 +2,7 @@
 // logs that are read every simulated second. A script that has exited has logged its last line.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { Cluster } from '#cluster/index.ts';
 import { fnv32 } from '#lib/sim/index.ts';

@@ -1,6 +1,6 @@
 // Cluster IPs: their allocation from ServiceCIDRs, their IPAddress objects, and the deletion of a range.
 import { expect, it } from 'vitest';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
 import { Cluster } from '#cluster/index.ts';
 import { settledClusterState } from '../../initialClusters.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { Cluster } from '#cluster/index.ts';
-import { runScriptOnHost } from '#practice/session/scripts/run.ts';
+import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 
 type Recorded = { name: string; script: string; input?: string; stdout: string; error?: string; status: number };

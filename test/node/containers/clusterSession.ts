@@ -2,7 +2,7 @@
 import { Cluster } from '#cluster/index.ts';
 import { type KubectlEnvironment, run } from '#clients/kubectl/index.ts';
 import { currentRelease } from '#releases/index.ts';
-import { runToCompletion } from '#practice/session/scripts/driver.ts';
+import { runToCompletion } from '#practice/terminal/scripts/driver.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
 const adminConf = '/etc/kubernetes/admin.conf';

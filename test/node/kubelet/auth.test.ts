@@ -1,6 +1,6 @@
 // Tests that a kubelet without a client CA rejects requests from the API server.
 import { expect, test } from 'vitest';
-import { runScriptOnHost } from '#practice/session/scripts/run.ts';
+import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
 import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const { cluster, type, pass, apply } = createKubectlTerminal();

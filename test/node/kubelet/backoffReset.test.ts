@@ -1,6 +1,6 @@
 // Tests the ways to restart a crashing container without waiting for its back-off.
 import { expect, it } from 'vitest';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 

@@ -1,7 +1,8 @@
 // Tests the tutorials as a course: guidance fades, every skill is taught, and nothing comes before it is taught.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { commandsOf, findFollowUp, Syllabus } from '#practice/labs/index.ts';
+import { commandsOf, Syllabus } from '#practice/labs/index.ts';
+import { findFollowUp } from '#practice/families/followUp.ts';
 import { readDrills, readIncidentCatalog, readLabs, readSkills, readTutorials } from '#app/content/labs.ts';
 import { loadLanguages } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';

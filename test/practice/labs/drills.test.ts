@@ -21,7 +21,7 @@ import type { ObjectCheckSpec } from '#practice/labs/checks/object.ts';
 import { AnswerHistory } from '#practice/session/drills/accuracy.ts';
 import { prepareDrill } from '#practice/session/starts/setup.ts';
 import { readDrills } from '#app/content/labs.ts';
-import { createTerminal, runInSimulatedTime } from '#practice/session/scripts/userScript.ts';
+import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 import { type ProofScript, type ProofStart, scriptsOf } from '#app/proofs/scriptProof.ts';
 import { fullTier, sampleCases } from '../../sampling.ts';
 import { labVariants } from './variants.ts';

@@ -11,7 +11,7 @@ import { Cluster } from '#cluster/index.ts';
 import { readFile } from '#linux/host/index.ts';
 import { applyEdit } from '#practice/labs/index.ts';
 import { replayTutorial, typeCommand } from '#practice/session/labs/tutorialReplay.ts';
-import { createTerminal } from '#practice/session/scripts/userScript.ts';
+import { createTerminal } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState } from './learner.ts';
 
 const hasVim = spawnSync('vim', ['--version']).status === 0;

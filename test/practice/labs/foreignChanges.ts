@@ -4,11 +4,12 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInApiOf, formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { currentRelease } from '#releases/index.ts';
 import { Cluster } from '#cluster/index.ts';
-import type { Lab, ClusterObjectRef, LabCluster } from '#practice/labs/index.ts';
+import type { Lab, LabCluster } from '#practice/labs/index.ts';
+import type { ClusterObjectRef } from '#practice/progress/index.ts';
 import { namespacesIn } from '#practice/session/real/guard.ts';
 import { dryRunLab } from '#practice/session/real/dryRun.ts';
-import { createLabWorld } from '#practice/session/world.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState, prepareLabCached } from './learner.ts';
 
 /** Resources that cluster components write continuously. */

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { generatedProofs } from '#app/proofs/generated.ts';
 import type { ProofRuns } from '#app/proofs/runs.ts';
 import type { ProofOptions } from '#app/proofs/scriptProof.ts';
-import { revealedMistakes } from '#practice/labs/revealedMistakes.ts';
+import { revealedMistakes } from './savedRevealedMistakes.ts';
 import type { Tier } from '../../sampling.ts';
 import { findRevealedMistakes } from './revealedMistakes.ts';
 

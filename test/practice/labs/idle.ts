@@ -2,8 +2,8 @@
 import { Cluster } from '#cluster/index.ts';
 import type { ProofRuns } from '#app/proofs/runs.ts';
 import { describeFindings } from '#app/proofs/scriptProof.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
-import { copyClusterState } from '#practice/session/world.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 
 const minute = 60_000;
 

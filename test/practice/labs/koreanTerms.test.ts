@@ -2,7 +2,8 @@
 import { expect, it } from 'vitest';
 import { readLabs, readPages } from '#app/content/labs.ts';
 import { searchPages } from '#practice/labs/pages/search.ts';
-import { filterLabs, translateKoreanTerms } from '#practice/session/index.ts';
+import { filterLabs } from '#practice/session/index.ts';
+import { translateKoreanTerms } from '#practice/labs/index.ts';
 
 it.each([
   ['파드', 'pod'],

@@ -12,7 +12,7 @@ import {
   searchPages,
 } from '#practice/labs/index.ts';
 import { readPages, readLabs } from '#app/content/labs.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { sampleCases } from '../../sampling.ts';
 import { initialClusterState } from './learner.ts';
 import { getChosenRelease } from '#app/content/release.ts';

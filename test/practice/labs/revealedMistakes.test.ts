@@ -1,6 +1,6 @@
 // Tests the saved result of the verification proof as a whole. The proofs of each task compare its entry with a new run.
 import { expect, it } from 'vitest';
-import { revealedMistakes } from '#practice/labs/revealedMistakes.ts';
+import { revealedMistakes } from './savedRevealedMistakes.ts';
 import { listSurveyedTasks } from './revealedMistakes.ts';
 
 it('has every lab, and every goal at each level', { tags: 'long' }, () => {

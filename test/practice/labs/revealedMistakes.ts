@@ -1,10 +1,12 @@
-// Computes the entries of src/practice/labs/revealedMistakes.json.
+// Computes the entries of test/practice/labs/revealedMistakes.json.
 import { readLabs } from '#app/content/labs.ts';
 import type { ProofRuns } from '#app/proofs/runs.ts';
 import { surveyVerification } from '#app/proofs/verificationProof.ts';
-import { generateTask, type Lab, listTaskFamilies } from '#practice/labs/index.ts';
-import type { RevealedMistakes } from '#practice/labs/revealedMistakes.ts';
-import { taskOfGoal } from './generated/seeds.ts';
+import { generateTask } from '#practice/families/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
+import type { RevealedMistakes } from './savedRevealedMistakes.ts';
+import { taskOfGoal } from '../families/seeds.ts';
 
 export const listSurveyedTasks = (): Lab[] => [
   ...readLabs().filter(({ steps }) => !steps),

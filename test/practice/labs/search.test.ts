@@ -1,8 +1,8 @@
 // Tests searching the labs, and the lines that a documentation search shows.
 import { describe, expect, it } from 'vitest';
 import { readLabs, readPages } from '#app/content/labs.ts';
-import { searchPages } from '#practice/labs/index.ts';
-import { filterLabs, type Lab, type LabSummary, previewLab } from '#practice/session/index.ts';
+import { searchPages, type Lab } from '#practice/labs/index.ts';
+import { filterLabs, type LabSummary, previewLab } from '#practice/session/index.ts';
 
 const summarize = (lab: Lab): LabSummary => ({ lab, state: 'new', record: undefined });
 const labs = readLabs().map(summarize);

@@ -2,11 +2,11 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { readLabs } from '#app/content/labs.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
 import { checkStatusOf } from '#practice/labs/index.ts';
 import { allLabVariants } from '#practice/labs/values.ts';
-import { scoreLab } from '#practice/session/labs/score.ts';
+import { scoreLab } from '#practice/runner/score.ts';
 import { prepareLabCached } from './learner.ts';
 
 it.each([

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { packageDirectory } from '#app/content/packageFolder.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
 import { declaredReleaseOf, drawValues, type Lab, withValues } from '#practice/labs/index.ts';
-import { type RevealedMistakes, revealedMistakes } from '#practice/labs/revealedMistakes.ts';
+import { type RevealedMistakes, revealedMistakes } from './savedRevealedMistakes.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 import { findRevealedMistakes, listSurveyedTasks } from './revealedMistakes.ts';
@@ -21,7 +21,7 @@ function surveyTask(template: Lab): RevealedMistakes {
 
 const entries = listSurveyedTasks().map((lab) => [lab.id, surveyTask(lab)] as const);
 const lines = entries.map(([id, mistakes]) => `"${id}": ${JSON.stringify(mistakes)}`).sort();
-writeFileSync(join(packageDirectory(), 'src/practice/labs/revealedMistakes.json'), `{\n${lines.join(',\n')}\n}\n`);
+writeFileSync(join(packageDirectory(), 'test/practice/labs/revealedMistakes.json'), `{\n${lines.join(',\n')}\n}\n`);
 
 const missed = entries.flatMap(([id, mistakes]) =>
   Object.keys(mistakes).flatMap((name) => (mistakes[name] === null ? `${id} ${name}` : [])),

@@ -11,7 +11,7 @@ import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { clusterTime, createTinyCluster, LabHome } from '../../app/store/transactions/labHome.ts';
 import { initialClusterState } from '../labs/learner.ts';
-import { loadPlayed, play, writeScenario } from '../scenarios/fixture.ts';
+import { loadPlayed, play, writeScenario } from '../labs/scenarios/fixture.ts';
 
 /** The shell and kubectl catch errors, and these commands would turn a caught one into success. */
 const script = 'kubectl create deployment web --image=nginx || true\nsleep 5\nkubectl get pod never || true\n';

@@ -2,15 +2,16 @@
 import { describe, expect, it } from 'vitest';
 import { readDrills } from '#app/content/labs.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import { createEmptyProgress, type ExamPlan, type Lab, loadLab } from '#practice/labs/index.ts';
+import { createEmptyProgress } from '#practice/progress/index.ts';
+import { type ExamPlan, type Lab, loadLab } from '#practice/labs/index.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import type { AttemptEvent } from '#practice/session/review/record.ts';
-import { computeTimeBreakdown, createAttemptClock } from '#practice/session/review/time.ts';
-import { buildTimeline } from '#practice/session/review/timeline.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import type { AttemptEvent } from '#practice/review/record.ts';
+import { computeTimeBreakdown, createAttemptClock } from '#practice/review/time.ts';
+import { buildTimeline } from '#practice/review/timeline.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { initialClusterState } from '../labs/learner.ts';
-import { minute, Student } from '../study/student.ts';
+import { minute, Student } from '../progress/study/student.ts';
 
 const hour = 60 * minute;
 const year = 365 * 24 * hour;

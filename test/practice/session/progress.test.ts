@@ -5,14 +5,14 @@ import {
   normalizeProgress,
   type LabAttempt,
   validateProgress,
-  type Lab,
   mergeProgress,
   createEmptyProgress,
   upgradeLegacyProgress,
   type UserProgress,
-} from '#practice/labs/index.ts';
+} from '#practice/progress/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { Session } from '#practice/session/index.ts';
 import { initialClusterState } from '../labs/learner.ts';
 

@@ -3,9 +3,9 @@
 import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/names.ts';
-import { commandOnHost, traceCommand } from '#practice/session/why/context.ts';
-import { mayFailSilently, usesCluster } from '#practice/session/why/usesCluster.ts';
-import { findRemovedUsage, removedUsages } from '#practice/why/slips/removed.ts';
+import { commandOnHost, traceCommand } from '#practice/diagnosis/why/context.ts';
+import { mayFailSilently, usesCluster } from '#practice/diagnosis/why/usesCluster.ts';
+import { findRemovedUsage, removedUsages } from '#practice/why/input/removed.ts';
 import { ciTier } from '../../sampling.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { apply } from './hostMistakes.ts';

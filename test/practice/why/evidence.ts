@@ -1,8 +1,8 @@
 // Runs the commands of a chain, and prints chains, for the tests of `why`.
 import { loadTranslations } from '#app/content/translations.ts';
 import type { ClusterState } from '#cluster/index.ts';
-import { commandOnHost, copyCluster, traceCommand } from '#practice/session/why/context.ts';
-import type { Explanation } from '#practice/session/why/explain.ts';
+import { commandOnHost, copyCluster, traceCommand } from '#practice/diagnosis/why/context.ts';
+import type { Explanation } from '#practice/diagnosis/why/explain.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
 import type { Chain } from '#practice/why/types.ts';
 

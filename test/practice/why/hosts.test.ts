@@ -2,9 +2,9 @@
 // @module-tag long
 import { beforeAll, expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
-import { commandOnHost, copyCluster } from '#practice/session/why/context.ts';
-import { verifyChain } from '#practice/session/why/evidence.ts';
-import { explainCommand, explainSymptoms } from '#practice/session/why/explain.ts';
+import { commandOnHost, copyCluster } from '#practice/diagnosis/why/context.ts';
+import { verifyChain } from '#practice/diagnosis/why/evidence.ts';
+import { explainCommand, explainSymptoms } from '#practice/diagnosis/why/explain.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';
 import { application, hostMistakes } from './hostMistakes.ts';
 import { newSandbox, runSetup } from './sandbox.ts';

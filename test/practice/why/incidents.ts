@@ -2,9 +2,9 @@
 import { loadTranslations } from '#app/content/translations.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
-import { explainReportedSymptom } from '#practice/session/why/symptom.ts';
-import { copyClusterState } from '#practice/session/world.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { explainReportedSymptom } from '#practice/diagnosis/why/symptom.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { formatWhere } from '#practice/why/format.ts';
 import type { Location } from '#practice/why/types.ts';
 import type { Incident } from '../labs/incidents/proof.ts';

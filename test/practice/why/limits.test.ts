@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { findImageNotice } from '#node/containers/index.ts';
-import { commandOnHost, traceCommand } from '#practice/session/why/context.ts';
+import { commandOnHost, traceCommand } from '#practice/diagnosis/why/context.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { askWhy, newSandbox, runSetup } from './sandbox.ts';
 import { rejectObsoleteSentences } from './sentences.ts';

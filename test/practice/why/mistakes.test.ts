@@ -1,7 +1,7 @@
 // Makes the mistakes of a learner in the sandbox, and compares the whole answer of `why`.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { commandOnHost, traceCommand } from '#practice/session/why/context.ts';
+import { commandOnHost, traceCommand } from '#practice/diagnosis/why/context.ts';
 import { askWhy, newSandbox, runSetup } from './sandbox.ts';
 import { rejectObsoleteSentences } from './sentences.ts';
 

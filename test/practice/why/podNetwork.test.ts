@@ -1,9 +1,10 @@
 // Explains a cluster without a working Pod network.
 import { expect, it } from 'vitest';
-import { generateTask, drawValues, withValues } from '#practice/labs/index.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
-import { verifyChain } from '#practice/session/why/evidence.ts';
-import { explainSymptoms } from '#practice/session/why/explain.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { drawValues, withValues } from '#practice/labs/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { verifyChain } from '#practice/diagnosis/why/evidence.ts';
+import { explainSymptoms } from '#practice/diagnosis/why/explain.ts';
 import { ciTier } from '../../sampling.ts';
 import { sharedRunsOf } from '../labs/learner.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';

@@ -1,7 +1,7 @@
 // Makes the less common mistakes in the sandbox, and compares the whole answer of `why`.
 import { expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
-import { copyCluster } from '#practice/session/why/context.ts';
+import { copyCluster } from '#practice/diagnosis/why/context.ts';
 import { ciTier } from '../../sampling.ts';
 import { application } from './hostMistakes.ts';
 import { rareMistakes } from './rareMistakes.ts';

@@ -6,7 +6,7 @@ import { runWhy } from '#app/ui/text/why.ts';
 import { Cluster } from '#cluster/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import type { SessionStore } from '#practice/session/sessionStore.ts';
-import { commandOnHost, createWhyContext, traceCommand } from '#practice/session/why/context.ts';
+import { commandOnHost, createWhyContext, traceCommand } from '#practice/diagnosis/why/context.ts';
 import { explainForUser, type RecordedFailure, type WhyReport } from '#practice/session/why/index.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { expectSentences } from './sentences.ts';

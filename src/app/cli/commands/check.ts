@@ -1,5 +1,6 @@
 // cka-lab check: grades the current lab. Exits with 0 only for a full score.
-import type { LabScore, Session } from '#practice/session/index.ts';
+import type { LabScore } from '#practice/labs/index.ts';
+import type { Session } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import {
   withKubectlErrors,

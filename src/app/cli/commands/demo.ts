@@ -1,12 +1,12 @@
 // cka-lab demo: shows one lab with a mistake, its Live picture, its diagnosis and its repair, with animated typing. It
 // does not touch the user's data.
 import { parseYamlStrictly } from '#lib/yaml/yaml.ts';
-import { diagnose } from '#practice/session/diagnosis/index.ts';
-import { recordScript } from '#practice/session/diagnosis/scripts.ts';
+import { diagnose } from '#practice/diagnosis/index.ts';
+import { recordScript } from '#practice/diagnosis/scripts.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
-import { copyClusterState } from '#practice/session/world.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Session } from '#practice/session/index.ts';
 import { createClusterState } from '../../cluster/index.ts';
 import { readLabs } from '../../content/labs.ts';

@@ -1,5 +1,5 @@
 // cka-lab docs: lists, searches or prints the same documentation pages as the app.
-import type { FoundPage } from '#practice/session/index.ts';
+import type { FoundPage } from '#practice/labs/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';

@@ -2,7 +2,7 @@
 import { CanceledError } from '#lib/sim/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
 import { type DrillRunner, searchDrills, Session } from '#practice/session/index.ts';
-import { sprintRound } from '#practice/study/index.ts';
+import { sprintRound } from '#practice/progress/study/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
 import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';

@@ -1,5 +1,5 @@
 // cka-lab hint: prints the next hint for the current lab.
-import { withLocalPaths } from '#practice/session/index.ts';
+import { withLocalPaths } from '#practice/labs/index.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { renderRepairStep } from '../../ui/text/diagnosis.ts';

@@ -1,6 +1,6 @@
 // cka-lab incident: starts a generated troubleshooting lab. cka-lab incident list: lists the faults that it can have.
 import { Option } from 'commander';
-import { faultLayerNames } from '#practice/session/index.ts';
+import { faultLayerNames } from '#practice/labs/index.ts';
 import { readIncidentCatalog } from '../../content/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { faultsJson, formatFaultList } from '../text/faultList.ts';

@@ -3,18 +3,22 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { printable } from '#lib/formats/printable.ts';
-import { type LabFiles, LabError, loadLab, PreparationError, formatSetupError } from '#practice/labs/index.ts';
-import { ScenarioError } from '#practice/scenarios/directory.ts';
 import {
+  type LabFiles,
+  LabError,
+  loadLab,
+  PreparationError,
+  formatSetupError,
   domains,
-  generateTask,
   isDomain,
-  parseGeneratedId,
   type Lab,
   labSchema,
   createLabTemplate,
-  SessionError,
-} from '#practice/session/index.ts';
+} from '#practice/labs/index.ts';
+import { ScenarioError } from '#practice/labs/scenarios/directory.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { parseGeneratedId } from '#practice/families/id.ts';
+import { SessionError } from '#practice/session/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { readPages, readSkills, readLabSources } from '../../content/labs.ts';
 import { findConventionWarnings } from '../text/labConventions.ts';

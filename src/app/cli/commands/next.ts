@@ -1,5 +1,5 @@
 // cka-lab next: recommends the next lab and gives the reason. Also names what precedes it in today's plan.
-import { isPending, type PlanItem } from '#practice/study/index.ts';
+import { isPending, type PlanItem } from '#practice/progress/study/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';

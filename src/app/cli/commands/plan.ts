@@ -1,6 +1,6 @@
 // cka-lab plan: shows today's list, and saves the exam date and the daily time if they are given.
 import { Option } from 'commander';
-import { experienceLevels, type StudyGoal } from '#practice/labs/index.ts';
+import { experienceLevels, type StudyGoal } from '#practice/progress/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';

@@ -1,8 +1,9 @@
 // cka-lab play DIRECTORY: opens a Killercoda scenario, a course of them, or a lab that is not bundled.
 import type { Command } from 'commander';
 import { joinLines } from '#lib/strings.ts';
-import type { Course, CourseEntry } from '#practice/scenarios/course.ts';
-import { type Lab, printable, type Session, SessionError } from '#practice/session/index.ts';
+import type { Course, CourseEntry } from '#practice/labs/scenarios/course.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { printable, type Session, SessionError } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../content/scenarios.ts';

@@ -1,20 +1,17 @@
 // cka-lab start [LAB]: starts a lab, by default the recommended one, and prints its task. With --kubeconfig, it runs the lab on a real cluster after
 // confirmation.
 import { InvalidArgumentError, Option } from 'commander';
+import { faultLayerNames, formatIncidentId, type IncidentOptions, maxIncidentSeed } from '#practice/labs/index.ts';
 import {
-  faultLayerNames,
-  formatIncidentId,
-  type IncidentOptions,
-  maxIncidentSeed,
   type OpenLab,
   type RealLabPlan,
   type RealServer,
   type Session,
   SessionError,
-  type TaskLevel,
-  listTaskFamilies,
 } from '#practice/session/index.ts';
-import { finalCheckItem } from '#practice/study/index.ts';
+import type { TaskLevel } from '#practice/families/family.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
+import { finalCheckItem } from '#practice/progress/study/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';

@@ -1,6 +1,7 @@
 // The bug report of a dispute, in Markdown. It is in English, like the project's issues.
 import { printable } from '#lib/formats/printable.ts';
-import { parseGeneratedId, parseIncidentId } from '#practice/session/index.ts';
+import { parseGeneratedId } from '#practice/families/id.ts';
+import { parseIncidentId } from '#practice/labs/index.ts';
 import type { DisputeReport } from '#practice/session/review/index.ts';
 import { currentOrigin } from '../../store/format.ts';
 import { saveAsNewFile } from '../../system/newFile.ts';

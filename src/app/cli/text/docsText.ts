@@ -7,7 +7,7 @@ import {
   type FoundPage,
   pageGroups,
   splitPageParts,
-} from '#practice/session/index.ts';
+} from '#practice/labs/index.ts';
 import { detectInvocation } from '../../system/invocation.ts';
 import { renderCodeLines } from '../../ui/text/code.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';

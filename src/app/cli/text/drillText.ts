@@ -1,7 +1,8 @@
 // Formats drills for the terminal: the list with personal bests, a goal, and a round summary.
-import { sprintRound } from '#practice/study/index.ts';
+import { sprintRound } from '#practice/progress/study/index.ts';
 import Table from 'cli-table3';
-import { type DrillSummary, type DrillRound, type DrillView, drillGroups } from '#practice/session/index.ts';
+import type { DrillSummary, DrillRound, DrillView } from '#practice/session/index.ts';
+import { drillGroups } from '#practice/labs/index.ts';
 import { renderRoundTotals } from '../../ui/text/drillFeedback.ts';
 import { renderSprint } from '../../ui/text/sprint.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';

@@ -1,7 +1,8 @@
 // Formats exams for the terminal: the available exams, the exam status and the current task.
-import { nameExam } from '#practice/study/index.ts';
+import { nameExam } from '#practice/progress/study/index.ts';
 import Table from 'cli-table3';
-import { type ExamSummary, type ExamTask, type ExamView, withLocalPaths } from '#practice/session/index.ts';
+import type { ExamSummary, ExamTask, ExamView } from '#practice/session/index.ts';
+import { withLocalPaths } from '#practice/labs/index.ts';
 import { substituteInvocation, quoteShellArgument } from '../../system/invocation.ts';
 import { formatTaskHeading, formatTaskTable, renderExamTask } from '../../ui/screens/exam/taskText.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';

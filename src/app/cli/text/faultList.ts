@@ -1,5 +1,5 @@
 // The output of `cka-lab incident list`.
-import type { IncidentCatalog } from '#practice/session/index.ts';
+import type { IncidentCatalog } from '#practice/labs/index.ts';
 import { wrapSpans } from '../../ui/text/wrap.ts';
 import type { OutputStyle } from './outputStyle.ts';
 

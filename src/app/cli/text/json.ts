@@ -1,14 +1,6 @@
 // The `--json` output of `check`, `task` and `labs`. These fields are a public interface (docs/scripting.md).
-import {
-  type Lab,
-  type LabSummary,
-  maxPointsOf,
-  type OpenLab,
-  type DiagnosedScore,
-  checkStatusOf,
-  taskHosts,
-  withLocalPaths,
-} from '#practice/session/index.ts';
+import { type Lab, maxPointsOf, checkStatusOf, taskHosts, withLocalPaths } from '#practice/labs/index.ts';
+import type { LabSummary, OpenLab, DiagnosedScore } from '#practice/session/index.ts';
 import { labPageAt } from '#practice/session/labs/steps.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { diagnosisFields } from '../../ui/text/diagnosis.ts';

@@ -1,5 +1,5 @@
 // Check results for the user's own shell, where answer files are in the working directory.
-import { type CheckResult, type Lab, withLocalPaths } from '#practice/session/index.ts';
+import { type CheckResult, type Lab, withLocalPaths } from '#practice/labs/index.ts';
 
 export const withLocalFindings = (result: CheckResult, lab: Lab): CheckResult => ({
   ...result,

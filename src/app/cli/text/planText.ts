@@ -1,6 +1,13 @@
 // Formats the study plan as text and as JSON. The JSON fields are a public interface (docs/scripting.md).
-import { dailyMinutesRange } from '#practice/labs/index.ts';
-import { finalCheckItem, isPending, nameExam, type PlanItem, type StudyPlan, targetOf } from '#practice/study/index.ts';
+import { dailyMinutesRange } from '#practice/progress/index.ts';
+import {
+  finalCheckItem,
+  isPending,
+  nameExam,
+  type PlanItem,
+  type StudyPlan,
+  targetOf,
+} from '#practice/progress/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { renderMark } from '../../ui/text/glyphs.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';

@@ -1,5 +1,5 @@
 // Formats the readiness estimate for the terminal.
-import { levelOf, type Readiness, skillLevels } from '#practice/study/index.ts';
+import { levelOf, type Readiness, skillLevels } from '#practice/progress/study/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import {
   formatSkillLevel,

@@ -1,12 +1,7 @@
 // Formats an exam report for the terminal or as Markdown, from the same parts as the app's results screen.
 import type { Translations } from '#practice/i18n/index.ts';
-import {
-  checkStatusOf,
-  type ExamReport,
-  type PracticeSuggestion,
-  type TaskReport,
-  type WorkedSolution,
-} from '#practice/session/index.ts';
+import { checkStatusOf } from '#practice/labs/index.ts';
+import type { ExamReport, PracticeSuggestion, TaskReport, WorkedSolution } from '#practice/session/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
@@ -27,7 +22,7 @@ import {
   renderTaskChecks,
   renderVerdict,
 } from '../../ui/text/report.ts';
-import { formatRepairMarkdown } from '#practice/session/diagnosis/hints.ts';
+import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { describeDiagnosis, labelDiagnosis } from '../../ui/text/diagnosis.ts';
 import { renderSection, type TextStyle, wrapText } from '../../ui/text/textStyle.ts';
 import { createTheme } from '../../ui/text/theme.ts';

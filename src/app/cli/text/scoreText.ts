@@ -1,5 +1,6 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
-import { type DiagnosedScore, maxPointsOf, type OpenLab, type LabScore } from '#practice/session/index.ts';
+import type { DiagnosedScore, OpenLab } from '#practice/session/index.ts';
+import { maxPointsOf, type LabScore } from '#practice/labs/index.ts';
 import { mergeRepeatedFindings, renderCheckResult } from '../../ui/screens/pager/checks.ts';
 import { renderDiagnosis } from '../../ui/text/diagnosis.ts';
 import { wrapText } from '../../ui/text/textStyle.ts';

@@ -1,5 +1,6 @@
 // A whole worked solution, as `cka-lab solution`, a review and an exam report print it.
-import { withLocalPaths, type WorkedSolution } from '#practice/session/index.ts';
+import { withLocalPaths } from '#practice/labs/index.ts';
+import type { WorkedSolution } from '#practice/session/index.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { type TextStyle, wrapText } from '../../ui/text/textStyle.ts';
 import { renderWalkthrough } from '../../ui/text/walkthrough.ts';

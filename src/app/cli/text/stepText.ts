@@ -1,7 +1,8 @@
 // The pages of a lab that has steps, as `play`, `task`, `check` and `skip` print them.
 import { joinLines } from '#lib/strings.ts';
-import type { Course } from '#practice/scenarios/course.ts';
-import { type LabScore, type OpenLab, printable } from '#practice/session/index.ts';
+import type { Course } from '#practice/labs/scenarios/course.ts';
+import type { LabScore } from '#practice/labs/index.ts';
+import { type OpenLab, printable } from '#practice/session/index.ts';
 import { checkScriptsOf, labPageAt, parsePage, renderPage, type SetupReport } from '#practice/session/labs/steps.ts';
 import { formatUserMessage, quoteShellArgument, substituteInvocation } from '../../system/invocation.ts';
 import { directoryOfEntry } from '../../content/scenarios.ts';

@@ -1,5 +1,6 @@
 // A lab's task, as `cka-lab start` and `cka-lab task` print it.
-import { domains, type OpenLab, taskHosts, withLocalPaths } from '#practice/session/index.ts';
+import { domains, taskHosts, withLocalPaths } from '#practice/labs/index.ts';
+import type { OpenLab } from '#practice/session/index.ts';
 import { quoteShellArgument } from '../../system/invocation.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { connectionNote, docsLinkLines } from '../../ui/text/task.ts';

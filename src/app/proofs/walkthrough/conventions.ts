@@ -1,8 +1,8 @@
 // Finds what makes a walkthrough a poor example, although it solves the task.
-import type { Lab } from '#practice/session/index.ts';
-import { isInspection } from '#practice/session/walkthrough/inspection.ts';
-import { maxPlainLines, omission } from '#practice/session/walkthrough/output.ts';
-import { listTypedLines, type TypedLine, type WalkthroughStep } from '#practice/session/walkthrough/types.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { isInspection } from '#practice/walkthrough/inspection.ts';
+import { maxPlainLines, omission } from '#practice/walkthrough/output.ts';
+import { listTypedLines, type TypedLine, type WalkthroughStep } from '#practice/walkthrough/types.ts';
 
 /** Scripting that a candidate does not type, outside quotes. */
 const scripting: readonly [RegExp, string][] = [

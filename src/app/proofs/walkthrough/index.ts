@@ -1,10 +1,10 @@
 // Proves the text that a user sees: it is rendered, read back and typed into a copy, which must then score 100 points.
 import type { Cluster } from '#cluster/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
-import { deriveWalkthrough } from '#practice/session/walkthrough/derive.ts';
-import type { WalkthroughStep } from '#practice/session/walkthrough/index.ts';
-import { startingTerminalOf, typeActions } from '#practice/session/walkthrough/typing.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { deriveWalkthrough } from '#practice/walkthrough/derive.ts';
+import type { WalkthroughStep } from '#practice/session/labs/solution.ts';
+import { startingTerminalOf, typeActions } from '#practice/walkthrough/typing.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { createTheme } from '../../ui/text/theme.ts';
 import { renderWalkthrough } from '../../ui/text/walkthrough.ts';

@@ -1,5 +1,5 @@
 // Reads the English text of a walkthrough back into the actions that a user would take.
-import type { TypedLine, WalkthroughAction } from '#practice/session/walkthrough/index.ts';
+import type { TypedLine, WalkthroughAction } from '#practice/session/labs/solution.ts';
 
 export function readWalkthrough(rows: readonly string[]): WalkthroughAction[] {
   const actions: WalkthroughAction[] = [];

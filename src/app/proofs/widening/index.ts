@@ -3,7 +3,7 @@ import type { Json } from '#lib/json.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { SearchLimitError } from '#practice/labs/checks/sets/solver.ts';
 import type { ProofExemption } from '#practice/labs/exemptions.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import type { ProofRun, ProofRuns } from '../runs.ts';
 import {
   ensureScriptRun,

@@ -2,7 +2,7 @@
 // its checksum.
 import { appendFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AttemptEvent } from '#practice/session/review/record.ts';
+import type { AttemptEvent } from '#practice/review/record.ts';
 import { checksum } from '../checksum.ts';
 
 /** A journal of this size accepts no more commands. It holds several thousand commands. */

@@ -4,7 +4,7 @@
 import { appendFileSync, closeSync, openSync, readSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { StateKey } from '#practice/session/review/record.ts';
+import type { StateKey } from '#practice/review/record.ts';
 import { writeWithFreedSpace } from '../freeSpace.ts';
 import { ignoreErrors, sizeOfFile } from './journal.ts';
 

@@ -15,7 +15,7 @@ import type {
   SavedDiagnosis,
   StateGrade,
   StateKey,
-} from '#practice/session/review/record.ts';
+} from '#practice/review/record.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
 import { replaceFile, writeWholeFile, writeFileAtomically } from '../atomicWrite.ts';
 import { ensureDirectory, isDiskFull, toDiskError, withDiskErrors } from '../../system/disk.ts';

@@ -2,7 +2,7 @@
 // read only when its size or modification time is new.
 import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FileVersion, FileVersions } from '#practice/session/review/record.ts';
+import type { FileVersion, FileVersions } from '#practice/review/record.ts';
 import { checksum } from '../checksum.ts';
 import { removeFile } from '../../system/remove.ts';
 import { replaceFile } from '../atomicWrite.ts';

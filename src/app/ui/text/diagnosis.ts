@@ -1,7 +1,7 @@
 // Renders a diagnosis: what differs, for a check or `why`, and with its repair, for the last hint and for reports.
 import type { Translations } from '#practice/i18n/index.ts';
-import { formatPhrase, formatPhrases } from '#practice/session/diagnosis/phrases.ts';
-import type { Diagnosis, RepairStep } from '#practice/session/diagnosis/types.ts';
+import { formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
+import type { Diagnosis, RepairStep } from '#practice/diagnosis/types.ts';
 import { printable } from '#practice/session/index.ts';
 import { renderCommand } from './commands.ts';
 import { renderEditDiff } from './editDiff.ts';

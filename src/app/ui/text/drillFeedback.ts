@@ -1,6 +1,7 @@
 // Renders the feedback of a drill round for the app and the CLI: verdicts, near misses, solutions and totals.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { DrillResult, DrillRound, DrillRoundTotals, DrillView, SolutionLine } from '#practice/session/index.ts';
+import type { DrillResult, DrillRound, DrillRoundTotals, DrillView } from '#practice/session/index.ts';
+import type { SolutionLine } from '#practice/labs/index.ts';
 import { breakLines } from './commands.ts';
 import { formatShortDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';

@@ -7,7 +7,7 @@ import {
   type Readiness,
   type SkillChange,
   type StudyPlan,
-} from '#practice/study/index.ts';
+} from '#practice/progress/study/index.ts';
 import { formatMonthDay, formatWeekday } from './dates.ts';
 import { markOfPoints, renderMark } from './glyphs.ts';
 import { nameVerdict } from './readiness.ts';

@@ -1,6 +1,6 @@
 // Renders the explanation of a final check, for the app and for `cka-lab submit`.
 import type { FinalCheckReport } from '#practice/session/index.ts';
-import type { TypedLine } from '#practice/session/walkthrough/index.ts';
+import type { TypedLine } from '#practice/session/labs/solution.ts';
 import { splitInlineCode } from './inlineCode.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
 import { renderAction, renderOutput } from './walkthrough.ts';

@@ -1,6 +1,6 @@
 // The app's marks, cells, bars and large digits. Screens always draw these glyphs, and `toAscii` converts a whole frame
 // for terminals that draw them badly.
-import type { SkillLevel } from '#practice/study/index.ts';
+import type { SkillLevel } from '#practice/progress/study/index.ts';
 import type { Theme } from './theme.ts';
 
 type GlyphStyle = (text: string) => string;

@@ -1,5 +1,5 @@
 // The marks of today's list, for the home screen and for `cka-lab plan`.
-import type { PlanItem } from '#practice/study/index.ts';
+import type { PlanItem } from '#practice/progress/study/index.ts';
 import type { MarkName } from './glyphs.ts';
 
 const outcomeMarks: Partial<Record<PlanItem['cause']['kind'], MarkName>> = {

@@ -1,6 +1,6 @@
 // Renders the user's progress for `cka-lab progress`.
 import type { ProgressOverview } from '#practice/session/index.ts';
-import type { Readiness, StudyCalendar } from '#practice/study/index.ts';
+import type { Readiness, StudyCalendar } from '#practice/progress/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { chartMarks, hasTrend, renderChart } from './chart.ts';
 import {

@@ -7,7 +7,7 @@ import {
   type Readiness,
   type ReadinessGap,
   type SkillLevel,
-} from '#practice/study/index.ts';
+} from '#practice/progress/study/index.ts';
 import { renderBar } from './glyphs.ts';
 import { renderBullets, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import { formatDomainTitle, formatSkillTitle } from './titles.ts';

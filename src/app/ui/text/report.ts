@@ -1,14 +1,8 @@
 // Renders the parts of an exam report, for the results screen and for `cka-lab report`.
 import type { Translations } from '#practice/i18n/index.ts';
-import {
-  type CheckResult,
-  checkStatusOf,
-  type ExamReport,
-  type PracticeSuggestion,
-  printable,
-  type TaskReport,
-} from '#practice/session/index.ts';
-import { placementTest } from '#practice/study/index.ts';
+import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
+import { type ExamReport, type PracticeSuggestion, printable, type TaskReport } from '#practice/session/index.ts';
+import { placementTest } from '#practice/progress/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { maxFindings, renderLabeled } from '../screens/pager/checks.ts';
 import { renderChain } from './review.ts';

@@ -1,5 +1,5 @@
 // Renders a score against the pass mark, and a time against its target.
-import { passMark, type ScoreRange } from '#practice/study/index.ts';
+import { passMark, type ScoreRange } from '#practice/progress/study/index.ts';
 import { renderLargeNumber } from './glyphs.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';

@@ -1,7 +1,7 @@
 // Renders the map of skills: one row of cells per domain, and its legend.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { ExamDomain } from '#practice/session/index.ts';
-import { levelOf, type SkillChange, type SkillLevel, skillLevels } from '#practice/study/index.ts';
+import type { ExamDomain } from '#practice/labs/index.ts';
+import { levelOf, type SkillChange, type SkillLevel, skillLevels } from '#practice/progress/study/index.ts';
 import { renderCell } from './glyphs.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';

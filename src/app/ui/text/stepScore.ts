@@ -1,5 +1,6 @@
 // Renders the result of checking one step of a lab.
-import type { LabScore, OpenLab } from '#practice/session/index.ts';
+import type { LabScore } from '#practice/labs/index.ts';
+import type { OpenLab } from '#practice/session/index.ts';
 import { checkScriptsOf } from '#practice/session/labs/steps.ts';
 import { renderCheckResult } from '../screens/pager/checks.ts';
 import { formatCheckLimits } from './setup.ts';

@@ -1,6 +1,6 @@
 // The standard text around a task: how to reach its hosts, its links to the documentation, and the title of a hint.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { DocsLink } from '#practice/session/index.ts';
+import type { DocsLink } from '#practice/labs/index.ts';
 import type { TextStyle } from './textStyle.ts';
 import { plainText } from './inlineText.ts';
 

@@ -1,7 +1,7 @@
 // Titles, and the sentences that the core produces, in the user's language. Lab titles stay in English.
 import { defaultLanguage, type MessageParams, type Translations } from '#practice/i18n/index.ts';
-import { domains, type ExamDomain, parseIncidentId } from '#practice/session/index.ts';
-import { nameExam } from '#practice/study/index.ts';
+import { domains, type ExamDomain, parseIncidentId } from '#practice/labs/index.ts';
+import { nameExam } from '#practice/progress/study/index.ts';
 
 interface Titled {
   id: string;

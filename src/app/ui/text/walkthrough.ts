@@ -1,7 +1,7 @@
 // Renders the steps of a worked solution. `app/proofs/walkthrough/readBack.ts` reads this text as a user would.
 import { printable } from '#lib/formats/printable.ts';
-import type { DocsLink } from '#practice/session/index.ts';
-import type { WalkthroughAction, WalkthroughStep } from '#practice/session/walkthrough/index.ts';
+import type { DocsLink } from '#practice/labs/index.ts';
+import type { WalkthroughAction, WalkthroughStep } from '#practice/session/labs/solution.ts';
 import { breakAtWords } from './commands.ts';
 import { findRowEnd, renderEditDiff, splitRow } from './editDiff.ts';
 import { splitInlineCode } from './inlineCode.ts';

@@ -5,7 +5,7 @@ import type { WhyReport, WhyTarget } from '#practice/session/why/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
 import { splitShellWords } from '#lib/formats/shellWords.ts';
 import type { Sentence, Step } from '#practice/why/types.ts';
-import { formatPhrase } from '#practice/session/diagnosis/phrases.ts';
+import { formatPhrase } from '#practice/diagnosis/phrases.ts';
 import { describeDiagnosis, diagnosisFields, renderDiagnosis } from './diagnosis.ts';
 import { hangIndent, type TextStyle } from './textStyle.ts';
 import { widthOf } from './width.ts';

@@ -5,7 +5,7 @@ import { allMachines } from '#cluster/state.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { Lab, UnmetRequirement } from '../../labs/index.ts';
-import { candidateHome } from '../userFiles.ts';
+import { candidateHome } from '../../runner/userFiles.ts';
 import { hasReplacedValue } from './givenValues.ts';
 import type { DrillSlip } from './types.ts';
 

@@ -4,19 +4,24 @@
 import { steadyTime } from '#lib/steadyClock.ts';
 import {
   type Drill,
-  type DrillRun,
   drawValues,
   fillPlaceholders,
   type Lab,
   listUnmetRequirements,
-  recordDrillRun,
   type UnmetRequirement,
   usesCommandOf,
   declaredReleaseOf,
   withReleaseValues,
   worksOffline,
 } from '../../labs/index.ts';
-import { computeDrillStanding, explainMissingVim, isMiss, listBlockedDrills, sprintRound } from '../../study/index.ts';
+import { type DrillRun, recordDrillRun } from '../../progress/index.ts';
+import {
+  computeDrillStanding,
+  explainMissingVim,
+  isMiss,
+  listBlockedDrills,
+  sprintRound,
+} from '../../progress/study/index.ts';
 import { AnswerHistory } from './accuracy.ts';
 import { buildDrillResult, buildDrillRun, summarizeRound } from './results.ts';
 import {
@@ -34,7 +39,7 @@ import type { DrillRound, DrillSummary, DrillView } from './types.ts';
 import { createDrillInput, type StartRequest } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { planSkillRound } from './skillRound.ts';
-import { scoreLab } from '../labs/score.ts';
+import { scoreLab } from '../../runner/score.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 
 /** The number of other drills between giving up on a drill and its repeat. */

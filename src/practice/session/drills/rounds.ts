@@ -1,16 +1,16 @@
 // Searches the drills, chooses those of a round, and computes the totals of rounds.
-import { translateKoreanTerms } from '../../labs/index.ts';
-import { didYouMean } from '#lib/formats/editDistance.ts';
-import { fnv32 } from '#lib/sim/index.ts';
 import {
+  translateKoreanTerms,
   type Drill,
   type DrillGroup,
-  type DrillRun,
   drillGroups,
   type Tutorial,
   worksOffline,
 } from '../../labs/index.ts';
-import { isSprintDrill, sprintRound } from '../../study/index.ts';
+import { didYouMean } from '#lib/formats/editDistance.ts';
+import { fnv32 } from '#lib/sim/index.ts';
+import type { DrillRun } from '../../progress/index.ts';
+import { isSprintDrill, sprintRound } from '../../progress/study/index.ts';
 import type { DrillRoundTotals, DrillSummary } from './types.ts';
 import { SessionError } from '../sessionStore.ts';
 

@@ -1,6 +1,6 @@
 // The round of drills that trains one skill.
 import { type Drill, worksOffline } from '../../labs/index.ts';
-import { listAvailableDrills, rankBySkills } from '../../study/index.ts';
+import { listAvailableDrills, rankBySkills } from '../../progress/study/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { DrillRoundPlan } from './rounds.ts';
 

@@ -1,8 +1,8 @@
 // Recognizes a drill that the user has made unsolvable, by deleting something that it needs.
 import type { ClusterState } from '#cluster/index.ts';
 import type { Drill, Lab, LabSnapshot } from '../../labs/index.ts';
-import { forkCluster, openShell, splitScript } from '../diagnosis/scripts.ts';
-import { scoreLab } from '../labs/score.ts';
+import { forkCluster, openShell, splitScript } from '../../diagnosis/scripts.ts';
+import { scoreLab } from '../../runner/score.ts';
 
 const deletes = (line: string): boolean => /\b(?:delete|rm|uninstall)\b/.test(line);
 

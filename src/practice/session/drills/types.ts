@@ -1,6 +1,6 @@
 // The data that the drill runner gives to the app and the CLI.
 import type { DrillGroup, SolutionLine, UnmetRequirement } from '../../labs/index.ts';
-import type { DrillStanding } from '../../study/index.ts';
+import type { DrillStanding } from '../../progress/study/index.ts';
 
 export interface DrillSummary extends DrillStanding {
   id: string;

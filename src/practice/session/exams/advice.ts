@@ -1,7 +1,8 @@
 // Derives advice from an exam's statistics: where points and time were lost, and how much time went unused.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
-import { domains, type ExamRecord, type TaskRecord } from '../../labs/index.ts';
-import { ranOutOfTime, wasAttempted } from '../../study/index.ts';
+import { domains } from '../../labs/index.ts';
+import type { ExamRecord, TaskRecord } from '../../progress/index.ts';
+import { ranOutOfTime, wasAttempted } from '../../progress/study/index.ts';
 
 export const roundToTenth = (number: number): number => Math.round(number * 10) / 10;
 

@@ -1,6 +1,6 @@
 // The exam clock. It keeps running while the program is closed and stops during a pause.
 import { steadyTime } from '#lib/steadyClock.ts';
-import type { RunningExam } from '../../labs/index.ts';
+import type { RunningExam } from '../../progress/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 
 export const minute = 60_000;

@@ -1,7 +1,8 @@
 // Plans the exam that consists of generated tasks and incidents.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
-import { domains, drawGeneratedExam, examMinutes, type ExamPlan } from '../../labs/index.ts';
-import { StudyModel } from '../../study/index.ts';
+import { domains, examMinutes, type ExamPlan } from '../../labs/index.ts';
+import { drawGeneratedExam } from '../../families/exam.ts';
+import { StudyModel } from '../../progress/study/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 
 const leastMinutes = 10;

@@ -1,7 +1,7 @@
 // Incidents as troubleshooting tasks of random exams.
 import { fnv32 } from '#lib/sim/index.ts';
 import { type ExamPlan, formatIncidentId, generateIncident, type IncidentOptions } from '../../labs/index.ts';
-import { findUnseenIncident, type StudyModel } from '../../study/index.ts';
+import { findUnseenIncident, type StudyModel } from '../../progress/study/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 
 /** A task with at least this target time has room for two faults. */

@@ -1,8 +1,8 @@
 // Runs exams. Each task has a separate cluster. One task is displayed and one is connected, which need not be the same.
 // The clock keeps running while the program is closed.
-import type { ExamRecord, RunningExam, RunningTask } from '../../labs/index.ts';
-import type { WrongHostWrite } from '../../labs/exams/record.ts';
-import { placementTest, StudyModel } from '../../study/index.ts';
+import type { ExamRecord, RunningExam, RunningTask } from '../../progress/index.ts';
+import type { WrongHostWrite } from '../../progress/examRecord.ts';
+import { placementTest, StudyModel } from '../../progress/study/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
 import { displayedTaskOf, isOver, minute, readExamClock, setDisplayedTask } from './clock.ts';

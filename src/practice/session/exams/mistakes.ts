@@ -1,6 +1,7 @@
 // Finds recurring mistakes by comparing an exam with earlier exams and lab attempts.
-import { type CheckResult, classifyMistakes, type ExamRecord, type LabScore } from '../../labs/index.ts';
-import { isFailure, type StudyModel, wasAttempted } from '../../study/index.ts';
+import type { CheckResult, LabScore } from '../../labs/index.ts';
+import { classifyMistakes, type ExamRecord } from '../../progress/index.ts';
+import { isFailure, type StudyModel, wasAttempted } from '../../progress/study/index.ts';
 import { formatTaskNumbers } from './advice.ts';
 
 export interface MistakeReport {

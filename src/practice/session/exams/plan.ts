@@ -7,15 +7,15 @@ import {
   drawCustomExam,
   drawExam,
   type ExamPlan,
-  failedLabs,
-  generatedExamId,
   isDomain,
   type Lab,
 } from '../../labs/index.ts';
+import { failedLabs } from '../../progress/index.ts';
+import { generatedExamId } from '../../families/exam.ts';
 import { planGeneratedExam } from './generated.ts';
 import { fnv32, seededInt } from '#lib/sim/index.ts';
 import { withIncidentTasks } from './incidents.ts';
-import { placementTest, StudyModel } from '../../study/index.ts';
+import { placementTest, StudyModel } from '../../progress/study/index.ts';
 import { drawPlacementTest, keepUnseenByDomain, keepUnseenForSize } from './unseen.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 

@@ -1,19 +1,10 @@
 // The exam report: results and explanations per task and check, scores by domain and competency, a comparison with
 // earlier attempts, and time usage.
-import {
-  explainLab,
-  type CheckResult,
-  type ExamDomain,
-  domains,
-  domainWeights,
-  type ExamRecord,
-  type Lab,
-  type UserProgress,
-  type TaskRecord,
-} from '../../labs/index.ts';
-import { estimateScoreAt, type ScoreRange } from '../../study/index.ts';
-import type { Diagnosis } from '../diagnosis/types.ts';
-import type { FaultChain, SavedDiagnosis } from '../review/record.ts';
+import { explainLab, type CheckResult, type ExamDomain, domains, domainWeights, type Lab } from '../../labs/index.ts';
+import type { ExamRecord, UserProgress, TaskRecord } from '../../progress/index.ts';
+import { estimateScoreAt, type ScoreRange } from '../../progress/study/index.ts';
+import type { Diagnosis } from '../../diagnosis/types.ts';
+import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { buildExamAdvice, pointsEarned, type ReportCause, roundToTenth } from './advice.ts';
 import { labForTask } from './hosts.ts';
 import { type MistakeReport, findMistakes } from './mistakes.ts';

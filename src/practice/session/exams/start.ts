@@ -5,18 +5,16 @@ import {
   examMinutes,
   type ExamPlan,
   fillExamPlan,
-  generatedExamId,
-  isUnseenExam,
   type Lab,
-  type RunningExam,
-  type RunningTask,
   withValues,
   declaredReleaseOf,
   hasValues,
   pinRelease,
 } from '../../labs/index.ts';
+import { type RunningExam, type RunningTask, isUnseenExam } from '../../progress/index.ts';
+import { generatedExamId } from '../../families/exam.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import { placementTest } from '../../study/index.ts';
+import { placementTest } from '../../progress/study/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { assignTaskHostnames, nameClusterHosts } from './hosts.ts';
 import { generateLabs, isGeneratedLabId } from '../generatedLabs.ts';

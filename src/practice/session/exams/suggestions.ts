@@ -1,12 +1,13 @@
 // Suggests practice after an exam: the labs that lost the most points, with related documentation pages and drills.
-import { type ExamRecord, type Lab, type LabOutline, type TaskRecord, worksOffline } from '../../labs/index.ts';
+import type { ExamRecord, TaskRecord } from '../../progress/index.ts';
+import { type Lab, type LabOutline, worksOffline } from '../../labs/index.ts';
 import {
   buildStudyPlan,
   listAvailableDrills,
   rankBySkills,
   rankLostTasks,
   type StudyModel,
-} from '../../study/index.ts';
+} from '../../progress/study/index.ts';
 import { pointsEarned, type ReportCause, roundToTenth } from './advice.ts';
 
 export interface PracticeSuggestion {

@@ -3,17 +3,9 @@ import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { bastionOf } from '#cluster/state.ts';
 import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
-import {
-  type ExamRecord,
-  givenFilesOf,
-  type Lab,
-  type RunningExam,
-  type RunningTask,
-  type LabScore,
-  type TaskRecord,
-  unopenedScore,
-} from '../../labs/index.ts';
-import type { WrongHostWrite } from '../../labs/exams/record.ts';
+import type { ExamRecord, TaskRecord, RunningExam, RunningTask } from '../../progress/index.ts';
+import { givenFilesOf, type Lab, type LabScore, unopenedScore } from '../../labs/index.ts';
+import type { WrongHostWrite } from '../../progress/examRecord.ts';
 import { findWrongHostWrites } from './wrongHost.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { describeSavedTask } from '../generatedLabs.ts';
@@ -32,14 +24,14 @@ import {
   wallDeadline,
 } from './clock.ts';
 import { excuseStartingState } from './mistakes.ts';
-import type { PreparedLabCluster } from '../labs/prepare.ts';
+import type { PreparedLabCluster } from '../../runner/prepare.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { describeMissingLab } from '../labs/selection.ts';
 import { RecordedAttempt } from '../review/grading.ts';
 import { startRecording } from '../review/start.ts';
-import { scoreLab } from '../labs/score.ts';
-import { copyClusterState } from '../world.ts';
+import { scoreLab } from '../../runner/score.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 
 /** The key under which a task's cluster and files are stored. */
 export const taskStorageKey = (n: number): string => `exam/${String(n).padStart(2, '0')}`;

@@ -11,7 +11,13 @@ import {
 } from '../../labs/index.ts';
 import { toPercentages } from '../../labs/exams/random.ts';
 import { examDomains } from '../../labs/lab.ts';
-import { findTestInDomain, listHeldLabs, placementTest, shuffleSkills, type StudyModel } from '../../study/index.ts';
+import {
+  findTestInDomain,
+  listHeldLabs,
+  placementTest,
+  shuffleSkills,
+  type StudyModel,
+} from '../../progress/study/index.ts';
 
 const sumMinutes = (labs: readonly LabOutline[]): number => labs.reduce((sum, { minutes }) => sum + minutes, 0);
 

@@ -1,5 +1,6 @@
 // The view model of an exam in progress: the clock, any due warning, and the tasks with their marks and times.
-import type { Lab, RunningExam, RunningTask } from '../../labs/index.ts';
+import type { Lab } from '../../labs/index.ts';
+import type { RunningExam, RunningTask } from '../../progress/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { displayedTaskOf, isOver, minute, sinceOpened, elapsedExamTime, readExamClock } from './clock.ts';
 import { sshHostsOfTask } from './hosts.ts';

@@ -1,10 +1,11 @@
 // Finds the work that was meant for the displayed task, but was done on the host of another one. Reading ahead while
 // finishing a task is no mistake, so a write counts only if the displayed task names its target and the host's task does not.
 import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
-import type { WrongHostWrite } from '../../labs/exams/record.ts';
-import type { Lab, RunningExam, RunningTask } from '../../labs/index.ts';
-import type { AttemptEvent } from '../review/record.ts';
-import { candidateHome } from '../userFiles.ts';
+import type { WrongHostWrite } from '../../progress/examRecord.ts';
+import type { Lab } from '../../labs/index.ts';
+import type { RunningExam, RunningTask } from '../../progress/index.ts';
+import type { AttemptEvent } from '../../review/record.ts';
+import { candidateHome } from '../../runner/userFiles.ts';
 
 type TaskTexts = Pick<Lab, 'task' | 'solution'>;
 

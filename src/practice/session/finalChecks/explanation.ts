@@ -1,13 +1,13 @@
 // Explains a submitted final check with the task's Verify step, which runs on copies of the answer and of a right one.
 import type { ClusterState } from '#cluster/index.ts';
 import type { LabScore } from '../../labs/index.ts';
-import { addUserFiles } from '../diagnosis/files.ts';
-import { forkCluster } from '../diagnosis/scripts.ts';
-import { listFailures } from '../diagnosis/trial.ts';
-import type { DiagnosedTask } from '../diagnosis/types.ts';
-import { normalizeOutputs } from '../walkthrough/normalize.ts';
-import type { TypedLine } from '../walkthrough/types.ts';
-import { findRevealingCommands, runVerification, type VerifyingCommand } from '../walkthrough/verification.ts';
+import { addUserFiles } from '../../diagnosis/files.ts';
+import { forkCluster } from '../../diagnosis/scripts.ts';
+import { listFailures } from '../../diagnosis/trial.ts';
+import type { DiagnosedTask } from '../../diagnosis/types.ts';
+import { normalizeOutputs } from '../../walkthrough/normalize.ts';
+import type { TypedLine } from '../../walkthrough/types.ts';
+import { findRevealingCommands, runVerification, type VerifyingCommand } from '../../walkthrough/verification.ts';
 import { describeAnswer, isRightAnswer, plantAnswer, solutionName } from './answer.ts';
 
 /** What a right answer prints in addition, prints instead, or does not print. */

@@ -1,15 +1,13 @@
 // Opens a lab in two phases. Preparing is slow and saves nothing, so it can be canceled. Committing is one transaction.
 import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import type { ClusterState } from '#cluster/index.ts';
+import { ensureLabRecord, type Opened, positionAt } from '../../progress/index.ts';
 import {
-  ensureLabRecord,
   firstPageOf,
   givenFilesOf,
   hasValues,
   type Lab,
-  type Opened,
   type PlaceholderValues,
-  positionAt,
   type SavedOutline,
   withoutAnswerFiles,
   withValues,
@@ -20,8 +18,8 @@ import { drawNextAttemptValues } from './selection.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
 import { startRecording } from '../review/start.ts';
-import type { AttemptHeader, AttemptSetup } from '../review/record.ts';
-import { copyClusterState } from '../world.ts';
+import type { AttemptHeader, AttemptSetup } from '../../review/record.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { stepStartName } from './steps.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 

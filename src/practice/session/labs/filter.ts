@@ -1,15 +1,15 @@
 // The entries of the lab list, and how the app and the command line filter them.
-import { translateKoreanTerms } from '../../labs/index.ts';
-import { getOwn } from '#lib/json.ts';
 import {
+  translateKoreanTerms,
   createLabMatcher,
   drawValues,
   type ExamDomain,
   isDomain,
   type Lab,
-  type LabRecord,
   withValues,
 } from '../../labs/index.ts';
+import { getOwn } from '#lib/json.ts';
+import type { LabRecord } from '../../progress/index.ts';
 
 /** `due` means solved and due for review. */
 export const labStates = ['new', 'open', 'tried', 'solved', 'due'] as const;

@@ -1,12 +1,8 @@
 // The families of generated tasks with the user's results, and the choice of the next task.
-import {
-  formatGeneratedId,
-  parseGeneratedId,
-  pickGeneratedTask,
-  type TaskFamily,
-  listTaskFamilies,
-  type TaskLevel,
-} from '../../labs/index.ts';
+import { formatGeneratedId, parseGeneratedId } from '../../families/id.ts';
+import { pickGeneratedTask } from '../../families/index.ts';
+import type { TaskFamily, TaskLevel } from '../../families/family.ts';
+import { listTaskFamilies } from '../../families/families.ts';
 import { listSeenShapes } from '../generatedLabs.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 

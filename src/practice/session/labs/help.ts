@@ -1,10 +1,11 @@
 // Shows the hints and the solution of the open lab, and records them as help.
 import type { Translations } from '../../i18n/index.ts';
-import { explainLab, type Lab, type Opened } from '../../labs/index.ts';
-import { formatHint, type Hint, type HintSeries } from '../diagnosis/hints.ts';
+import { explainLab, type Lab } from '../../labs/index.ts';
+import type { Opened } from '../../progress/index.ts';
+import { formatHint, type Hint, type HintSeries } from '../../diagnosis/hints.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
-import type { WorkedSolution } from '../walkthrough/index.ts';
+import type { WorkedSolution } from './solution.ts';
 import { chooseHints } from './hintSeries.ts';
 import { recordHint, recordSolution } from './results.ts';
 import { isStillAt } from './steps.ts';

@@ -2,19 +2,20 @@
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import type { Translations } from '../../i18n/index.ts';
-import { type CheckResult, checkStatusOf, type IncidentPlan, type Lab, type Opened } from '../../labs/index.ts';
+import { type CheckResult, checkStatusOf, type IncidentPlan, type Lab } from '../../labs/index.ts';
+import type { Opened } from '../../progress/index.ts';
 import {
   type HintSeries,
   listChainHints,
   listDiagnosisHints,
   listHiddenHints,
   listRequirementHints,
-} from '../diagnosis/hints.ts';
-import type { Diagnosis } from '../diagnosis/types.ts';
-import { findOpenFault } from '../incidents/hints.ts';
+} from '../../diagnosis/hints.ts';
+import type { Diagnosis } from '../../diagnosis/types.ts';
+import { findOpenFault } from '../../diagnosis/incidentHints.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { findFailureChain } from '../why/failure.ts';
+import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import { gradeOpenLab } from './grading.ts';
 
 const noEvidenceHints = [

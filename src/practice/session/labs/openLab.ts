@@ -1,5 +1,6 @@
 // The lab in progress, as the CLI and the app see it.
-import type { Lab, LabRecord, Opened } from '../../labs/index.ts';
+import type { Lab } from '../../labs/index.ts';
+import type { LabRecord, Opened } from '../../progress/index.ts';
 import type { StepView } from './steps.ts';
 
 export interface OpenLab {

@@ -4,14 +4,12 @@ import {
   createEmptyProgress,
   ensureLabRecord,
   isPlausibleTime,
-  type Lab,
   type LabAttempt,
-  type LabScore,
   type Opened,
-  playedLabPrefix,
   recordAttempt,
   type UserProgress,
-} from '../../labs/index.ts';
+} from '../../progress/index.ts';
+import { type Lab, type LabScore, playedLabPrefix } from '../../labs/index.ts';
 import { describeSavedTask } from '../generatedLabs.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { readTimer, stopTimer, type TimerReading } from './timer.ts';

@@ -1,16 +1,8 @@
 // Looks up a lab by ID and picks the values that vary in its next attempt.
 import { didYouMean } from '#lib/formats/editDistance.ts';
-import {
-  type PlaceholderValues,
-  drawValues,
-  findReservingExam,
-  isPlausibleTime,
-  type Lab,
-  type LabRecord,
-  type Opened,
-  listTaskFamilies,
-  playedLabPrefix,
-} from '../../labs/index.ts';
+import { type PlaceholderValues, drawValues, type Lab, playedLabPrefix } from '../../labs/index.ts';
+import { findReservingExam, isPlausibleTime, type LabRecord, type Opened } from '../../progress/index.ts';
+import { listTaskFamilies } from '../../families/families.ts';
 import { labForTask } from '../exams/hosts.ts';
 import { generateLab, isGeneratedLabId } from '../generatedLabs.ts';
 import type { LabSummary } from './filter.ts';

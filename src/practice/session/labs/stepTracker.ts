@@ -14,9 +14,9 @@ import {
   type TutorialStep,
   type UnmetCondition,
 } from '../../labs/index.ts';
-import { createAnswerFileReader } from '../userFiles.ts';
-import { usesCluster } from '../why/usesCluster.ts';
-import { createLabWorld } from '../world.ts';
+import { createAnswerFileReader } from '../../runner/userFiles.ts';
+import { usesCluster } from '../../diagnosis/why/usesCluster.ts';
+import { createLabWorld } from '../../runner/world.ts';
 import { commandNameOf } from './stepHint.ts';
 import { findStepTypo, type StepTypo } from './stepTypo.ts';
 

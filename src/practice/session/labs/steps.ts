@@ -1,25 +1,18 @@
 // Moves through the pages of the open lab, if it has steps.
 import { runCancelable } from '#lib/sim/index.ts';
-import {
-  isScriptCheck,
-  type Lab,
-  type LabScore,
-  type Opened,
-  type SetupReport,
-  type StepPosition,
-} from '../../labs/index.ts';
-import { mergeSetupReports, openLabPage } from './pages.ts';
+import { isScriptCheck, type Lab, type LabScore, type SetupReport } from '../../labs/index.ts';
+import type { Opened, StepPosition } from '../../progress/index.ts';
+import { mergeSetupReports, openLabPage } from '../../runner/pages.ts';
 import { readTimer, stopTimer } from './timer.ts';
 import { fillOpenedLab } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
-import type { TerminalState } from '../terminal/index.ts';
-import { copyClusterState } from '../world.ts';
+import type { TerminalState } from '../../terminal/index.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 
 export {
   commandsOf,
   isTutorial,
   tutorialStepAt,
-  viewedPageOf,
   firstPageOf,
   formatBlockLabel,
   labAtPage,
@@ -33,6 +26,7 @@ export {
   type SetupProblem,
   type SetupReport,
 } from '../../labs/index.ts';
+export { viewedPageOf } from '../../progress/index.ts';
 
 export { formatStepHint } from './stepHint.ts';
 

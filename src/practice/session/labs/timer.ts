@@ -1,7 +1,7 @@
 // Measures the active time in the open lab.
 import { type ClockReading, steadyTime } from '#lib/steadyClock.ts';
-import type { Opened } from '../../labs/index.ts';
-import { listAbsences } from '../review/absences.ts';
+import type { Opened } from '../../progress/index.ts';
+import { listAbsences } from '../../review/absences.ts';
 import type { SessionStore } from '../sessionStore.ts';
 
 export interface TimerReading {

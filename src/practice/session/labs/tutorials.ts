@@ -6,28 +6,30 @@ import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import {
   commandsOf,
-  findFollowUp,
+  PreparationError,
+  type Lab,
+  type Tutorial,
+  tutorialStepAt,
+  type UnmetCondition,
+} from '../../labs/index.ts';
+import { findFollowUp } from '../../families/followUp.ts';
+import {
   findReplacementStep,
   finishTutorial,
   forgetTutorialPositions,
-  PreparationError,
-  type Lab,
   positionAt,
   saveTutorialPosition,
   type StepPosition,
-  type Tutorial,
   tutorialPositionOf,
   type TutorialState,
   tutorialStateOf,
-  tutorialStepAt,
-  type UnmetCondition,
   viewedPageOf,
-} from '../../labs/index.ts';
-import { explainMissingVim, listBlockedTutorials } from '../../study/index.ts';
+} from '../../progress/index.ts';
+import { explainMissingVim, listBlockedTutorials } from '../../progress/study/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
-import type { TerminalState } from '../terminal/index.ts';
+import type { TerminalState } from '../../terminal/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
-import { openLabPage } from './pages.ts';
+import { openLabPage } from '../../runner/pages.ts';
 import { type OpenSteps, viewSteps } from './steps.ts';
 import { checkTutorialStep, readUserFile, type StepStatus, StepTracker, type TypedCommand } from './stepTracker.ts';
 import {

@@ -3,7 +3,7 @@
 import { deepCopy, getOwn, type Json } from '#lib/json.ts';
 import { parseRequestInfo } from '#kubernetes/apiserver/route.ts';
 import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
-import type { ClusterObjectRef } from '../../labs/index.ts';
+import type { ClusterObjectRef } from '../../progress/index.ts';
 
 /** The label on every object that a lab creates. Its value identifies the attempt. */
 export const attemptLabel = 'cka-lab/attempt';

@@ -7,17 +7,14 @@ import {
   gradeOnRealCluster,
   canGradeOnRealCluster,
   type Lab,
-  type ClusterObjectRef,
-  type Opened,
   prepareLab,
-  type RealCluster,
-  ensureLabRecord,
   captureLabSnapshot,
   type LabScore,
   withValues,
   declaredReleaseOf,
   hasValues,
 } from '../../labs/index.ts';
+import { type ClusterObjectRef, type Opened, type RealCluster, ensureLabRecord } from '../../progress/index.ts';
 import { requireLabById, drawNextAttemptValues } from '../labs/selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { RealClusterGuard, attemptLabel, readOnlyTransport } from './guard.ts';

@@ -1,7 +1,8 @@
 // Preflight checks for a lab on a real cluster: identifies the cluster and user, and checks for name conflicts and
 // missing permissions.
 import type { Client } from '#kubernetes/client/index.ts';
-import { type PlaceholderValues, type Lab, describeTarget, type ClusterObjectRef } from '../../labs/index.ts';
+import { type PlaceholderValues, type Lab, describeTarget } from '../../labs/index.ts';
+import type { ClusterObjectRef } from '../../progress/index.ts';
 import { SessionError } from '../sessionStore.ts';
 import { attemptLabel, readOnlyTransport } from './guard.ts';
 import type { LabDryRun } from './dryRun.ts';

@@ -1,6 +1,6 @@
 // The SessionStore for labs on a real cluster. It stores the open lab and its files separately from those of the
 // simulated cluster.
-import type { UserProgress } from '../../labs/index.ts';
+import type { UserProgress } from '../../progress/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 
 /** Sets the key, or deletes it if the value is undefined. */

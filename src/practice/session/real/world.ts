@@ -4,11 +4,12 @@ import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiClient, type Client, type Transport } from '#kubernetes/client/index.ts';
 import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
-import type { ClusterObjectRef, RealClusterWorld } from '../../labs/index.ts';
+import type { ClusterObjectRef } from '../../progress/index.ts';
+import type { RealClusterWorld } from '../../labs/index.ts';
 import { namespacesIn } from './guard.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ProgramClock } from '../scripts/process.ts';
-import { runKubectlAsAdmin } from '../world.ts';
+import type { ProgramClock } from '../../terminal/scripts/process.ts';
+import { runKubectlAsAdmin } from '../../runner/world.ts';
 
 /** The API server that the user's kubeconfig points to. The transport adds the credentials to each request. */
 export interface RealServer {

@@ -1,10 +1,11 @@
 // Withdraws and restores results that the user thinks are wrong, and collects the facts for a bug report.
 import type { Instant } from '#lib/sim/index.ts';
-import type { Lab, LabAttempt, TaskRecord, UserProgress } from '../../labs/index.ts';
+import type { Lab } from '../../labs/index.ts';
+import type { LabAttempt, TaskRecord, UserProgress } from '../../progress/index.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { RecordedAttempt } from './grading.ts';
-import type { AttemptHeader, RecordedScore } from './record.ts';
+import type { AttemptHeader, RecordedScore } from '../../review/record.ts';
 import { createSecretMask, listUserChanges, type UserChanges } from './userChanges.ts';
 
 /** An attempt, or an exam task. Its record may have been deleted, and a lab on a real cluster has none. */

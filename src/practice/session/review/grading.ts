@@ -12,17 +12,17 @@ import {
   resolveCheckAliases,
 } from '../../labs/index.ts';
 import { labForTask } from '../exams/hosts.ts';
-import { findOpenFault } from '../incidents/hints.ts';
-import { scoreLab } from '../labs/score.ts';
-import { EndlessWait } from '../scripts/driver.ts';
-import { runScript } from '../scripts/userScript.ts';
+import { findOpenFault } from '../../diagnosis/incidentHints.ts';
+import { scoreLab } from '../../runner/score.ts';
+import { EndlessWait } from '../../terminal/scripts/driver.ts';
+import { runScript } from '../../terminal/scripts/userScript.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { candidateHome } from '../userFiles.ts';
-import { copyClusterState } from '../world.ts';
-import type { AttemptRecord, AttemptStore, StateGrade } from './record.ts';
-import type { GradeSeries } from './slips.ts';
-import { buildTimeline, type Checkpoint, listCheckpoints, type Timeline } from './timeline.ts';
-import type { GradingProgress } from './types.ts';
+import { candidateHome } from '../../runner/userFiles.ts';
+import { copyClusterState } from '#cluster/copy.ts';
+import type { AttemptRecord, AttemptStore, StateGrade } from '../../review/record.ts';
+import type { GradeSeries } from '../../review/slips.ts';
+import { buildTimeline, type Checkpoint, listCheckpoints, type Timeline } from '../../review/timeline.ts';
+import type { GradingProgress } from '../../review/types.ts';
 
 /** With this, another process reads a record exactly as the app did, although the attempt may have continued. */
 export interface AttemptSnapshot {

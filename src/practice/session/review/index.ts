@@ -1,16 +1,17 @@
 // The user's actions on recorded attempts: list, review, retry and delete them.
 import type { Instant } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { type CheckResult, type ExamRecord, findReservingExam, type Lab, type LabScore } from '../../labs/index.ts';
+import type { CheckResult, Lab, LabScore } from '../../labs/index.ts';
+import { type ExamRecord, findReservingExam } from '../../progress/index.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import { diagnoseOpenStep } from '../labs/stepDiagnosis.ts';
 import { listAlternatives, noAlternatives } from './alternatives.ts';
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
 import { diagnoseAttempt, diagnoseGradedAttempt, maxDiagnosisWork, mayHaveStarted } from './diagnosis.ts';
-import { withoutAnswer } from '../diagnosis/phrases.ts';
-import type { DiagnosedScore, Diagnosis, DiagnosisResult } from '../diagnosis/types.ts';
-import type { AttemptHeader, AttemptStore, SavedDiagnosis } from './record.ts';
+import { withoutAnswer } from '../../diagnosis/phrases.ts';
+import type { DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
+import type { AttemptHeader, AttemptStore, SavedDiagnosis } from '../../review/record.ts';
 import { retryFrom } from './retry.ts';
 import {
   completeStagedResult,
@@ -20,10 +21,10 @@ import {
   type StagedResult,
   StagedReview,
 } from './staged.ts';
-import type { AttemptReview, GradingProgress, LabAlternatives } from './types.ts';
+import type { AttemptReview, GradingProgress, LabAlternatives } from '../../review/types.ts';
 
 export type { DisputedAttempt, DisputeReport } from './disputes.ts';
-export { isFailureStatus } from './slips.ts';
+export { isFailureStatus } from '../../review/slips.ts';
 export {
   completeStagedResult,
   type ReviewJob,
@@ -31,7 +32,7 @@ export {
   runReviewJob,
   type StagedResult,
 } from './staged.ts';
-export type { AttemptReview, LabAlternatives, ReviewedCheck, ReviewedCommand } from './types.ts';
+export type { AttemptReview, LabAlternatives, ReviewedCheck, ReviewedCommand } from '../../review/types.ts';
 
 /** `header` is undefined if the record cannot be read. */
 export interface AttemptListing {

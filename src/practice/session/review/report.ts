@@ -1,11 +1,11 @@
 // Builds the review of an attempt from its steps and their grades.
 import type { Lab } from '../../labs/index.ts';
-import { timeFaults } from './evidence.ts';
+import { timeFaults } from '../../review/evidence.ts';
 import type { RecordedAttempt } from './grading.ts';
-import type { StateGrade } from './record.ts';
-import { findSlips, type GradeSeries } from './slips.ts';
-import { type AttemptClock, computeTimeBreakdown, createAttemptClock } from './time.ts';
-import type { TimelineStep } from './timeline.ts';
+import type { StateGrade } from '../../review/record.ts';
+import { findSlips, type GradeSeries } from '../../review/slips.ts';
+import { type AttemptClock, computeTimeBreakdown, createAttemptClock } from '../../review/time.ts';
+import type { TimelineStep } from '../../review/timeline.ts';
 import type {
   AttemptReview,
   GradingProgress,
@@ -13,7 +13,7 @@ import type {
   ReviewedCheck,
   ReviewedCommand,
   ShorterCommand,
-} from './types.ts';
+} from '../../review/types.ts';
 
 const findCheck = (grade: StateGrade | undefined, id: string) => grade?.checks.find((check) => check.id === id);
 

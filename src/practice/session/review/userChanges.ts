@@ -6,7 +6,7 @@ import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { RecordedAttempt } from './grading.ts';
-import { SecretMask } from './secretMask.ts';
+import { SecretMask } from '../../review/secretMask.ts';
 
 interface UserChange {
   name: string;

@@ -1,7 +1,8 @@
 // The types of prepared starting states, and of the cache that stores them.
-import type { ClusterState } from '#cluster/index.ts';
 import type { ClusterOrigin } from '#cluster/timeShift.ts';
-import type { Lab, LabSnapshot, RunningTask, SetupReport, UnmetRequirement } from '../../labs/index.ts';
+import type { Lab, UnmetRequirement } from '../../labs/index.ts';
+import type { RunningTask } from '../../progress/index.ts';
+import type { PreparedLabCluster } from '../../runner/prepare.ts';
 
 export type TaskHosts = Pick<RunningTask, 'n' | 'host' | 'hostnames'>;
 
@@ -12,13 +13,6 @@ export interface StartInput {
   isDrill?: true;
   /** For an exam task: its hosts, and those of all tasks. */
   exam?: { task: TaskHosts; tasks: readonly TaskHosts[] };
-}
-
-export interface PreparedLabCluster {
-  state: ClusterState;
-  before: LabSnapshot;
-  /** Set for a lab that has steps. */
-  setup?: SetupReport;
 }
 
 /**

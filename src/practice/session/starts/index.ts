@@ -1,5 +1,6 @@
 // Requests for starting states, with which another thread or process prepares an item before the user opens it.
-import { type Drill, drawValues, drillToLab, type Lab, type RunningTask, withValues } from '../../labs/index.ts';
+import { type Drill, drawValues, drillToLab, type Lab, withValues } from '../../labs/index.ts';
+import type { RunningTask } from '../../progress/index.ts';
 import { labForTask } from '../exams/hosts.ts';
 import { countAttempts, requireLabById } from '../labs/selection.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';

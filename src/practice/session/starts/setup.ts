@@ -11,11 +11,11 @@ import {
   withoutAnswerFiles,
 } from '../../labs/index.ts';
 import { withTaskHosts } from '../exams/hosts.ts';
-import { deploymentKeyOf } from '../incidents/application.ts';
-import { type PreparedLabCluster, prepareLabCluster, runLabSetup } from '../labs/prepare.ts';
-import { scoreLab } from '../labs/score.ts';
+import { deploymentKeyOf } from '../../runner/incidents/application.ts';
+import { type PreparedLabCluster, prepareLabCluster, runLabSetup } from '../../runner/prepare.ts';
+import { scoreLab } from '../../runner/score.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { createLabWorld } from '../world.ts';
+import { createLabWorld } from '../../runner/world.ts';
 import type { PreparedStart, StartInput } from './cache.ts';
 
 /** Prepares the cluster for a drill, including the directory for answer files. */

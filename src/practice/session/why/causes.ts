@@ -3,9 +3,9 @@ import { runCancelable } from '#lib/sim/index.ts';
 import type { Lab, LabScore } from '../../labs/index.ts';
 import { formatSentence, formatWhere } from '../../why/format.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { mayHaveCause } from './awaited.ts';
-import { hidesFault } from '../diagnosis/hidden.ts';
-import { createCheckContext, findCheckCause } from './checks.ts';
+import { mayHaveCause } from '../../diagnosis/why/awaited.ts';
+import { hidesFault } from '../../diagnosis/hidden.ts';
+import { createCheckContext, findCheckCause } from '../../diagnosis/why/checks.ts';
 
 /** Where the task hides a fault, the cause is the solution, so the score only points to `why`. */
 export function addCauses(store: SessionStore, lab: Lab, score: LabScore): LabScore {

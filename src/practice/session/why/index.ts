@@ -5,16 +5,16 @@ import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
 import type { Location, Sentence } from '../../why/types.ts';
-import { formatObjectId } from '../diagnosis/compare/objects.ts';
-import { hidesFault } from '../diagnosis/hidden.ts';
-import { summarizeWhy } from '../diagnosis/hints.ts';
-import type { Diagnosis } from '../diagnosis/types.ts';
+import { formatObjectId } from '../../diagnosis/compare/objects.ts';
+import { hidesFault } from '../../diagnosis/hidden.ts';
+import { summarizeWhy } from '../../diagnosis/hints.ts';
+import type { Diagnosis } from '../../diagnosis/types.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import { recordForReview } from '../labs/help.ts';
 import { findOpenDiagnosis } from './diagnosis.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import type { UserCommand } from './context.ts';
-import { verifyChain } from './evidence.ts';
+import type { UserCommand } from '../../diagnosis/why/context.ts';
+import { verifyChain } from '../../diagnosis/why/evidence.ts';
 import {
   type Explanation,
   changesConfiguration,
@@ -23,7 +23,7 @@ import {
   explainSymptoms,
   isInInput,
   readDefaultNamespace,
-} from './explain.ts';
+} from '../../diagnosis/why/explain.ts';
 import { explainOpenTask, findOpenTutorialStep, isRelatedToCheck } from './requirement.ts';
 
 export type WhyTarget =

@@ -11,27 +11,25 @@ import {
   type CheckResult,
   type Lab,
   labAtPage,
-  type Opened,
   type Tutorial,
   type TutorialStep,
-  tutorialPositionOf,
-  tutorialStateOf,
   tutorialStepAt,
 } from '../../labs/index.ts';
+import { type Opened, tutorialPositionOf, tutorialStateOf } from '../../progress/index.ts';
 import { explainMissingObject, joinSentences } from '../../why/objects.ts';
-import { findFileSlip } from '../../why/slips/manifest.ts';
+import { findFileSlip } from '../../why/input/manifest.ts';
 import { demonstrate, namespaceFlag, resourceArgument, sentence, stepWithAlternatives } from '../../why/steps.ts';
 import type { Demonstration, Location, Sentence, Step, WhyContext } from '../../why/types.ts';
-import { scoreLab } from '../labs/score.ts';
+import { scoreLab } from '../../runner/score.ts';
 import { fillOpenedLab } from '../labs/selection.ts';
 import { checkTutorialStep, maxWaitOf, readUserFile } from '../labs/stepTracker.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { createAnswerFileReader } from '../userFiles.ts';
-import { mayHaveCause } from './awaited.ts';
-import { createCheckContext, explainCheck } from './checks.ts';
-import { copyCluster, createWhyContext } from './context.ts';
-import { verifySteps } from './evidence.ts';
-import type { Explanation } from './explain.ts';
+import { createAnswerFileReader } from '../../runner/userFiles.ts';
+import { mayHaveCause } from '../../diagnosis/why/awaited.ts';
+import { createCheckContext, explainCheck } from '../../diagnosis/why/checks.ts';
+import { copyCluster, createWhyContext } from '../../diagnosis/why/context.ts';
+import { verifySteps } from '../../diagnosis/why/evidence.ts';
+import type { Explanation } from '../../diagnosis/why/explain.ts';
 
 /** The fields that tell what a check of any kind reads. */
 type CheckSubject = CheckSpec &

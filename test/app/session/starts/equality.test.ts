@@ -4,17 +4,11 @@ import { chooseDeployedTime } from '#app/content/deployedClusters.ts';
 import { readDrills, readIncidentCatalog, readLab, readLabs } from '#app/content/labs.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
-import {
-  declaredReleaseOf,
-  drawValues,
-  generateIncident,
-  generateTask,
-  type Lab,
-  listTaskFamilies,
-  withValues,
-} from '#practice/labs/index.ts';
+import { declaredReleaseOf, drawValues, generateIncident, type Lab, withValues } from '#practice/labs/index.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
 import { labForTask, nameClusterHosts } from '#practice/session/exams/hosts.ts';
-import { deployApplication } from '#practice/session/incidents/application.ts';
+import { deployApplication } from '#practice/runner/incidents/application.ts';
 import type { StartInput } from '#practice/session/starts/cache.ts';
 import { createDrillInput, createTaskInput } from '#practice/session/starts/index.ts';
 import { loadOrPrepareStart } from '#practice/session/starts/setup.ts';

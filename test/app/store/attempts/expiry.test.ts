@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { DiskAttemptStore } from '#app/store/attempts/store.ts';
-import type { AttemptSetup } from '#practice/session/review/record.ts';
+import type { AttemptSetup } from '#practice/review/record.ts';
 
 const about = { lab: 'lab', title: 'Lab', startedAt: 1000 };
 const setup = {} as AttemptSetup;

@@ -9,9 +9,9 @@ import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { describeReplacedLab } from '#app/cli/text/resultText.ts';
 import { readLastRequest } from '#app/cluster/clusterPoller.ts';
 import { formatProgressExport, parseProgressExport } from '#practice/session/progressExport.ts';
-import { listTypedLines } from '#practice/session/walkthrough/types.ts';
+import { listTypedLines } from '#practice/walkthrough/types.ts';
 import { findFinalCheckSeed } from '../../../practice/session/finalChecks/seeds.ts';
-import { Student } from '../../../practice/study/student.ts';
+import { Student } from '../../../practice/progress/study/student.ts';
 import { AttemptFixture } from './fixture.ts';
 
 const [roleTask, fileTask] = ['gen-rbac-1-507', 'gen-queries-1-29'];

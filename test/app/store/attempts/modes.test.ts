@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { saveDisputeReport } from '#app/cli/text/disputeText.ts';
-import type { LabAttempt } from '#practice/labs/index.ts';
+import type { LabAttempt } from '#practice/progress/index.ts';
 import { ciTier } from '../../../sampling.ts';
 import { AttemptFixture } from './fixture.ts';
 

@@ -15,7 +15,7 @@ import { Session, type SessionStore } from '#practice/session/index.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { captureDirectory } from './faultyDisk.ts';
 import type { HostState } from '#linux/host/index.ts';
-import { writeFilesToBase } from '#practice/session/userFiles.ts';
+import { writeFilesToBase } from '#practice/runner/userFiles.ts';
 
 const first: Lab = {
   id: 'wl-first',

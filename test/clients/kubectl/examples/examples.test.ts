@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import examples from '#clients/kubectl/help/examples.json' with { type: 'json' };
-import { copyClusterState } from '#practice/session/world.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 import { sampleCases } from '../../../sampling.ts';

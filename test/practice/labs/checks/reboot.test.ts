@@ -1,7 +1,7 @@
 // reboot: a host's state after a reboot, next to host checks of its current state.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { classifyMistakes } from '#practice/labs/index.ts';
+import { classifyMistakes } from '#practice/progress/index.ts';
 import { gradeScript, resultsAfter } from './fixture.ts';
 
 const checks = `

@@ -1,9 +1,9 @@
 // Proves 100 seeded incidents with several faults, and that no fault hides what the walkthrough shows of another.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { deriveWalkthrough } from '#practice/session/walkthrough/derive.ts';
+import { deriveWalkthrough } from '#practice/walkthrough/derive.ts';
 import { Cluster } from '#cluster/index.ts';
-import { copyClusterState } from '#practice/session/world.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { ciTier, fullTier } from '../../../sampling.ts';
 import { brokenState, createIncident, proveIncident } from './proof.ts';
 

@@ -1,7 +1,7 @@
 // Verifies an incident: it scores 0 untouched, the hints follow its faults one by one, and its solution scores 100.
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import type { Fault } from '#practice/labs/incidents/types.ts';
@@ -16,13 +16,13 @@ import {
   type Lab,
   type PlaceholderValues,
 } from '#practice/labs/index.ts';
-import { deployApplication } from '#practice/session/incidents/application.ts';
-import { findOpenFault, findVisibleFault } from '#practice/session/incidents/hints.ts';
-import { injectIncident, scheduleJobs } from '#practice/session/incidents/injection.ts';
-import { type PreparedLabCluster, prepareLabCluster } from '#practice/session/labs/prepare.ts';
-import { scoreLab } from '#practice/session/labs/score.ts';
-import { findRevealingCommands, runVerification } from '#practice/session/walkthrough/verification.ts';
-import { copyClusterState } from '#practice/session/world.ts';
+import { deployApplication } from '#practice/runner/incidents/application.ts';
+import { findOpenFault, findVisibleFault } from '#practice/diagnosis/incidentHints.ts';
+import { injectIncident, scheduleJobs } from '#practice/runner/incidents/injection.ts';
+import { type PreparedLabCluster, prepareLabCluster } from '#practice/runner/prepare.ts';
+import { scoreLab } from '#practice/runner/score.ts';
+import { findRevealingCommands, runVerification } from '#practice/walkthrough/verification.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { settledClusterState } from '../../../initialClusters.ts';
 import { listNotices } from '#cluster/notices.ts';
 

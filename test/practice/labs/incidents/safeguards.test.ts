@@ -2,9 +2,9 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
-import { scoreLab } from '#practice/session/labs/score.ts';
+import { scoreLab } from '#practice/runner/score.ts';
 import { brokenState, grade, healthyState } from './proof.ts';
 import { container, editCorefile, gradeRepair, incidentOf, manifests, patch, waitForApi } from './repairs.ts';
 

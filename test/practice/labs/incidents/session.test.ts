@@ -2,7 +2,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { IncidentCatalog, Lab } from '#practice/labs/index.ts';
 import { planExam } from '#practice/session/exams/plan.ts';

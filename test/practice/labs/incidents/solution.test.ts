@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { composeIncidentSolution } from '#practice/labs/incidents/solution.ts';
-import { outlineScript } from '#practice/session/walkthrough/outline.ts';
+import { outlineScript } from '#practice/walkthrough/outline.ts';
 
 function listTitles(...ids: string[]): string[] | undefined {
   const faults = ids.flatMap((id) => readIncidentCatalog().faults.filter((fault) => fault.id === id));

@@ -6,12 +6,13 @@ import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
 import { proveWalkthrough, typingSpeeds } from '#app/proofs/walkthrough/index.ts';
 import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
-import { findGoal } from '#practice/labs/generated/goalSeeds.ts';
-import { drawValues, generateTask, type Lab, withValues } from '#practice/labs/index.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
-import { copyClusterState } from '#practice/session/world.ts';
+import { findGoal } from '#practice/families/goalSeeds.ts';
+import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { ciTier, fullTier } from '../../../sampling.ts';
-import { tasksOfSeeds } from '../generated/seeds.ts';
+import { tasksOfSeeds } from '../../families/seeds.ts';
 import { createIncidentWith, createRuns } from '../incidents/proof.ts';
 import { sharedRunsOf } from '../learner.ts';
 

@@ -3,10 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { type ExamPlan, givenFilesOf, type Lab, withValues } from '#practice/labs/index.ts';
-import { scoreLab } from '#practice/session/labs/score.ts';
+import { scoreLab } from '#practice/runner/score.ts';
 import type { ExamReport } from '#practice/session/index.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { ciTier, fullTier } from '../../../sampling.ts';
 import { Candidate } from '../../session/exams/candidate.ts';
 import { prepareLabCached } from '../learner.ts';

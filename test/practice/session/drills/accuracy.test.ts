@@ -9,8 +9,8 @@ import { planRound, planSprintRound } from '#practice/session/drills/rounds.ts';
 import { DrillRunner } from '#practice/session/index.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { formatProgressExport, parseProgressExport } from '#practice/session/progressExport.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
-import { computeDrillStatistics } from '#practice/study/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { computeDrillStatistics } from '#practice/progress/study/index.ts';
 import { ciTier } from '../../../sampling.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 

@@ -2,10 +2,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import { type Lab, loadDrills, worksOffline } from '#practice/labs/index.ts';
-import { rankBySkills } from '#practice/study/index.ts';
+import { rankBySkills } from '#practice/progress/study/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { planRound } from '#practice/session/drills/rounds.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { searchDrills, Session } from '#practice/session/index.ts';
 import { readDrills, readLabs } from '#app/content/labs.ts';
 import { initialClusterState } from '../../labs/learner.ts';

@@ -4,7 +4,7 @@ import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { ExamPlan, Lab } from '#practice/labs/index.ts';
 import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { Session } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 

@@ -2,8 +2,10 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
-import { formatGeneratedId, listTaskFamilies, type ExamPlan } from '#practice/labs/index.ts';
-import { taskOfGoal } from '../../labs/generated/seeds.ts';
+import { formatGeneratedId } from '#practice/families/id.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
+import type { ExamPlan } from '#practice/labs/index.ts';
+import { taskOfGoal } from '../../families/seeds.ts';
 import { Candidate } from './candidate.ts';
 
 function findTask(family: string, goal: string): string {

@@ -4,21 +4,18 @@ import { loadTranslations } from '#app/content/translations.ts';
 import { reportMarkdown, formatExamReport } from '#app/cli/text/reportText.ts';
 import {
   type LabAttempt,
-  type CheckResult,
-  type Drill,
   type ExamRecord,
   classifyMistakes,
-  type Finding,
-  type Lab,
   createEmptyProgress,
   recordAttempt,
   type UserProgress,
   type TaskRecord,
-} from '#practice/labs/index.ts';
+} from '#practice/progress/index.ts';
+import type { CheckResult, Drill, Finding, Lab } from '#practice/labs/index.ts';
 import { excuseStartingState } from '#practice/session/exams/mistakes.ts';
 import { buildExamReport } from '#practice/session/exams/report.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { StudyModel } from '#practice/study/index.ts';
+import { StudyModel } from '#practice/progress/study/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles } from '#app/ui/text/width.ts';

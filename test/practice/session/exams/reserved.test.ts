@@ -8,8 +8,8 @@ import { formatExamList } from '#app/cli/text/examText.ts';
 import { detectOutputStyle, plainTheme } from '#app/cli/text/outputStyle.ts';
 import { readExams, readLabs, readPages, readTutorials } from '#app/content/labs.ts';
 import { ProgressFile } from '#app/store/progress.ts';
-import { formatDay } from '#practice/study/index.ts';
-import { Student } from '../../study/student.ts';
+import { formatDay } from '#practice/progress/study/index.ts';
+import { Student } from '../../progress/study/student.ts';
 
 const reservedIds = readExams().flatMap(({ reserved, tasks }) => (reserved ? tasks.map(({ lab }) => lab) : []));
 const reservedLabs = readLabs().filter(({ id }) => reservedIds.includes(id));

@@ -1,8 +1,10 @@
 // Tests the saved list of final checks and its draws, and proves each case again.
 import { expect, it } from 'vitest';
 import { readExams } from '#app/content/labs.ts';
-import { drawAnswer, rankFinalCheckTasks, readFinalCheckCases } from '#practice/labs/finalChecks/cases.ts';
-import { domains as examDomains, generateTask, parseGeneratedId } from '#practice/labs/index.ts';
+import { drawAnswer, rankFinalCheckTasks, readFinalCheckCases } from '#practice/families/finalChecks/cases.ts';
+import { domains as examDomains } from '#practice/labs/index.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { parseGeneratedId } from '#practice/families/id.ts';
 import { isRightAnswer, listAnswerScripts } from '#practice/session/finalChecks/answer.ts';
 import { ciTier, fullTier } from '../../../sampling.ts';
 import { FinalCheckJudge } from './eligibility.ts';

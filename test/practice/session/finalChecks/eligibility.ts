@@ -3,15 +3,17 @@ import { lastAppliedAnnotation } from '#clients/kubectl/verbs/lastApplied.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
 import type { WriteRequest } from '#lib/effects.ts';
-import { declaredReleaseOf, drawValues, generateTask, parseGeneratedId, withValues } from '#practice/labs/index.ts';
-import { type Difference, isMissing, isRestart } from '#practice/session/diagnosis/compare/difference.ts';
-import { listStateDifferences } from '#practice/session/diagnosis/compare/index.ts';
-import { listStoredObjects } from '#practice/session/diagnosis/compare/objects.ts';
-import { followHints } from '#practice/session/diagnosis/follow.ts';
-import { isWait } from '#practice/session/diagnosis/lines.ts';
-import { forkCluster, recordReference, type ScriptRun } from '#practice/session/diagnosis/scripts.ts';
-import { listFailures } from '#practice/session/diagnosis/trial.ts';
-import type { DiagnosedTask, RepairStep } from '#practice/session/diagnosis/types.ts';
+import { declaredReleaseOf, drawValues, withValues } from '#practice/labs/index.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { parseGeneratedId } from '#practice/families/id.ts';
+import { type Difference, isMissing, isRestart } from '#practice/diagnosis/compare/difference.ts';
+import { listStateDifferences } from '#practice/diagnosis/compare/index.ts';
+import { listStoredObjects } from '#practice/diagnosis/compare/objects.ts';
+import { followHints } from '../../diagnosis/mutation/follow.ts';
+import { isWait } from '#practice/diagnosis/lines.ts';
+import { forkCluster, recordReference, type ScriptRun } from '#practice/diagnosis/scripts.ts';
+import { listFailures } from '#practice/diagnosis/trial.ts';
+import type { DiagnosedTask, RepairStep } from '#practice/diagnosis/types.ts';
 import {
   answerDuration,
   describeAnswer,
@@ -22,11 +24,7 @@ import {
 } from '#practice/session/finalChecks/answer.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
-import {
-  findRevealingCommands,
-  runVerification,
-  type VerifyingCommand,
-} from '#practice/session/walkthrough/verification.ts';
+import { findRevealingCommands, runVerification, type VerifyingCommand } from '#practice/walkthrough/verification.ts';
 import { settledClusterState } from '../../../initialClusters.ts';
 
 const maxRepairSteps = 3;

@@ -1,5 +1,5 @@
 // Finds the seed of a particular final check.
-import { drawAnswer, rankFinalCheckTasks } from '#practice/labs/finalChecks/cases.ts';
+import { drawAnswer, rankFinalCheckTasks } from '#practice/families/finalChecks/cases.ts';
 
 export function findFinalCheckSeed(task: string, answer: string): number {
   for (let seed = 0; seed < 100_000; seed++)

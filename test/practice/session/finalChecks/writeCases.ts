@@ -2,9 +2,10 @@
 // argument. It saves after each task, so an interrupted run continues.
 import { writeFileSync } from 'node:fs';
 import { fnv32 } from '#lib/sim/index.ts';
-import { readFinalCheckCases, type TaskAnswers } from '#practice/labs/finalChecks/cases.ts';
-import { outlineGeneratedTask, parseGeneratedId } from '#practice/labs/index.ts';
-import { revealedMistakes } from '#practice/labs/revealedMistakes.ts';
+import { readFinalCheckCases, type TaskAnswers } from '#practice/families/finalChecks/cases.ts';
+import { outlineGeneratedTask } from '#practice/families/index.ts';
+import { parseGeneratedId } from '#practice/families/id.ts';
+import { revealedMistakes } from '../../labs/savedRevealedMistakes.ts';
 import { solutionName } from '#practice/session/finalChecks/answer.ts';
 import { FinalCheckJudge } from './eligibility.ts';
 
@@ -57,7 +58,7 @@ for (const id of ids) {
   if (words.length > 0 ? !words.some((word) => id.includes(word)) : cases[id]) continue;
   cases[id] = surveyTask(id);
   const lines = ids.flatMap((each) => (cases[each] ? `"${each}": ${JSON.stringify(cases[each])}` : []));
-  writeFileSync('src/practice/labs/finalChecks/cases.json', `{\n${lines.join(',\n')}\n}\n`);
+  writeFileSync('src/practice/families/finalChecks/cases.json', `{\n${lines.join(',\n')}\n}\n`);
 }
 
 const count = (kind: keyof TaskAnswers): number => ids.flatMap((id) => cases[id]?.[kind] ?? []).length;

@@ -6,7 +6,7 @@ import { Session } from '#practice/session/index.ts';
 import { enterTest } from '#practice/session/labs/enter.ts';
 import { endTest } from '#practice/session/labs/grading.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { runScript } from '#practice/session/scripts/userScript.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { reviewExam, reviewLabs } from '../../../app/store/attempts/reviewLab.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 

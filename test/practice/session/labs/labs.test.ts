@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { Session, SessionError } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { isTutorial, loadLab } from '#practice/labs/index.ts';
 import { Session } from '#practice/session/index.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
 import { TutorialWatcher } from '#app/cluster/tutorialWatcher.ts';

@@ -1,19 +1,13 @@
 // Tests the tutorial runner: unmet requirements, saved positions, and errors in tutorial files.
 import { expect, it } from 'vitest';
-import {
-  applyEdit,
-  createEmptyProgress,
-  isTutorial,
-  loadLab,
-  mergeProgress,
-  type Tutorial,
-} from '#practice/labs/index.ts';
+import { applyEdit, isTutorial, loadLab, type Tutorial } from '#practice/labs/index.ts';
+import { createEmptyProgress, mergeProgress } from '#practice/progress/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
-import { createLabWorld } from '#practice/session/world.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { formatStepHint } from '#practice/session/labs/stepHint.ts';
 import { typeCommand } from '#practice/session/labs/tutorialReplay.ts';
-import { createTerminal } from '#practice/session/scripts/userScript.ts';
+import { createTerminal } from '#practice/terminal/scripts/userScript.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { readTutorials } from '#app/content/labs.ts';
 import { initialClusterState } from '../../labs/learner.ts';

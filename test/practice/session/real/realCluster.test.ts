@@ -4,10 +4,10 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
-import type { Lab } from '#practice/labs/index.ts';
+import type { Lab, LabScore } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { createLabWorld } from '#practice/session/world.ts';
-import { createRealClusterStore, RealLabs, type RealServer, type LabScore, Session } from '#practice/session/index.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
+import { createRealClusterStore, RealLabs, type RealServer, Session } from '#practice/session/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const manifest = `apiVersion: v1

@@ -1,7 +1,7 @@
 // Renders the components view at any size: the component boxes, the list of steps, and the explanation of the selected
 // step.
 import { Box } from 'ink';
-import type { ClusterComponent, ComponentBox } from '#practice/trace/index.ts';
+import type { ClusterComponent, ComponentBox } from '#practice/live/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';
 import { Line, Lines } from '../../frame/text.tsx';

@@ -1,6 +1,6 @@
 // The page that shows how a step changed its object, and the full object at that revision.
 import type { Translations } from '#practice/i18n/index.ts';
-import { diffTraceStep, type TraceStep } from '#practice/trace/index.ts';
+import { diffTraceStep, type TraceStep } from '#practice/live/trace/index.ts';
 import type { PagerPage } from '../../context.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { hangIndent, wrapText } from '../../text/textStyle.ts';

@@ -2,7 +2,7 @@
 // responded.
 import { Box } from 'ink';
 import { Fragment } from 'react';
-import { describeRequestOutcome, type TracedRequest } from '#practice/trace/index.ts';
+import { describeRequestOutcome, type TracedRequest } from '#practice/live/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';
 import { Paragraph } from '../../frame/text.tsx';

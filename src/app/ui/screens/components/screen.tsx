@@ -6,7 +6,7 @@ import {
   listClusterComponents,
   listTracedRequests,
   TraceStepCache,
-} from '#practice/trace/index.ts';
+} from '#practice/live/trace/index.ts';
 import type { AppClusterObserver } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, leaveAction } from '../../frame/actions.ts';

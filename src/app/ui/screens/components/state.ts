@@ -10,7 +10,7 @@ import {
   describeStepAction,
   describeStepActor,
   describeStepReason,
-} from '#practice/trace/index.ts';
+} from '#practice/live/trace/index.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 
 export interface StepRow {

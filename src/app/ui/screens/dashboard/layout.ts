@@ -5,7 +5,7 @@ import type {
   DashboardNodeSummary,
   DashboardPodSummary,
   NodeLoad,
-} from '#practice/dashboard/index.ts';
+} from '#practice/live/dashboard/index.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { alignRight, widthOf } from '../../text/width.ts';
 

@@ -1,6 +1,6 @@
 // The dashboard: a live view of the cluster. Enter shows `kubectl describe` for the selection.
 import { Box } from 'ink';
-import type { ClusterOverview, DashboardHealth } from '#practice/dashboard/index.ts';
+import type { ClusterOverview, DashboardHealth } from '#practice/live/dashboard/index.ts';
 import type { App } from '../../context.ts';
 import { enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';

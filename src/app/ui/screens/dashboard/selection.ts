@@ -1,6 +1,6 @@
 // The dashboard's selection and its arrow-key navigation.
 import { useState } from 'react';
-import type { ClusterOverview } from '#practice/dashboard/index.ts';
+import type { ClusterOverview } from '#practice/live/dashboard/index.ts';
 import { useKeys } from '../../frame/hooks.ts';
 import { type DashboardItem, type DashboardLine, indentOf } from './layout.ts';
 

@@ -1,5 +1,5 @@
 // Collects what a full-screen editor shows on request: the task, the documentation and the timer.
-import type { DocsPage } from '#practice/session/index.ts';
+import type { DocsPage } from '#practice/labs/index.ts';
 import type { EditorReference } from '../../../system/terminalWindow.ts';
 import type { App } from '../../context.ts';
 import { stripStyles } from '../../text/width.ts';

@@ -1,5 +1,5 @@
 // Opens and closes the documentation, and hands its examples to the editor or the terminal underneath.
-import { type DocsPage, type FoundPage, manifestFileName, type PagePart } from '#practice/session/index.ts';
+import { type DocsPage, type FoundPage, manifestFileName, type PagePart } from '#practice/labs/index.ts';
 import type { App, DocsTarget, KeptPage } from '../../context.ts';
 
 export class DocsOverlay {

@@ -6,7 +6,7 @@ import {
   type FoundPage,
   type PagePart,
   splitPageParts,
-} from '#practice/session/index.ts';
+} from '#practice/labs/index.ts';
 import type { App, KeptPage } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';

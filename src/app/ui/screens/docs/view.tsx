@@ -1,6 +1,6 @@
 // The documentation: the list of pages with its search, and one page.
 import { useMemo, useState } from 'react';
-import { type DocsPage, type FoundPage, pageGroups } from '#practice/session/index.ts';
+import { type DocsPage, type FoundPage, pageGroups } from '#practice/labs/index.ts';
 import { type Action, closeAction, enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List, type ListRow, selectAction } from '../../frame/list.tsx';

@@ -1,7 +1,8 @@
 // Formats tasks during an exam, for both the app and the CLI. Titles, domains and competencies would reveal the
 // solution, so they appear only in the report.
 import type { Translations } from '#practice/i18n/index.ts';
-import { type DocsLink, type ExamTask, taskHosts } from '#practice/session/index.ts';
+import { type DocsLink, taskHosts } from '#practice/labs/index.ts';
+import type { ExamTask } from '#practice/session/index.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { alignRight, fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
 import { renderMarkdown } from '../../text/markdown.ts';

@@ -1,7 +1,7 @@
 // The first start: the language, and one question at a time about experience, the exam date and the daily time.
 import { Box } from 'ink';
 import { useMemo, useState } from 'react';
-import { experienceLevels, placementTest, type SkillLevel } from '#practice/study/index.ts';
+import { experienceLevels, placementTest, type SkillLevel } from '#practice/progress/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';

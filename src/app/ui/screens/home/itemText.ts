@@ -1,6 +1,6 @@
 // The title and the reason of an item of the plan, in the user's language.
-import { parseIncidentId, type Tutorial } from '#practice/session/index.ts';
-import type { PlanItem } from '#practice/study/index.ts';
+import { parseIncidentId, type Tutorial } from '#practice/labs/index.ts';
+import type { PlanItem } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';
 import { formatPageTitle, formatExamTitle, formatSkillTitle, formatTaskTitle } from '../../text/titles.ts';

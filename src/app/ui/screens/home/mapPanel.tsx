@@ -1,6 +1,6 @@
 // The Skills panel: five rows of cells, or in the wide layout five columns with the name of every skill.
-import type { ExamDomain } from '#practice/session/index.ts';
-import { levelOf } from '#practice/study/index.ts';
+import type { ExamDomain } from '#practice/labs/index.ts';
+import { levelOf } from '#practice/progress/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
 import { Panel } from '../../frame/panel.tsx';

@@ -1,8 +1,9 @@
 // The home screen: one figure with its evidence, the list of the day, and the map of skills.
 import { Box } from 'ink';
 import { type ComponentProps, useEffect, useState } from 'react';
-import type { DailyEstimate, ExamDomain, ProgressSnapshot } from '#practice/session/index.ts';
-import { type Readiness, rankBySkills } from '#practice/study/index.ts';
+import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
+import type { ExamDomain } from '#practice/labs/index.ts';
+import { type Readiness, rankBySkills } from '#practice/progress/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, closeAction, docsAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';

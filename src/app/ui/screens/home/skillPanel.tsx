@@ -1,7 +1,7 @@
 // The exercises of the selected skill, with the next step selected.
 import { useMemo, useState } from 'react';
 import type { ProgressSnapshot, SkillDetail } from '#practice/session/index.ts';
-import { levelOf } from '#practice/study/index.ts';
+import { levelOf } from '#practice/progress/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { Panel, panelRows } from '../../frame/panel.tsx';

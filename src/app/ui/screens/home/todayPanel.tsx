@@ -1,6 +1,6 @@
 // The list of the day: one row for what is done, and then what is left. Once nothing is, it is tomorrow's list.
 import { useMemo, useState } from 'react';
-import { type PlanItem, type StudyPlan, targetOf } from '#practice/study/index.ts';
+import { type PlanItem, type StudyPlan, targetOf } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';

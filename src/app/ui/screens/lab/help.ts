@@ -1,12 +1,7 @@
 // The help panels of a lab: the last check, and the hints.
-import { findEvidenceLine } from '#practice/session/diagnosis/evidence.ts';
-import {
-  type CheckResult,
-  checkStatusOf,
-  type Diagnosis,
-  printable,
-  type RevealedHint,
-} from '#practice/session/index.ts';
+import { findEvidenceLine } from '#practice/diagnosis/evidence.ts';
+import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
+import { type Diagnosis, printable, type RevealedHint } from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 import { describeDiagnosis, renderRepairStep } from '../../text/diagnosis.ts';

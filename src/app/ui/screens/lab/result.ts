@@ -1,8 +1,9 @@
 // The result of the open lab, or of the test that has become it.
-import { listDiagnosisHints } from '#practice/session/diagnosis/hints.ts';
-import type { Diagnosis, LabScore, OpenLab } from '#practice/session/index.ts';
+import { listDiagnosisHints } from '#practice/diagnosis/hints.ts';
+import type { Diagnosis, OpenLab } from '#practice/session/index.ts';
+import type { LabScore } from '#practice/labs/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
-import type { ProgressChanges } from '#practice/study/index.ts';
+import type { ProgressChanges } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
 import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';

@@ -1,8 +1,9 @@
 // The open lab, with checks, hints and the solution, or a test, which is submitted once.
 import { useMemo, useRef } from 'react';
-import { formatHint } from '#practice/session/diagnosis/hints.ts';
-import { type LabScore, type OpenLab, type RevealedHint, taskHosts } from '#practice/session/index.ts';
-import type { RequestTrace } from '#practice/trace/index.ts';
+import { formatHint } from '#practice/diagnosis/hints.ts';
+import { type LabScore, taskHosts } from '#practice/labs/index.ts';
+import type { OpenLab, RevealedHint } from '#practice/session/index.ts';
+import type { RequestTrace } from '#practice/live/trace/index.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';

@@ -1,6 +1,7 @@
 // The custom exam screen: selects domains, skills, previously failed labs and the time limit.
 import { useMemo, useState } from 'react';
-import { type ExamDomain, type ExamSelection, SessionError } from '#practice/session/index.ts';
+import type { ExamDomain } from '#practice/labs/index.ts';
+import { type ExamSelection, SessionError } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';

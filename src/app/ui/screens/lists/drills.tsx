@@ -2,7 +2,7 @@
 import { Box } from 'ink';
 import { useState } from 'react';
 import { type DrillSummary, searchDrills } from '#practice/session/index.ts';
-import { finalCheckItem } from '#practice/study/index.ts';
+import { finalCheckItem } from '#practice/progress/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp, useUpcoming } from '../../frame/hooks.ts';

@@ -2,14 +2,13 @@
 import { useMemo, useState } from 'react';
 import {
   difficultyNames,
-  domains,
   type FamilySummary,
   filterLabs,
   type LabFilter,
   labStates,
   type LabSummary,
-  translateKoreanTerms,
 } from '#practice/session/index.ts';
+import { domains, translateKoreanTerms } from '#practice/labs/index.ts';
 import { useSearch } from '../../frame/search.tsx';
 import { useApp } from '../../frame/hooks.ts';
 

@@ -1,5 +1,6 @@
 // The list of levels at which an incident or a generated task can be started.
-import { type FamilySummary, formatIncidentId } from '#practice/session/index.ts';
+import type { FamilySummary } from '#practice/session/index.ts';
+import { formatIncidentId } from '#practice/labs/index.ts';
 import type { App } from '../../context.ts';
 import { backAction } from '../../frame/actions.ts';
 import { ListScreen } from '../../frame/listScreen.tsx';

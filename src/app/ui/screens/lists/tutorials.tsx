@@ -1,5 +1,6 @@
 // The list of tutorials, with the user's progress in each.
-import type { Tutorial, TutorialSummary } from '#practice/session/index.ts';
+import type { Tutorial } from '#practice/labs/index.ts';
+import type { TutorialSummary } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { ListRow } from '../../frame/list.tsx';
 import { ListScreen } from '../../frame/listScreen.tsx';

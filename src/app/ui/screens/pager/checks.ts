@@ -1,7 +1,8 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
 import { revealInvisible } from '#lib/formats/printable.ts';
 import { groupBy } from '#lib/groupBy.ts';
-import { type CheckResult, checkStatusOf, printable } from '#practice/session/index.ts';
+import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
+import { printable } from '#practice/session/index.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';

@@ -1,8 +1,8 @@
 // The exam report: the score, the tasks with the most lost points first, and the hint for the selected one.
 import { useState } from 'react';
 import { addDiagnoses, type ExamReport, type TaskReport } from '#practice/session/index.ts';
-import type { SavedDiagnosis } from '#practice/session/review/record.ts';
-import { placementTest, type ProgressChanges } from '#practice/study/index.ts';
+import type { SavedDiagnosis } from '#practice/review/record.ts';
+import { placementTest, type ProgressChanges } from '#practice/progress/study/index.ts';
 import { formatLocalDate } from '../../../system/localTime.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, docsAction, enterAction, homeAction } from '../../frame/actions.ts';

@@ -1,5 +1,5 @@
 // What the exam report offers for one task: its hints, its solution, its result, and finishing it as a lab.
-import { listChainHints, listDiagnosisHints } from '#practice/session/diagnosis/hints.ts';
+import { listChainHints, listDiagnosisHints } from '#practice/diagnosis/hints.ts';
 import type { ExamReport, RevealedHint, TaskReport } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';

@@ -1,6 +1,6 @@
 // The Next panel of a result: what Enter starts, and the alternatives.
 import { useState } from 'react';
-import { type PlanItem, targetOf } from '#practice/study/index.ts';
+import { type PlanItem, targetOf } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';

@@ -1,5 +1,5 @@
 // The first rows of every result: the points, the verdict, the time, and what has changed.
-import type { ProgressChanges, SkillChange } from '#practice/study/index.ts';
+import type { ProgressChanges, SkillChange } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Lines } from '../../frame/text.tsx';

@@ -1,6 +1,7 @@
 // The result of a lab, a test or an exam task: the verdict, the hint, the checks, the commands, and what comes next.
 import { useState } from 'react';
-import { type CheckResult, type LabScore, SessionError } from '#practice/session/index.ts';
+import type { CheckResult, LabScore } from '#practice/labs/index.ts';
+import { SessionError } from '#practice/session/index.ts';
 import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';

@@ -1,5 +1,5 @@
 // The result of a tutorial: the skills that it has taught, the missed predictions, its commands, and what to do next.
-import type { Tutorial } from '#practice/session/index.ts';
+import type { Tutorial } from '#practice/labs/index.ts';
 import { commandsOf } from '#practice/session/labs/steps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { homeAction } from '../../frame/actions.ts';

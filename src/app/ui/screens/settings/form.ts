@@ -1,6 +1,6 @@
 // The values of the settings form, and how keys change them.
 import { printable } from '#practice/session/index.ts';
-import { dailyMinutesRange, experienceLevels, formatDay, parseDay } from '#practice/study/index.ts';
+import { dailyMinutesRange, experienceLevels, formatDay, parseDay } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import type { KeyPress } from '../../tty/keyboard.ts';
 

@@ -1,5 +1,5 @@
 // The list of a course's scenarios.
-import type { Course, CourseEntry } from '#practice/scenarios/course.ts';
+import type { Course, CourseEntry } from '#practice/labs/scenarios/course.ts';
 import { directoryOfEntry, findNextEntry, readCourseScenario } from '../../../content/scenarios.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { homeAction } from '../../frame/actions.ts';

@@ -1,5 +1,5 @@
 // Starts a scenario in the app, after showing what it needs and the lab lacks.
-import type { Lab } from '#practice/session/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
 import type { App } from '../../context.ts';
 import { formatPreflight } from '../../text/setup.ts';
 import { wrapIndented } from '../../text/textStyle.ts';

@@ -9,7 +9,7 @@ import {
   type RequestTrace,
   summarizeActivity,
   TraceStepCache,
-} from '#practice/trace/index.ts';
+} from '#practice/live/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { bodyHeight } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';

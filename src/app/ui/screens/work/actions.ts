@@ -1,5 +1,5 @@
 // The actions that all work screens share: terminal tabs, the panes, and inserting a command or a name.
-import type { RequestTrace } from '#practice/trace/index.ts';
+import type { RequestTrace } from '#practice/live/trace/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
 import type { TerminalTabs } from '../../terminal/tabs.ts';

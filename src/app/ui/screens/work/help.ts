@@ -1,5 +1,5 @@
 // Builds the text that several work screens show: a task with its context, and commands that can be inserted.
-import { isIncompleteCommand } from '#practice/session/terminal/index.ts';
+import { isIncompleteCommand } from '#practice/terminal/index.ts';
 import type { App } from '../../context.ts';
 import { renderSegments } from '../../text/glyphs.ts';
 import { renderCommand } from '../../text/commands.ts';

@@ -1,5 +1,5 @@
 // Tracks whether the user's latest command has sent a network request, so that Live can show its connection.
-import type { RequestTrace } from '#practice/trace/index.ts';
+import type { RequestTrace } from '#practice/live/trace/index.ts';
 import type { AppDeps } from '../../appDeps.ts';
 
 export class RequestFollower {

@@ -1,0 +1,104 @@
+// Without a repair, a diagnosis only observes: the failed check, the user's changes to what it reads, and failed commands.
+import { printable } from '#lib/formats/printable.ts';
+import { shortenText } from '../../labs/checks/differences.ts';
+import type { CheckSpec } from '../../labs/checks/kind.ts';
+import { type CheckResult, isQuickCheck } from '../../labs/index.ts';
+import { type BlameContext, traceWriter } from '../blame/index.ts';
+import { isAnswerFile } from '../files.ts';
+import { hidesFault } from '../hidden.ts';
+import { phrase } from '../phrases.ts';
+import { forkCluster } from '../scripts.ts';
+import { CheckInputs } from '../search/comparison.ts';
+import { findBreakingStep } from '../search/losses.ts';
+import { describeFailure, describeOrigin, nameStep } from '../text/origins.ts';
+import { describeState } from '../text/states.ts';
+import { listFailures } from '../trial.ts';
+import type { Phrase, Work, WorkStep } from '../types.ts';
+import { nameRequirement, type Statement } from './statement.ts';
+
+interface Observation {
+  step: WorkStep;
+  what: Phrase[];
+}
+
+const maxObservations = 3;
+const maxFindingLength = 200;
+
+/** Keeps one observation for each step, oldest first. */
+const sortObservations = ({ steps }: Work, all: readonly Observation[]): Observation[] =>
+  steps.flatMap((step) => all.find((each) => each.step === step) ?? []).slice(0, maxObservations);
+
+const observeFailures = ({ attempts }: BlameContext): Observation[] =>
+  attempts.listRelevantFailures(true).map((step) => ({ step, what: [describeFailure(step)] }));
+
+export function describeFinding({ findings: [finding] }: CheckResult): Phrase {
+  const quote = (text = ''): string =>
+    shortenText(printable(text).replace(/\s+/g, ' '), maxFindingLength).replace(/\.$/, '');
+  return phrase('observed.finding', { expected: quote(finding?.expected), found: quote(finding?.found) });
+}
+
+function observeChanges({ task, work, comparison }: BlameContext, results: readonly CheckResult[]): Observation[] {
+  const [inputs, view] = [new CheckInputs(task, results), { task, state: work.state }];
+  return comparison.differences.flatMap((change) => {
+    // Without a proof, the mode or the binary content of a file says nothing.
+    if (change.type === 'file' && change.mine && change.reference && !isAnswerFile(task, change)) return [];
+    const origin = inputs.reads(change) && !comparison.isPending(change) ? traceWriter(work, change) : undefined;
+    if (!origin?.step) return [];
+    const state = phrase('verdict.none', { state: describeState(view, change) });
+    return { step: origin.step, what: [state, ...describeOrigin(view, origin, change)] };
+  });
+}
+
+/** Finds a failed check that passes at the start and after each command of the solution. */
+function observeViolation({ task, work, comparison }: BlameContext, results: readonly CheckResult[]): Observation[] {
+  const states = [...new Set([task.start, ...comparison.reference.steps.map(({ after }) => after)])];
+  const check = task.lab.checks
+    .filter((spec) => isQuickCheck(spec) && results.some(({ id }) => id === spec.id))
+    .find((spec) => states.every((state) => listFailures(task, forkCluster(state), [spec]).length === 0));
+  const step = check && findBreakingStep(task, work, check);
+  if (!check || !step) return [];
+  const key = check.id === results[0]?.id ? 'observed.sameSince' : 'observed.since';
+  return [{ step, what: [phrase(key, { title: printable(check.title), step: nameStep(step) })] }];
+}
+
+export function observe(context: BlameContext, results: readonly [CheckResult, ...CheckResult[]]): Statement {
+  const [first] = results;
+  const observations = sortObservations(context.work, [
+    ...observeFailures(context),
+    ...observeViolation(context, results),
+    ...observeChanges(context, results),
+  ]);
+  return {
+    kind: 'probable',
+    key: `observed ${first.id}`,
+    isHidden: hidesFault(context.task.lab),
+    step: observations[0]?.step,
+    where: nameRequirement(first.title),
+    what: [
+      phrase('observed.check', { title: printable(first.title) }),
+      describeFinding(first),
+      ...observations.flatMap(({ what }) => what),
+    ],
+  };
+}
+
+/** `lost` is about the past, so no repair can restore it. */
+export function explainLoss(context: BlameContext, lost: CheckSpec, results: readonly CheckResult[]): Statement {
+  const { task, work } = context;
+  const [step, title] = [findBreakingStep(task, work, lost), printable(lost.title)];
+  const earlier = observeFailures(context)
+    .filter((each) => !step || work.steps.indexOf(each.step) < work.steps.indexOf(step))
+    .slice(0, 1);
+  return {
+    kind: 'irreversible',
+    key: `lost ${lost.id}`,
+    step: earlier[0]?.step ?? step,
+    where: nameRequirement(lost.title),
+    what: [
+      ...earlier.flatMap(({ what }) => what),
+      step ? phrase('observed.since', { title, step: nameStep(step) }) : phrase('observed.check', { title }),
+      ...results.filter(({ id }) => id === lost.id).map(describeFinding),
+      phrase('observed.permanent'),
+    ],
+  };
+}

@@ -1,0 +1,101 @@
+// Tells answer files from scratch files, and moves the user's own directory into a cluster state.
+import type { ClusterState } from '#cluster/index.ts';
+import { allMachines, workHostOf } from '#cluster/state.ts';
+import { isObject } from '#lib/json.ts';
+import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
+import { fileAt } from '#linux/host/index.ts';
+import type { HostFile, HostState } from '#linux/host/state.ts';
+import type { FileSpec } from '../labs/checks/file.ts';
+import type { CheckSpec } from '../labs/checks/kind.ts';
+import { givenFilesOf, type Lab, taskHosts } from '../labs/index.ts';
+import { candidateHome, createAnswerFileReader, writeFilesToBase } from '../runner/userFiles.ts';
+import type { Place } from './compare/difference.ts';
+import type { DiagnosedTask } from './types.ts';
+
+export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+export const findHost = (state: ClusterState, name: string | undefined): HostState | undefined =>
+  allMachines(state).find((host) => host.name === name);
+
+export function findFile(state: ClusterState, { host, subject }: Place): HostFile | undefined {
+  const machine = findHost(state, host);
+  return machine && fileAt(machine, subject);
+}
+
+/** A longer file is neither parsed nor compared line by line. */
+export const maxComparedLength = 30_000;
+
+/** Whether a person can edit a file line by line. */
+export const isEditable = (path: string, text: string): boolean =>
+  text.length < maxComparedLength && !/-----BEGIN|\0/.test(text) && !/(\.db|\/db)$|\/s?bin\//.test(path);
+
+export const isKubeconfig = (text: string): boolean => /^kind: Config$/m.test(text);
+
+/** A file in the user's directory has a relative name, which is also right on the user's own computer. */
+export const shortenPath = (state: ClusterState, { host, subject }: Place): string =>
+  host === workHostOf(state).name && subject.startsWith(`${candidateHome}/`)
+    ? subject.slice(candidateHome.length + 1)
+    : subject;
+
+export const isFileCheck = (spec: CheckSpec): spec is FileSpec => spec.kind === 'file';
+
+const isOwnFileCheck = (spec: CheckSpec): spec is FileSpec =>
+  isFileCheck(spec) && spec.host === undefined && spec.as !== 'kustomization' && !spec.path.startsWith('/');
+
+export const hadFile = (task: DiagnosedTask, host: string, path: string): boolean =>
+  findFile(task.start, { host, subject: path }) !== undefined;
+
+/** Returns the mappings of a YAML file, or none if it is invalid. */
+export function parseDocuments(text: string): object[] {
+  try {
+    return text.length < maxComparedLength ? parseYamlDocuments(text).filter(isObject) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** Returns undefined unless the file is YAML with one mapping. */
+export function parseDocument(path: string, text: string): object | undefined {
+  const [only, ...others] = /\.ya?ml$/.test(path) || isKubeconfig(text) ? parseDocuments(text) : [];
+  return others.length === 0 ? only : undefined;
+}
+
+/** A new or empty file that a check reads, and that no program does. */
+export const isAnswerFile = (task: DiagnosedTask, { host, subject: path }: Place): boolean =>
+  !path.startsWith('/etc/') &&
+  !findFile(task.start, { host, subject: path })?.text &&
+  ((/\.(txt|log)$/.test(path) && task.lab.task.includes(path)) ||
+    task.lab.checks.some(
+      (spec) =>
+        isFileCheck(spec) &&
+        (spec.host ?? workHostOf(task.start).name) === host &&
+        (path === spec.path || path === `${candidateHome}/${spec.path.replace(/^\.\//, '')}`),
+    ));
+
+/** A file that only serves a later command, such as a manifest for `kubectl apply`. */
+export function isScratchFile(task: DiagnosedTask, host: string, path: string): boolean {
+  const name = /^\/(?:home\/candidate|root|tmp)\/([^/]+)$/.exec(path)?.[1];
+  if (name === undefined || hadFile(task, host, path) || name.startsWith('kustomization.')) return false;
+  return (
+    !task.lab.task.includes(name) && !task.lab.checks.some((spec) => isFileCheck(spec) && spec.path.endsWith(name))
+  );
+}
+
+/**
+ * Writes the user's files to the home directory of the work host, wherever the grader would have found them. The state
+ * can then be compared, repaired and graded without the user's computer.
+ */
+export function addUserFiles(
+  lab: Lab,
+  state: ClusterState,
+  directory: Readonly<Record<string, string | undefined>> = {},
+): ClusterState {
+  const [base, names] = [workHostOf(state), taskHosts(lab)];
+  const hosts = state.hosts.filter(({ name }) => names.includes(name));
+  const read = createAnswerFileReader(givenFilesOf(lab), (path) => directory[path.replace(/^\.\//, '')], base, hosts);
+  for (const path of [...Object.keys(directory), ...lab.checks.filter(isOwnFileCheck).map((spec) => spec.path)]) {
+    const text = read(path);
+    if (text !== undefined) writeFilesToBase(base, { [path]: text });
+  }
+  return state;
+}

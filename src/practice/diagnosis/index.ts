@@ -1,0 +1,135 @@
+// Diagnoses failed checks. `search/` proposes repairs, the verifier tests them on copies, `blame/` finds the commands in
+// the record, and `explain/` states what has been proved. The repair that is displayed is typed on a copy first.
+import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
+import { type CheckResult, checkStatusOf } from '../labs/index.ts';
+import { Attempts } from './blame/attempts.ts';
+import type { BlameContext } from './blame/index.ts';
+import { isRestart } from './compare/difference.ts';
+import { listStateDifferences } from './compare/index.ts';
+import { listStoredObjects } from './compare/objects.ts';
+import { describeFinding, explainLoss, observe } from './explain/observed.ts';
+import { explainOwnChanges } from './explain/ownChanges.ts';
+import { explainRepair, typeProvenRepair } from './explain/proven.ts';
+import { nameRequirement, type Statement } from './explain/statement.ts';
+import { phrase } from './phrases.ts';
+import { adviseRetry } from './repair/index.ts';
+import { recordReference, type ScriptRun } from './scripts.ts';
+import { compareWith } from './search/comparison.ts';
+import { RepairSearch } from './search/index.ts';
+import { findLostCheck } from './search/losses.ts';
+import type { DiagnosedTask, Diagnosis, DiagnosisResult, RepairStep, Work } from './types.ts';
+import { waitFor } from './typing.ts';
+import { tryWithinBudget, Verifier, waits } from './verifier.ts';
+
+export interface DiagnosisOptions {
+  /** In the units of `spendWork`. */
+  maxWork: number;
+  /** For a check, which shows no repair, and rather says nothing than less than a longer search would. */
+  isQuick?: boolean;
+  /** Diagnoses a task in which the user has changed nothing, too. */
+  includesStart?: boolean;
+  /** The run of the solution, if the caller has one. */
+  solution?: ScriptRun;
+}
+
+type Failures = readonly [CheckResult, ...CheckResult[]];
+
+function explainFailures(
+  verifier: Verifier,
+  context: BlameContext,
+  results: Failures,
+  isQuick = false,
+): Statement | undefined {
+  const lost = findLostCheck(verifier.task, verifier.state, results);
+  if (lost) return explainLoss(context, lost, results);
+  const search = new RepairSearch(verifier, context, results);
+  const repair = tryWithinBudget(() => search.find());
+  if (isQuick && verifier.budget.isSpent && !repair?.proof.necessary.length) return undefined;
+  if (!repair) return observe(context, results);
+  if (repair.proof.edits.length + repair.commands.length === 0) {
+    const where = nameRequirement(results[0].title);
+    return {
+      kind: 'unfinished',
+      key: 'wait',
+      where,
+      what: [phrase('waiting')],
+      typeRepair: () => [waitFor(waits.long)],
+    };
+  }
+  const statement = explainRepair(verifier, { ...context, comparison: repair.comparison }, repair);
+  // A user cannot type every edit, such as that of a certificate.
+  const typeCommands = (): RepairStep[] | undefined => {
+    const other = repair.commands.length === 0 ? tryWithinBudget(() => search.withCommands()) : undefined;
+    return other && typeProvenRepair(verifier, context, other);
+  };
+  const what = statement.subjects?.length
+    ? statement.what
+    : statement.what.toSpliced(1, 0, describeFinding(results[0]));
+  return { ...statement, what, typeRepair: () => statement.typeRepair?.() ?? typeCommands() };
+}
+
+function explainWithSolution(
+  verifier: Verifier,
+  work: Work,
+  results: Failures,
+  options: DiagnosisOptions,
+): Statement | undefined {
+  const { task } = verifier;
+  const solution = options.solution ?? recordReference(task, task.lab.solution);
+  const comparison = compareWith(task, work.state, results, solution);
+  const context = { task, work, comparison, attempts: new Attempts(task, work, solution) };
+  const statement = explainFailures(verifier, context, results, options.isQuick);
+  return (
+    statement && {
+      ...statement,
+      typeRepair: () => statement.typeRepair?.() ?? adviseRetry(task, work, statement.step, solution),
+    }
+  );
+}
+
+function hasChanges(task: DiagnosedTask, { state }: Work): boolean {
+  const uids = new Set(listStoredObjects(state).map(({ metadata }) => metadata.uid));
+  // Terminating objects are not compared, so removing a finalizer leaves no difference.
+  const hasCompletedDeletion = listStoredObjects(task.start).some(
+    ({ metadata }) => metadata.deletionTimestamp && metadata.finalizers?.length && !uids.has(metadata.uid),
+  );
+  return hasCompletedDeletion || !listStateDifferences(task, state, task.start).every(isRestart);
+}
+
+/** `results` are those of the user's present state. */
+export function diagnose(
+  task: DiagnosedTask,
+  work: Work,
+  results: readonly CheckResult[],
+  options: DiagnosisOptions,
+): DiagnosisResult {
+  const { lab } = task;
+  const [first, ...rest] = results.filter((result) => checkStatusOf(result) === 'failed');
+  if (!first) return { diagnosis: undefined, hasStarted: true, isComplete: true };
+  const failures: Failures = [first, ...rest];
+  const checks = failures.map(({ id }) => id);
+  const budget = new WorkBudget(options.maxWork);
+  const verifier = new Verifier(
+    task,
+    work.state,
+    budget,
+    lab.checks.filter(({ id }) => checks.includes(id)),
+  );
+  return runCancelable(() => {
+    const statement =
+      lab.incident || lab.steps || lab.solution.trim() === ''
+        ? explainOwnChanges(verifier, work, failures, options.isQuick)
+        : explainWithSolution(verifier, work, failures, options);
+    const isComplete = !budget.isSpent;
+    const hasStarted = options.includesStart || statement?.step !== undefined || hasChanges(task, work);
+    if (!statement || !hasStarted) return { diagnosis: undefined, hasStarted, isComplete };
+    const { kind, key, where, what, step, isHidden = false, subjects = [], others = 0, concept, evidence } = statement;
+    const diagnosis: Diagnosis = {
+      ...{ kind, checks, where, what, isHidden, subjects, others, concept, evidence },
+      key: String(fnv32(key)),
+      command: step && work.steps.indexOf(step) + 1,
+      repair: (!options.isQuick && statement.typeRepair?.()) || [],
+    };
+    return { diagnosis, hasStarted, isComplete };
+  });
+}

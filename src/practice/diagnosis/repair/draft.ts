@@ -1,0 +1,159 @@
+// Drafts what a user would type to make some edits, and to run some commands of the solution.
+import { groupBy } from '#lib/groupBy.ts';
+import { kubectlCommand, namespaceFlag } from '../../why/steps.ts';
+import { findSource, findWriter, listScriptWriters } from '../blame/writers.ts';
+import {
+  type Difference,
+  type FileDifference,
+  isExtra,
+  isPart,
+  isRestart,
+  type PartDifference,
+  type Place,
+} from '../compare/difference.ts';
+import { objectsOf, parseObjectId } from '../compare/objects.ts';
+import { findFile, findHost, hadFile, isAnswerFile, isEditable, maxComparedLength, parseDocuments } from '../files.ts';
+import { phrase } from '../phrases.ts';
+import type { ScriptRun, ScriptStep } from '../scripts.ts';
+import { creationOrderOf, formatUninstall } from '../trial.ts';
+import type { DiagnosedTask, Work } from '../types.ts';
+import { type Draft, type DraftStep, waitFor } from '../typing.ts';
+import { waits } from '../verifier.ts';
+import { changeHost, openEditor, quotePath, replaceValues, runOnHost } from './hostSteps.ts';
+import { editObject, recreateObject, restartPods, sendManifest } from './objectSteps.ts';
+import { draftCommands } from './solutionSteps.ts';
+import { formatVerb } from './verbs.ts';
+
+/**
+ * From the most natural way to the most robust one. `natural` corrects the user's own manifest, or uses a verb of kubectl.
+ * `editor` edits the object. `literal` writes whole manifests, and shows the solution's commands unchanged.
+ */
+export const draftStyles = ['natural', 'editor', 'literal'] as const;
+
+export interface DraftContext {
+  task: DiagnosedTask;
+  work: Work;
+  /** Undefined if the repair takes nothing from a solution. */
+  script: ScriptRun | undefined;
+  /** The IDs of the objects whose edited fields are immutable. */
+  recreated: readonly string[];
+  /** By the ID of an object: the user's manifest that already has its edits. */
+  unapplied?: ReadonlyMap<string, Place>;
+}
+
+export class RepairDraft {
+  /** The commands of the solution that the draft already has. */
+  private readonly borrowed = new Set<ScriptStep>();
+
+  constructor(
+    private readonly context: DraftContext,
+    private readonly style: (typeof draftStyles)[number],
+  ) {}
+
+  private borrow(commands: readonly ScriptStep[], isVerbatim = this.style === 'literal'): Draft {
+    const { task, script } = this.context;
+    const added = commands.filter((step) => !this.borrowed.has(step));
+    for (const step of added) this.borrowed.add(step);
+    return script && added.length > 0 ? draftCommands(task, script, added, isVerbatim) : [];
+  }
+
+  private sendFile(file: Place, id: string): DraftStep {
+    const {
+      work: { state },
+      recreated,
+    } = this.context;
+    const { namespace } = parseObjectId(id);
+    const flag = findFile(state, file)?.text.includes(`namespace: ${namespace}`) ? '' : namespaceFlag(namespace);
+    const send = (verb: string): DraftStep =>
+      runOnHost(state, file, `kubectl ${verb} -f ${quotePath(state, file)}${flag}`);
+    return recreated.includes(id) ? { text: phrase('repair.immutable'), ...send('replace --force') } : send('apply');
+  }
+
+  /** Corrects the manifest from which a value came, so that applying it again does not bring the mistake back. */
+  private correctSource(first: Difference, edits: readonly PartDifference[]): Draft | undefined {
+    const { work, recreated, unapplied } = this.context;
+    const ready = unapplied?.get(first.subject);
+    if (ready) return [this.sendFile(ready, first.subject)];
+    const writer = isPart(first) && findWriter(work, first);
+    const file = writer && findSource(work, writer, first)?.file;
+    const text = (file && findFile(work.state, file)?.text) || '';
+    const [corrected, documents] = [replaceValues(text, edits), parseDocuments(text).length];
+    if (!file || !corrected || documents === 0 || (recreated.includes(first.subject) && documents > 1))
+      return undefined;
+    return [openEditor(work.state, file, () => corrected), this.sendFile(file, first.subject)];
+  }
+
+  private changeObject(first: Difference, edits: readonly PartDifference[]): Draft {
+    const { work, recreated } = this.context;
+    const source = this.style === 'natural' && !isRestart(first) && this.correctSource(first, edits);
+    if (source) return source;
+    if (first.type === 'release') return first.reference ? [] : [{ command: formatUninstall(first.subject) }];
+    if (first.type === 'object') {
+      // A volume remains until a later step has stopped its users.
+      const flag = first.subject.startsWith('PersistentVolume') ? '--wait=false' : '';
+      return first.mine ? [{ command: kubectlCommand('delete', first.mine, flag) }] : [];
+    }
+    const stored = objectsOf(work.state).get(first.subject);
+    if (!stored) return [];
+    if (isRestart(first)) return restartPods(stored, first);
+    if (recreated.includes(first.subject)) return recreateObject(work.state, stored, edits, this.style === 'literal');
+    const verbs = edits.flatMap((edit) => formatVerb(stored, edit) ?? []);
+    return this.style === 'natural' && verbs.length === edits.length
+      ? verbs.map((command) => ({ command }))
+      : editObject(stored, edits);
+  }
+
+  /** Uses the user's own copy of a file, if there is one. An answer is never dictated. */
+  private restoreFile(edit: FileDifference): Draft {
+    const {
+      task,
+      work: { state },
+    } = this.context;
+    const { host = '', subject, reference } = edit;
+    if (!reference?.text) return [];
+    const [copy] =
+      Object.entries(findHost(state, host)?.files ?? {}).find(
+        ([path, { text }]) => text === reference.text && !hadFile(task, host, path),
+      ) ?? [];
+    if (copy)
+      return [runOnHost(state, edit, `mv ${quotePath(state, { host, subject: copy })} ${quotePath(state, edit)}`)];
+    return isEditable(subject, reference.text) && !isAnswerFile(task, edit)
+      ? [openEditor(state, edit, () => reference.text)]
+      : [];
+  }
+
+  private change(first: Difference, edits: readonly Difference[]): Draft {
+    const { work, script } = this.context;
+    const own = first.host ? changeHost(work.state, first, edits) : this.changeObject(first, edits.filter(isPart));
+    if (own.length > 0) return own;
+    const writers = script ? edits.flatMap((edit) => listScriptWriters(script, edit)) : [];
+    // An editor would show every line of a long file as a diff.
+    if (first.type === 'file' && writers.length > 0 && (first.mine?.text.length ?? 0) > maxComparedLength)
+      return this.borrow(writers, true);
+    if (writers.length > 0 && (first.type === 'object' ? this.style !== 'literal' : this.style === 'natural'))
+      return this.borrow(writers);
+    if (first.type === 'object' && first.reference) return sendManifest(first.reference, 'apply');
+    const restored = first.type === 'file' ? this.restoreFile(first) : [];
+    return restored.length > 0 ? restored : this.borrow(writers);
+  }
+
+  /** Hosts come first, because the API server may depend on them, and answers last, because they report the result. */
+  private phaseOf(edit: Difference): number {
+    if (isAnswerFile(this.context.task, edit)) return 2;
+    return edit.host ? 0 : 1;
+  }
+
+  build(edits: readonly Difference[], commands: readonly ScriptStep[]): Draft {
+    const orderOf = (edit: Difference): number =>
+      isRestart(edit) || edit.type === 'unit' ? 9 : isExtra(edit) && !isPart(edit) ? -1 : creationOrderOf(edit);
+    const sorted = edits.toSorted((a, b) => this.phaseOf(a) - this.phaseOf(b) || orderOf(a) - orderOf(b));
+    const phases = [...groupBy(sorted, (edit) => this.phaseOf(edit)).values()].map((phase) => {
+      const groups = groupBy(phase, (edit) => `${isPart(edit) || edit.type} ${edit.host} ${edit.subject}`);
+      return [...groups.values()].flatMap((group) => (group[0] ? this.change(group[0], group) : []));
+    });
+    const pause = this.style === 'natural' ? [] : [waitFor(waits.long)];
+    return [...phases, this.borrow(commands)]
+      .filter(({ length }) => length > 0)
+      .flatMap((steps, i) => (i > 0 ? [...pause, ...steps] : steps));
+  }
+}

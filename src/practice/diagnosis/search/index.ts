@@ -1,0 +1,122 @@
+// The order in which repairs are proposed: waiting and restarting, the user's own route, the solution's values, and its commands.
+import { deepEqual } from '#lib/json.ts';
+import type { CheckResult } from '../../labs/index.ts';
+import type { BlameContext } from '../blame/index.ts';
+import { type Difference, isPart, isRestart, isSameSubject } from '../compare/difference.ts';
+import { recordReference } from '../scripts.ts';
+import { type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
+import { isWrittenByTool, listUndoings, type Repair, searchCommands } from './commands.ts';
+import { type Comparison, compareWith } from './comparison.ts';
+import { listSlipCorrections, listTaskCorrections, tryCorrections } from './corrections.ts';
+import { searchEdits } from './edits.ts';
+import { listStaleReaders } from './restarts.ts';
+
+export interface FoundRepair extends Repair {
+  /** The correct script from which the repair is taken. */
+  comparison: Comparison;
+}
+
+const maxOtherRoutes = 3;
+
+/** The fields of one entry of a list, such as the kind and the namespace of a subject, are corrected together. */
+const entryOf = (edit: Difference): unknown =>
+  edit.type === 'field' && typeof edit.path.at(-2) === 'number' ? [edit.subject, edit.path.slice(0, -1)].join() : edit;
+
+export class RepairSearch {
+  /** The differences that the user has caused, and that a failed check may read. */
+  private readonly written: Difference[];
+
+  constructor(
+    private readonly verifier: Verifier,
+    private readonly context: BlameContext,
+    private readonly results: readonly CheckResult[],
+  ) {
+    const { differences, read, isPending } = context.comparison;
+    this.written = differences.filter(
+      (each) => (read.includes(each) || isPart(each)) && !isPending(each) && !isWrittenByTool(context, each),
+    );
+  }
+
+  private withEdits(proof: ProvenRepair | undefined, comparison = this.context.comparison): FoundRepair | undefined {
+    return proof && { proof, comparison, commands: [] };
+  }
+
+  /** A correction that the solution makes too is left to the search that also finds the rest of the work. */
+  private correct(list: typeof listSlipCorrections): FoundRepair | undefined {
+    const { verifier, written } = this;
+    const corrections = list(verifier, written).filter(
+      ([edit]) =>
+        edit &&
+        !written.some(
+          (each) =>
+            isPart(each) &&
+            isSameSubject(each, edit) &&
+            deepEqual([each.mine, each.reference], [edit.mine, edit.reference]),
+        ),
+    );
+    return this.withEdits(tryCorrections(verifier, corrections));
+  }
+
+  /** Tries the other correct scripts that are closer to the user's work than the solution is. */
+  private followOtherRoute(maxEdits: number): FoundRepair | undefined {
+    const { task, work, comparison } = this.context;
+    const scripts = Object.values(task.lab.also).filter((text) => !text.includes('# Proof only:'));
+    for (const script of scripts.slice(0, maxOtherRoutes)) {
+      if (this.verifier.budget.isSpent) break;
+      const other = compareWith(task, work.state, this.results, recordReference(task, script));
+      const proof = other.differences.length < comparison.differences.length && searchEdits(this.verifier, other);
+      if (proof && proof.edits.length <= maxEdits) return this.withEdits(proof, other);
+    }
+    return undefined;
+  }
+
+  withCommands(): FoundRepair | undefined {
+    const { verifier, context } = this;
+    for (const edits of listUndoings(context)) {
+      const found = searchCommands(verifier, context, edits);
+      if (found) return { ...found, comparison: context.comparison };
+    }
+    return undefined;
+  }
+
+  private withSolutionValues(): FoundRepair | undefined {
+    const { verifier, context } = this;
+    const found = this.withEdits(searchEdits(verifier, context.comparison));
+    if (!found) return undefined;
+    const { edits } = found.proof;
+    if (edits.some((edit) => isWrittenByTool(context, edit)))
+      return tryWithinBudget(() => this.withCommands()) ?? found;
+    // Several edits may replace the user's approach, where one would correct it.
+    const isSmall = new Set(edits.filter((edit) => !isRestart(edit)).map(entryOf)).size < 2;
+    if (isSmall || !edits.some((edit) => this.written.includes(edit))) return found;
+    return tryWithinBudget(() => this.correct(listTaskCorrections) ?? this.followOtherRoute(edits.length - 1)) ?? found;
+  }
+
+  /** Without a repair for all checks, one for some of them still shows a mistake. */
+  private repairPartly(): FoundRepair | undefined {
+    const { verifier, context } = this;
+    if (verifier.failed.length < 2) return undefined;
+    return this.withEdits(searchEdits(verifier.narrow(verifier.failed.slice(0, 1)), context.comparison));
+  }
+
+  /** The repair has no edits and no commands if waiting is enough. */
+  find(): FoundRepair | undefined {
+    const { differences, isPending } = this.context.comparison;
+    const { hurried, task, state } = this.verifier;
+    const unedited = this.withEdits(hurried.prove([]) ?? hurried.prove(listStaleReaders(task, state)));
+    if (unedited) return unedited;
+    // Trials with the many files and objects of a release or a package are slow, and no repair for the user.
+    const isToolWork = differences.some(
+      (each) => each.type === 'release' || each.type === 'bootstrap' || (each.type === 'package' && isPending(each)),
+    );
+    return (
+      (isToolWork ? this.withCommands() : undefined) ??
+      this.correct(listSlipCorrections) ??
+      this.withSolutionValues() ??
+      this.correct(listTaskCorrections) ??
+      this.withCommands() ??
+      this.followOtherRoute(Number.POSITIVE_INFINITY) ??
+      this.repairPartly()
+    );
+  }
+}

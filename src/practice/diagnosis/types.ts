@@ -1,0 +1,99 @@
+// The inputs and the result of a diagnosis. A result is plain JSON, and is translated when it is shown.
+import type { ClusterState } from '#cluster/index.ts';
+import type { CommandEffects } from '#lib/effects.ts';
+import type { Lab, LabScore, LabSnapshot } from '../labs/index.ts';
+
+export interface DiagnosedTask {
+  /** With its values and hostnames. */
+  lab: Lab;
+  before: LabSnapshot;
+  /** The cluster before the user's first change. It is not modified. */
+  start: ClusterState;
+}
+
+/** A command, or a save in an editor. */
+export interface WorkStep {
+  kind: 'command' | 'save';
+  line: string;
+  /** The files and the standard input that it read on the user's own computer. */
+  input?: string;
+  hasFailed: boolean;
+  /** Milliseconds since the start of the task. */
+  at: number;
+  /** Undefined in an older record. */
+  effects?: CommandEffects | undefined;
+  /** Returns undefined if the step changed nothing, or if the state was not saved. */
+  loadBefore(): ClusterState | undefined;
+}
+
+/** The work of the user, or of a script. Its states have the user's files in the home directory, and are not modified. */
+export interface Work {
+  steps: readonly WorkStep[];
+  state: ClusterState;
+}
+
+/** A message of `locales/LANGUAGE/diagnosis.yaml`. It may have inline code. */
+export interface Phrase {
+  key: string;
+  params: Readonly<Record<string, string | number | Phrase>>;
+}
+
+export interface RepairStep {
+  text?: Phrase;
+  command?: string;
+  /** What to change in the editor that the command opens, as a result of `diffEdit`. */
+  edit?: readonly string[];
+  /** Names the last line of the command's output, which a later command needs. */
+  copied?: string;
+  /** How long to wait, in seconds. */
+  wait?: number;
+  /** The command returns to the state before the step with this number, or with 0 to the start of the task. */
+  retry?: number;
+}
+
+/** Recognizes the line of a command's output that shows the mistake. */
+export interface Evidence {
+  /** The command line or its output must contain this name. */
+  name: string;
+  /** Regular expressions for the line, of which the first that matches applies. */
+  patterns: readonly string[];
+}
+
+export interface Diagnosis {
+  /** `unfinished` work has no mistake so far. A `probable` diagnosis has no proof, and only observes. */
+  kind: 'mistake' | 'unfinished' | 'irreversible' | 'probable';
+  /** Equal for the same mistake in another state. */
+  key: string;
+  /** The IDs of the failed checks. */
+  checks: readonly string[];
+  /** The place is the fault that the task hides, so only the last hint and reports may show it. */
+  isHidden: boolean;
+  where: Phrase;
+  /** The IDs of the objects, and the paths, that the repair changes. */
+  subjects: readonly string[];
+  /** What differs, and which command caused it. It has a required value only if the task states it. */
+  what: readonly Phrase[];
+  /** The first command that `what` names, numbered from 1. */
+  command: number | undefined;
+  /** The number of further proved mistakes. */
+  others: number;
+  /** The author's sentence for this mistake. */
+  concept: string | undefined;
+  /** These steps have been typed on a copy. Empty if the caller did not ask for them. */
+  repair: readonly RepairStep[];
+  evidence: Evidence | undefined;
+}
+
+export interface DiagnosisResult {
+  /** Undefined if the work has not started, if the budget ran out, or if an incident has no harmful change. */
+  diagnosis: Diagnosis | undefined;
+  /** The user has changed something, or has tried to. */
+  hasStarted: boolean;
+  /** False if the budget ran out, so that a larger one may give a diagnosis, or a better one. */
+  isComplete: boolean;
+}
+
+export interface DiagnosedScore extends LabScore {
+  /** Has no repair, and is absent if it would reveal a hidden fault. */
+  diagnosis?: Diagnosis | undefined;
+}

@@ -1,0 +1,229 @@
+// Tests every claim of a diagnosis on a copy of the cluster. The searches only propose. A sentence that calls something
+// wrong takes a `Necessary`, and a displayed repair is a `TypedRepair`, and only this file can create either.
+import type { Cluster, ClusterState } from '#cluster/index.ts';
+import { deepEqual } from '#lib/json.ts';
+import type { WorkBudget } from '#lib/sim/index.ts';
+import type { CheckSpec } from '../labs/checks/kind.ts';
+import { isQuickCheck } from '../labs/index.ts';
+import { type Difference, isRestart, isSameSubject } from './compare/difference.ts';
+import { subtract } from './compare/values.ts';
+import { forkCluster, openShell } from './scripts.ts';
+import { listImpliedRestarts } from './search/restarts.ts';
+import { applyEdits, listFailures, type Trial } from './trial.ts';
+import type { DiagnosedTask, RepairStep } from './types.ts';
+import { type Draft, RepairTerminal, waitFor } from './typing.ts';
+
+const proof = Symbol('proof');
+
+/** A repair passes with this edit, and `check` fails if the user's value is put back. */
+export interface Necessary {
+  readonly [proof]: true;
+  readonly edit: Difference;
+  readonly check: CheckSpec;
+}
+
+/** After the edits and then the lines, the verifier's checks pass and no other one breaks. */
+export interface ProvenRepair {
+  readonly [proof]: true;
+  readonly edits: readonly Difference[];
+  readonly lines: readonly string[];
+  /** Lacks some of the edits if the budget ran out. */
+  readonly necessary: readonly Necessary[];
+  readonly trial: Trial;
+}
+
+/** Every step has succeeded, a failed check has passed, and none has broken. */
+export interface TypedRepair {
+  readonly [proof]: true;
+  readonly steps: readonly RepairStep[];
+  /** The number of checks that still fail. */
+  readonly remaining: number;
+}
+
+class BudgetSpent extends Error {
+  override name = 'BudgetSpent';
+}
+
+/** Returns undefined if the budget of a verifier runs out. */
+export function tryWithinBudget<Result>(search: () => Result): Result | undefined {
+  try {
+    return search();
+  } catch (error) {
+    if (error instanceof BudgetSpent) return undefined;
+    throw error;
+  }
+}
+
+/** In seconds: the time for a repair to take effect, a wait that is worth a step, and the limit for one command. */
+export const waits = { short: 10, long: 60, command: 200 };
+
+/** How long a hurried check polls, in seconds. */
+const hurriedWaits: Readonly<Record<string, number>> = { probe: 0, dns: 5, converge: 15 };
+
+function hurry(spec: CheckSpec): CheckSpec {
+  const [within, given] = [hurriedWaits[spec.kind], 'within' in spec ? Number(spec.within) : Number.POSITIVE_INFINITY];
+  return within !== undefined && within < given ? Object.assign({}, spec, { within }) : spec;
+}
+
+/** A trial's cluster no longer changes once it is graded, and several searches grade the same one. */
+const verdicts = new WeakMap<Cluster, Map<CheckSpec, boolean>>();
+
+/** Such as a name and its references, or the same request in two containers. Neither may pass without the other. */
+export const isSameChange = (a: Difference, b: Difference): boolean =>
+  a === b ||
+  (a.type === 'field' &&
+    b.type === 'field' &&
+    a.mine !== undefined &&
+    deepEqual([a.mine, a.reference], [b.mine, b.reference]));
+
+export class Verifier {
+  private hurriedCopy: Verifier | undefined;
+
+  /** `failed` are the checks to repair, and `passing` those that must not break. */
+  constructor(
+    readonly task: DiagnosedTask,
+    readonly state: ClusterState,
+    readonly budget: WorkBudget,
+    readonly failed: readonly CheckSpec[],
+    private readonly passing = subtract(task.lab.checks, failed),
+    private readonly trials = new Map<string, Trial>(),
+  ) {}
+
+  /** Returns a verifier that has to repair only these checks. */
+  narrow(failed: readonly CheckSpec[], budget = this.budget): Verifier {
+    return new Verifier(this.task, this.state, budget, failed, this.passing, this.trials);
+  }
+
+  /** A trial that fails waits as long as its checks allow, although most repairs take effect within seconds. */
+  get hurried(): Verifier {
+    this.hurriedCopy ??= this.narrow(this.failed.map(hurry));
+    return this.hurriedCopy;
+  }
+
+  private checkBudget(): void {
+    if (this.budget.isSpent) throw new BudgetSpent();
+  }
+
+  /** Without edits and lines, the trial only waits. */
+  private run(edits: readonly Difference[], lines: readonly string[] = []): Trial {
+    const key = JSON.stringify([edits.map((each) => JSON.stringify(each)).sort(), lines]);
+    const known = this.trials.get(key);
+    if (known) return known;
+    this.checkBudget();
+    const edited = lines.length > 0 && edits.length > 0 && this.run(edits);
+    const trial = edited ? { ...edited, cluster: forkCluster(edited.cluster.state) } : applyEdits(this.state, edits);
+    const { cluster } = trial;
+    if (lines.length > 0) {
+      const runLine = openShell(cluster, waits.command * 1000);
+      for (const line of lines) {
+        this.checkBudget();
+        runLine(line);
+      }
+      cluster.advance(cluster.now + waits.short * 1000);
+    } else if (edits.length === 0) cluster.advance(cluster.now + waits.long * 1000);
+    this.trials.set(key, trial);
+    return trial;
+  }
+
+  private listFailed(cluster: Cluster, checks: readonly CheckSpec[]): CheckSpec[] {
+    const known = verdicts.get(cluster) ?? new Map<CheckSpec, boolean>();
+    verdicts.set(cluster, known);
+    const open = checks.filter((spec) => !known.has(spec));
+    const failures = open.length > 0 ? listFailures(this.task, cluster, open) : [];
+    for (const spec of open) known.set(spec, !failures.some(({ id }) => id === spec.id));
+    return checks.filter((spec) => !known.get(spec));
+  }
+
+  /** Grades the quick checks first, and stops at the first failure. Checks that are likely to pass share their copies. */
+  private findFailed(cluster: Cluster, checks: readonly CheckSpec[]): CheckSpec | undefined {
+    const slow = checks.filter((spec) => !isQuickCheck(spec));
+    const doubtful = checks === this.passing ? 0 : 1;
+    for (const group of [checks.filter(isQuickCheck), slow.slice(0, doubtful), slow.slice(doubtful)]) {
+      const [failed] = this.listFailed(cluster, group);
+      if (failed) return failed;
+    }
+    return undefined;
+  }
+
+  private findObjection({ cluster }: Trial): CheckSpec | undefined {
+    return this.findFailed(cluster, this.failed) ?? this.findFailed(cluster, this.passing);
+  }
+
+  /** Whether the failed checks pass. Others may break. */
+  repairs(edits: readonly Difference[]): boolean {
+    return !this.findFailed(this.run(edits).cluster, this.failed);
+  }
+
+  solves(edits: readonly Difference[], lines: readonly string[] = []): boolean {
+    return !this.findObjection(this.run(edits, lines));
+  }
+
+  /** Returns the repairs that leave the user's value in this place. */
+  private listAlternatives(edits: readonly Difference[], edit: Difference): Difference[][] {
+    const rests = [
+      edits.filter((other) => !isSameSubject(edit, other)),
+      edits.filter((other) => !isSameChange(edit, other)),
+      subtract(edits, [edit]),
+    ];
+    const restarts = listImpliedRestarts(edit);
+    const isRestarted = (rest: Difference[]): boolean =>
+      rest.some((other) => isSameSubject(other, edit) && (isRestart(other) || listImpliedRestarts(other).length > 0));
+    return rests.flatMap((rest) => (isRestarted(rest) ? [rest] : [rest, [...rest, ...restarts]]));
+  }
+
+  /** Drops every edit that the repair does not need. Returns undefined if the proposal is no repair. */
+  prove(proposed: readonly Difference[], lines: readonly string[] = []): ProvenRepair | undefined {
+    if (!this.solves(proposed, lines)) return undefined;
+    let edits = proposed;
+    const necessary: Necessary[] = [];
+    const findUntested = (): Difference | undefined =>
+      edits.find((edit) => !necessary.some((each) => each.edit === edit));
+    tryWithinBudget(() => {
+      for (let edit = findUntested(); edit; edit = findUntested()) {
+        const smaller = this.listAlternatives(edits, edit).find((rest) => this.solves(rest, lines));
+        const check = !smaller && this.findObjection(this.run(subtract(edits, [edit]), lines));
+        if (check) necessary.push({ [proof]: true, edit, check });
+        // An edit may have been necessary only because of one that is now gone.
+        else [edits, necessary.length] = [smaller ?? [], 0];
+      }
+    });
+    return { [proof]: true, edits, lines, necessary, trial: this.run(edits, lines) };
+  }
+
+  /** Like `prove`, for the checks that these edits repair and that waiting does not. */
+  proveGain(edits: readonly Difference[]): ProvenRepair | undefined {
+    const passed = subtract(this.failed, this.listFailed(this.run(edits).cluster, this.failed));
+    if (passed.length === 0) return undefined;
+    const { cluster } = this.run([]);
+    // Each failing check of an incident waits for minutes, and one is proof enough.
+    const gained = this.task.lab.incident
+      ? [this.findFailed(cluster, passed) ?? []].flat()
+      : this.listFailed(cluster, passed);
+    return gained.length > 0 ? this.narrow(gained).prove(edits) : undefined;
+  }
+
+  /** For a place that the lines of a repair have changed. `undo` puts the user's value back afterward. */
+  proveByUndoing({ trial }: ProvenRepair, edit: Difference, undo: readonly Difference[]): Necessary | undefined {
+    this.checkBudget();
+    const check = this.findFailed(applyEdits(trial.cluster.state, undo).cluster, this.failed);
+    return check && { [proof]: true, edit, check };
+  }
+
+  proveTyped(draft: Draft): TypedRepair | undefined {
+    this.checkBudget();
+    const terminal = new RepairTerminal(this.state, 2);
+    const steps = terminal.typeDraft(draft);
+    if (!steps) return undefined;
+    const { cluster } = terminal;
+    let best: TypedRepair | undefined;
+    for (const seconds of [waits.short, waits.long]) {
+      cluster.advance(cluster.now + seconds * 1000);
+      verdicts.delete(cluster);
+      const remaining = this.listFailed(cluster, this.failed).length;
+      if (remaining < (best?.remaining ?? this.failed.length) && !this.findFailed(cluster, this.passing))
+        best = { [proof]: true, remaining, steps: seconds === waits.long ? [...steps, waitFor(seconds)] : steps };
+      if (best?.remaining === 0) break;
+    }
+    return best;
+  }
+}

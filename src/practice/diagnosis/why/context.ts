@@ -1,0 +1,176 @@
+// Gives the explainers a copy of a cluster, and runs commands on further copies while it observes what they do.
+import { connectToApiServer } from '#cluster/connect.ts';
+import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
+import { observeTraffic } from '#cluster/trafficLog.ts';
+import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
+import { EffectLog } from '#lib/effects.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { maxScriptWork } from '#lib/limits.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
+import { CallbackSink, type DriverProgram, type ShellIo, TextSource } from '#linux/shell/index.ts';
+import type { CommandTrace, UserShell, WhyContext } from '../../why/types.ts';
+import { EndlessWait, runToCompletion } from '../../terminal/scripts/driver.ts';
+import { openScriptShell } from '../../runner/scripts/run.ts';
+import { withHostPrograms } from '../../terminal/commandEnvironment.ts';
+import { runWithFileWatch } from '../../terminal/hostFileWatcher.ts';
+import { type SavedShell, UserTerminal } from '../../terminal/index.ts';
+import { loginOf } from '../../terminal/login.ts';
+import { createLabWorld } from '../../runner/world.ts';
+import { copyClusterState } from '#cluster/copy.ts';
+
+/** A command that can be run on any copy of the cluster. */
+export interface UserCommand {
+  line: string;
+  host: string;
+  start(cluster: Cluster, write: (text: string) => void, effects: EffectLog): DriverProgram<number>;
+  /** Returns another command line in the same shell. */
+  withLine?(line: string): UserCommand;
+  /** Set if its files are on the user's own computer. */
+  files?: Pick<UserShell, 'readFile' | 'listFiles'>;
+  /** Its standard input. */
+  input?: string | undefined;
+  /** Set if the command has already run on the cluster, and may have partly succeeded. */
+  recordedOutput?: string | undefined;
+  /** Set if it runs on the user's own computer, and so does not use the kubeconfig of `host`. */
+  kubeconfig?: CommandTrace['kubeconfig'];
+}
+
+/** How long a command may run, in simulated milliseconds. A TCP connection times out sooner. */
+const commandTimeout = 300_000;
+const maxOutputLength = 256 * 1024;
+
+export const copyCluster = (state: ClusterState): Cluster =>
+  withHostPrograms(new Cluster(copyClusterState(state), false));
+
+/** A command line in a new login shell. */
+export const commandOnHost = (host: string, line: string): UserCommand => ({
+  line,
+  host,
+  withLine: (other) => commandOnHost(host, other),
+  start(cluster, write, effects) {
+    const { state } = cluster;
+    const shell = openScriptShell(
+      cluster,
+      { host: host === 'base' ? workHostOf(state).name : host },
+      loginOf(state).user,
+      effects,
+    );
+    const out = new CallbackSink(write);
+    const io: ShellIo = { input: new TextSource(), out, err: out, more: new Map() };
+    return runWithFileWatch(() => cluster, shell.run(line, io));
+  },
+});
+
+/** A command line in a shell of the user, with its directory, variables and aliases. */
+export const commandInShell = (shell: SavedShell, line: string, input?: string): UserCommand => ({
+  line,
+  host: shell.host,
+  withLine: (other) => commandInShell(shell, other),
+  start(cluster, write, effects) {
+    const connect = (server: string): ReturnType<typeof connectToApiServer> => connectToApiServer(cluster, server);
+    const window = (): { columns: number; rows: number } => ({ columns: 80, rows: 24 });
+    const terminal = new UserTerminal({ cluster: () => cluster, connect, window }, { shells: [shell] });
+    return terminal.observer.log(effects, terminal.script(line, { out: write, err: write }, new TextSource(input)));
+  },
+});
+
+type Serve = (request: ApiRequest) => ApiResponse;
+
+/** Makes a write succeed again if it fails only because the command's first run has made it. */
+function repeatWrite(serve: Serve, request: ApiRequest, recordedOutput: string): ApiResponse {
+  const response = serve(request);
+  const { reason, message, details } = response.code >= 400 ? response.body : ({} as ApiResponse['body']);
+  if (reason === undefined || recordedOutput.includes(message)) return response;
+  if (request.method === 'DELETE' && reason === 'NotFound')
+    return { ...response, code: 200, body: { kind: 'Status', apiVersion: 'v1', status: 'Success', details } };
+  if (request.method !== 'POST' || reason !== 'AlreadyExists') return response;
+  const existing = { ...request, path: `${request.path}/${details.name}`, query: {}, body: undefined };
+  if (details.kind !== 'pods') return { ...serve({ ...existing, method: 'GET' }), code: 201 };
+  // The Pod has to run again, because its program may be what failed.
+  serve({ ...existing, method: 'DELETE', body: { gracePeriodSeconds: 0 } });
+  return serve(request);
+}
+
+/** Runs a command, which changes `cluster`. */
+export function traceCommand(cluster: Cluster, command: UserCommand): CommandTrace {
+  const { state, server } = cluster;
+  const { line, host, input = '', recordedOutput, kubeconfig } = command;
+  const requests: CommandTrace['requests'][number][] = [];
+  const denials: CommandTrace['denials'][number][] = [];
+  const effects = new EffectLog();
+  let output = '';
+  let status: number | undefined;
+  let isExternal = false;
+  cluster.catchUp();
+  delete state.overheard;
+  observeTraffic(state, { isComplete: true });
+  const [serve, authorize] = [server.request.bind(server), server.authorize.bind(server)];
+  server.request = (request) => {
+    // Components make requests too. Only the user and programs in Pods present a credential.
+    if (request.credential.kind === 'component') return serve(request);
+    isExternal = true;
+    const response = recordedOutput === undefined ? serve(request) : repeatWrite(serve, request, recordedOutput);
+    isExternal = false;
+    requests.push({ request, response });
+    return response;
+  };
+  server.authorize = (attributes) => {
+    const decision = authorize(attributes);
+    if (isExternal && !decision.allowed) denials.push(attributes);
+    return decision;
+  };
+  const write = (text: string): void => {
+    output = (output + text).slice(-maxOutputLength);
+  };
+  try {
+    const limits = { work: new WorkBudget(maxScriptWork), total: commandTimeout };
+    status = runToCompletion(command.start(cluster, write, effects), cluster, { input: () => input }, limits);
+  } catch (error) {
+    if (!(error instanceof EndlessWait)) throw error;
+  }
+  const flows = cluster.state.overheard?.talks ?? [];
+  delete state.overheard;
+  return {
+    host: host === workHostOf(state).name ? 'base' : host,
+    command: line,
+    status,
+    output,
+    flows,
+    requests,
+    denials,
+    effects: effects.summarize(status),
+    kubeconfig,
+  };
+}
+
+/** Each call of the result runs on a new copy of `state`. */
+export function openUserShell(state: ClusterState, { withLine, files, input }: UserCommand): UserShell | undefined {
+  if (!withLine) return undefined;
+  const run = (line: string): CommandTrace => traceCommand(copyCluster(state), { ...withLine(line), input });
+  const read = (line: string): string | undefined => {
+    const { status, output } = run(line);
+    return status === 0 ? output : undefined;
+  };
+  return {
+    run,
+    readFile: (path) => read(`cat ${path}`),
+    listFiles: (path) =>
+      read(`find ${quoteWord(path)} -maxdepth 2 -type f`)
+        ?.split('\n')
+        .filter(Boolean) ?? [],
+    ...files,
+  };
+}
+
+/** `state` is not changed. */
+export function createWhyContext(state: ClusterState): WhyContext {
+  const cluster = copyCluster(state);
+  cluster.settle();
+  return {
+    cluster,
+    client: createLabWorld(cluster).client,
+    run: (host, line) => traceCommand(copyCluster(cluster.state), commandOnHost(host, line)),
+    fork: () => createWhyContext(cluster.state),
+  };
+}

@@ -1,0 +1,34 @@
+// The chain from a task's failure to its cause, for hints and reports.
+import type { ClusterState } from '#cluster/index.ts';
+import { Cluster } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
+import { runCancelable } from '#lib/sim/index.ts';
+import { type CheckResult, checkStatusOf, type Lab } from '../../labs/index.ts';
+import type { Chain } from '../../why/types.ts';
+import { findOpenFault } from '../incidentHints.ts';
+import { mayHaveCause } from './awaited.ts';
+import { createCheckContext, explainCheck } from './checks.ts';
+import { verifySteps } from './evidence.ts';
+import { followSymptom } from './symptom.ts';
+
+function explainFailure(state: ClusterState, lab: Lab, results: readonly CheckResult[]): Chain | undefined {
+  if (lab.incident) {
+    const fault = findOpenFault(new Cluster(state, false), lab.incident, workHostOf(state).name);
+    const chain = followSymptom(state, fault?.symptom);
+    // A hint does not tell the user to wait, so its evidence must be visible now.
+    return chain.cause && { ...chain, steps: verifySteps(state, chain.steps) };
+  }
+  const result = results.find((each) => checkStatusOf(each) === 'failed');
+  const spec = lab.checks.find(({ id }) => id === result?.id);
+  return result && spec && mayHaveCause(spec, result)
+    ? explainCheck(spec, result, lab, createCheckContext(state))
+    : undefined;
+}
+
+/** Follows the open fault of an incident, or else the first failed check. Returns undefined unless it reaches a cause. */
+export function findFailureChain(state: ClusterState, lab: Lab, results: readonly CheckResult[]): Chain | undefined {
+  const chain = runCancelable(() => explainFailure(state, lab, results));
+  if (!chain?.cause) return undefined;
+  const base = workHostOf(state).name;
+  return { ...chain, steps: chain.steps.map((step) => ({ ...step, host: step.host === 'base' ? base : step.host })) };
+}

@@ -1,0 +1,252 @@
+// Draws an exam from generated tasks and incidents, with the curriculum's weights, mixed levels and every family. At
+// least half of the generated tasks have a core goal.
+import { coreGoals, isCoreGoal } from './core.ts';
+import { TaskDraw } from './draw.ts';
+import { listTaskFamilies } from './families.ts';
+import { type TaskFamily, type TaskGoal, type TaskLevel, taskLevels } from './family.ts';
+import { findGoal } from './goalSeeds.ts';
+import type { GeneratedOptions } from './id.ts';
+import { outlineGeneratedTask } from './index.ts';
+import { locateSkill } from './skills.ts';
+import { outlineIncident } from '../labs/incidents/generate.ts';
+import type { IncidentCatalog } from '../labs/incidents/types.ts';
+import { domainWeights, type ExamDomain, examDomains, type LabOutline } from '../labs/lab.ts';
+import type { ExamPlan, PlannedTask } from '../labs/exams/plan.ts';
+import { difficultyShares, examMinutes, targetTimeShare, toPercentages, totalMinutes } from '../labs/exams/random.ts';
+
+export const generatedExamId = 'generated';
+
+/** The number of tasks in a full exam. */
+const fullTaskCounts: Readonly<Record<ExamDomain, number>> = {
+  troubleshooting: 5,
+  'cluster-architecture': 5,
+  'services-networking': 4,
+  'workloads-scheduling': 4,
+  storage: 2,
+};
+/** The most points that a task of a full exam is worth. */
+const maxTaskPoints = 9;
+/** The number of tasks to choose from, for each level of a goal and of incidents. Core goals need new shapes more often. */
+const candidateCounts = { core: 5, other: 2, incident: 16 };
+/** How far the sum of the target times may be from its aim. */
+const toleratedMinutes = 2;
+
+/** The place of one task in an exam. */
+interface Slot {
+  domain: ExamDomain;
+  kind: keyof typeof candidateCounts;
+}
+
+interface Candidate extends LabOutline, Slot {
+  /** Undefined for an incident. */
+  family: TaskFamily | undefined;
+  /** As `FAMILY/GOAL`. */
+  goal?: string;
+  /** No two tasks of an exam should share one: the goal of a task, or the main skills of an incident. */
+  topics: readonly string[];
+  familiarity: number;
+}
+
+interface GeneratedExamOptions {
+  seed: number;
+  minutes: number;
+  /** How well the user knows a task, from 0 for a new goal. Lower is preferred. */
+  rateFamiliarity(id: string): number;
+}
+
+const kindOfGoal = (family: TaskFamily, goal: string): Slot['kind'] => (isCoreGoal(family.id, goal) ? 'core' : 'other');
+
+/** Draws seeds until every goal of the level has its number of candidates. */
+function drawTasksOfGoals(family: TaskFamily, level: TaskLevel, draw: TaskDraw): GeneratedOptions[] {
+  const goals = family.goals.filter(({ levels }) => levels.includes(level));
+  const wanted: TaskGoal[] = goals.flatMap((goal) => Array(candidateCounts[kindOfGoal(family, goal.id)]).fill(goal));
+  const tasks: GeneratedOptions[] = [];
+  for (let seed = draw.int(0, 999_999); wanted.length > 0; seed = (seed + 1) % 1_000_000) {
+    const options = { family: family.id, level, seed };
+    const index = wanted.indexOf(findGoal(options));
+    if (index < 0) continue;
+    wanted.splice(index, 1);
+    tasks.push(options);
+  }
+  return tasks;
+}
+
+function listCandidates(incidents: IncidentCatalog, options: GeneratedExamOptions): Candidate[] {
+  const { seed, minutes, rateFamiliarity } = options;
+  const draw = new TaskDraw(`${generatedExamId}/${seed}`);
+  const drawSeeds = (): number[] => [
+    ...new Set(Array.from({ length: candidateCounts.incident }, () => draw.int(0, 999_999))),
+  ];
+  const troubles = ([1, 2] as const)
+    .flatMap((level) => drawSeeds().flatMap((seed) => outlineIncident(incidents, { level, seed }) ?? []))
+    .map((outline) => ({ ...outline, kind: 'incident' as const, family: undefined, topics: outline.skills ?? [] }));
+  const tasks = listTaskFamilies().flatMap((family) =>
+    taskLevels
+      .flatMap((level) => drawTasksOfGoals(family, level, draw).map(outlineGeneratedTask))
+      .map((outline) => {
+        const goal = `${family.id}/${outline.goal}`;
+        return { ...outline, kind: kindOfGoal(family, outline.goal), family, goal, topics: [goal] };
+      }),
+  );
+  return draw
+    .shuffle([...troubles, ...tasks])
+    .filter((outline) => outline.minutes <= minutes)
+    .map((outline) => ({ ...outline, familiarity: rateFamiliarity(outline.id) }));
+}
+
+/**
+ * Every next task goes to the domain that is furthest below its share. The second troubleshooting task is a generated
+ * one, and the others are incidents. In the other domains, every second task has a core goal.
+ */
+function allocateSlots(domains: readonly ExamDomain[], count: number): Slot[] {
+  const slots: Slot[] = [];
+  const countIn = (domain: ExamDomain): number => slots.filter((slot) => slot.domain === domain).length;
+  const load = (domain: ExamDomain): number => (countIn(domain) + 0.5) / fullTaskCounts[domain];
+  while (slots.length < count) {
+    const domain = findLowest(domains, (each) => [load(each), -domainWeights[each]]);
+    if (!domain) break;
+    const index = countIn(domain);
+    if (domain === 'troubleshooting') slots.push({ domain, kind: index === 1 ? 'other' : 'incident' });
+    else slots.push({ domain, kind: index % 2 === 0 ? 'core' : 'other' });
+  }
+  const countOf = (kind: Slot['kind']): number => slots.filter((slot) => slot.kind === kind).length;
+  const last = slots.findLast(({ domain, kind }) => kind === 'other' && domain !== 'troubleshooting');
+  if (last && countOf('core') < countOf('other')) last.kind = 'core';
+  return slots;
+}
+
+/** The share of the exams in which a troubleshooting goal of the cluster family replaces another task of that family. */
+const guestShare = 1 / 8;
+
+function moveGuestSlot(slots: readonly Slot[], draw: TaskDraw): readonly Slot[] {
+  const index = slots.findLastIndex(({ domain, kind }) => domain === 'cluster-architecture' && kind === 'other');
+  return index >= 0 && draw.chance(guestShare)
+    ? slots.with(index, { domain: 'troubleshooting', kind: 'other' })
+    : slots;
+}
+
+/**
+ * The core goals of each domain, in the order in which this exam takes them. Consecutive seeds take turns through one
+ * shuffled list, so that a series of exams has all of them equally often.
+ */
+function orderCoreGoals(seed: number, slots: readonly Slot[]): string[] {
+  return examDomains.flatMap((domain) => {
+    const own = Object.entries(coreGoals).flatMap(([goal, skill]) =>
+      locateSkill(skill).domain === domain ? goal : [],
+    );
+    const goals = new TaskDraw(`${generatedExamId}/core/${domain}/${Math.floor(seed / own.length)}`).shuffle(own);
+    const count = slots.filter((slot) => slot.domain === domain && slot.kind === 'core').length;
+    const first = (seed * count) % own.length;
+    return [...goals.slice(first), ...goals.slice(0, first)];
+  });
+}
+
+/** Returns the first item with the lowest ranks. An earlier rank takes precedence. */
+function findLowest<Item>(items: readonly Item[], rank: (item: Item) => readonly number[]): Item | undefined {
+  const ranked = items.map((item) => ({ item, ranks: rank(item) }));
+  return ranked.sort((a, b) => a.ranks.map((value, i) => value - (b.ranks[i] ?? 0)).find(Boolean) ?? 0)[0]?.item;
+}
+
+const countRepeats = ({ topics }: Candidate, others: readonly Candidate[]): number =>
+  others.filter((other) => other.topics.some((topic) => topics.includes(topic))).length;
+
+/** An exam has at most one incident with two faults. */
+const canJoin = (candidate: Candidate, others: readonly Candidate[]): boolean =>
+  !others.includes(candidate) &&
+  [candidate, ...others].filter(({ kind, difficulty }) => kind === 'incident' && difficulty > 1).length <= 1;
+
+/** The core goals are chosen first. The other tasks then come from the families that their domain has used least. */
+function chooseTasks(candidates: readonly Candidate[], slots: readonly Slot[], core: readonly string[]): Candidate[] {
+  const chosen: Candidate[] = [];
+  const levelSurplus = ({ difficulty }: Candidate): number =>
+    chosen.filter((other) => other.difficulty === difficulty).length -
+    difficultyShares[difficulty] * (chosen.length + 1);
+  const countUses = ({ family, domain }: Candidate): number =>
+    chosen.filter((other) => other.family === family && other.domain === domain).length;
+  for (const { domain, kind } of slots.toSorted((a, b) => Number(b.kind === 'core') - Number(a.kind === 'core'))) {
+    const free = candidates.filter((candidate) => candidate.domain === domain && canJoin(candidate, chosen));
+    const next = findLowest(free, (one) => [
+      Number(one.kind !== kind),
+      kind === 'core' ? 0 : 2 * countUses(one) + Number(one.family?.domain !== domain),
+      countRepeats(one, chosen),
+      one.familiarity,
+      core.indexOf(one.goal ?? ''),
+      levelSurplus(one),
+    ]);
+    if (next) chosen.push(next);
+  }
+  return chosen;
+}
+
+/**
+ * Exchanges tasks until the target times nearly fill the time limit. It takes another task of the same goal if it can, and
+ * then one of the same level, because a free exchange would favor long goals. A core goal is given up last.
+ */
+function fitTargetTime(
+  initial: readonly Candidate[],
+  candidates: readonly Candidate[],
+  limit: number,
+): readonly Candidate[] {
+  const aim = Math.round(limit * targetTimeShare.aim);
+  for (let chosen = initial; ; ) {
+    const excess = totalMinutes(chosen) - aim;
+    if (Math.abs(excess) <= toleratedMinutes && aim + excess <= limit) return chosen;
+    const swaps = chosen.flatMap((old, index) => {
+      const others = chosen.toSpliced(index, 1);
+      return candidates
+        .filter((next) => next.family === old.family && next.domain === old.domain && next.kind === old.kind)
+        .filter((next) => next !== old && canJoin(next, others))
+        .map((next) => ({ index, old, next, rest: Math.abs(excess - old.minutes + next.minutes) }))
+        .filter(({ next, rest }) => rest < Math.abs(excess) && next.familiarity <= old.familiarity)
+        .filter(({ next }) => countRepeats(next, others) <= countRepeats(old, others));
+    });
+    const best = findLowest(swaps, ({ old, next, rest }) => [
+      old.goal === next.goal ? 0 : old.kind === 'core' ? 2 : 1,
+      Math.abs(old.difficulty - next.difficulty),
+      rest,
+    ]);
+    if (!best) return chosen;
+    chosen = chosen.with(best.index, best.next);
+  }
+}
+
+/** Divides points by target time. What a task would get above `most` goes to the others. */
+function dividePoints(minutes: readonly number[], total: number, most: number): number[] {
+  const points = toPercentages(minutes, total);
+  const index = points.findIndex((each) => each > most);
+  if (index < 0 || minutes.length === 1) return points;
+  return dividePoints(minutes.toSpliced(index, 1), total - most, most).toSpliced(index, 0, most);
+}
+
+/** Each domain gets its weight in the curriculum, which its tasks share by target time. */
+function weighTasks(chosen: readonly Candidate[], most: number): PlannedTask[] {
+  const groups = examDomains
+    .map((domain) => ({ domain, own: chosen.filter((task) => task.domain === domain) }))
+    .filter(({ own }) => own.length > 0);
+  const totals = toPercentages(groups.map(({ domain }) => domainWeights[domain]));
+  return groups
+    .flatMap(({ domain, own }, i) => {
+      const weights = dividePoints(
+        own.map(({ minutes }) => minutes),
+        totals[i] ?? 0,
+        most,
+      );
+      return own.map(({ id, minutes }, j) => ({ lab: id, weight: Math.max(1, weights[j] ?? 0), minutes, domain }));
+    })
+    .map((task, i) => ({ n: i + 1, ...task }));
+}
+
+/** A domain for which there is neither a family nor an incident is left out. */
+export function drawGeneratedExam(incidents: IncidentCatalog, options: GeneratedExamOptions): ExamPlan {
+  const { seed, minutes } = options;
+  const candidates = listCandidates(incidents, options);
+  const domains = examDomains.filter((domain) => candidates.some((candidate) => candidate.domain === domain));
+  const fullCount = examDomains.reduce((sum, domain) => sum + fullTaskCounts[domain], 0);
+  const slots = allocateSlots(domains, Math.max(1, Math.floor((fullCount * minutes) / examMinutes)));
+  // The levels take turns, so a fixed order would always give a domain the same levels.
+  const draw = new TaskDraw(`${generatedExamId}/${seed}/order`);
+  const order = draw.shuffle(moveGuestSlot(slots, draw));
+  const chosen = fitTargetTime(chooseTasks(candidates, order, orderCoreGoals(seed, slots)), candidates, minutes);
+  const tasks = weighTasks(chosen, minutes < examMinutes ? 100 : maxTaskPoints);
+  return { id: generatedExamId, title: `Generated exam (seed ${seed})`, minutes, pass: 66, tasks };
+}

@@ -1,0 +1,399 @@
+// The goals `install` and `template`: select a chart version and values, and install or render the chart.
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+import type { CheckCondition } from '../../labs/checks/condition.ts';
+import { expectNone, expectThat, type TaskCheck } from '../checks.ts';
+import type { TaskDraw } from '../draw.ts';
+import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
+import { askForFile } from '../fileQuestions.ts';
+import { namespaceManifest, toYaml } from '../manifests.ts';
+import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
+import { code, paragraph, plainText, presentItems } from '../text.ts';
+import {
+  addRepository,
+  appVersions,
+  type ChartValue,
+  chartVersions,
+  createReleaseRolloutCheck,
+  createValuesCheck,
+  createVersionCheck,
+  directCommand,
+  drawChartValues,
+  drawRelease,
+  helmCommand,
+  helmLink,
+  type HelmRelease,
+  normalizeMemoryLimit,
+  repository,
+  showRelease,
+  showValueKeys,
+  showVersions,
+  verifyReleaseStep,
+} from './release.ts';
+
+interface InstallSpec {
+  /** Its values are the result of `fileValues` and `flagValues`. */
+  release: HelmRelease;
+  /** The task names the app version instead of the chart version. */
+  appVersion?: string;
+  fileValues: ChartValue[];
+  flagValues: ChartValue[];
+  hasNamespace: boolean;
+}
+
+const valuesFile = 'team-values.yaml';
+
+const withoutCrds: ChartValue = {
+  key: 'crds.install',
+  value: 'false',
+  effect: 'no CustomResourceDefinitions',
+  line: '',
+};
+
+function drawInstallSpec(draw: TaskDraw, level: TaskLevel): InstallSpec {
+  const pool = drawChartValues(draw);
+  const hasFile = level === 3 || (level === 2 && draw.chance(0.3));
+  const flagValues = pool.slice(0, level === 1 || hasFile ? 1 : 2);
+  const fileValues = hasFile ? pool.slice(1, 3) : [];
+  const versionIndex = draw.pick([0, 1]);
+  const release = drawRelease(draw, versionIndex, [...flagValues, ...fileValues]);
+  // Two versions of postcard have the second app version.
+  const isByAppVersion = level > 1 && draw.chance() && (versionIndex === 0 || release.chart === 'kiosk');
+  return {
+    release,
+    ...(isByAppVersion && { appVersion: appVersions[versionIndex] }),
+    fileValues,
+    flagValues,
+    hasNamespace: draw.chance(0.3),
+  };
+}
+
+function formatValuesFile(values: readonly ChartValue[]): string {
+  const nest = ([key, ...rest]: string[], value: string): unknown =>
+    key === undefined ? Number(value) || value : { [key]: nest(rest, value) };
+  const groups = new Map<string, unknown>();
+  for (const { key, value } of values) {
+    const [first = '', ...rest] = key.split('.');
+    const [known, own] = [groups.get(first), nest(rest, value)];
+    groups.set(first, known ? Object.assign({}, known, own) : own);
+  }
+  return toYaml(Object.fromEntries(groups));
+}
+
+function inspectChart({ release, appVersion, flagValues }: InstallSpec): string {
+  const { chart, version } = release;
+  return script(
+    stepComment(
+      'Add the repository, and list the versions of the chart',
+      appVersion && `The chart version ${code(version)} has that app version.`,
+    ),
+    addRepository,
+    showVersions(release),
+    stepComment('Look up the keys of the values', 'For `--set`, join nested keys with dots.'),
+    showValueKeys(chart, version, flagValues),
+  );
+}
+
+function describeInstall({ release, appVersion, fileValues, flagValues }: InstallSpec) {
+  const hasFile = fileValues.length > 0;
+  const effects = joinWithAnd(flagValues.filter((each) => each !== withoutCrds).map(({ effect }) => effect));
+  const changes = joinWithAnd(
+    presentItems([
+      effects !== '' && `configure ${effects}`,
+      flagValues.includes(withoutCrds) && 'exclude the CustomResourceDefinitions',
+    ]),
+  );
+  return {
+    version: appVersion
+      ? `the chart version whose app version is ${code(appVersion)}`
+      : `chart version ${code(release.version)}`,
+    values: hasFile
+      ? `Use the values in ${code(`~/${valuesFile}`)}, and also ${changes}.`
+      : `Use the chart's values to ${changes}.`,
+    command: (verb: string, flags: string, changes: Partial<HelmRelease> = {}, withFile = hasFile): string =>
+      script(
+        addRepository,
+        helmCommand(
+          verb,
+          { ...release, values: flagValues, ...changes },
+          paragraph(flags !== '' && flags, withFile && `-f ${valuesFile}`),
+        ),
+      ),
+    explanation: paragraph(
+      'Without `--version`, Helm uses the latest version of the chart. The app version is that of the packaged software, and is numbered separately.',
+      hasFile && 'Values from `-f` and `--set` are merged, and `--set` takes precedence.',
+    ),
+    shared: {
+      profile: 'solo' as const,
+      context: [`The chart ${code(release.chart)} is in the Helm repository ${code(repository)}.`],
+      hints: [
+        'After `helm repo add`, `helm search repo --versions` lists the versions of a chart, and `helm show values` its values.',
+      ],
+      ...(hasFile && { files: { [valuesFile]: formatValuesFile(fileValues) }, given: [valuesFile] }),
+      checks: [
+        hasFile && {
+          id: 'file',
+          kind: 'unchanged' as const,
+          title: `${valuesFile} is unchanged`,
+          why: 'Other releases use the same values file.',
+          weight: 5,
+          path: valuesFile,
+        },
+      ],
+    },
+    constraints: ['Do not change any other values.', hasFile && `Do not modify ${code(`~/${valuesFile}`)}.`],
+  };
+}
+
+const shapeOfInstall = ({ appVersion, fileValues, flagValues }: InstallSpec) => [
+  appVersion && 'app-version',
+  fileValues.length > 0 && 'file',
+  ...flagValues.map(({ key }) => key),
+];
+
+const listInstallAlternatives = (release: HelmRelease, flags: string): Subtask['also'] => [
+  taskScript(
+    'direct',
+    'Passes the repository with `--repo`, and uses `helm upgrade --install`.',
+    directCommand('upgrade --install', release, flags),
+  ),
+];
+
+function buildInstallTask(spec: InstallSpec): TaskContent {
+  const { release, hasNamespace, fileValues } = spec;
+  const { version, values, command, explanation, shared, constraints } = describeInstall(spec);
+  const flags = hasNamespace ? '' : '--create-namespace';
+  const extra = { key: 'image.pullPolicy', value: 'Always', effect: '', line: '' };
+  const subtask = {
+    id: 'install',
+    steps: [
+      `Install ${version} as the release ${code(release.name)} in the ${hasNamespace ? 'existing' : 'new'} namespace ${code(release.namespace)}.`,
+      values,
+      'Ensure that the Pods of the release are available.',
+    ],
+    checks: [createVersionCheck(release), createValuesCheck(release), createReleaseRolloutCheck(release)],
+    run: script(
+      inspectChart(spec),
+      stepComment('Install the chart'),
+      command('install', flags).replace(`${addRepository}\n`, ''),
+    ),
+    verify: showRelease(release),
+    also: listInstallAlternatives(release, flags),
+    wrong: [
+      taskScript(
+        'latest',
+        'You omitted `--version`, so Helm installed the latest chart version.',
+        command('install', flags, { version: '' }),
+      ),
+      taskScript(
+        'extra-value',
+        'You also changed a value that the task does not mention.',
+        command('install', flags, { values: [...spec.flagValues, extra] }),
+      ),
+      fileValues.length > 0
+        ? taskScript(
+            'no-file',
+            'You did not pass the values file with `--values`.',
+            command('install', flags, {}, false),
+          )
+        : taskScript(
+            'defaults',
+            "You kept the chart's default values instead of setting the required ones.",
+            command('install', flags, { values: [] }),
+          ),
+    ],
+    hint: `\`helm install RELEASE REPOSITORY/CHART\` takes \`--version\`, \`-n\`${hasNamespace ? '' : ', `--create-namespace`'} and \`--set KEY=VALUE\`.`,
+    explanation,
+  };
+  return composeTask([subtask], {
+    ...shared,
+    verify: verifyReleaseStep,
+    constraints,
+    docs: [helmLink('install')],
+    setup: [hasNamespace && namespaceManifest(release.namespace)],
+    prepare: ['settle'],
+  });
+}
+
+export const installGoal = defineGoal<InstallSpec>({
+  id: 'install',
+  draw: drawInstallSpec,
+  outline: (spec) => ({
+    title: 'Install a Helm chart with custom values',
+    skills: ['helm'],
+    minutes: 4 + spec.release.values.length,
+    shape: [...shapeOfInstall(spec), !spec.hasNamespace && 'new-namespace'],
+  }),
+  build: buildInstallTask,
+});
+
+/** Matches the lines of the manifests that no value affects, or that have a condition of their own. */
+const fixedLine =
+  '^(#|---$|[{][}]$|(metadata|labels|spec|selector|matchLabels|template|containers|ports|env|resources|limits):( [{][}])?$|' +
+  '(apiVersion|kind|namespace|containerPort|targetPort|helm.sh/chart|app.kubernetes.io/(instance|version|managed-by|component)): )';
+
+/** The other lines that the chart renders with its defaults, without quotes. */
+function listDefaultLines({ name, chart, version }: HelmRelease): string[] {
+  const fullName = `${name}-${chart}`;
+  const components = chart === 'flagship' ? ['bridge', 'lookout'] : [];
+  const names = [fullName, chart, 'http', 'GREETING', ...components.flatMap((each) => [each, `${fullName}-${each}`])];
+  const versions: readonly string[] = chartVersions[chart];
+  return [
+    ...names.map((each) => `name: ${each}`),
+    `app.kubernetes.io/name: ${chart}`,
+    `serviceAccountName: ${fullName}`,
+    `image: docker.io/nginx:${appVersions[versions.indexOf(version)]}`,
+    'imagePullPolicy: IfNotPresent',
+    'value: Wish you were here',
+    'replicas: 1',
+    'type: ClusterIP',
+    'port: 80',
+  ];
+}
+
+function listRenderConditions(release: HelmRelease): CheckCondition[] {
+  const { name, namespace, chart, version, values } = release;
+  const unquoted = `value.map(l, (l.startsWith("- ") ? l.substring(2) : l).replace('"', ""))`;
+  const lines = normalizeMemoryLimit(unquoted, 'memory: ', values);
+  const expectLine = (line: string, expect: string): CheckCondition => ({
+    that: `"${line}" in ${lines}`,
+    expect,
+    found: `(${lines}.filter(l, l.startsWith("${line.replace(/ .*/, '')}")) + ["it is not set"])[0]`,
+  });
+  const allowed = JSON.stringify([...listDefaultLines(release), ...values.map(({ line }) => line)]);
+  const others = `${lines}.filter(l, !l.matches("${fixedLine}") && !(l in ${allowed}))`;
+  const hasCrd = '"kind: CustomResourceDefinition" in value';
+  return [
+    expectThat(
+      `["Service", "ServiceAccount"].all(kind, "kind: " + kind in value) && size(value.filter(l, l == "kind: Deployment")) >= ${chart === 'flagship' ? 2 : 1}`,
+      'all manifests of the chart',
+      'at least one is missing',
+    ),
+    expectThat('!value.exists(l, l.startsWith("STATUS: "))', 'only manifests', 'the summary of a release'),
+    expectLine(`helm.sh/chart: ${chart}-${version}`, `manifests from the required version of ${chart}`),
+    expectNone(
+      `${lines}.filter(l, l.matches("^(helm.sh/chart|app.kubernetes.io/instance|namespace): ") && !(l.split(" ")[1] in ${JSON.stringify([`${chart}-${version}`, name, namespace])})).distinct()`,
+      'no manifests of another version, release or namespace',
+    ),
+    expectLine(`app.kubernetes.io/instance: ${name}`, `the release name ${name}`),
+    expectLine(`namespace: ${namespace}`, `the namespace ${namespace}`),
+    ...values.filter(({ line }) => line).map(({ line, effect }) => expectLine(line, plainText(effect))),
+    expectThat(`!(${hasCrd})`, 'no CustomResourceDefinitions', 'the file contains one'),
+    {
+      that: `${hasCrd} || size(${others}) == 0`,
+      expect: "the chart's defaults for all other values",
+      found: `${others}.distinct()`,
+    },
+  ];
+}
+
+const createNotInstalledCheck = (release: HelmRelease): TaskCheck => ({
+  id: 'not-installed',
+  kind: 'absent',
+  title: 'The chart is not installed',
+  why: 'The manifests must be reviewed before they reach the cluster.',
+  weight: 5,
+  resource: 'deployments.apps',
+  selector: `app.kubernetes.io/name=${release.chart}`,
+  expect: 'no Deployment from the chart',
+});
+
+function listTemplateMistakes(spec: InstallSpec, hasCrds: boolean): TaskContent['wrong'] {
+  const { command } = describeInstall(spec);
+  return [
+    taskScript(
+      'latest',
+      'You omitted `--version`, so Helm rendered the latest chart version.',
+      command('template', '', { version: '' }),
+    ),
+    taskScript(
+      'namespace',
+      'You rendered the chart for the `default` namespace.',
+      command('template', '', { namespace: 'default' }),
+    ),
+    taskScript(
+      'extra-value',
+      'You also changed the image tag, which the task does not mention.',
+      command('template', `--set-string ${hasCrds ? 'bridge.' : ''}image.tag=1.25`),
+    ),
+    hasCrds
+      ? taskScript(
+          'skip-crds',
+          'You passed `--skip-crds`, which does not affect CRDs that are templates.',
+          command('template', '--skip-crds', { values: [] }),
+        )
+      : taskScript(
+          'defaults',
+          'You rendered the chart with its default values instead of the required ones.',
+          command('template', '', { values: [] }),
+        ),
+  ];
+}
+
+function buildTemplateTask(spec: InstallSpec): TaskContent {
+  const { release } = spec;
+  const { version, values, command, explanation, shared, constraints } = describeInstall(spec);
+  const file = `${release.name}.yaml`;
+  const hasCrds = release.chart === 'flagship';
+  const question = askForFile({
+    file,
+    step: `Render ${version} for the release ${code(release.name)} in namespace ${code(release.namespace)}, and save the manifests to ${code(`~/${file}`)}.`,
+    subject: 'the rendered manifests',
+    why: 'The release name, the namespace, the version and the values all end up in the manifests that are applied later.',
+    as: 'lines',
+    answer: listRenderConditions(release),
+    run: command('template', '').replace(`${addRepository}\n`, ''),
+    note: '`helm template` takes the same arguments as `helm install`, but only prints the manifests.',
+    verify: script(
+      withOutput(`grep -E '^kind:|namespace:|chart:|image:' ${file} | sort -u`, '(\\S.*)'),
+      ...release.values.map(({ line }) => line !== '' && `grep -m 1 -w ${line.replace(/ .*/, '')} ${file}`),
+    ),
+    also: [taskScript('direct', 'Passes the repository with `--repo`.', directCommand('template', release))],
+    wrong: listTemplateMistakes(spec, hasCrds),
+    hint: '`helm template` takes the same arguments as `helm install`, and prints the manifests.',
+    explanation: paragraph(
+      explanation,
+      hasCrds && 'The CRDs of this chart are templates, so `--skip-crds` does not remove them.',
+    ),
+  });
+  return composeTask(
+    [{ ...question, run: script(inspectChart(spec), question.run), steps: [...question.steps, values] }],
+    {
+      ...shared,
+      verify: stepComment('Verify the file', 'Compare the kinds, the namespace, the version and the values.'),
+      constraints: ['Do not install the chart.', ...constraints],
+      docs: [helmLink('template')],
+      prepare: ['settle'],
+      checks: [...shared.checks, createNotInstalledCheck(release)],
+      violations: [
+        taskScript(
+          'installed',
+          'You also installed the chart, although the task asks only for the rendered manifests.',
+          directCommand('install', release, '--create-namespace'),
+        ),
+      ],
+    },
+  );
+}
+
+export const templateGoal = defineGoal<InstallSpec>({
+  id: 'template',
+  draw(draw, level) {
+    const spec = drawInstallSpec(draw, level);
+    if (level !== 2 || draw.chance()) return spec;
+    const release = {
+      ...spec.release,
+      chart: 'flagship' as const,
+      version: chartVersions.flagship[draw.pick([0, 1])],
+      values: [withoutCrds],
+    };
+    return { release, fileValues: [], flagValues: [withoutCrds], hasNamespace: false };
+  },
+  outline: (spec) => ({
+    title: 'Render a Helm chart to a file',
+    skills: ['helm'],
+    minutes: 3 + spec.release.values.length,
+    shape: shapeOfInstall(spec),
+  }),
+  build: buildTemplateTask,
+});

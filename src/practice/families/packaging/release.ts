@@ -1,0 +1,225 @@
+// What the Helm goals have in common: the practice charts, their values, and the checks of a release.
+import type { DocsLink } from '../../labs/lab.ts';
+import { expectNone, expectThat, normalizeQuantity, type TaskCheck } from '../checks.ts';
+import { showRollout } from '../deployment.ts';
+import type { TaskDraw } from '../draw.ts';
+import { namespaceNames, serverNames, teamNames } from '../names.ts';
+import { adminKubectl, script, stepComment, tableColumns, withOutput, yamlPath } from '../scripts.ts';
+import { code, plainText } from '../text.ts';
+
+export const repository = 'http://charts.lab:8080';
+
+export const addRepository = `helm repo add lab ${repository}`;
+
+/** Three versions of each chart, oldest first. Their app versions are `appVersions`. */
+export const chartVersions = {
+  kiosk: ['0.8.0', '0.9.1', '0.9.2'],
+  postcard: ['1.2.0', '1.3.2', '1.4.0'],
+  flagship: ['2.2.4', '2.3.1', '2.4.0'],
+  keeper: ['0.6.1', '0.6.2', '0.7.0'],
+} as const;
+
+/** They do not apply to `keeper`. */
+export const appVersions = ['1.27', '1.28', '1.29'] as const;
+
+export interface ChartValue {
+  key: string;
+  value: string;
+  /** The effect, which the user must map to the key. */
+  effect: string;
+  /** A normalized line that only this value puts into the manifests. */
+  line: string;
+}
+
+export interface HelmRelease {
+  name: string;
+  namespace: string;
+  chart: keyof typeof chartVersions;
+  version: string;
+  values: readonly ChartValue[];
+}
+
+const memoryKey = 'resources.limits.memory';
+
+/** Returns values that `kiosk` and `postcard` both have, in random order. None is a default. */
+export function drawChartValues(draw: TaskDraw): ChartValue[] {
+  const [replicas, port, memory, team] = [
+    draw.int(2, 3),
+    draw.pick([8080, 8081, 9090]),
+    draw.pick(['96Mi', '128Mi']),
+    draw.pick(teamNames),
+  ];
+  return draw.shuffle([
+    { key: 'replicaCount', value: `${replicas}`, effect: `${replicas} replicas`, line: `replicas: ${replicas}` },
+    { key: 'service.type', value: 'NodePort', effect: 'a Service of type `NodePort`', line: 'type: NodePort' },
+    { key: 'service.port', value: `${port}`, effect: `the Service port ${code(port)}`, line: `port: ${port}` },
+    {
+      key: memoryKey,
+      value: memory,
+      effect: `a memory limit of ${code(memory)}`,
+      line: `memory: ${memory}`,
+    },
+    { key: 'podLabels.team', value: team, effect: `the Pod label ${code(`team=${team}`)}`, line: `team: ${team}` },
+  ]);
+}
+
+export function drawRelease(draw: TaskDraw, versionIndex: 0 | 1, values: readonly ChartValue[]): HelmRelease {
+  const chart = draw.pick(['kiosk', 'postcard']);
+  return {
+    name: draw.name(serverNames),
+    namespace: draw.name(namespaceNames),
+    chart,
+    version: chartVersions[chart][versionIndex],
+    values,
+  };
+}
+
+const formatValue = ({ key, value }: ChartValue): string => `${key}=${value}`;
+
+const setFlags = (values: readonly ChartValue[]): string =>
+  values.map((value) => ` --set ${formatValue(value)}`).join('');
+
+/** Needs `addRepository`. An empty version selects the latest. */
+export const helmCommand = (
+  verb: string,
+  { name, namespace, chart, version, values }: HelmRelease,
+  flags = '',
+): string =>
+  `helm ${verb} ${name} lab/${chart}${version && ` --version ${version}`} -n ${namespace}${flags && ` ${flags}`}${setFlags(values)}`;
+
+/** The same without a configured repository. */
+export const directCommand = (verb: string, release: HelmRelease, flags = ''): string =>
+  helmCommand(verb, release, flags).replace(`lab/${release.chart}`, `${release.chart} --repo ${repository}`);
+
+export const prepareRelease = (release: HelmRelease): string =>
+  `ssh controlplane ${directCommand('upgrade --install', release, '--create-namespace --reset-values')}`;
+
+export const listReleases = (flags: string): string =>
+  withOutput(`helm list ${flags}`, tableColumns('NAMESPACE', 'REVISION', 'STATUS', 'CHART'));
+
+export const showVersions = ({ chart }: HelmRelease): string =>
+  withOutput(`helm search repo lab/${chart} --versions`, tableColumns('CHART VERSION', 'APP VERSION'));
+
+/** The defaults of a chart do not have the keys below an empty map, such as `resources: {}`. */
+export const showValueKeys = (chart: string, version: string, values: readonly ChartValue[]): string =>
+  withOutput(
+    `helm show values lab/${chart} --version ${version}`,
+    ...new Set(values.flatMap(({ key }) => yamlPath(key.replace(/^(resources|podLabels)\..*/, '$1')))),
+  );
+
+export const verifyReleaseStep = stepComment(
+  'Verify the version, the values and the Pods',
+  'CHART has the chart version. The values must be exactly those that the task requires.',
+);
+
+export const showRelease = ({ name, namespace, chart }: HelmRelease): string =>
+  script(
+    listReleases(`-n ${namespace}`),
+    `helm get values ${name} -n ${namespace}`,
+    withOutput(`kubectl get deployments -n ${namespace} -o name`, `/${name}-${chart}$`),
+    showRollout({ app: `${name}-${chart}`, namespace, replicas: 1 }),
+  );
+
+export const helmLink = (verb: string): DocsLink => ({
+  title: `helm ${verb}`,
+  url: `https://helm.sh/docs/helm/helm_${verb}/`,
+  search: `helm ${verb}`,
+});
+
+/** CEL for a list of lines, in which the memory limit after `prefix` is spelled as in `values`. */
+export function normalizeMemoryLimit(lines: string, prefix: string, values: readonly ChartValue[]): string {
+  const limit = values.find(({ key }) => key === memoryKey)?.value;
+  if (!limit) return lines;
+  const quantity = normalizeQuantity(`line.substring(${prefix.length})`, limit);
+  return `${lines}.map(line, line.startsWith("${prefix}") ? "${prefix}" + ${quantity} : line)`;
+}
+
+const flattenValues = `jq -r 'paths(type != "object" and type != "array") as $p | ($p | map(tostring) | join(".")) + "=" + (getpath($p) | tostring)'`;
+
+export function createVersionCheck({ name, namespace, chart, version }: HelmRelease): TaskCheck {
+  return {
+    id: 'version',
+    kind: 'host',
+    title: 'The release is deployed from the required chart version',
+    why: 'Helm uses the latest version of a chart unless it is told otherwise, and that can change the application.',
+    weight: 35,
+    host: 'controlplane',
+    run: {
+      release: `helm list -n ${namespace} -o json | jq -j '.[] | select(.name == "${name}") | .status + " " + .chart'`,
+    },
+    conditions: [
+      {
+        that: `release.stdout == "deployed ${chart}-${version}"`,
+        expect: `the release ${name} deployed from the required version of ${chart}`,
+        found: `release.stdout == "" ? "no release ${name} in namespace ${namespace}" : release.stdout`,
+      },
+    ],
+  };
+}
+
+/** Compares the computed values, so it does not matter whether they come from flags or from a file. */
+export function createValuesCheck(
+  { name, namespace, chart, version, values }: HelmRelease,
+  removed: readonly ChartValue[] = [],
+  origin = '',
+): TaskCheck {
+  const required = JSON.stringify(values.map(formatValue));
+  const actual = normalizeMemoryLimit('values.stdout.split("\\n")', `${memoryKey}=`, values);
+  const extra = `${actual}.filter(l, !(l in ${required}) && !(l in defaults.stdout.split("\\n")))`;
+  const unset = `defaults.stdout.split("\\n").map(l, l.split("=")[0]).filter(key, values.stdout != "" && key != "" && !${actual}.exists(l, l.startsWith(key + "="))).map(key, key + "=null")`;
+  return {
+    id: 'values',
+    kind: 'host',
+    title: 'The release has the required values, and no others',
+    why: 'Helm renders each revision from the values of the release, and any custom value overrides the default of the chart.',
+    weight: 45,
+    host: 'controlplane',
+    run: {
+      values: `helm get values ${name} -n ${namespace} --all -o json | ${flattenValues}`,
+      ...(removed.length > 0 && { custom: `helm get values ${name} -n ${namespace} -o json | ${flattenValues}` }),
+      defaults: `helm show values ${chart} --repo ${repository} --version ${version} | yq -o json | ${flattenValues}`,
+      drift: `helm get manifest ${name} -n ${namespace} | ${adminKubectl} diff -n ${namespace} -f -`,
+    },
+    conditions: [
+      ...values.map((value) => ({
+        that: `"${formatValue(value)}" in ${actual}`,
+        expect: `a value that sets ${plainText(value.effect)}${origin}`,
+        main: true,
+        found: `values.stdout == "" ? "the release does not exist" : (${actual}.filter(l, l.startsWith("${value.key}=")) + ["it is not set"])[0]`,
+      })),
+      ...removed.map(({ key }) => ({
+        that: `custom.stdout.split("\\n").filter(l, l.startsWith("${key}=")) == []`,
+        expect: `no custom value for ${key}`,
+      })),
+      expectNone(`${extra} + ${unset}`, "the chart's defaults for all other values"),
+      expectThat(
+        'values.stdout == "" || drift.stdout == ""',
+        'objects that match the release',
+        'an object was changed or deleted without Helm',
+      ),
+    ],
+  };
+}
+
+export function createReleaseRolloutCheck({ name, namespace, chart, version, values }: HelmRelease): TaskCheck {
+  const replicas = values.find(({ key }) => key === 'replicaCount')?.value ?? 1;
+  return {
+    id: 'available',
+    kind: 'converge',
+    title: 'The Pods of the new revision are available',
+    why: 'Helm reports a release as deployed when its objects are stored, even if its Pods do not start.',
+    weight: 20,
+    resource: 'deployments.apps',
+    namespace,
+    selector: `app.kubernetes.io/instance=${name}`,
+    within: 60,
+    conditions: [
+      {
+        that: `objects.exists(d, d.metadata.labels["helm.sh/chart"] == "${chart}-${version}" && rolloutComplete(d, ${replicas}))`,
+        expect: 'the chart version and the number of replicas of the required revision, all available',
+        found:
+          'size(objects) == 0 ? "no Deployment" : objects.map(d, d.metadata.labels["helm.sh/chart"] + " with " + describeRollout(d))[0]',
+      },
+    ],
+  };
+}

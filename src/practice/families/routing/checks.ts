@@ -1,0 +1,212 @@
+// The checks of a site: requests for each rule, and a comparison of all rules, which finds those that match too much.
+import type { CheckCondition } from '../../labs/checks/condition.ts';
+import type { ProbeSpec } from '../../labs/checks/probe.ts';
+import { expectValue, protectObjects, type TaskCheck } from '../checks.ts';
+import { plainText, presentItems } from '../text.ts';
+import { gatewayGroup, portName } from './objects.ts';
+import { type Backend, describeRequests, hostsOf, type Rule, type Site } from './site.ts';
+
+type Attempt = NonNullable<ProbeSpec['tries']>[number];
+
+export const resourceOf = (kind: string): string =>
+  kind === 'Ingress' ? 'ingresses.networking.k8s.io' : `${kind.toLowerCase()}s.${gatewayGroup}`;
+
+/** A request from outside the cluster. */
+export function requestTo(site: Site, to: Partial<Attempt['to']>): Attempt {
+  const { kind, parent, namespace, secret, host } = site;
+  const entry =
+    kind === 'Ingress'
+      ? { service: 'ingress-nginx-controller', namespace: 'ingress-nginx' }
+      : { gateway: parent.name, namespace: parent.namespace ?? namespace };
+  const port = secret ? { port: 443, tls: true } : { port: 80 };
+  return { from: { host: 'base' }, to: { ...entry, ...port, name: host, status: 200, ...to } };
+}
+
+function listRuleRequests(site: Site, { host, path, isExact, backend, condition, rewrite }: Rule): Attempt[] {
+  const query = condition?.type === 'query parameter' ? `?${condition.name}=${condition.value}` : '';
+  const headers = condition?.type === 'header' && { headers: { [condition.name]: condition.value } };
+  const subpath = `${path.replace(/\/$/, '')}/7`;
+  const body = rewrite ? `received ${rewrite}/7` : backend.name;
+  return presentItems([!rewrite && path, !isExact && subpath]).map((each) =>
+    requestTo(site, { name: host, path: each + query, body, ...headers }),
+  );
+}
+
+const targetOf = ({ kind, name, namespace }: Site) => ({ resource: resourceOf(kind), namespace, name });
+
+/** Weights are compared, because a sample of requests cannot tell 20% from 25%. */
+function createSplitCheck(site: Site, { backend }: Rule, canary: NonNullable<Rule['canary']>): TaskCheck {
+  const { percent } = canary;
+  const weighted = `a.name == "${backend.name}" && b.name == "${canary.backend.name}" && b.weight > 0 && a.weight * ${percent} == b.weight * ${100 - percent}`;
+  const splits = `routeRules(object).filter(r, r.backendRefs.exists(b, b.name == "${canary.backend.name}" && b.weight > 0))`;
+  return {
+    id: 'split',
+    kind: 'converge',
+    title: `${canary.backend.name} receives ${percent}% of the requests`,
+    why: 'Each backend of a rule receives its weight divided by the sum of the weights in that rule.',
+    weight: 30,
+    ...targetOf(site),
+    within: 20,
+    hold: 0,
+    conditions: [
+      {
+        that: `size(${splits}) > 0 && ${splits}.all(r, r.backendRefs.exists(a, r.backendRefs.exists(b, ${weighted})))`,
+        expect: `a rule that sends ${percent}% to ${canary.backend.name} and the rest to ${backend.name}`,
+        found: 'routeRules(object).map(r, r.backendRefs.map(b, b.name + " with weight " + string(b.weight)))',
+      },
+      {
+        that: 'parentStatuses(object).exists(p, hasCondition(p, "Accepted") && hasCondition(p, "ResolvedRefs"))',
+        expect: 'an accepted route whose references are resolved',
+        found: 'object.status.parents.map(p, p.conditions.map(c, c.type + "=" + c.status))',
+      },
+    ],
+  };
+}
+
+/** `worksAtStart` marks the rules that the user only has to preserve. */
+export function createRuleChecks(site: Site, worksAtStart: (rule: Rule) => boolean = () => false, within = 15) {
+  return site.rules.map((rule, i): TaskCheck => {
+    if (rule.canary) return createSplitCheck(site, rule, rule.canary);
+    const kept = worksAtStart(rule);
+    return {
+      id: `rule-${i + 1}`,
+      kind: 'probe',
+      title: `${rule.backend.name} receives ${plainText(describeRequests(rule))}`,
+      why: 'A request reaches a backend only if its host and path match a rule that names an existing Service port.',
+      weight: kept ? 10 : 30,
+      kept,
+      within,
+      tries: listRuleRequests(site, rule),
+    };
+  });
+}
+
+const listBackendSpellings = ({ name, port }: Backend): string[] => [`${name}:${port}`, `${name}:${portName}`];
+
+/** The equivalent lines for a rule. A prefix may end with a slash, and an Ingress may refer to a port by name. */
+function listRuleSpellings({ kind }: Site, rule: Rule): string[] {
+  const { host, path, isExact, condition, backend, canary, rewrite } = rule;
+  const paths = isExact || path === '/' ? [path] : [path, `${path}/`];
+  if (kind === 'Ingress') {
+    const matches = paths.map((each) => `${isExact ? 'Exact' : 'Prefix'} ${host}${each}`);
+    if (path === '/') matches.push(`ImplementationSpecific ${host}/`, `ImplementationSpecific ${host}`);
+    return matches.flatMap((match) => listBackendSpellings(backend).map((to) => `${match} to ${to}`));
+  }
+  const extra = condition ? ` ${condition.type} ${condition.name}=${condition.value}` : '';
+  const backends = presentItems([backend, canary?.backend]).map(({ name, port }) => `${name}:${port}`);
+  const action = `to ${backends.sort().join(' and ')}${rewrite ? ` with the filter URLRewrite to the prefix ${rewrite}` : ''}`;
+  return paths.map((each) => `${isExact ? 'Exact' : 'PathPrefix'} ${each}${extra} ${action}`);
+}
+
+function listRouteConditions(site: Site, mayOmitHostname: boolean): CheckCondition[] {
+  const { name, namespace = site.namespace, listener } = site.parent;
+  const hostnames = 'object.spec.?hostnames.orValue([])';
+  const port = listener === 'https' ? 443 : 80;
+  const selectsListener = listener ? ` && (p.sectionName == "${listener}" || p.port == ${port})` : '';
+  return [
+    {
+      that: `size(object.spec.parentRefs) > 0 && parentRefs(object).all(p, p.name == "${name}" && p.namespace == "${namespace}"${selectsListener})`,
+      expect: `${listener ? `only the listener ${listener} of ` : ''}the Gateway ${namespace}/${name} as the parent`,
+      found:
+        'parentRefs(object).map(p, p.namespace + "/" + p.name + " (listener: " + (p.sectionName == "" ? "all" : p.sectionName) + ")")',
+    },
+    {
+      that: `${hostnames} == ["${site.host}"]${mayOmitHostname ? ` || size(${hostnames}) == 0` : ''}`,
+      expect: `the hostname ${site.host}`,
+      found: hostnames,
+    },
+  ];
+}
+
+/** The annotations of ingress-nginx that rewrite, redirect, widen or reject requests. */
+const routingAnnotations =
+  'rewrite-target|app-root|upstream-vhost|(permanent|temporal|from-to-www)-redirect|use-regex|server-alias|default-backend|mirror-target|ssl-passthrough|auth-(type|url)|.*-source-range|.*-snippet';
+
+function listIngressConditions({ parent, defaultBackend }: Site): CheckCondition[] {
+  const found = 'has(object.spec.defaultBackend) ? describeIngressBackend(object.spec.defaultBackend) : "none"';
+  const allowed = defaultBackend ? listBackendSpellings(defaultBackend) : ['none'];
+  const annotations = 'object.metadata.?annotations.orValue({})';
+  const changes = `${annotations}.filter(key, key.matches("^nginx.*/(${routingAnnotations})$") && ${annotations}[key] != "false")`;
+  const className = `object.spec.?ingressClassName.orValue(${annotations}[?"kubernetes.io/ingress.class"].orValue("none"))`;
+  return [
+    { that: `size(${changes}) == 0`, expect: 'no annotation that changes how requests are routed', found: changes },
+    expectValue(className, parent.name, `the IngressClass ${parent.name}`),
+    {
+      that: `(${found}) in ${JSON.stringify(allowed)}`,
+      expect: defaultBackend ? `the default backend ${allowed[0]}` : 'no default backend',
+      found,
+    },
+  ];
+}
+
+function listTlsConditions(site: Site): CheckCondition[] {
+  const entries = 'ingressTls(object)';
+  // An entry without hosts applies to all of them.
+  const entriesFor = (host: string): string =>
+    `${entries}.filter(t, size(t.hosts) == 0 || t.hosts.exists(h, h in ["${host}", "${host.replace(/^[^.]+/, '*')}"]))`;
+  return (site.secret ? hostsOf(site) : []).map((host) => ({
+    that: `${entriesFor(host)}.map(t, t.secretName).distinct() == ["${site.secret}"]`,
+    expect: `TLS for ${host} with the Secret ${site.secret}`,
+    found: `${entries}.map(t, (t.secretName == "" ? "no Secret" : t.secretName) + " for [" + t.hosts.join(", ") + "]")`,
+  }));
+}
+
+/** The constraint that `createSiteCheck` grades. */
+export const forbidOtherRules = ({ kind }: Site): string =>
+  `Do not add ${kind === 'Ingress' ? 'Ingresses, rules, rewrites or redirects' : 'routes, rules or filters'} that are not required.`;
+
+const listCompetingKinds = ({ kind }: Site): string[] => (kind === 'Ingress' ? [kind] : [kind, 'GRPCRoute', 'Ingress']);
+
+/** An Ingress with the name of an HTTPRoute is the one that is being migrated. */
+function expectNoOtherRoutes({ name, namespace }: Site, kind: string, siblings: readonly string[]): CheckCondition {
+  const allowed = (kind === 'GRPCRoute' ? [] : [name, ...siblings]).map((each) => `${namespace}/${each}`);
+  const others = `every${kind}.map(o, o.metadata.namespace + "/" + o.metadata.name).filter(id, !(id in ${JSON.stringify(allowed)}))`;
+  return { that: `size(${others}) == 0`, expect: `no other ${kind}`, found: others };
+}
+
+/**
+ * `mayOmitHostname` is for a route whose listener already has the hostname. `siblings` names the other routes that the
+ * task requires.
+ */
+export function createSiteCheck(site: Site, mayOmitHostname = false, siblings: readonly string[] = []): TaskCheck {
+  const isIngress = site.kind === 'Ingress';
+  const lines = isIngress ? 'describeIngressRules(object)' : 'describeRouteRules(object)';
+  const spellings = site.rules.map((rule) => listRuleSpellings(site, rule));
+  const excess = `${lines}.filter(line, !(line in ${JSON.stringify(spellings.flat())}))`;
+  return {
+    id: 'definition',
+    kind: 'object',
+    title: `${site.kind} ${site.name} routes the required requests, and no others`,
+    why: 'Any difference in hosts, matches, backends or filters changes which requests arrive, and can expose internal endpoints.',
+    weight: 30,
+    ...targetOf(site),
+    with: Object.fromEntries(listCompetingKinds(site).map((kind) => [`every${kind}`, { resource: resourceOf(kind) }])),
+    conditions: [
+      ...(isIngress
+        ? [...listIngressConditions(site), ...listTlsConditions(site)]
+        : listRouteConditions(site, mayOmitHostname)),
+      ...spellings.map((each) => ({
+        that: `${lines}.exists(line, line in ${JSON.stringify(each)})`,
+        expect: `the rule ${each[0]}`,
+        found: lines,
+      })),
+      { that: `size(${excess}) == 0`, expect: 'no other rules', found: excess },
+      ...listCompetingKinds(site).map((kind) => expectNoOtherRoutes(site, kind, siblings)),
+    ],
+  };
+}
+
+/** Grades "Do not modify" for the Services, and for the Gateway or the Secret if they are protected. */
+export function protectSite({ namespace, parent, secret }: Site, hasGateway: boolean) {
+  const names = presentItems(['the Services', hasGateway && 'the Gateway', secret !== undefined && 'the Secret']);
+  const list = (word: string): string => names.join(', ').replace(/, (?=[^,]*$)/, ` ${word} `);
+  const check: TaskCheck = protectObjects(
+    `${list('and').replace('the', 'The')} are unchanged`,
+    'Other clients rely on these objects, so the routing rules must adapt to them.',
+    8,
+    { resource: 'services', namespace },
+    hasGateway && { resource: resourceOf('Gateway'), namespace: parent.namespace ?? namespace, name: parent.name },
+    secret !== undefined && { resource: 'secrets', namespace, name: secret },
+  );
+  return { constraint: `Do not modify ${list('or')}.`, check };
+}

@@ -1,0 +1,90 @@
+// The checks of the goal `config-file`.
+import type { CheckCondition } from '../../labs/checks/condition.ts';
+import { expectNone, protectObjects, type TaskCheck } from '../checks.ts';
+import { appArguments, deploymentTarget, type TaskApp } from '../deployment.ts';
+import { adminKubectl } from '../scripts.ts';
+import { type ConfigFileSpec, fileName, httpsPort, listChanges } from './nginxSite.ts';
+
+/** A kubelet drops its copy of an immutable ConfigMap only when no Pod on its node uses it. */
+export const listScaleCommands = (spec: TaskApp, kubectl = 'kubectl'): string[] => [
+  `${kubectl} scale ${appArguments(spec)} --replicas=0`,
+  `${kubectl} wait pods -n ${spec.namespace} -l app=${spec.app} --for=delete --timeout=1m`,
+  `${kubectl} scale ${appArguments(spec)} --replicas=${spec.replicas}`,
+];
+
+/** Tests each Pod behind the Service. With `restarts`, it first replaces the Pods, which then read the ConfigMap. */
+export function createBehaviorCheck(spec: ConfigFileSpec, restarts: boolean): TaskCheck {
+  const { app, namespace } = spec;
+  const kubectl = `${adminKubectl} -n ${namespace}`;
+  const slices = `${kubectl} get endpointslices -l kubernetes.io/service-name=${app} -o json`;
+  const addresses = `${slices} | jq -r ".items[].endpoints[]? | select(.conditions.ready) | .addresses[0]"`;
+  const changes = listChanges(spec);
+  const conditions = changes.map(({ id, result }): CheckCondition => {
+    const lines = `${id}.stdout.split("\\n").filter(line, line != "").distinct()`;
+    return {
+      that: `${lines} == ["${result}"] || error.stdout != ""`,
+      expect: `every Pod ${result}`,
+      found: `size(${lines}) == 0 ? "the Service has no ready Pod" : ${lines}.filter(line, line != "${result}").map(line, "a Pod " + line).join("; ")`,
+      main: true,
+    };
+  });
+  return {
+    id: restarts ? 'configured' : 'running',
+    kind: 'host',
+    title: restarts ? 'New Pods get the required configuration' : 'The running Pods use the required configuration',
+    why: restarts
+      ? 'Every new Pod reads the ConfigMap, so only a change to the ConfigMap lasts.'
+      : 'Each running NGINX keeps the configuration that it read when it last started or reloaded.',
+    weight: restarts ? 40 : 35,
+    host: 'controlplane',
+    run: {
+      rollout: `${restarts ? `${listScaleCommands(spec, adminKubectl).join('; ')}; ` : ''}sleep 5; ${kubectl} rollout status deployment ${app} --timeout=40s; sleep 5`,
+      error: `${kubectl} logs -l app=${app} 2>&1 | grep -o -m 1 "\\[emerg\\].*" || true`,
+      ...Object.fromEntries(
+        changes.map(({ id, test }) => [
+          id,
+          `for ip in $(${addresses}); do url=https://$ip:${httpsPort}; ${test}; done`,
+        ]),
+      ),
+    },
+    conditions: [
+      {
+        that: 'error.stdout == ""',
+        expect: 'a configuration with which NGINX starts',
+        found: 'error.stdout.trim()',
+        why: 'NGINX exits if its configuration is invalid.',
+      },
+      ...conditions,
+    ],
+  };
+}
+
+export function listProtectiveChecks(spec: ConfigFileSpec): TaskCheck[] {
+  const { app, namespace, configMap } = spec;
+  const target = { resource: 'configmaps', namespace, name: configMap };
+  const names = JSON.stringify(listChanges(spec).map(({ directive }) => directive));
+  const [old, current] = ['original', 'object'].map(
+    (each) => `nginxDirectives(${each}.?data[?"${fileName}"].orValue("")).filter(d, !(d.split(" ")[0] in ${names}))`,
+  );
+  const differences = `(${old}.filter(d, !(d in ${current})).map(d, "removed: " + d) + ${current}.filter(d, !(d in ${old})).map(d, "added: " + d))`;
+  return [
+    {
+      id: 'other-directives',
+      kind: 'object',
+      title: 'The rest of the configuration is unchanged',
+      why: 'Clients rely on the existing behavior of the server, so an unrelated change can break them.',
+      weight: 8,
+      kept: true,
+      ...target,
+      with: { original: { ...target, when: 'start' } },
+      conditions: [expectNone(differences, `no other changes to ${fileName}`)],
+    },
+    protectObjects(
+      'The Deployment and the Services are unchanged',
+      'The configuration belongs in the ConfigMap, and a restart is enough to load it.',
+      8,
+      { ...deploymentTarget(app, namespace), allowRecreate: true },
+      { resource: 'services', namespace },
+    ),
+  ];
+}

@@ -1,0 +1,77 @@
+// The saved record of a finished exam: the score and the time for each task.
+import type { Hostnames } from '#cluster/profiles/names.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import type { SavedResult } from './attempt.ts';
+import type { ExamDomain, PlaceholderValues } from '../labs/lab.ts';
+import type { CheckResult } from '../labs/score.ts';
+
+/** A write that was meant for one task, but was made in the cluster of another. */
+export interface WrongHostWrite {
+  action: 'created' | 'changed' | 'deleted';
+  /** Such as `StorageClass quick`, or the path of a file. */
+  target: string;
+  host: string;
+  /** The task to which `host` belongs. */
+  task: number;
+  /** `host` is another node of that task's cluster than the one that the task names. */
+  isOtherNode?: true;
+}
+
+export interface TaskRecord extends SavedResult {
+  n: number;
+  lab: string;
+  /** Set for a generated task. */
+  shape?: string;
+  title: string;
+  domain: ExamDomain;
+  competency: string;
+  weight: number;
+  /** The target time, in minutes. */
+  minutes: number;
+  values?: PlaceholderValues;
+  /** The hosts on which the task had to be solved. Missing in records from older versions. */
+  hosts?: readonly string[];
+  /** The hostnames that replaced those in the lab. Missing in records from older versions. */
+  hostnames?: Hostnames;
+  /** The milliseconds spent on this task. */
+  time: number;
+  opened: boolean;
+  /** The user changed the task's cluster or files. Older versions did not record it. */
+  changed?: true;
+  /** What the user did for this task on the hosts of other tasks. */
+  wrongHost?: readonly WrongHostWrite[];
+  flagged: boolean;
+  answered: boolean;
+  /** The user had opened the lab before. Older versions did not record it, so use `ExamReport` to find out. */
+  seen?: boolean;
+  /** The IDs of the built-in pages that the user opened during the task. */
+  pages?: readonly string[];
+  /** Out of 100. */
+  points: number;
+  results: readonly CheckResult[];
+}
+
+export interface ExamRecord {
+  /** For example `mock-a` or `random`. */
+  exam: string;
+  title: string;
+  seed: number;
+  practice: boolean;
+  /** Drawn from the user's selection rather than from all labs. */
+  part?: true;
+  startedAt: Instant;
+  /** When the exam was finished or ran out of time. */
+  at: Instant;
+  /** The elapsed time in milliseconds. `duration` is the time limit, also in milliseconds. */
+  time: number;
+  duration: number;
+  /** Out of 100. */
+  score: number;
+  /** The passing score. */
+  pass: number;
+  tasks: readonly TaskRecord[];
+  /** One line for each deviation from the plan. Missing in records from older versions. */
+  notes?: readonly string[];
+  /** The contents of the user's notepad. */
+  notepad?: string;
+}

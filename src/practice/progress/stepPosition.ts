@@ -1,0 +1,119 @@
+// The user's position in a lab that has steps. The open lab saves it as it is. Each tutorial keeps its own, which
+// names the step by its ID, because a later release can add or remove steps.
+import { getOwn } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import { type Tutorial, tutorialStepAt } from '../labs/steps/tutorial.ts';
+import type { SetupReport } from '../labs/steps/types.ts';
+
+export interface StepPosition {
+  /** The furthest page that has opened. 0 is the introduction, and the page after the last step is the closing page. */
+  page: number;
+  /** The earlier page at which to resume, while the user rereads it. */
+  viewed?: number;
+  /** Set if the step is complete, but the user has not moved on; `before` if it was complete when it opened. */
+  done?: 'here' | 'before';
+  /** The numbers of the steps that were skipped. */
+  skipped: readonly number[];
+  /** The number of hints that were shown in earlier steps. */
+  earlierHints: number;
+  /** The result of the current page's setup. */
+  setup: SetupReport;
+}
+
+export function positionAt(page: number, setup: SetupReport = { output: '', problems: [] }): StepPosition {
+  return { page, skipped: [], earlierHints: 0, setup };
+}
+
+export const viewedPageOf = ({ page, viewed = page }: StepPosition): number => viewed;
+
+interface SavedTutorialPosition extends Pick<StepPosition, 'done'> {
+  /** The ID of the tutorial. */
+  walk: string;
+  step: string;
+  /** The last completed step, while the user rereads `step`. */
+  passed?: string;
+  /** The user has moved past the last step. */
+  over?: true;
+}
+
+interface TutorialRecord {
+  /** The position at which the user switched to another tutorial. */
+  position?: SavedTutorialPosition;
+  /** When the tutorial was last finished. Earlier releases did not record it. */
+  finishedAt?: Instant;
+}
+
+export interface SavedTutorials {
+  /** The position in the tutorial that was opened last. */
+  walk?: SavedTutorialPosition;
+  tutorials?: Record<string, TutorialRecord>;
+}
+
+export type TutorialState = 'new' | 'started' | 'finished';
+
+const findSaved = ({ walk, tutorials }: SavedTutorials, id: string): SavedTutorialPosition | undefined =>
+  walk?.walk === id ? walk : tutorials?.[id]?.position;
+
+/** If the furthest step that the user has reached has left the tutorial, returns the ID of the step that replaces it. */
+export function findReplacementStep(saved: SavedTutorials, { id, movedSteps = {} }: Tutorial): string | undefined {
+  const position = findSaved(saved, id);
+  return position && getOwn(movedSteps, position.passed ?? position.step);
+}
+
+/** A step that a later release removed without a replacement counts as the first one. */
+export function tutorialPositionOf(saved: SavedTutorials, tutorial: Tutorial): StepPosition {
+  const { id, steps } = tutorial;
+  const replacement = findReplacementStep(saved, tutorial);
+  const { step, passed, done }: Partial<SavedTutorialPosition> =
+    replacement === undefined ? { ...findSaved(saved, id) } : { step: replacement };
+  const pageOf = (name?: string): number => Math.max(1, steps.findIndex((one) => one.id === name) + 1);
+  const page = Math.max(pageOf(step), pageOf(passed));
+  return { ...positionAt(page), ...(done && { done }), ...(pageOf(step) < page && { viewed: pageOf(step) }) };
+}
+
+/** A tutorial that the user is repeating counts as started. */
+export function tutorialStateOf(saved: SavedTutorials, id: string): TutorialState {
+  const position = findSaved(saved, id);
+  if (position) return position.over ? 'finished' : 'started';
+  return saved.tutorials?.[id]?.finishedAt === undefined ? 'new' : 'finished';
+}
+
+function ensureRecord(draft: SavedTutorials, id: string): TutorialRecord {
+  draft.tutorials ??= {};
+  draft.tutorials[id] ??= {};
+  return draft.tutorials[id];
+}
+
+/** Makes this tutorial the current one, and keeps the position in the previous one. */
+export function saveTutorialPosition(draft: SavedTutorials, tutorial: Tutorial, position: StepPosition): void {
+  const { page, viewed, done } = position;
+  const idAt = (number: number): string => tutorialStepAt(tutorial, number).id;
+  if (draft.walk && draft.walk.walk !== tutorial.id) ensureRecord(draft, draft.walk.walk).position = draft.walk;
+  delete draft.tutorials?.[tutorial.id]?.position;
+  draft.walk = { walk: tutorial.id, step: idAt(viewed ?? page), ...(done && { done }) };
+  if (viewed !== undefined) draft.walk.passed = idAt(page);
+}
+
+export function finishTutorial(draft: SavedTutorials, tutorial: Tutorial, now: Instant): void {
+  saveTutorialPosition(draft, tutorial, { ...positionAt(tutorial.steps.length), done: 'here' });
+  if (draft.walk) draft.walk.over = true;
+  ensureRecord(draft, tutorial.id).finishedAt = now;
+}
+
+/** Discards the positions in unfinished tutorials, whose steps depend on objects in the sandbox. `kept` are IDs. */
+export function forgetTutorialPositions(draft: SavedTutorials, kept: readonly string[]): void {
+  const isLost = (position?: SavedTutorialPosition): boolean => !position?.over && !kept.includes(position?.walk ?? '');
+  if (isLost(draft.walk)) delete draft.walk;
+  for (const record of Object.values(draft.tutorials ?? {})) if (isLost(record.position)) delete record.position;
+}
+
+/** Keeps the later finish time of each tutorial. Positions belong to a cluster, so they come from `own` only. */
+export function mergeTutorialRecords(own: SavedTutorials, other: SavedTutorials): Pick<SavedTutorials, 'tutorials'> {
+  const tutorials = new Map(Object.entries(own.tutorials ?? {}));
+  for (const [id, { finishedAt }] of Object.entries(other.tutorials ?? {})) {
+    const known = tutorials.get(id);
+    if (finishedAt !== undefined)
+      tutorials.set(id, { ...known, finishedAt: Math.max(finishedAt, known?.finishedAt ?? 0) });
+  }
+  return tutorials.size > 0 ? { tutorials: Object.fromEntries(tutorials) } : {};
+}

@@ -1,0 +1,100 @@
+// What a task, a tutorial, an exam or a day has changed: the states of skills, and the estimate.
+import type { Instant } from '#lib/sim/index.ts';
+import type { Skill } from '../../labs/index.ts';
+import type { ScoreRange } from './estimate.ts';
+import type { StudyModel, TaskResult } from './model.ts';
+import { listMissingEvidence, minEstimateTasks } from './requirements.ts';
+import { isFailure, type PracticeResult } from './results.ts';
+import { computeSkillProgress, type SkillState } from './skillStates.ts';
+import { findEndOfDay } from './sources.ts';
+
+/** The latest result of a task or a tutorial, the exam that ended at a time, or today. */
+export type ChangeSubject =
+  | { kind: 'lab' | 'test' | 'tutorial'; id: string }
+  | { kind: 'exam'; at: Instant }
+  | { kind: 'day' };
+
+export interface SkillChange extends Pick<Skill, 'id' | 'title' | 'domain'> {
+  before: SkillState;
+  state: SkillState;
+}
+
+export interface ProgressChanges {
+  /** All skills, including the unchanged ones. */
+  skills: readonly SkillChange[];
+  /** Undefined if the subject has added no evidence, or if the estimate has too few tasks. */
+  estimate?: { before: ScoreRange | undefined; after: ScoreRange };
+  /** The best earlier time in milliseconds: that of the lab, or that of the tests of the same skill and level. */
+  best?: number;
+  /** The subject is the first lab in which the user has earned full points. */
+  isFirstLab?: true;
+}
+
+/** The results of a subject, and the time of the last one. Later results are ignored. */
+interface ResultSet {
+  at: Instant;
+  includes(result: PracticeResult): boolean;
+}
+
+function findResults(model: StudyModel, subject: ChangeSubject): ResultSet {
+  if (subject.kind === 'day') return { at: model.now, includes: ({ at }) => at >= model.dayStart };
+  if (subject.kind === 'exam') {
+    const end = Math.min(subject.at, model.now);
+    return { at: end, includes: ({ kind, at }) => kind === 'exam' && at === end };
+  }
+  const isSubject = ({ kind, id }: PracticeResult): boolean => kind === subject.kind && id === subject.id;
+  const last = [...model.history.results, ...model.tutorialResults].findLast(isSubject);
+  return { at: last?.at ?? model.now, includes: (result) => isSubject(result) && result.at === last?.at };
+}
+
+function findBestTime({ tasks }: StudyModel, results: ResultSet): number | undefined {
+  const task = tasks.findLast(results.includes);
+  if (!task) return undefined;
+  // The practice that continues a test starts with a part of the work done.
+  const continuesTest = (id: string): boolean => tasks.some((one) => one.kind === 'test' && one.id === id);
+  const isComparable = ({ kind, id, skills, lab }: TaskResult): boolean =>
+    task.kind === 'test'
+      ? kind === 'test' && skills[0] === task.skills[0] && lab.difficulty === task.lab.difficulty
+      : kind === 'lab' && id === task.id && !continuesTest(id);
+  const times = tasks
+    .filter((one) => one !== task && one.at <= task.at && isComparable(one) && !isFailure(one) && one.minutes > 0)
+    .map(({ minutes }) => Math.round(minutes * 60_000));
+  return times.length > 0 ? Math.min(...times) : undefined;
+}
+
+function describeSubject(model: StudyModel, subject: ChangeSubject) {
+  const results = findResults(model, subject);
+  const isKnownAfter = ({ at }: PracticeResult): boolean => at <= results.at;
+  const isKnownBefore = (result: PracticeResult): boolean => isKnownAfter(result) && !results.includes(result);
+  return { results, daysAgo: model.daysSince(results.at), isKnownAfter, isKnownBefore };
+}
+
+/** Both sides are computed for the day of the subject, so that nothing fades or becomes due in between. */
+export function listSkillChanges(model: StudyModel, subject: ChangeSubject): SkillChange[] {
+  const { daysAgo, isKnownAfter, isKnownBefore } = describeSubject(model, subject);
+  return [...model.skills.values()].map(({ id, title, domain, results }): SkillChange => {
+    const stateWith = (isKnown: typeof isKnownAfter): SkillState =>
+      computeSkillProgress(results.filter(isKnown), (at) => model.daysSince(at) - daysAgo).state;
+    return { id, title, domain, before: stateWith(isKnownBefore), state: stateWith(isKnownAfter) };
+  });
+}
+
+export function computeChanges(model: StudyModel, subject: ChangeSubject): ProgressChanges {
+  const { results, daysAgo, isKnownAfter, isKnownBefore } = describeSubject(model, subject);
+  const dayStart = findEndOfDay(model.sources, daysAgo + 1) + 1;
+  const scoreWith = (isKnown: typeof isKnownAfter): ScoreRange | undefined => {
+    const estimate = model.estimateWith((one) => !one.withdrawn && isKnown(one), dayStart);
+    const isKnownWell =
+      estimate.results.length >= minEstimateTasks && listMissingEvidence(model, estimate).length === 0;
+    return isKnownWell ? estimate.scoreOf() : undefined;
+  };
+  const after = model.estimate.results.some(results.includes) ? scoreWith(isKnownAfter) : undefined;
+  const best = subject.kind === 'lab' || subject.kind === 'test' ? findBestTime(model, results) : undefined;
+  const firstLab = model.history.results.find(({ kind, points }) => kind === 'lab' && points === 100);
+  return {
+    skills: listSkillChanges(model, subject),
+    ...(after && { estimate: { before: scoreWith(isKnownBefore), after } }),
+    ...(best !== undefined && { best }),
+    ...(subject.kind === 'lab' && firstLab && results.includes(firstLab) && { isFirstLab: true }),
+  };
+}

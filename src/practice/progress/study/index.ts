@@ -1,0 +1,45 @@
+// The public API of the skill model: standings, readiness, and the study plan.
+export { dailyMinutesRange, experienceLevels } from '../index.ts';
+export {
+  type ChangeSubject,
+  computeChanges,
+  listSkillChanges,
+  type ProgressChanges,
+  type SkillChange,
+} from './changes.ts';
+export type { ScoreRange } from './estimate.ts';
+export { chooseFinalCheckTask, countRecentFinalChecks, finalCheckItem } from './finalChecks.ts';
+export type { LabRecommendation } from './labPicker.ts';
+export { listHeldLabs, nameExam } from './mockExams.ts';
+export { StudyModel } from './model.ts';
+export {
+  chooseTest,
+  findNextStep,
+  findSkillTest,
+  listTestSubjects,
+  resolveTestSubject,
+  type SkillStep,
+  type TestChoice,
+  type TestRequest,
+} from './nextStep.ts';
+export { buildStudyCalendar, buildStudyPlan, buildTomorrowsPlan, type StudyCalendar, type StudyPlan } from './plan.ts';
+export { isPending, type PlanItem, targetOf } from './planItems.ts';
+export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness } from './readiness.ts';
+export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
+export { isFailure, isMiss } from './results.ts';
+export { formatDay, parseDay } from './schedule.ts';
+export { listDecidedTasks, ranOutOfTime, wasAttempted } from './scoring.ts';
+export { rankBySkills, rankLostTasks } from './setbacks.ts';
+export { isProven, levelOf, type SkillLevel, skillLevels, type SkillState } from './skillStates.ts';
+export { findEndOfDay, type GeneratedTaskSource } from './sources.ts';
+export { computeDrillStanding, type DrillStanding, dueLabs, groupRunsByDrill, isLabDue } from './standings.ts';
+export { findTestInDomain, findUnseenIncident, shuffleSkills } from './tests.ts';
+export { explainMissingVim, listAvailableDrills, listBlockedDrills, listBlockedTutorials } from './vimLessons.ts';
+export {
+  computeDrillStatistics,
+  type DrillStatistics,
+  findSprintRecord,
+  isSprintDrill,
+  listSprints,
+  sprintRound,
+} from './sprints.ts';

@@ -1,0 +1,103 @@
+// Schedules the placement test and the mock exams, and keeps the labs of a planned exam unseen.
+import { examMinutes, type ExamPlan } from '../../labs/index.ts';
+import type { StudyModel } from './model.ts';
+import { countDifferentTasks } from './requirements.ts';
+import { findExamDay, formatDay } from './schedule.ts';
+import { generatedTasksOf } from './sources.ts';
+
+/** The English name of an exam. Saved results and `--json` keep the titles of earlier releases. */
+export function nameExam({ id, title, minutes }: { id: string; title: string; minutes?: number }): string {
+  if (id === 'placement') return 'First exam';
+  return id === 'generated' && minutes !== undefined ? `${minutes}-minute exam` : title;
+}
+
+export interface MockExam {
+  id: string;
+  title: string;
+  date: string;
+  minutes: number;
+}
+
+/** The days before the real exam on which to take a mock exam. */
+const mockExamLeadDays = [24, 17, 10, 3];
+const minDaysBetweenExams = 4;
+/** Without an exam date, the weekly mock exams start after this many different tasks. */
+const tasksBeforeWeeklyExams = 30;
+/** With an exam date, this many allow a mock exam in the first three days of practice. */
+const tasksBeforeEarlyExam = 10;
+
+/** Day 0 was a Thursday. */
+const nextSaturday = (day: number): number => day + ((9 - (day % 7)) % 7);
+
+function listMockExamDays(model: StudyModel, examDay: number | undefined): number[] {
+  const { today } = model;
+  // Today's work does not add a mock exam to today's list, where it would replace everything else.
+  const tasksBy = (day: number): number =>
+    countDifferentTasks(model.tasks.filter(({ at }) => day > today || at < model.dayStart));
+  const lastExam = model.pastExams.findLast(({ part }) => !part);
+  const earliest = Math.max(today, lastExam ? model.sources.day(lastExam.at) + minDaysBetweenExams : today);
+  const saturday = nextSaturday(earliest);
+  const weekly = [saturday, saturday + 7].filter((day) => tasksBy(day) >= tasksBeforeWeeklyExams).slice(0, 1);
+  const results = [...model.tasks, ...model.drillResults, ...model.tutorialResults, ...model.pastExams];
+  const firstDay = model.sources.day(results.reduce((first, { at }) => Math.min(first, at), model.now));
+  // A user with few results would learn little from an early mock exam. The limit is measured from the first day of
+  // practice, so that an announced exam stays as it comes closer.
+  const isUseful = (day: number, i: number): boolean =>
+    i === mockExamLeadDays.length - 1 || day > firstDay + 2 || tasksBy(day) >= tasksBeforeEarlyExam;
+  const days = examDay === undefined ? weekly : mockExamLeadDays.map((lead) => examDay - lead).filter(isUseful);
+  return days.filter((day) => day >= earliest);
+}
+
+/** A bundled exam is planned only while this share of its tasks is unseen. */
+const minUnseenShare = 0.75;
+/** Without an exam date, the reserved exam follows this many others. */
+const examsBeforeReserved = 3;
+
+export function needsPlacementTest(model: StudyModel): boolean {
+  const { goal, exams } = model.progress;
+  const hasExperience = goal?.experience === 'some' || goal?.experience === 'exam-soon';
+  const hasPracticed = model.tasks.some((task) => !model.wasDoneToday(task));
+  const isMeasured = exams.length + model.estimate.results.length > 0;
+  return hasExperience && !isMeasured && !hasPracticed && findExamDay(model) !== model.today;
+}
+
+/** The bundled exam for the user's first mock exam. Undefined once they have taken one. */
+function findFirstExam(model: StudyModel): ExamPlan | undefined {
+  if (model.pastExams.some(({ part }) => !part)) return undefined;
+  const isUnseen = ({ lab }: { lab: string }): boolean => !model.history.hasMet(lab);
+  return model.sources
+    .exams()
+    .find(({ reserved, tasks }) => !reserved && tasks.filter(isUnseen).length >= tasks.length * minUnseenShare);
+}
+
+/**
+ * The first mock exam is a bundled one, and later ones are generated. A reserved exam is kept for the last mock exam
+ * before the exam date.
+ */
+export function scheduleMockExams(model: StudyModel): MockExam[] {
+  const { sources, progress } = model;
+  const examDay = findExamDay(model);
+  const reserved = sources
+    .exams()
+    .find(({ id, reserved }) => reserved && !progress.exams.some(({ exam }) => exam === id));
+  const isLast = (day: number): boolean =>
+    examDay === undefined
+      ? model.pastExams.filter(({ part }) => !part).length >= examsBeforeReserved
+      : day === examDay - Math.min(...mockExamLeadDays);
+  const drawn =
+    generatedTasksOf(sources).families.length > 0
+      ? { id: 'generated', title: 'Generated exam', minutes: examMinutes }
+      : { id: 'random', title: 'Random exam', minutes: examMinutes };
+  return listMockExamDays(model, examDay).map((day, i) => {
+    const { id, title, minutes } =
+      (isLast(day) ? reserved : undefined) ?? (i === 0 ? findFirstExam(model) : undefined) ?? drawn;
+    return { id, title, date: formatDay(day), minutes };
+  });
+}
+
+/** The IDs of the labs of the first mock exam, if it is planned. Without an exam date, it is always ahead. */
+export function listHeldLabs(model: StudyModel): Set<string> {
+  const exam = findFirstExam(model);
+  const isPlanned = findExamDay(model) === undefined || scheduleMockExams(model).some(({ id }) => id === exam?.id);
+  return new Set(isPlanned ? exam?.tasks.map(({ lab }) => lab) : []);
+}

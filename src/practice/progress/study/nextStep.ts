@@ -1,0 +1,110 @@
+// What to start for one skill, or for `cka-lab test`.
+import { domains, isDomain, type LabOutline, parseIncidentId, type Syllabus } from '../../labs/index.ts';
+import { findLabForSkill } from './labPicker.ts';
+import type { StudyModel } from './model.ts';
+import { buildStudyPlan } from './plan.ts';
+import { findBeginnerSyllabus, isPending, type PlanItem } from './planItems.ts';
+import { listLackingDomains } from './requirements.ts';
+import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
+import { findTest, findTestAmong, findTestInDomain, rankSkillsForTest, shuffleSkills } from './tests.ts';
+import { listAvailableTutorials } from './vimLessons.ts';
+
+export type SkillStep = Pick<PlanItem, 'kind' | 'id' | 'title' | 'minutes'>;
+
+/** A task whose main skill it is, if there is one. A beginner gets only what the tutorials have covered. */
+export function findSkillTest(model: StudyModel, skill: string): TaskOutline | undefined {
+  const search = { skill, prefersGenerated: true, syllabus: findBeginnerSyllabus(model) };
+  const accepts = (task: TaskOutline): boolean => task.skills?.[0] === skill && !parseIncidentId(task.id);
+  return findTest(model, { ...search, accepts }) ?? findTest(model, search);
+}
+
+/** The exercise that takes a skill to its next state. A user with experience starts with a lab, not with the tutorial. */
+export function findNextStep(model: StudyModel, skill: string): SkillStep | undefined {
+  const { nextStep } = model.progressOf(skill);
+  const needsTutorial = nextStep === 'tutorial' && (model.progress.goal?.experience ?? 'new') === 'new';
+  const toStep = (kind: SkillStep['kind'], found?: Omit<SkillStep, 'kind'>): SkillStep | undefined =>
+    found && { kind, id: found.id, title: found.title, minutes: found.minutes };
+  const tutorial = needsTutorial
+    ? listAvailableTutorials(model.sources).find(({ skills }) => skills.includes(skill))
+    : undefined;
+  const test = nextStep === 'test' ? findSkillTest(model, skill) : undefined;
+  return toStep('tutorial', tutorial) ?? toStep('test', test) ?? toStep('lab', findLabForSkill(model, skill));
+}
+
+export interface TestRequest {
+  /** The ID of a skill, a family or a domain, or of a generated task or an incident. */
+  subject?: string | undefined;
+  seed?: number | undefined;
+}
+
+export interface TestChoice {
+  task: LabOutline;
+  /** False if the user has met the task in the last two weeks. A test of it can still prove its skills. */
+  isEvidence: boolean;
+  /** The user has asked for a particular task that they have just seen. */
+  isPractice: boolean;
+  /** Set if the test is on today's list. */
+  item?: PlanItem;
+}
+
+export const listTestSubjects = ({ skills, sources }: StudyModel): string[] => [
+  ...skills.keys(),
+  ...generatedTasksOf(sources).families.map(({ id }) => id),
+  ...new Set([...skills.values()].map(({ domain }) => domain)),
+];
+
+/** A domain can also be named by its title, or by one word of its ID. Any other subject is returned as it is. */
+export function resolveTestSubject(model: StudyModel, subject: string): string {
+  if (listTestSubjects(model).includes(subject)) return subject;
+  const toWords = (text: string): string =>
+    text
+      .toLowerCase()
+      .match(/[\p{L}\d]+/gu)
+      ?.join(' ') ?? '';
+  const isNamed = ([id, title]: [string, string]): boolean =>
+    [id, title, ...id.split('-')].map(toWords).includes(toWords(subject));
+  return Object.entries(domains).find(isNamed)?.[0] ?? subject;
+}
+
+function findRequestedTest(model: StudyModel, request: TestRequest, syllabus?: Syllabus): TaskOutline | undefined {
+  const { subject, seed } = request;
+  const search = { seed, syllabus };
+  if (subject === undefined) {
+    const [lacking] = seed === undefined ? listLackingDomains(model) : [];
+    const ranked = seed === undefined ? rankSkillsForTest(model) : shuffleSkills(model, seed);
+    const skills = ranked.filter(({ id }) => !syllabus || model.progressOf(id).state !== 'not-started');
+    return (lacking && findTestInDomain(model, lacking, search, skills)) ?? findTestAmong(model, skills, search)?.task;
+  }
+  if (isDomain(subject)) return findTestInDomain(model, subject, search);
+  return findTest(model, {
+    ...search,
+    ...(model.skills.has(subject) ? { skill: subject, prefersGenerated: true } : { family: subject }),
+  });
+}
+
+/** A beginner who asks for a test gets one that the tutorials have covered, if there is one. A seed draws the same for all. */
+function drawTest(model: StudyModel, request: TestRequest): TaskOutline | undefined {
+  const syllabus = request.seed === undefined ? findBeginnerSyllabus(model) : undefined;
+  return (syllabus && findRequestedTest(model, request, syllabus)) ?? findRequestedTest(model, request);
+}
+
+/** Without a subject or a seed, it is the first test on today's list. Undefined if nothing tests the subject. */
+export function chooseTest(model: StudyModel, request: TestRequest): TestChoice | undefined {
+  const { subject, seed } = request;
+  const outline = subject === undefined ? undefined : model.findOutline(subject);
+  const named = outline && isDrawn(outline) ? outline : undefined;
+  const item =
+    named || (subject ?? seed) === undefined
+      ? buildStudyPlan(model).items.find(
+          (one) =>
+            one.kind === 'test' &&
+            isPending(one) &&
+            one.id === (subject ?? one.id) &&
+            one.id !== model.progress.opened?.lab,
+        )
+      : undefined;
+  const task = item ? model.findOutline(item.id) : (named ?? drawTest(model, request));
+  if (!task) return undefined;
+  const isEvidence = !model.history.isRecent(task, model.now) && task.id !== model.progress.opened?.lab;
+  return { task, isEvidence, isPractice: !isEvidence && !item && (named ?? seed) !== undefined, ...(item && { item }) };
+}

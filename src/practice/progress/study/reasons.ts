@@ -1,0 +1,104 @@
+// Why an item is in the plan, as a value that can be translated, and in English.
+import { domains, type ExamDomain } from '../../labs/index.ts';
+
+interface SkillName {
+  /** The skill's ID and its English title. */
+  skill: string;
+  title: string;
+}
+
+export const nameSkill = ({ id, title }: { id: string; title: string }): SkillName => ({ skill: id, title });
+
+type PlanCause =
+  /** `weight` is the domain's share of the exam. `strength` is in percent. */
+  | { kind: 'new-lab'; domain: ExamDomain; weight: number }
+  | ({ kind: 'untested-skill'; domain: ExamDomain; weight: number } & SkillName)
+  | ({ kind: 'weak-skill'; domain: ExamDomain; weight: number; strength: number } & SkillName)
+  | { kind: 'missing-domain'; domain: ExamDomain }
+  | ({ kind: 'missing-domain'; domain: ExamDomain } & SkillName)
+  | { kind: 'failed-lab' | 'copied-lab' | 'due-lab'; daysAgo: number }
+  | ({ kind: 'practiced-skill' | 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
+  | { kind: 'lost-points'; lost: number; weight: number }
+  | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' } & SkillName)
+  | { kind: 'tutorial'; summary: string }
+  | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'lookup-drill' | 'incident' | 'mock-exam' | 'placement' }
+  | { kind: 'final-check' | 'exam-slips' }
+  /** Today's round of drills, of which too few are solved. */
+  | { kind: 'unfinished-drills'; solved: number; needed: number }
+  /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
+  | { kind: 'done' | 'unsolved' | 'copied' | 'in-progress' | 'abandoned' | 'withdrawn' }
+  | { kind: 'lost-test'; points: number };
+
+const formatDaysAgo = (days: number): string => (days < 1 ? 'today' : days === 1 ? 'yesterday' : `${days} days ago`);
+
+const describeDomain = ({ domain, weight }: { domain: ExamDomain; weight: number }): string =>
+  `${domains[domain]} is ${weight}% of the exam.`;
+
+const describeSetback = ({ title }: SkillName): string => `You did not solve your last two tasks on "${title}".`;
+
+const fixedTexts = {
+  'early-review': 'No lab on your topics so far is new or due. This one is due next.',
+  'new-drills': 'Short, timed tasks build the speed that the exam requires.',
+  'lookup-drill': 'In the exam, you copy examples from kubernetes.io. If you are offline, skip it at no cost.',
+  'final-check': 'Verify a finished answer, as in the last minutes of the exam.',
+  'exam-slips': 'Finished answers lost points in your last exam. Practice finding such mistakes.',
+  'due-drills': 'These drills are due for review.',
+  incident: 'As in the exam, you have to find the cause without knowing the topic.',
+  'mock-exam': 'Take it in one sitting. Exams count most toward your estimate.',
+  placement: 'One short task in each domain shows where to start.',
+  done: '',
+  unsolved: 'Not solved.',
+  copied: 'Solved with the solution. It returns tomorrow.',
+  'in-progress': 'In progress.',
+  withdrawn: 'You have withdrawn this result.',
+  abandoned: 'You ended this exam at its start, so it does not count toward your estimate.',
+};
+
+function describeCause(cause: PlanCause): string {
+  switch (cause.kind) {
+    case 'new-lab':
+      return `${describeDomain(cause)} You have not tried this lab yet.`;
+    case 'untested-skill':
+      return `${describeDomain(cause)} The skill "${cause.title}" is untested.`;
+    case 'weak-skill':
+      return `${describeDomain(cause)} The skill "${cause.title}" is at ${cause.strength}%.`;
+    case 'missing-domain':
+      return `Your estimate needs a test in ${domains[cause.domain]}.`;
+    case 'failed-lab':
+      return `You tried this task ${formatDaysAgo(cause.daysAgo)} but did not solve it on your own.`;
+    case 'copied-lab':
+      return `You solved this lab with the solution ${formatDaysAgo(cause.daysAgo)}. Now try it on your own.`;
+    case 'practiced-skill':
+      return `You practiced "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. Full points in a test prove the skill.`;
+    case 'lost-test':
+      return `You scored ${cause.points} of 100.`;
+    case 'due-lab':
+      return `You solved this lab ${formatDaysAgo(cause.daysAgo)}, and it is due for review.`;
+    case 'failed-skill':
+      return `You lost points on "${cause.title}" ${formatDaysAgo(cause.daysAgo)}, and have practiced it since.`;
+    case 'due-skill':
+      return `The skill "${cause.title}" was proven ${formatDaysAgo(cause.daysAgo)}, and is due again.`;
+    case 'lost-points':
+      return `You lost ${cause.lost} of ${cause.weight} points on this task in your last exam.`;
+    case 'easier-lab':
+      return `${describeSetback(cause)} This lab is easier.`;
+    case 'smaller-page':
+      return `${describeSetback(cause)} This page is a smaller step.`;
+    case 'smaller-drill':
+      return `${describeSetback(cause)} This drill is a smaller step.`;
+    case 'unfinished-drills':
+      return `Skipped drills do not count. You have solved ${cause.solved} of the ${cause.needed} that complete this item.`;
+    case 'tutorial':
+      return cause.summary;
+    default:
+      return fixedTexts[cause.kind];
+  }
+}
+
+export interface PlanExplanation {
+  cause: PlanCause;
+  /** The cause in one line of English. */
+  why: string;
+}
+
+export const explain = (cause: PlanCause): PlanExplanation => ({ cause, why: describeCause(cause) });

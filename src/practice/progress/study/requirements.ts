@@ -1,0 +1,99 @@
+// What an estimate needs, and what the verdict `ready` needs in addition.
+import { domainWeights, type ExamDomain } from '../../labs/index.ts';
+import type { ExamRecord, TaskRecord } from '../index.ts';
+import { examDomains } from '../../labs/lab.ts';
+import type { Estimate } from './estimate.ts';
+import type { StudyModel, TaskResult } from './model.ts';
+import { sumOf } from './practiceLevel.ts';
+import { isAbandoned, ranOutOfTime } from './scoring.ts';
+
+export const passMark = 66;
+
+/** With fewer tasks, an estimate is too uncertain to lead a screen or to have a verdict. */
+export const minEstimateTasks = 10;
+
+export const placementTest = { id: 'placement', title: 'Placement test', minutes: 25 };
+
+/** An estimate needs a result in every domain. Every test is at exam level, but older results may not be. */
+const requiredAtExamLevel = 3;
+
+const requiredExams = { minutes: 60, days: 21 };
+
+export type ReadinessGap =
+  /** There is no estimate yet: too few results at exam level, or none in these domains. */
+  | { kind: 'exam-level-tasks'; count: number; needed: number }
+  | { kind: 'domains'; domains: readonly ExamDomain[] }
+  /** The range of the estimate starts below the pass mark, or would do so with the withdrawn results. */
+  | { kind: 'score' | 'withdrawn'; low: number; needed: number }
+  /** Too few minutes of timed, mostly unseen exams of several domains in the last `days`. */
+  | { kind: 'exam-minutes'; minutes: number; needed: number; days: number }
+  /** The latest of those exams were not passed. */
+  | { kind: 'exam-score'; score: number; needed: number };
+
+export const countDifferentTasks = (tasks: readonly TaskResult[]): number => new Set(tasks.map(({ id }) => id)).size;
+
+/** The placement test gives an estimate even if the user skips a task, or has no time left for it. */
+function listUnreachedDomains(model: StudyModel, { results }: Estimate): ExamDomain[] {
+  const exam = model.pastExams.findLast(
+    ({ exam, startedAt }) => exam === placementTest.id && results.some((one) => one.startedAt === startedAt),
+  );
+  if (!exam || isAbandoned(exam)) return [];
+  const isTaken = ranOutOfTime(exam) || exam.tasks.filter(({ opened }) => opened).length > exam.tasks.length / 2;
+  const isUnreached = (task: TaskRecord): boolean => !task.withdrawn && !results.some(({ id }) => id === task.lab);
+  return isTaken ? exam.tasks.filter(isUnreached).map(({ domain }) => domain) : [];
+}
+
+export function listMissingEvidence(model: StudyModel, estimate: Estimate = model.estimate): ReadinessGap[] {
+  const unreached = listUnreachedDomains(model, estimate);
+  const known = new Set([...unreached, ...estimate.results.map(({ lab }) => lab.domain)]);
+  const domains = examDomains.filter((domain) => !known.has(domain));
+  if (domains.length > 0) return [{ kind: 'domains', domains }];
+  const count = unreached.length + estimate.results.filter(({ isExamLevel }) => isExamLevel).length;
+  return count < requiredAtExamLevel ? [{ kind: 'exam-level-tasks', count, needed: requiredAtExamLevel }] : [];
+}
+
+/** The domains in which the estimate lacks a test, the largest first. */
+export function listLackingDomains(model: StudyModel): ExamDomain[] {
+  const [gap] = listMissingEvidence(model);
+  const isLacking = (domain: ExamDomain): boolean =>
+    gap?.kind === 'domains'
+      ? gap.domains.includes(domain)
+      : !model.estimate.results.some(({ lab, isExamLevel }) => isExamLevel && lab.domain === domain);
+  return gap ? examDomains.filter(isLacking).sort((a, b) => domainWeights[b] - domainWeights[a]) : [];
+}
+
+const weightOf = (tasks: readonly TaskRecord[]): number => sumOf(tasks, ({ weight }) => weight);
+
+/** An exam counts with the time spent. A passed one counts with its time limit, so that speed is no disadvantage. */
+const countMinutes = ({ score, pass, time, duration }: ExamRecord): number =>
+  (score >= pass ? duration : time) / 60_000;
+
+/** The latest exams that add up to the required minutes must be passed, both as a whole and in their unseen tasks. */
+export function listMissingExams(model: StudyModel): ReadinessGap[] {
+  const unseenIn = ({ tasks }: ExamRecord): TaskRecord[] =>
+    tasks.filter((task) => !model.history.seenInExams.has(task));
+  const qualifies = (exam: ExamRecord): boolean =>
+    !exam.practice &&
+    exam.at <= model.now &&
+    model.daysSince(exam.at) <= requiredExams.days &&
+    !isAbandoned(exam) &&
+    new Set(exam.tasks.map(({ domain }) => domain)).size > 1 &&
+    weightOf(unseenIn(exam)) > weightOf(exam.tasks) / 2;
+  const exams = model.pastExams.filter(qualifies).sort((a, b) => b.at - a.at);
+  const taken = Math.floor(sumOf(exams, countMinutes));
+  if (taken < requiredExams.minutes)
+    return [{ kind: 'exam-minutes', minutes: taken, needed: requiredExams.minutes, days: requiredExams.days }];
+  // A score weighs as much as its time limit, or ending a failed exam early would hide it behind an earlier one.
+  let [minutes, whole, unseen] = [0, 0, 0];
+  for (const exam of exams) {
+    if (minutes >= requiredExams.minutes) break;
+    const [length, tasks] = [exam.duration / 60_000, unseenIn(exam)];
+    minutes += length;
+    whole += length * exam.score;
+    const pointsOf = ({ weight, legacy, points }: TaskRecord): number =>
+      weight * (legacy ? 100 * legacy.score : points);
+    unseen += (length * sumOf(tasks, pointsOf)) / weightOf(tasks);
+  }
+  const score = Math.round((10 * Math.min(whole, unseen)) / minutes) / 10;
+  return score < passMark ? [{ kind: 'exam-score', score, needed: passMark }] : [];
+}

@@ -1,0 +1,83 @@
+// Scores an attempt or an exam task for the plan, and decides which tasks of an exam show what the user can do.
+import type { Instant } from '#lib/sim/index.ts';
+import { type ExamRecord, isPlausibleTime, type LabAttempt, type TaskRecord } from '../index.ts';
+import { grades } from './memory.ts';
+import { sumOf } from './practiceLevel.ts';
+import { type PracticeResult, weights } from './results.ts';
+import type { TaskOutline } from './sources.ts';
+
+export interface ScoredTask extends PracticeResult {
+  lab: TaskOutline;
+  startedAt: Instant;
+  /** Out of 100. */
+  points: number;
+  /** The user had seen the solution. */
+  helped: boolean;
+  withdrawn: boolean;
+}
+
+/** Help costs nothing, but a task that needed it is repeated sooner. */
+const masteryAfter = { hints: 0.7, solution: 0.2 };
+
+export function scoreAttempt(attempt: LabAttempt, lab: TaskOutline): ScoredTask {
+  const { startedAt, at, points, time, hints, mode } = attempt;
+  const [helped, target] = [attempt.helped === true, Math.max(1, lab.minutes)];
+  // Only tests have always left out the time away.
+  const isTimed = !attempt.untimed && (mode === 'test' || isPlausibleTime(time, target));
+  const minutes = isTimed ? time / 60_000 : 0;
+  return {
+    kind: mode ?? 'lab',
+    id: lab.id,
+    lab,
+    startedAt,
+    at,
+    points,
+    helped,
+    withdrawn: attempt.withdrawn === true,
+    score: (points / 100) * (helped ? masteryAfter.solution : hints > 0 ? masteryAfter.hints : 1),
+    grade: points < 100 || helped ? grades.again : hints === 0 && minutes <= target ? grades.easy : grades.hard,
+    minutes,
+    target,
+    weight: weights.lab,
+  };
+}
+
+export const scoreExamTask = (
+  { startedAt, at, practice }: ExamRecord,
+  task: TaskRecord,
+  lab: TaskOutline,
+): ScoredTask => ({
+  ...scoreAttempt(
+    { lab: lab.id, startedAt, at, points: task.points, time: task.time, hints: 0 },
+    { ...lab, minutes: task.minutes },
+  ),
+  kind: 'exam',
+  withdrawn: task.withdrawn === true,
+  lab,
+  weight: practice ? weights.practiceExam : weights.exam,
+});
+
+const wasOnlyRead = ({ points, time, minutes }: TaskRecord): boolean => points === 0 && time < minutes * 15_000;
+
+/** Whether the user ended the exam near its start, without points. The app opens the first task by itself. */
+export function isAbandoned({ tasks }: ExamRecord): boolean {
+  const opened = tasks.filter((task) => task.opened);
+  return opened.every(wasOnlyRead) && (opened.length <= 1 || opened.length < tasks.length / 3);
+}
+
+export const ranOutOfTime = ({ tasks, duration }: ExamRecord): boolean =>
+  sumOf(tasks, ({ time }) => time) >= 0.9 * duration;
+
+export const wasAttempted = (task: TaskRecord): boolean =>
+  task.changed === true || task.wrongHost !== undefined || (task.opened && !wasOnlyRead(task));
+
+/**
+ * The tasks whose points show what the user can do. Those that time did not allow are left to the pace. A task that was
+ * skipped with time to spare counts as 0, unless the user ended the exam near its start.
+ */
+export function listDecidedTasks(exam: ExamRecord): readonly TaskRecord[] {
+  const { tasks } = exam;
+  if (isAbandoned(exam) || ranOutOfTime(exam)) return tasks.filter(wasAttempted);
+  const opened = tasks.filter((task) => task.opened);
+  return opened.length >= tasks.length / 3 ? tasks : opened;
+}

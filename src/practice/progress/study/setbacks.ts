@@ -1,0 +1,82 @@
+// What to practice after a setback: the tasks that lost points in an exam, and smaller steps after two failures.
+import type { Instant } from '#lib/sim/index.ts';
+import type { ExamRecord, TaskRecord } from '../index.ts';
+import type { LabOutline } from '../../labs/index.ts';
+import type { StudyModel } from './model.ts';
+import { isFailure } from './results.ts';
+import type { SkillStanding } from './practiceLevel.ts';
+
+export interface LostTask {
+  task: TaskRecord;
+  lab: LabOutline;
+  /** In exam points. */
+  lost: number;
+}
+
+/**
+ * The tasks that lost points, most useful first. A loss counts half if the task was never opened, and down to half if
+ * its skills are otherwise strong.
+ */
+export function rankLostTasks(model: StudyModel, { tasks }: ExamRecord): LostTask[] {
+  const priorityOf = ({ task, lab, lost }: LostTask): number =>
+    lost * (task.opened ? 1 : 0.5) * (1 + model.needOf(model.skillsOf(lab)));
+  return tasks
+    .flatMap((task) => {
+      const lab = task.points < 100 && !task.withdrawn ? model.findSameTask(task.lab, task.outline) : undefined;
+      return lab ? [{ task, lab, lost: task.weight * (1 - task.points / 100) }] : [];
+    })
+    .sort((a, b) => priorityOf(b) - priorityOf(a));
+}
+
+/** The drills or pages that share one of the skills. Those that match the earlier skills come first. */
+export function rankBySkills<Item extends { skills?: readonly string[] }>(
+  items: readonly Item[],
+  skills: readonly string[],
+): Item[] {
+  const matchOf = (item: Item): number =>
+    (item.skills ?? []).reduce(
+      (sum, id, i) => sum + (skills.includes(id) ? 1 / (skills.indexOf(id) + 1) / (i + 1) : 0),
+      0,
+    );
+  return items.filter((item) => matchOf(item) > 0).sort((a, b) => matchOf(b) - matchOf(a));
+}
+
+/** The labs that were solved with the solution on the user's last day with a task. They return whatever time is left. */
+export function listCopiedLabs(model: StudyModel): LabOutline[] {
+  const earlier = model.tasks.filter(({ at }) => at < model.dayStart);
+  const lastDay = model.daysSince(earlier.at(-1)?.at ?? model.now);
+  const first = earlier.findLastIndex(({ at }) => model.daysSince(at) > lastDay) + 1;
+  const latest = new Map(earlier.slice(first).map((task) => [task.id, task]));
+  return [...latest.values()].flatMap(
+    ({ id, points, helped }) => (helped && points === 100 && model.findSameTask(id)) || [],
+  );
+}
+
+export interface StuckSkill {
+  skill: SkillStanding;
+  /** The lab of the second failure. */
+  lab: LabOutline;
+  /** The time of the second failure. */
+  at: Instant;
+  /** False once the user has done another exercise on the skill, or has spent a later day on other tasks. */
+  needsSmallerStep: boolean;
+}
+
+const stuckDays = 3;
+
+/** The skills whose last two tasks were both failed, the second of them recently. The latest failure comes first. */
+export function findStuckSkills(model: StudyModel): StuckSkill[] {
+  return [...model.skills.values()]
+    .flatMap((skill) => {
+      const [first, second] = skill.tasks.filter(({ skills }) => skills[0] === skill.id).slice(-2);
+      if (!first || !second || !isFailure(first) || !isFailure(second)) return [];
+      const age = model.daysSince(second.at);
+      const lab = age < stuckDays ? model.findSameTask(second.id) : undefined;
+      if (!lab) return [];
+      const hasMovedOn = model.tasks.some(({ at }) => model.daysSince(at) > 0 && model.daysSince(at) < age);
+      const last = skill.results.at(-1);
+      const needsSmallerStep = last?.at === second.at && last.kind === second.kind && !hasMovedOn;
+      return [{ skill, lab, needsSmallerStep, at: second.at }];
+    })
+    .sort((a, b) => b.at - a.at);
+}

@@ -1,0 +1,113 @@
+// What the study model reads: the content, the progress and the clock.
+import type { Instant } from '#lib/sim/index.ts';
+import {
+  type DocsPage,
+  type Drill,
+  type ExamPlan,
+  type IncidentCatalog,
+  type Lab,
+  type LabOutline,
+  outlineIncident,
+  parseIncidentId,
+  type Skill,
+  type Tutorial,
+} from '../../labs/index.ts';
+import { generateTask, outlineGeneratedTask } from '../../families/index.ts';
+import { parseGeneratedId } from '../../families/id.ts';
+import { listTaskFamilies } from '../../families/families.ts';
+import type { UserProgress } from '../index.ts';
+import { isCoreGoal, isCoreSkill } from '../../families/core.ts';
+import { dayLength } from './memory.ts';
+
+/** A lab, an incident with the IDs of its faults, or a generated task with its shape. */
+export interface TaskOutline extends LabOutline {
+  faults?: readonly string[];
+  shape?: string;
+  /** As in the outline of a generated task. */
+  topic?: string;
+}
+
+export const isDrawn = ({ faults, shape }: TaskOutline): boolean => faults !== undefined || shape !== undefined;
+
+export interface GeneratedTaskSource {
+  families: readonly { id: string; skills: readonly string[] }[];
+  /** Undefined if the ID is not that of a generated task. */
+  outline(id: string): TaskOutline | undefined;
+  /** Whether a core goal has this main skill, and whether a task has a core goal. A source without any omits it. */
+  core?: { hasSkill(skill: string): boolean; hasTask(task: TaskOutline): boolean };
+  /** The whole task. A source that has only outlines omits it. */
+  build?(id: string): Lab | undefined;
+}
+
+/** A `SessionStore` provides all of these. */
+export interface StudySources {
+  skills(): readonly Skill[];
+  labs(): readonly Lab[];
+  findLab(id: string): Lab | undefined;
+  drills(): readonly Drill[];
+  pages(): readonly DocsPage[];
+  tutorials(): readonly Tutorial[];
+  exams(): readonly ExamPlan[];
+  incidents(): IncidentCatalog;
+  generatedTasks?: GeneratedTaskSource | undefined;
+  findMissingVim?(): { installCommand: string } | undefined;
+  readProgress(): UserProgress;
+  now(): Instant;
+  day(at: Instant): number;
+}
+
+/** A search for a test draws hundreds of tasks, and the model is rebuilt for every screen. */
+const generatedCache = new Map<string, TaskOutline>();
+const builtCache = new Map<string, Lab>();
+
+const builtInTasks: GeneratedTaskSource = {
+  get families() {
+    return listTaskFamilies();
+  },
+  core: {
+    hasSkill: (skill) => isCoreSkill(skill),
+    hasTask({ shape = '' }) {
+      const [family = '', goal = ''] = shape.split('/');
+      return isCoreGoal(family, goal);
+    },
+  },
+  outline(id) {
+    const options = generatedCache.has(id) ? undefined : parseGeneratedId(id);
+    if (options) generatedCache.set(id, outlineGeneratedTask(options));
+    return generatedCache.get(id);
+  },
+  build(id) {
+    const options = builtCache.has(id) ? undefined : parseGeneratedId(id);
+    if (options) builtCache.set(id, generateTask(options));
+    return builtCache.get(id);
+  },
+};
+
+export const generatedTasksOf = ({ generatedTasks = builtInTasks }: StudySources): GeneratedTaskSource =>
+  generatedTasks;
+
+const incidentCache = new WeakMap<IncidentCatalog, Map<string, TaskOutline | undefined>>();
+
+/** The outline of an incident or a generated task. Undefined for any other ID. */
+export function outlineDrawnTask(sources: StudySources, id: string): TaskOutline | undefined {
+  const options = parseIncidentId(id);
+  if (!options) return generatedTasksOf(sources).outline(id);
+  const catalog = sources.incidents();
+  const outlines = incidentCache.get(catalog) ?? new Map<string, TaskOutline | undefined>();
+  incidentCache.set(catalog, outlines);
+  if (!outlines.has(id)) outlines.set(id, outlineIncident(catalog, options));
+  return outlines.get(id);
+}
+
+/** The last instant of an earlier day in the user's calendar, in which days can differ in length. */
+export function findEndOfDay(sources: StudySources, daysAgo: number): Instant {
+  const now = sources.now();
+  const day = sources.day(now) - daysAgo;
+  let [before, after] = [now - (daysAgo + 2) * dayLength, now];
+  while (after - before > 1) {
+    const middle = Math.floor((before + after) / 2);
+    if (sources.day(middle) <= day) before = middle;
+    else after = middle;
+  }
+  return before;
+}

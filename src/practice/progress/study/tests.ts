@@ -1,0 +1,179 @@
+// Chooses tests: which skill needs one, and which generated task or incident tests it.
+import { fnv32, seededInt } from '#lib/sim/index.ts';
+import {
+  type ExamDomain,
+  formatIncidentId,
+  type IncidentOptions,
+  parseIncidentId,
+  type Syllabus,
+} from '../../labs/index.ts';
+import { formatGeneratedId } from '../../families/id.ts';
+import { maxIncidentSeed } from '../../labs/incidents/id.ts';
+import { never } from './history.ts';
+import type { StudyModel } from './model.ts';
+import type { SkillStanding } from './practiceLevel.ts';
+import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
+import { isFailure } from './results.ts';
+import { generatedTasksOf, type TaskOutline } from './sources.ts';
+
+interface TestSearch {
+  skill?: string;
+  family?: string;
+  /** Draws the same task for every user. */
+  seed?: number | undefined;
+  /** The placement test samples the whole curriculum: it has no preference for core goals, and includes topics. */
+  isPlacement?: boolean;
+  /** Set if the user has asked for the skill. */
+  prefersGenerated?: boolean;
+  accepts?(task: TaskOutline): boolean;
+  /** Limits the search to generated tasks that need nothing else. */
+  syllabus?: Syllabus | undefined;
+}
+
+/** The number of seeds that a search tries for a test and for any new incident, and of tasks that it builds. */
+const searchLength = { test: 400, incident: 24, built: 8 };
+
+/** The first incident with new faults among a fixed series, so that the choice stays the same until it is done. */
+export function findUnseenIncident(model: StudyModel, { seed, ...options }: IncidentOptions): TaskOutline | undefined {
+  for (let i = 0; i < searchLength.incident; i++) {
+    const incident = model.findOutline(formatIncidentId({ ...options, seed: seed + i * 100_000 }));
+    if (incident && model.isUnseen(incident)) return incident;
+  }
+  return undefined;
+}
+
+const listSubjects = ({ topic, skills = [] }: TaskOutline, { isPlacement }: TestSearch): readonly string[] =>
+  isPlacement && topic ? [topic, ...skills] : skills;
+
+/** Tasks at exam level. An incident with one fault is at that level, and tests only a troubleshooting skill. */
+function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskOutline> {
+  const { skill, family, seed, accepts, syllabus } = search;
+  const families = generatedTasksOf(model.sources).families.filter(
+    ({ id, skills }) => id === family || skills.some((own) => own === skill),
+  );
+  const hasIncidents =
+    !syllabus &&
+    model.skills.get(skill ?? '')?.domain === 'troubleshooting' &&
+    model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
+  // The seeds follow the week, so that today's list stays the same and a shape returns with other names.
+  const first = seed ?? fnv32(`test/${Math.floor(model.today / 7)}`) % 1_000_000;
+  for (let i = 0; i < searchLength.test; i++) {
+    const next = (first + i) % (maxIncidentSeed + 1);
+    const ids = [
+      ...families.map(({ id }) => formatGeneratedId({ family: id, level: 2, seed: next })),
+      // An ID with a layer would be found sooner, but would tell the user where to look.
+      ...(hasIncidents ? [formatIncidentId({ level: 1, seed: next })] : []),
+    ];
+    for (const task of ids.map((id) => model.findOutline(id)))
+      if (task && (skill === undefined || listSubjects(task, search).includes(skill)) && (accepts?.(task) ?? true))
+        yield task;
+  }
+}
+
+/** Building a task takes milliseconds, so only the first few shapes are compared with the syllabus. */
+function* listTaughtCandidates(model: StudyModel, search: TestSearch, syllabus: Syllabus): Generator<TaskOutline> {
+  const shapes = new Set<string | undefined>();
+  for (const task of listCandidates(model, search)) {
+    if (shapes.has(task.shape) || task.skills?.some((id) => model.progressOf(id).state === 'not-started')) continue;
+    const lab = generatedTasksOf(model.sources).build?.(task.id);
+    if (!lab || syllabus.findLabGaps(lab).length === 0) yield task;
+    if (shapes.add(task.shape).size === searchLength.built) return;
+  }
+}
+
+/**
+ * Prefers a new task, then one whose main skill it is, then the goal that the user has met least, and then a core goal.
+ * If no task is new, it is the one that was met longest ago.
+ */
+export function findTest(model: StudyModel, search: TestSearch): TaskOutline | undefined {
+  const { history } = model;
+  let best: { task: TaskOutline; ranks: number[] } | undefined;
+  const { skill, syllabus, isPlacement } = search;
+  const { core } = generatedTasksOf(model.sources);
+  const prefersCore = !isPlacement && (skill === undefined || core?.hasSkill(skill));
+  for (const task of syllabus ? listTaughtCandidates(model, search, syllabus) : listCandidates(model, search)) {
+    const main = isPlacement ? listSubjects(task, search)[0] : (task.topic ?? task.skills?.[0]);
+    const position = Number(skill !== undefined && main !== skill);
+    // An incident can be repaired without the skill.
+    const isIncident = Number(search.prefersGenerated === true && parseIncidentId(task.id) !== undefined);
+    const rarity = Number(prefersCore === true && core?.hasTask(task) === false);
+    const ranks =
+      search.seed === undefined
+        ? [
+            Math.max(0, history.lastMet(task)),
+            position,
+            isIncident,
+            history.countGoal(task),
+            rarity,
+            Number(history.hasMet(task.id)),
+          ]
+        : [position];
+    const difference = best && ranks.map((rank, i) => rank - (best?.ranks[i] ?? 0)).find(Boolean);
+    if (!best || (difference ?? 0) < 0) best = { task, ranks };
+    if (ranks.every((rank) => rank === 0)) break;
+  }
+  return best?.task;
+}
+
+/** The days between lost points and the next test, so that the test shows whether the lesson has lasted. */
+const retestDays = 3;
+
+/** Undefined unless the skill's next step is a test, and that is due. A test follows practice on a later day. */
+export function explainDueTest(model: StudyModel, skill: SkillStanding): PlanExplanation | undefined {
+  const { state, nextStep, lastTest, lastSolve } = model.progressOf(skill.id);
+  if (nextStep !== 'test' || state === 'proven' || !lastSolve || model.daysSince(lastSolve.at) < 1) return undefined;
+  if (!lastTest)
+    return explain({ kind: 'practiced-skill', daysAgo: model.daysSince(lastSolve.at), ...nameSkill(skill) });
+  const daysAgo = model.daysSince(lastTest.at);
+  if (daysAgo < retestDays) return undefined;
+  return explain({ kind: isFailure(lastTest) ? 'failed-skill' : 'due-skill', daysAgo, ...nameSkill(skill) });
+}
+
+/**
+ * The skills that are due for a test come first, and the proven ones last. Then come the untested skills of core goals,
+ * and then the one with the most to gain.
+ */
+export function rankSkillsForTest(model: StudyModel): SkillStanding[] {
+  const rankOf = (skill: SkillStanding): number => {
+    const { state, lastTest } = model.progressOf(skill.id);
+    const isCore = !lastTest && generatedTasksOf(model.sources).core?.hasSkill(skill.id);
+    const group = explainDueTest(model, skill) ? Number(state === 'due') : state === 'proven' ? 3 : 2;
+    return group * 100 - (isCore ? 50 : 0) - skill.points * (1 - model.estimate.strengthOf(skill.id));
+  };
+  const ranked = [...model.skills.values()].map((skill) => ({ skill, rank: rankOf(skill) }));
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ skill }) => skill);
+}
+
+/** A new task on the first of these skills that has one, or else the task that was met longest ago. */
+export function findTestAmong(
+  model: StudyModel,
+  skills: readonly SkillStanding[],
+  search: TestSearch = {},
+): { skill: SkillStanding; task: TaskOutline } | undefined {
+  let oldest: { skill: SkillStanding; task: TaskOutline; at: number } | undefined;
+  for (const skill of skills) {
+    const task = findTest(model, { ...search, skill: skill.id });
+    if (!task) continue;
+    const at = search.seed === undefined ? model.history.lastMet(task) : never;
+    if (at === never) return { skill, task };
+    if (!oldest || at < oldest.at) oldest = { skill, task, at };
+  }
+  return oldest;
+}
+
+/** A task that is evidence for the domain. Without `skills`, they are ranked by need, or else by the seed. */
+export function findTestInDomain(
+  model: StudyModel,
+  domain: ExamDomain,
+  search: TestSearch = {},
+  skills: readonly SkillStanding[] = search.seed === undefined
+    ? rankSkillsForTest(model)
+    : shuffleSkills(model, search.seed),
+): TaskOutline | undefined {
+  const accepts = (task: TaskOutline): boolean => task.domain === domain && (search.accepts?.(task) ?? true);
+  const own = skills.filter((skill) => skill.domain === domain);
+  return findTestAmong(model, own, { ...search, accepts })?.task;
+}
+
+export const shuffleSkills = (model: StudyModel, seed: number): SkillStanding[] =>
+  [...model.skills.values()].sort((a, b) => seededInt(2 ** 30, seed, a.id) - seededInt(2 ** 30, seed, b.id));

@@ -1,0 +1,163 @@
+// Adapts a simulated cluster for labs: administrator access, advancing time, and forking.
+import { download } from '#kubernetes/addons/published.ts';
+import type { Transport } from '#kubernetes/client/index.ts';
+import { Cluster } from '#cluster/index.ts';
+import { copyClusterState } from '#cluster/copy.ts';
+import { bastionOf, workHostOf, selectedReleaseOf } from '#cluster/state.ts';
+import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
+import type { LabCommandResult, LabCluster } from '../labs/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import { EndlessWait, runToCompletion } from '../terminal/scripts/driver.ts';
+import type { ProgramClock } from '../terminal/scripts/process.ts';
+import { createDisposableShell, runCheckScript, runScriptOnHost } from './scripts/run.ts';
+import type { WaitAnswers } from '../terminal/scripts/unattended.ts';
+
+/** How long a cluster must go without a write to count as settled, and the size of each clock step while waiting. */
+const quietPeriod = 30_000;
+const settleStep = 5_000;
+
+/** Wraps the transport to the API server. */
+export type TransportWrapper = (server: Transport) => Transport;
+
+const credential = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;
+
+/** `around` wraps the transport that kubectl uses. */
+export function createLabWorld(cluster: Cluster, around?: TransportWrapper): LabCluster {
+  const client = cluster.client('cka-lab', credential);
+  const bastion = bastionOf(cluster.state);
+  const copy = (): Cluster => new Cluster(copyClusterState(cluster.state), false);
+  return {
+    get now() {
+      return cluster.now;
+    },
+    get client() {
+      cluster.catchUp();
+      return client;
+    },
+    hosts: cluster.state.hosts,
+    base: workHostOf(cluster.state),
+    ...(bastion ? { bastion } : {}),
+    get past() {
+      return cluster.state.recording;
+    },
+    record: (watched) => cluster.record(watched),
+    advance: (until) => cluster.advance(until),
+    retryNow: () => cluster.retryNow(),
+    settle: (limit) => settle(cluster, limit),
+    kubectl: (argv, files) => runKubectlInCluster(cluster, argv, files, around),
+    shell: (host, text) => runScriptOnHost(cluster, host, text),
+    script: (script, timeout) => runCheckScript(cluster, script, timeout),
+    reboot: (host) => cluster.reboot(host),
+    fork: () => createLabWorld(copy()),
+    forkShell: (host) => createDisposableShell(copy(), host),
+  };
+}
+
+function settle(cluster: Cluster, limit: Instant): void {
+  let revision = -1;
+  for (let still = 0; still < quietPeriod && cluster.now < limit; still += settleStep) {
+    cluster.advance(Math.min(cluster.now + settleStep, limit));
+    if (cluster.state.etcd.revision !== revision) still = 0;
+    revision = cluster.state.etcd.revision;
+  }
+}
+
+const notFoundError = (operation: string, path: string): Error =>
+  Object.assign(new Error(`${operation} ${path}: no such file or directory`), { code: 'ENOENT' });
+
+/** A read-only file system with these files. */
+function createReadOnlyFiles(files: Readonly<Record<string, string>>): KubectlFileSystem {
+  const read = (path: string): string => {
+    const text = files[path.replace(/^\.\//, '')];
+    if (text === undefined) throw notFoundError('open', path);
+    return text;
+  };
+  return {
+    readFile: read,
+    stat: (path) => {
+      const within = Object.keys(files).some((name) => name.startsWith(`${path}/`));
+      if (!within && files[path] === undefined) throw notFoundError('stat', path);
+      return { directory: within, size: files[path]?.length ?? 0, mode: 0o644 };
+    },
+    readDir: (path) =>
+      Object.keys(files).flatMap((name) => (name.startsWith(`${path}/`) ? [name.slice(path.length + 1)] : [])),
+    writeFile: (path) => {
+      throw notFoundError('open', path);
+    },
+    mkdir: () => {},
+    remove: () => {},
+  };
+}
+
+/** This kubectl runs on no host, so it cannot open a port. */
+const adminAnswers: WaitAnswers = { listen: () => ({ port: 0, error: 'bind: operation not permitted' }) };
+
+/** The path where kubeadm writes the administrator's kubeconfig. */
+const adminConf = '/etc/kubernetes/admin.conf';
+
+/**
+ * An administrator's connection to a cluster. `connect` returns the API server regardless of the address in the
+ * kubeconfig.
+ */
+export interface AdminConnection {
+  kubeconfig: string;
+  connect: KubectlEnvironment['connect'];
+  time: ProgramClock;
+  /** How long a command may wait, in milliseconds. Defaults to one day. */
+  timeout?: number;
+  version?: string;
+}
+
+/** Runs kubectl with access to these files and returns its exit status and output. */
+export function runKubectlAsAdmin(
+  { kubeconfig, connect, time, timeout, version }: AdminConnection,
+  argv: readonly string[],
+  files: Readonly<Record<string, string>>,
+): LabCommandResult {
+  const result: LabCommandResult = { status: 0, stdout: '', stderr: '' };
+  const environment: KubectlEnvironment = {
+    stdout: (text) => {
+      result.stdout += text;
+    },
+    stderr: (text) => {
+      result.stderr += text;
+    },
+    files: createReadOnlyFiles({ ...files, [adminConf]: kubeconfig }),
+    env: { KUBECONFIG: adminConf },
+    cwd: '/',
+    home: '/root',
+    user: 'root',
+    version,
+    terminal: false,
+    fetch: download,
+    connect,
+    now: () => time.now,
+  };
+  try {
+    result.status = runToCompletion(run(argv, environment), time, adminAnswers, { total: timeout });
+  } catch (error) {
+    if (!(error instanceof EndlessWait)) throw error;
+    environment.stderr(`error: the command ${error.message}\n`);
+    result.status = 1;
+  }
+  return result;
+}
+
+function runKubectlInCluster(
+  cluster: Cluster,
+  argv: readonly string[],
+  files: Readonly<Record<string, string>>,
+  around: TransportWrapper = (server) => server,
+): LabCommandResult {
+  const kubeconfig =
+    cluster.state.hosts.map((host) => host.files[adminConf]?.text).find((text) => text !== undefined) ?? '';
+  const connection: AdminConnection = {
+    kubeconfig,
+    connect: () => cluster.transport && around(cluster.transport),
+    time: cluster,
+    version: selectedReleaseOf(cluster.state).kubectlBuild.gitVersion,
+  };
+  const result = runKubectlAsAdmin(connection, argv, files);
+  cluster.settle();
+  return result;
+}

@@ -1,0 +1,396 @@
+// The user's terminal: a stack of nested shells with their hosts and history. Runs one command line at a time.
+import type { Transport } from '#kubernetes/client/index.ts';
+import type { Cluster } from '#cluster/index.ts';
+import { allMachines } from '#cluster/state.ts';
+import type { HostState } from '#linux/host/index.ts';
+import {
+  createHostCommands,
+  buildLoginEnvironment,
+  SimulatedHostMachine,
+  type HostMachine,
+  type CommandEnvironment,
+  getUserAccount,
+  startupScript,
+} from '#node/commands/index.ts';
+import {
+  type ShellFileSystem,
+  type ShellCommand,
+  type ShellIo,
+  takeJobNotices,
+  type ShellMachine,
+  type DriverProgram,
+  CallbackSink,
+  ShellInterpreter,
+  type Shell,
+  type InputSource,
+  TerminalSource,
+  TextSource,
+  isIncompleteCommand,
+  type ShellWindowSize,
+} from '#linux/shell/index.ts';
+import { getOwn } from '#lib/json.ts';
+import type { ServeWait } from '#lib/sim/index.ts';
+import { createCompletionRunner } from './completion/runner.ts';
+import { type LineCompletions, completeLine } from './completion/index.ts';
+import { type HistoryExpansionResult, expandHistory } from './historyExpansion.ts';
+import { expandPrompt } from './prompt.ts';
+import { createCommandEnvironment, withHostPrograms } from './commandEnvironment.ts';
+import { withFileWatch, runWithFileWatch } from './hostFileWatcher.ts';
+import { LineObserver } from './lineObserver.ts';
+import { applyShellChanges, loginOf } from './login.ts';
+import { runInstantly } from './scripts/unattended.ts';
+import { readHistoryFile, HistoryTracker } from './shellHistory.ts';
+import { diffShellState, restoreShellState, type ShellStateDiff, snapshotShell } from './shellState.ts';
+import { takeUnseenNotices } from '#cluster/notices.ts';
+
+/** The saved state of one shell. */
+export interface SavedShell {
+  host: string;
+  user: string;
+  cwd: string;
+  /** The host's boot ID. If it has changed, the host was rebooted and the shell is gone. */
+  boot?: string;
+  /** The user's changes to variables, aliases, functions and options. */
+  memory?: ShellStateDiff;
+  /** The command history. `typed` counts the lines not yet written to the history file. */
+  history?: string[];
+  typed?: number;
+}
+
+/** The terminal state that persists between runs of the program. */
+export interface TerminalState {
+  /** The shells, the outermost first. */
+  shells: SavedShell[];
+  /** Older versions had one history for all shells. */
+  history?: string[];
+  /** The most recent screen output. */
+  screen?: string;
+  /** How many of the changes in the cluster's `login` the first shell has applied. */
+  appliedChanges?: number;
+  /** The app's second and later tabs. */
+  otherTabs?: TerminalState[];
+  /** Identifies the tab among those of all windows. */
+  tabId?: string;
+}
+
+export const newTerminal = (): TerminalState => ({ shells: [] });
+
+/** The terminal's dependencies. `cluster` may return a different object for each command line. */
+export interface TerminalDeps {
+  cluster(): Cluster;
+  connect(server: string): Transport | undefined;
+  window(): ShellWindowSize;
+  readonly beforeSsh?: CommandEnvironment['beforeSsh'];
+  /** Programs that exist only in this terminal, on every host. */
+  readonly programs?: Readonly<Record<string, ShellCommand>> | undefined;
+  /** The file system to use when the first shell runs on the user's own computer. */
+  readonly files?: ShellFileSystem | undefined;
+}
+
+/** 128 + SIGTERM */
+const sigtermStatus = 143;
+
+export class UserTerminal {
+  readonly state: TerminalState;
+  readonly observer = new LineObserver();
+  private readonly shells: Shell[] = [];
+  /** The initial snapshot of each shell. */
+  private readonly fresh = new WeakMap<Shell, ReturnType<typeof snapshotShell>>();
+  private readonly typed = new HistoryTracker();
+  private readonly cluster = (): Cluster => this.surroundings.cluster();
+
+  constructor(
+    private readonly surroundings: TerminalDeps,
+    kept: TerminalState = newTerminal(),
+  ) {
+    const land = this.environment();
+    const hostCommands = createHostCommands({
+      enter: (machine, cwd, isLogin, environment) => this.push(machine, cwd, isLogin, environment),
+    });
+    const installed = { ...hostCommands, ...surroundings.programs };
+    const login = loginOf(this.cluster().state);
+    const first = { host: login.host, user: login.user, cwd: getUserAccount(login.user).home };
+    const { history: common, ...state } = kept;
+    this.state = state;
+    for (const { host, user, cwd, boot, memory, history = common, typed = history?.length ?? 0 } of state.shells
+      .length > 0
+      ? state.shells
+      : [first as SavedShell]) {
+      const found = land.hosts().find(({ name }) => name === host);
+      if (this.shells.length > 0 && boot !== undefined && found?.facts.bootID !== boot) break;
+      if (!found) continue;
+      this.push(
+        new SimulatedHostMachine(land, found, user, installed, () => this.surroundings.window(), surroundings.files),
+        cwd,
+      );
+      if (memory) restoreShellState(this.shell, memory);
+      if (history) this.shell.history.splice(0, Number.POSITIVE_INFINITY, ...history);
+      this.typed.resume(this.shell, typed);
+      this.shell.status = 0;
+    }
+    if (state.shells.length === 0) delete state.appliedChanges;
+    this.applyLoginChanges();
+  }
+
+  /** Applies to the first shell what the lab's foreground scripts have changed since the last call. */
+  applyLoginChanges(): void {
+    const { host, user, changes } = loginOf(this.cluster().state);
+    const [shell] = this.shells;
+    const isLogin = shell?.machine.hostname === host && shell.machine.user === user && !this.surroundings.files;
+    if (isLogin && changes.length > 0) {
+      applyShellChanges(shell, changes.slice(this.state.appliedChanges ?? 0));
+      this.state.appliedChanges = changes.length;
+    }
+    this.saveState();
+  }
+
+  private get shell(): Shell {
+    return this.shells.at(-1) as Shell;
+  }
+
+  get status(): number {
+    return this.shell.status;
+  }
+
+  /** The host of the current shell. */
+  get machine(): ShellMachine {
+    return this.shell.machine;
+  }
+
+  /** Whether the last shell has exited. */
+  get hasExited(): boolean {
+    return this.depth === 0;
+  }
+
+  /** The number of nested shells. */
+  get depth(): number {
+    return this.shells.length;
+  }
+
+  /** The history of the current shell, oldest first. */
+  get history(): readonly string[] {
+    return this.hasExited ? [] : this.shell.history;
+  }
+
+  /** The primary prompt, such as `candidate@base:~$ `. */
+  get prompt(): string {
+    return expandPrompt(this.shell, 'PS1');
+  }
+
+  /** The continuation prompt. */
+  get innerPrompt(): string {
+    return expandPrompt(this.shell, 'PS2');
+  }
+
+  wantsMore(text: string): boolean {
+    return isIncompleteCommand(text);
+  }
+
+  /**
+   * Performs history expansion. `begun` holds the preceding lines of the same command, which may contain an
+   * unterminated quote.
+   */
+  expand(line: string, begun: readonly string[]): HistoryExpansionResult {
+    const found = expandHistory(line, this.history, begun);
+    if ('text' in found && found.onlyShown) this.typed.add(this.shell, found.text);
+    return found;
+  }
+
+  /** Runs a command line. `write` receives the terminal output. */
+  *run(text: string, write: (text: string) => void): DriverProgram<number> {
+    if (text.trim() !== '' && !text.startsWith(' ')) this.typed.add(this.shell, text);
+    const { shell } = this;
+    const out = new CallbackSink(write, true);
+    const io: ShellIo = { input: new TerminalSource(), out, err: this.errorSink(write, true), more: new Map() };
+    // The requests of an earlier background job must not get this line's label.
+    const label = this.hasBackground ? '' : text;
+    const status = yield* this.observer.label(label, runWithFileWatch(this.cluster, shell.run(text, io)));
+    if (shell.ended) this.end(shell, write);
+    this.closeDisconnectedShells(write);
+    this.notices(write);
+    this.saveState();
+    return status;
+  }
+
+  /** Runs work that changes host files, then notifies the affected kubelets. */
+  changing<Result>(action: () => Result): Result {
+    return withFileWatch(this.cluster, action);
+  }
+
+  /** Runs background jobs while the terminal is idle. */
+  *rest(): DriverProgram<void> {
+    if (this.hasExited) return;
+    yield* runWithFileWatch(this.cluster, this.shell.rest());
+  }
+
+  get hasBackground(): boolean {
+    return !this.hasExited && this.shell.tasks.background.length > 0;
+  }
+
+  /** The commands of the jobs that are running in the background or stopped. */
+  get jobs(): string[] {
+    return this.shells[0]?.tasks.jobs.map(({ text }) => text) ?? [];
+  }
+
+  /** Kills the jobs and, unless `sparesForeground` is set, the running command line. The shells stay open. */
+  killTasks(sparesForeground = false): void {
+    this.shells[0]?.tasks.killAll(sparesForeground);
+  }
+
+  /** The programs that are listening on ports of this terminal's host and waiting for connections. */
+  get serving(): ServeWait[] {
+    return this.hasExited ? [] : this.shell.tasks.serving;
+  }
+
+  /** Prints the notices for finished jobs that precede the next prompt. */
+  notices(write: (text: string) => void): void {
+    if (!this.hasExited) write(takeJobNotices(this.shell));
+  }
+
+  /** Runs a command line of the user, and then prints the new notices about settings that are not simulated. */
+  *thenReportSettings(program: DriverProgram<number>, write: (text: string) => void): DriverProgram<number> {
+    const status = yield* program;
+    const notices = takeUnseenNotices(this.cluster().state);
+    if (notices) write(notices);
+    return status;
+  }
+
+  /** Ctrl-D at an empty prompt. */
+  endOfInput(write: (text: string) => void): void {
+    this.leave(write);
+    this.saveState();
+  }
+
+  /** Runs a script in the current shell without adding it to the history or saving the terminal state. */
+  *script(
+    text: string,
+    write: { out(text: string): void; err(text: string): void },
+    input: InputSource = new TextSource(),
+  ): DriverProgram<number> {
+    const io: ShellIo = { input, out: new CallbackSink(write.out), err: this.errorSink(write.err), more: new Map() };
+    return yield* runWithFileWatch(this.cluster, this.shell.run(text, io));
+  }
+
+  /** Returns completions for the word before the cursor: commands, files, and the suggestions of kubectl and helm. */
+  complete(line: string): LineCompletions {
+    const { cluster, connect } = this.surroundings;
+    return completeLine(this.shell, line, createCompletionRunner(this.shell, cluster(), connect));
+  }
+
+  private errorSink(write: (text: string) => void, isTerminal = false): CallbackSink {
+    const { effects } = this.machine;
+    return new CallbackSink((text) => {
+      effects?.errorOutput.add(text);
+      write(text);
+    }, isTerminal);
+  }
+
+  private environment(): CommandEnvironment {
+    const { surroundings, cluster, observer } = this;
+    const hosts = (): HostState[] => allMachines(cluster().state);
+    return {
+      ...createCommandEnvironment(cluster),
+      hosts,
+      beforeSsh: surroundings.beforeSsh,
+      taskOf: (host) => getOwn(cluster().state.examTask?.otherTasks ?? cluster().state.bastion?.tasks ?? {}, host),
+      connect(server) {
+        withHostPrograms(cluster());
+        const transport = surroundings.connect(server);
+        return transport && observer.observeTransport(transport);
+      },
+      effects: () => observer.effects,
+      touch(host) {
+        observer.effects?.noteChange();
+        cluster().touch(host);
+      },
+    };
+  }
+
+  private push(
+    machine: HostMachine,
+    cwd: string,
+    isLogin = true,
+    inherited: Readonly<Record<string, string>> = {},
+  ): void {
+    const known = machine.files.stat(cwd)?.directory ? cwd : '/';
+    const shell = new ShellInterpreter(
+      {
+        machine,
+        environment: { ...buildLoginEnvironment(machine), ...inherited },
+        cwd: known,
+        name: isLogin ? '-bash' : 'bash',
+        interactive: true,
+        history: this.surroundings.files ? [] : readHistoryFile(machine),
+      },
+      undefined,
+      this.shells[0]?.tasks,
+    );
+    this.shells.push(shell);
+    // The startup script is skipped on the user's own computer, where it has already run.
+    if (!this.surroundings.files) runInstantly(shell, startupScript(machine, isLogin));
+    shell.status = 0;
+    const fresh = snapshotShell(shell);
+    for (const name of Object.keys(inherited)) fresh.delete(`variable ${name}`);
+    this.fresh.set(shell, fresh);
+  }
+
+  /** Removes a shell that has ended. After `exec bash`, another shell has already replaced it. */
+  private end(shell: Shell, write: (text: string) => void): void {
+    if (shell === this.shell) this.leave(write);
+    else this.shells.splice(this.shells.indexOf(shell), 1);
+  }
+
+  /** Kills background jobs when the user leaves the terminal, and returns bash's notices about them. */
+  endJobs(): string {
+    return this.shells
+      .map((shell) => {
+        for (const { task } of shell.jobs) task.kill(sigtermStatus);
+        return takeJobNotices(shell);
+      })
+      .join('');
+  }
+
+  private leave(write: (text: string) => void): void {
+    const [gone] = this.shells.splice(-1);
+    if (gone) this.typed.write(gone);
+    const back = this.shells.at(-1);
+    if (!gone || !back) return;
+    write(gone.name === '-bash' ? 'logout\n' : 'exit\n');
+    if (gone.machine.hostname !== back.machine.hostname) write(`Connection to ${gone.machine.hostname} closed.\n`);
+    back.status = gone.status;
+  }
+
+  /**
+   * Closes the shells on a host that went down, and all shells nested in them. If that includes the first shell, a new
+   * one opens immediately.
+   */
+  private closeDisconnectedShells(write: (text: string) => void): void {
+    const gone = this.shells.findIndex(({ machine }) => (machine as HostMachine).isGone);
+    const machine = this.shells[gone]?.machine as HostMachine | undefined;
+    if (!machine) return;
+    for (const shell of this.shells.splice(gone)) this.typed.write(shell);
+    if (gone === 0) this.push(machine.as(machine.user), getUserAccount(machine.user).home);
+    write(`Connection to ${machine.hostname} closed by remote host.\nConnection to ${machine.hostname} closed.\n`);
+    this.shell.status = 255;
+  }
+
+  private saveState(): void {
+    const bootOf = ({ host, hostname }: HostMachine): Partial<SavedShell> =>
+      hostname === this.shells[0]?.machine.hostname ? {} : { boot: host.facts.bootID };
+    this.state.shells = this.shells.map((shell) => {
+      const { machine, cwd } = shell;
+      const memory = diffShellState(shell, this.fresh.get(shell) ?? new Map());
+      const typed = { history: [...shell.history], typed: this.typed.countIn(shell) };
+      return {
+        host: machine.hostname,
+        user: machine.user,
+        cwd,
+        ...bootOf(machine as HostMachine),
+        ...(memory ? { memory } : {}),
+        ...typed,
+      };
+    });
+  }
+}
+
+export { isIncompleteCommand };

@@ -1,0 +1,39 @@
+// A solution as the user would type it: titled steps with prompts, edits and the output that matters.
+import type { DocsLink } from '../labs/index.ts';
+
+export interface TypedLine {
+  kind: 'command';
+  /** Such as `base$`, or `node01#` for root. */
+  prompt: string;
+  command: string;
+  /** What to change in the editor that the command opens, as `diffEdit` describes it. */
+  edit?: string[];
+  output: string[];
+  /** Names the last line of the output, if it differs in every run and a later command needs it. */
+  copied?: string;
+}
+
+export type WalkthroughAction = TypedLine | { kind: 'wait'; seconds: number };
+
+export interface WalkthroughStep {
+  /** Empty for commands that precede the script's first comment. */
+  title: string;
+  /** Plain text with inline code. */
+  note: string;
+  docs: DocsLink[];
+  /** The step edits the manifest of the API server. */
+  restartsApiServer?: true;
+  actions: WalkthroughAction[];
+}
+
+export interface Walkthrough {
+  steps: WalkthroughStep[];
+  /** What the script's author should fix, such as a pattern that matches no output. */
+  problems: string[];
+}
+
+/** Stands for the `copied` output of an earlier command. */
+export const formatCopiedValue = (name: string): string => `<the ${name} printed above>`;
+
+export const listTypedLines = (steps: readonly Pick<WalkthroughStep, 'actions'>[]): TypedLine[] =>
+  steps.flatMap(({ actions }) => actions.filter((action) => action.kind === 'command'));

@@ -1,0 +1,37 @@
+// In an incident, the diagnosis names the user's own harmful change, and never a fault that they have not touched.
+// @module-tag long
+import { expect, it } from 'vitest';
+import { expectMasked } from '../../masks.ts';
+import { createIncidentWith, prepareIncident } from '../labs/incidents/proof.ts';
+import { formatDiagnosis, ScriptedTask } from './scripts.ts';
+
+function diagnoseIncident(fault: string, script: string): string {
+  const lab = createIncidentWith(fault);
+  const lines = `kubectl create configmap notes\n${script}\nsleep 60`;
+  return formatDiagnosis(new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(lines).diagnosis);
+}
+
+const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+
+/** The backup on the same line must not be named as the cause. */
+const editApiServer = (change: string): string =>
+  `ssh controlplane sudo cp ${manifest} /tmp/; ssh controlplane sudo sed -i ${change} ${manifest}`;
+
+it.each([
+  ['a misspelled flag value', 'node-authorizer', editApiServer('s/mode=RBAC/mode=Nodes,RBAC/')],
+  [
+    'a misspelled label',
+    'kube-proxy-selector',
+    "kubectl label nodes -l '!network.example.com/proxy' network.example.com/proxy=ture",
+  ],
+  ['a harmful change elsewhere', 'service-target-port', 'kubectl scale deployment coredns -n kube-system --replicas=0'],
+  ['another wrong value', 'apiserver-etcd-port', editApiServer("-E '/etcd-servers/s/[0-9]+$/4001/'")],
+])('names %s', (_, fault, script) => {
+  expectMasked(diagnoseIncident(fault, script)).toMatchSnapshot();
+});
+
+it('says nothing about a harmless change of the faulty object', () => {
+  expect(diagnoseIncident('kube-proxy-selector', 'kubectl annotate daemonset kube-proxy -n kube-system seen=yes')).toBe(
+    'none',
+  );
+});

@@ -1,0 +1,30 @@
+// Pins the diagnosis of every `wrong` script in one line, and proves that no prefix of a solution is accused.
+import { expect, it } from 'vitest';
+import { forkCluster, recordScript } from '#practice/diagnosis/scripts.ts';
+import { listFailures } from '#practice/diagnosis/trial.ts';
+import { ciTier, fullTier } from '../../sampling.ts';
+import { ScriptedTask, summarizeWrongScripts } from './scripts.ts';
+import { provedTasks } from './tasks.ts';
+
+for (const [i, { name, load }] of provedTasks.entries())
+  it(`${name}: wrong scripts`, i % 60 === 30 ? ciTier : fullTier(name), () => {
+    expect(summarizeWrongScripts(load())).toMatchSnapshot();
+  });
+
+/** The solution of ca-csr-new-admin builds its answer file with several commands, which no other test in CI covers. */
+const isSampled = (name: string, index: number) => index % 50 === 0 || name === 'ca-csr-new-admin';
+
+for (const [i, { name, load }] of provedTasks.entries())
+  it(`${name}: no prefix of the solution gets an accusation`, isSampled(name, i) ? ciTier : fullTier(name), () => {
+    const task = new ScriptedTask(load());
+    const accusations = task.listPrefixes().flatMap((work) => {
+      const { diagnosis, text } = task.diagnoseWork(work, false);
+      const { kind = 'unfinished', what = [] } = diagnosis ?? {};
+      const repeatsCheck = what.every(({ key }) => key === 'observed.check' || key === 'observed.finding');
+      return kind === 'unfinished' || repeatsCheck ? [] : [`after command ${work.steps.length}: ${text}`];
+    });
+    expect(accusations).toEqual([]);
+    // The diagnosis leaves out the lines of a solution that only inspect, which must not change its result.
+    const { state } = recordScript(task.task, task.task.lab.solution);
+    expect(listFailures(task.task, forkCluster(state))).toEqual([]);
+  });

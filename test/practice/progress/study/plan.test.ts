@@ -1,0 +1,239 @@
+// Tests today's list, and the text of `readiness` and `plan`.
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { loadTranslations } from '#app/content/translations.ts';
+import { plainTheme } from '#app/cli/text/outputStyle.ts';
+import { formatPlan, planJson } from '#app/cli/text/planText.ts';
+import { formatReadiness } from '#app/cli/text/readinessText.ts';
+import type { DrillGroup } from '#practice/labs/index.ts';
+import type { StudyGoal } from '#practice/progress/index.ts';
+import { isPending } from '#practice/progress/study/index.ts';
+import { Student } from './student.ts';
+import { fixedCatalog } from './catalog.ts';
+
+const style = { theme: plainTheme, width: 80, translations: loadTranslations('en') };
+
+// In the lab's shell, messages name the program `cka-lab`.
+beforeAll(() => void vi.stubEnv('CKA_LAB_SHELL', 'test'));
+afterAll(() => void vi.unstubAllEnvs());
+
+const listToday = ({ progress }: Student): string[] =>
+  progress.plan().items.map(({ kind, id, reason }) => `${kind} ${id} ${reason}`);
+
+function studentWith(goal: StudyGoal): Student {
+  const student = new Student();
+  student.progress.setGoal(goal);
+  return student;
+}
+
+describe('readiness', () => {
+  it('gives no estimate from drills and a few labs', () => {
+    const student = new Student();
+    for (const group of ['pods', 'rbac', 'services', 'storage', 'queries']) student.drill(group);
+    student.attempt('ts-kubelet-stopped');
+    const readiness = student.progress.readiness();
+    expect(readiness).toMatchObject({ expected: null, low: null, high: null, verdict: 'unknown' });
+    expect(formatReadiness(readiness, style)).toMatchSnapshot();
+  });
+
+  it('says so if speed is what loses the points', () => {
+    const student = new Student({ pace: 2 });
+    for (const { id } of fixedCatalog.skills.filter((_, i) => i % 4 === 2)) student.test(id);
+    expect(formatReadiness(student.progress.readiness(), style)).toMatchSnapshot();
+    student.takeExam('mock-a');
+    expect(student.session.exam.report().adviceCauses[0]).toMatchObject({ kind: 'out-of-time', other: 0 });
+  });
+
+  it('gives an estimate after a mock exam', () => {
+    const student = new Student({ weakDomain: 'troubleshooting', pace: 1.1 });
+    student.takeExam('mock-a');
+    expect(formatReadiness(student.progress.readiness(), style)).toMatchSnapshot();
+  });
+});
+
+describe("today's list", () => {
+  it('starts with the tutorials for a beginner, and with the placement test for others', () => {
+    const firstKinds = (['new', 'some', 'exam-soon'] as const).map(
+      (experience) =>
+        studentWith({ experience })
+          .progress.plan()
+          .items.find(({ kind }) => kind !== 'drill')?.id,
+    );
+    expect(firstKinds).toEqual(['first', 'placement', 'placement']);
+  });
+
+  it('leads a beginner through every tutorial in order', () => {
+    const items = studentWith({ experience: 'new' }).study(10).days.flat();
+    expect(items.filter(({ kind }) => kind === 'tutorial').map(({ id }) => id)).toEqual(
+      fixedCatalog.tutorials.map(({ id }) => id),
+    );
+  });
+
+  it('gives a beginner only drills and labs that the tutorials have prepared for', () => {
+    const { days } = studentWith({ experience: 'new' }).study(3);
+    expect(days.map((items) => items.map(({ kind, id }) => `${kind} ${id}`))).toMatchSnapshot();
+  });
+
+  it("keeps a beginner's next lab to the tutorials so far, however many labs they do", () => {
+    const student = studentWith({ experience: 'new' });
+    const labs = Array.from({ length: 12 }, () => {
+      const { lab } = student.progress.next();
+      student.attempt(lab.id);
+      return lab;
+    });
+    const tutorials = fixedCatalog.tutorials.slice(0, 2);
+    const isTaught = ({ id, skills = [] }: (typeof labs)[number]): boolean =>
+      tutorials.some(({ lab }) => lab === id) ||
+      skills.every((skill) => tutorials.some((one) => one.skills.includes(skill)));
+    expect(labs.filter((lab) => !isTaught(lab))).toEqual([]);
+  });
+
+  it.each<StudyGoal>([{ experience: 'new' }, { experience: 'some', minutes: 10 }, { examDate: '2026-03-06' }])(
+    'has every lab that was solved with the solution on the next day, for %j',
+    (goal) => {
+      const student = studentWith(goal);
+      const labs = ['ts-error-lines-to-file', 'st-default-class', 'gen-helm-2-1'];
+      for (const lab of labs) student.attempt(lab, { helped: true });
+      student.attempt('wl-hpa-behavior');
+      expect([...labs, 'wl-hpa-behavior'].filter((lab) => student.progress.returnsTomorrow(lab))).toEqual(labs);
+      student.sleep();
+      for (const lab of labs) {
+        expect(student.progress.plan().items.find(({ id }) => id === lab)?.cause).toEqual({
+          kind: 'copied-lab',
+          daysAgo: 1,
+        });
+        student.attempt(lab);
+      }
+      expect(labs.filter((lab) => student.progress.returnsTomorrow(lab))).toEqual([]);
+    },
+  );
+
+  it("does not gain a mock exam from today's work", () => {
+    const student = studentWith({ examDate: '2026-03-12', minutes: 90 });
+    student.takeExam('placement');
+    for (const { id } of student.store.labs().slice(0, 10)) student.attempt(id);
+    expect(student.progress.plan().mockExams.map(({ date }) => date)).toEqual(['2026-03-09']);
+  });
+
+  it('ends when the user works through it, and its first lab is always the next lab', () => {
+    const student = studentWith({ experience: 'some' }).study(3);
+    const findPending = () => student.progress.plan().items.filter(isPending);
+    for (let [item] = findPending(); item; [item] = findPending()) {
+      if (item.kind === 'lab') expect(student.progress.next().lab.id).toBe(item.id);
+      student.complete(item);
+    }
+    const minutes = student.progress.plan().items.reduce((sum, item) => sum + item.minutes, 0);
+    expect(minutes).toBeGreaterThan(38);
+    expect(minutes).toBeLessThanOrEqual(45);
+  });
+
+  it('recommends an easier lab after two failures, and plans a page and a drill from the next day, until one of them is done', () => {
+    const student = studentWith({ experience: 'some' });
+    const smaller = (): string[] => listToday(student).filter((item) => item.endsWith('smaller'));
+    student.attempt('ca-rbac-subresources', { points: 40 });
+    student.attempt('ca-rbac-subresources', { points: 30 });
+    expect(smaller()).toEqual([]);
+    expect(student.progress.next().why).toBe(
+      'You did not solve your last two tasks on "Roles and bindings". This lab is easier.',
+    );
+    student.sleep();
+    expect(smaller()).toEqual(['page rbac smaller', 'drill dr-role smaller']);
+    student.drill('dr-role');
+    student.sleep();
+    expect(smaller()).toEqual([]);
+  });
+
+  it('stays the same after other labs, drills and exams', () => {
+    const student = studentWith({ experience: 'some' }).study(3);
+    const listPending = () => student.progress.plan().items.filter(isPending);
+    const planned = listPending();
+    for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
+    student.drill('dr-uncordon');
+    student.takeExam('mock-a', { 'st-default-class': 0 });
+    expect(listPending()).toEqual(planned);
+  });
+
+  it('never suggests a lookup drill, which needs the internet', () => {
+    const suggestDrills = (group: DrillGroup): string[] => {
+      const student = new Student(
+        {},
+        { ...fixedCatalog, drills: fixedCatalog.drills.map((drill) => ({ ...drill, group, par: 1 })) },
+      );
+      student.progress.setGoal({ experience: 'some' });
+      student.takeExam('mock-a', { 'st-default-class': 0 });
+      student.sleep();
+      for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
+      const advice = student.session.exam.report().next.map(({ kind, id }) => `${kind} ${id}`);
+      return [...listToday(student), ...advice].filter((item) => item.startsWith('drill'));
+    };
+    expect(suggestDrills('rbac')).not.toEqual([]);
+    expect(suggestDrills('lookup')).toEqual([]);
+  });
+
+  it("recommends the first lab of the exam report's advice, and then the next one", () => {
+    const student = new Student();
+    student.takeExam('mock-a', { 'st-default-class': 50, 'sn-ingress-to-gateway': 0 });
+    const advice = student.session.exam.report().next.map(({ kind, id }) => `${kind} ${id}`);
+    expect(advice).toEqual([
+      'lab sn-ingress-to-gateway',
+      'lab st-default-class',
+      'page gateway-api',
+      'page storage-classes',
+      'drill dr-gateway-address',
+      'drill dr-storageclass-default',
+    ]);
+    expect(student.progress.next().lab.id).toBe('sn-ingress-to-gateway');
+    student.attempt('sn-ingress-to-gateway');
+    expect(student.progress.next().lab.id).toBe('st-default-class');
+  });
+
+  it('has a lab even on the shortest day of a slow user', () => {
+    const student = new Student({ pace: 3 });
+    student.progress.setGoal({ experience: 'some', minutes: 10 });
+    student.takeExam('placement');
+    student.sleep();
+    expect(student.study(6).days.map((items) => items.some(({ kind }) => kind === 'lab'))).toEqual(Array(6).fill(true));
+  });
+});
+
+describe('the exam date', () => {
+  it('states that the time is not enough, and how much would be', () => {
+    const student = studentWith({ experience: 'some', examDate: '2026-03-16', minutes: 20 });
+    student.attempt('ts-top-pod-to-file');
+    const plan = student.progress.plan();
+    expect(formatPlan(plan, style)).toMatchSnapshot('text');
+    expect(planJson(plan)).toMatchSnapshot('JSON');
+    student.progress.setGoal({ minutes: plan.time?.minutesPerDay as number });
+    expect(student.progress.plan()).toMatchObject({ examDate: '2026-03-16', time: { enough: true } });
+  });
+
+  it('has a mock exam every week, until three days before', () => {
+    const { days } = studentWith({ examDate: '2026-03-20' }).study(18);
+    const exams = days.flatMap((items, i) =>
+      items.filter(({ kind }) => kind === 'exam').map(({ id }) => `${18 - i} ${id}`),
+    );
+    expect(exams).toEqual(['10 mock-a', '3 mock-e']);
+  });
+
+  it('is ignored once it has passed, and can be removed', () => {
+    const student = studentWith({ examDate: '2026-03-02' });
+    expect(student.progress.plan().daysLeft).toBe(0);
+    student.sleep();
+    expect(student.progress.plan()).toMatchObject({ examDate: null, daysLeft: null, time: null });
+    student.progress.setGoal({ examDate: 'none' });
+    expect(student.store.readProgress().goal).toEqual({});
+  });
+
+  const invalid =
+    'is not a valid date. Use the format YYYY-MM-DD, such as 2026-04-01, or "none" to remove the exam date.';
+  it.each<[StudyGoal, string]>([
+    [{ examDate: '2026-02-30' }, `"2026-02-30" ${invalid}`],
+    [{ examDate: '4/1/2026', minutes: 30 }, `"4/1/2026" ${invalid}`],
+    [{ examDate: '2026-03-01' }, 'The exam date 2026-03-01 is in the past. Today is 2026-03-02.'],
+    [{ minutes: 9 }, 'The minutes per day must be a whole number from 10 to 720.'],
+    [{ examDate: '2026-04-01', minutes: 721 }, 'The minutes per day must be a whole number from 10 to 720.'],
+  ])('rejects %j and saves nothing', (goal, message) => {
+    const { progress, store } = new Student();
+    expect(() => progress.setGoal(goal)).toThrow(message);
+    expect(store.readProgress().goal).toBeUndefined();
+  });
+});
