@@ -1,4 +1,4 @@
-# Slips of typing, in a command or in a manifest.
+# Errors in a command or a manifest. Records of attempts save these keys, so the file keeps its name.
 command: the command
 inFile: '{file}'
 atLine: '{file}, line {line}'

@@ -19,8 +19,8 @@ import { explainPod } from './pods/index.ts';
 import { explainOutput } from './output.ts';
 import { explainRequest, findFailedRequest } from './requests.ts';
 import { explainScheduling } from './scheduling.ts';
-import { findCommandSlip } from './input/command.ts';
-import { findManifestSlip } from './input/manifest.ts';
+import { findCommandError } from './input/command.ts';
+import { findManifestError } from './input/manifest.ts';
 import { explainStatus, listStatusSymptoms } from './status.ts';
 import { explainClaim } from './storage.ts';
 import { listUnhealthyWorkloads } from './subjects.ts';
@@ -31,8 +31,9 @@ import type { CommandTrace, Explainer, Question, QuestionKind, Symptom, WhyConte
 export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } = {
   // Commands, workloads, storage and access
   command: ({ trace }, context) => {
-    const slip = trace.shell && (findCommandSlip(trace, trace.shell, context) ?? findManifestSlip(trace, context));
-    if (slip) return slip;
+    const rejected =
+      trace.shell && (findCommandError(trace, trace.shell, context) ?? findManifestError(trace, context));
+    if (rejected) return rejected;
     const next = findCommandFailure(trace, context);
     return next ? { steps: [], next } : explainOutput(trace, context);
   },

@@ -1,4 +1,4 @@
-// Makes a beginner's slips of typing, and compares the whole answer of `why`.
+// Types commands and manifests that kubectl rejects, and compares the whole answer of `why`.
 // @module-tag long
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readLab, readTutorials } from '#app/content/labs.ts';
@@ -28,7 +28,7 @@ sleep 30`,
   );
 });
 
-function explainSlip(line: string, setup = 'true'): string {
+function explainInput(line: string, setup = 'true'): string {
   const cluster = copyCluster(prepared.state);
   runSetup(cluster, setup);
   const command = commandOnHost('base', line);
@@ -59,13 +59,13 @@ it.each([
   'kubectl get deployment coredns',
   'KUBE_EDITOR="sed -i s/Always/Never/" kubectl edit pod web',
 ])('explains %s', (line) => {
-  expect(explainSlip(line).replace(/edit-\d+/g, 'edit-0')).toMatchSnapshot();
+  expect(explainInput(line).replace(/edit-\d+/g, 'edit-0')).toMatchSnapshot();
 });
 
 it.each(['kubectl get vpa', 'kubectl get pod -n kube-system api', 'kubectl create deployment api --image nginx 3'])(
   'does not guess a correction of %s',
   (line) => {
-    expect(explainSlip(line)).toMatchSnapshot();
+    expect(explainInput(line)).toMatchSnapshot();
   },
 );
 
@@ -85,7 +85,7 @@ it.each([
     's/^spec:/spec/; 1i {apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\\n---',
   ],
 ])('finds the line of %s', (_, edit) => {
-  expect(explainSlip('kubectl apply -f notes/blog.yaml', `sed -i '${edit}' notes/blog.yaml`)).toMatchSnapshot();
+  expect(explainInput('kubectl apply -f notes/blog.yaml', `sed -i '${edit}' notes/blog.yaml`)).toMatchSnapshot();
 });
 
 describe('without a failure', () => {
@@ -131,7 +131,7 @@ describe('without a failure', () => {
     expect(askWhyIn(store, '', failure)).toMatchSnapshot();
   });
 
-  it('finds the slip in the file of a tutorial step', () => {
+  it('finds the error in the file of a tutorial step', () => {
     const store = createMemorySessionStore([], initialClusterState, () => 0, { tutorials: readTutorials() });
     store.enter(newSandbox().state);
     const { tutorial } = new Session(store);

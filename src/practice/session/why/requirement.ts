@@ -17,7 +17,7 @@ import {
 } from '../../labs/index.ts';
 import { type Opened, tutorialPositionOf, tutorialStateOf } from '../../progress/index.ts';
 import { explainMissingObject, joinSentences } from '../../why/objects.ts';
-import { findFileSlip } from '../../why/input/manifest.ts';
+import { findFileError } from '../../why/input/manifest.ts';
 import { demonstrate, namespaceFlag, resourceArgument, sentence, stepWithAlternatives } from '../../why/steps.ts';
 import type { Demonstration, Location, Sentence, Step, WhyContext } from '../../why/types.ts';
 import { scoreLab } from '../../runner/score.ts';
@@ -206,11 +206,11 @@ function explainTutorial(store: SessionStore, cluster: Cluster, open: OpenTutori
   const check = { spec, lab: tutorial, state: cluster.state, readLocalFile: readUserFile };
   const first = explainFinding(check, finding, [heading, advice], context);
   const read = createAnswerFileReader({}, readUserFile, cluster.state.base);
-  const slip = spec.path && spec.as === 'yaml' && !spec.host && findFileSlip(spec.path, read(spec.path), context);
-  if (slip)
+  const invalid = spec.path && spec.as === 'yaml' && !spec.host && findFileError(spec.path, read(spec.path), context);
+  if (invalid)
     return {
-      steps: [...first.steps, ...verifySteps(cluster.state, slip.steps, check)],
-      cause: slip.cause,
+      steps: [...first.steps, ...verifySteps(cluster.state, invalid.steps, check)],
+      cause: invalid.cause,
       state: 'failing',
     };
   return followCheck(first, heading, { spec, result, lab: tutorial }, cluster);

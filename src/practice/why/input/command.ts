@@ -1,4 +1,4 @@
-// Finds a slip in a kubectl command. Each rule proposes corrected commands, and a run on a copy decides between them.
+// Finds the error in a kubectl command. Each rule proposes corrected commands, and a run on a copy decides between them.
 import { commandPath, findChild, rootCommand } from '#clients/kubectl/grammar/commands.ts';
 import { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
 import { findCommand } from '#clients/kubectl/grammar/find.ts';
@@ -26,10 +26,10 @@ interface Proposal {
   text: Sentence;
 }
 
-interface SlipRule {
+interface CorrectionRule {
   error: RegExp;
   propose(command: TypedCommand): Proposal[];
-  /** The error proves the slip, so a single proposal only has to remove it. Otherwise the whole command has to succeed. */
+  /** The error proves the mistake, so a single proposal only has to remove it. Otherwise the whole command has to succeed. */
   isProven?: true;
 }
 
@@ -192,7 +192,7 @@ function proposePair(command: TypedCommand): Proposal[] {
     (startsPair(arg, index) ? [3, 2, 1] : []).flatMap((count) => {
       const text = args.slice(index, index + count).join(' ');
       const [, key, value] = /^((?:--[\w-]+=)?[\w./-]+)(?: ?[:=] | =|:| )([^\s=-][^\s=]*)$/.exec(text) ?? [];
-      // The colon of an image is not a slip.
+      // The colon of an image is not a mistake.
       if (!key || index + count > args.length || (count === 1 && args.includes('image'))) return [];
       return [propose(splice(args, index, count, `${key}=${value}`), 'pair')];
     }),
@@ -225,7 +225,7 @@ const proposeBrackets = ({ args }: TypedCommand): Proposal[] =>
     return closed === arg ? [] : [propose(splice(args, index, 1, closed), 'bracket')];
   });
 
-const rules: readonly SlipRule[] = [
+const rules: readonly CorrectionRule[] = [
   { error: /unknown command/, propose: proposeSubcommand, isProven: true },
   { error: /unknown flag|Unexpected args|must specify/, propose: proposeSubcommand },
   { error: /pods "(po|pod|deploy|deployment)" not found/, propose: proposeSlash },
@@ -263,7 +263,7 @@ function findFlags(args: readonly string[], { cluster }: WhyContext): FlagSet {
 export const inCommand = { text: sentence('slips.command') };
 
 /** Examines the first kubectl command of a line. */
-export function findCommandSlip(trace: CommandTrace, shell: UserShell, context: WhyContext): Answer | undefined {
+export function findCommandError(trace: CommandTrace, shell: UserShell, context: WhyContext): Answer | undefined {
   const words = trace.command.includes('\n') ? [] : splitShellWords(trace.command);
   const blame = (text: Sentence, fixed: readonly string[]): Answer => ({
     steps: [],

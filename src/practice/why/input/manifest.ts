@@ -151,14 +151,14 @@ function explainDiagnosis(document: ManifestDocument, found: Diagnosis, { cluste
 }
 
 /** Explains the first mistake in a file that no command has read. */
-export function findFileSlip(file: string, text: string | undefined, context: WhyContext): Answer | undefined {
+export function findFileError(file: string, text: string | undefined, context: WhyContext): Answer | undefined {
   const document = readDocuments(file, text, context).find(({ error }) => error);
   const diagnosis = document && diagnose(document);
   return diagnosis && explainDiagnosis(document, diagnosis, context);
 }
 
 /** Names a mistake only if the command has printed the error that it causes. */
-export function findManifestSlip(trace: CommandTrace, context: WhyContext): Answer | undefined {
+export function findManifestError(trace: CommandTrace, context: WhyContext): Answer | undefined {
   const output = trace.output.replaceAll('\\"', '"');
   if (!/^error|is invalid/im.test(output)) return undefined;
   for (const document of readManifests(trace, context)) {
