@@ -1,27 +1,66 @@
-// Edit distance between names, for detecting typos.
+// Edit distances between names, and the strict and the loose rule for what a typo is.
 
-/** Returns the Levenshtein distance: the number of insertions, deletions and substitutions. */
-export function editDistance(a: string, b: string): number {
-  // `row[j]` is the distance between the part of `a` read so far and the first `j + 1` characters of `b`.
-  let row = Array.from({ length: b.length }, (_, j) => j + 1);
-  let distance = b.length;
+function measureDistance(a: string, b: string, allowsSwaps: boolean): number {
+  // `row[j]` is the distance between the part of `a` read so far and the first `j` characters of `b`.
+  let row = Array.from({ length: b.length + 1 }, (_, j) => j);
+  let previous = row;
   for (let i = 0; i < a.length; i++) {
-    let diagonal = i;
-    distance = i + 1;
-    row = row.map((above, j) => {
-      distance = Math.min(above + 1, distance + 1, diagonal + (a[i] === b[j] ? 0 : 1));
-      diagonal = above;
-      return distance;
-    });
+    const next = [i + 1];
+    for (let j = 0; j < b.length; j++) {
+      const isSwap = allowsSwaps && i > 0 && j > 0 && a[i] === b[j - 1] && a[i - 1] === b[j];
+      const replaced = isSwap ? previous[j - 1]! + 1 : row[j]! + (a[i] === b[j] ? 0 : 1);
+      next.push(Math.min(row[j + 1]! + 1, next[j]! + 1, replaced));
+    }
+    previous = row;
+    row = next;
   }
-  return distance;
+  return row[b.length]!;
 }
 
-/** Whether `found` is a likely typo of `requested`, or one is a prefix of the other. */
-export function isSimilarName(found: string, requested: string): boolean {
-  if (found.startsWith(requested) || (requested.startsWith(found) && found.length > 2)) return true;
-  return editDistance(found, requested) <= Math.max(1, Math.floor(requested.length / 4));
+/** Returns the Levenshtein distance, which Cobra uses: the number of insertions, deletions and substitutions. */
+export const editDistance = (a: string, b: string): number => measureDistance(a, b, false);
+
+/** Like `editDistance`, but two swapped neighbors are one error, and case does not matter. */
+export const countTypingErrors = (a: string, b: string): number =>
+  measureDistance(a.toLowerCase(), b.toLowerCase(), true);
+
+/** Longer strings are not names, and the time of a comparison grows with the square of their length. */
+const maxNameLength = 253;
+
+const isWithinErrors = (a: string, b: string, limit: number): boolean =>
+  a.length <= maxNameLength && Math.abs(a.length - b.length) <= limit && countTypingErrors(a, b) <= limit;
+
+/**
+ * The strict rule, for calling a word misspelled: one typing error, or two in a long word. In a word of three letters,
+ * another letter makes another word, as in `hpa` and `vpa`.
+ */
+export function isTypo(a: string, b: string): boolean {
+  const longest = Math.max(a.length, b.length);
+  if (a === b || longest < 3) return false;
+  if (a.length === 3 && b.length === 3 && [...a.toLowerCase()].some((letter) => !b.toLowerCase().includes(letter)))
+    return false;
+  return isWithinErrors(a, b, Math.min(a.length, b.length) > 7 ? 2 : 1);
 }
+
+const isPrefix = (short: string, long: string): boolean =>
+  long.toLowerCase().startsWith(short.length > 2 ? short.toLowerCase() : `${short.toLowerCase()}-`);
+
+/** The loose rule, for suggesting a name: it is the same, has a suffix, or has one typing error in four letters. */
+export function isSimilarName(a: string, b: string): boolean {
+  const longest = Math.max(a.length, b.length);
+  return isPrefix(a, b) || isPrefix(b, a) || isWithinErrors(a, b, longest < 3 ? 0 : Math.max(1, Math.floor(longest / 4)));
+}
+
+const findClosest = (word: string, names: readonly string[]): string | undefined =>
+  names.toSorted((a, b) => countTypingErrors(a, word) - countTypingErrors(b, word))[0];
+
+/** Returns the closest name of which the word is a typo. */
+export const findTypo = (word: string, names: readonly string[]): string | undefined =>
+  findClosest(word, names.filter((name) => isTypo(word, name)));
+
+/** Returns the closest other name that is similar. */
+export const findSimilarName = (word: string, names: readonly string[]): string | undefined =>
+  findClosest(word, names.filter((name) => name !== word && isSimilarName(word, name)));
 
 /** Returns a " Did you mean ...?" suggestion for an unknown name, or an empty string if no name is similar. */
 export function didYouMean(typed: string, names: readonly string[]): string {

@@ -1,6 +1,6 @@
 // The simulated image registries that the nodes can pull from: their repositories, tags and sizes.
 import { textBefore } from '#lib/strings.ts';
-import { editDistance } from '#lib/formats/editDistance.ts';
+import { countTypingErrors } from '#lib/formats/editDistance.ts';
 import { explainMissingImage, formatImageNotice } from '#lib/unsimulated/index.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { seededBytes as chance } from '#lib/sim/index.ts';
@@ -200,9 +200,7 @@ export function lookUpImage(text: string): RegistryImage | { name: string; error
 /** A near miss has one typing error, or two in a long name, or extra digits or repeated letters at its end. */
 function isNearMiss(typed: string, name: string): boolean {
   if (typed.startsWith(name) && new RegExp(`^(\\d+|${name.at(-1)}+)$`).test(typed.slice(name.length))) return true;
-  const distance = Math.abs(typed.length - name.length) > 2 ? Number.POSITIVE_INFINITY : editDistance(typed, name);
-  const hasSameLetters = [...typed].sort().join('') === [...name].sort().join('');
-  return distance <= (hasSameLetters || name.length >= 12 ? 2 : 1);
+  return Math.abs(typed.length - name.length) <= 2 && countTypingErrors(typed, name) <= (name.length >= 12 ? 2 : 1);
 }
 
 /**

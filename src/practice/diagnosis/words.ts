@@ -1,5 +1,4 @@
-// Splits values and commands into words, and recognizes a misspelled one.
-import { editDistance } from '#lib/formats/editDistance.ts';
+// Splits values and commands into words.
 
 const wordPattern = /\w[\w-]*/g;
 
@@ -20,12 +19,3 @@ export const asWholeValue = (text: string): string => `(?<![\\w./-])${escapePatt
 
 export const hasValue = (text: string, value: string): boolean =>
   value !== '' && value.length < 500 && new RegExp(asWholeValue(value)).test(text);
-
-const sortLetters = (word: string): string => [...word].sort().join('');
-
-/** One wrong letter or two swapped ones, or two wrong letters in a long word. */
-export function isNearSpelling(word: string, other: string): boolean {
-  if (word === other || word.length < 3 || word.length > 80 || Math.abs(word.length - other.length) > 2) return false;
-  const distance = editDistance(word.toLowerCase(), other.toLowerCase());
-  return distance <= 1 || (distance === 2 && (word.length > 7 || sortLetters(word) === sortLetters(other)));
-}

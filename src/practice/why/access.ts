@@ -1,11 +1,11 @@
 // Why a request is forbidden: finds the binding that comes closest to allowing it, in its subject, scope, role or rule.
+import { isTypo } from '#lib/formats/editDistance.ts';
 import { formatSelector, fromLabelSelector, type Selector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { describeMatchingSubject, type RbacRule, ruleAllows } from '#kubernetes/apiserver/authorization/rbac.ts';
 import type { AuthorizationAttributes } from '#kubernetes/apiserver/authorization/types.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
-import { editDistance } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { describeStep, explainMissingObject, joinSentences, locatePodField, nameOf, withSteps } from './objects.ts';
 import { kubectlCommand, locate, namespaceFlag, sentence, step } from './steps.ts';
@@ -52,8 +52,7 @@ function identityOf({ user }: AuthorizationAttributes): {
 const isBuiltIn = ({ metadata }: KubeObject): boolean =>
   metadata.labels?.['kubernetes.io/bootstrapping'] !== undefined || /^(system|kubeadm):/.test(metadata.name);
 
-const isTypo = (a: string, b: string): boolean =>
-  editDistance(a.toLowerCase(), b.toLowerCase()) <= (Math.min(a.length, b.length) > 6 ? 2 : 1);
+const isSameOrTypo = (a: string, b: string): boolean => a === b || isTypo(a, b);
 
 const defect = (cost: number, evidence: Step, text: Sentence, ...where: Location[]): Defect => ({
   cost,
@@ -71,7 +70,7 @@ function findSubjectDefect(
   const identity = identityOf(attributes);
   const groups = attributes.user.groups.filter((group) => !group.startsWith('system:'));
   const index = subjects.findIndex(({ name }) =>
-    [identity.name, ...groups].some((own) => isTypo(name.replace(/^.*:/, ''), own.replace(/^.*:/, ''))),
+    [identity.name, ...groups].some((own) => isSameOrTypo(name.replace(/^.*:/, ''), own.replace(/^.*:/, ''))),
   );
   const near = subjects[index];
   const listed = (near ? [near] : subjects)
@@ -139,7 +138,7 @@ function findRuleDefect(
     .filter(
       ({ rule, fields }) =>
         !fields.includes('resources') ||
-        rule.resources?.some((each) => isTypo(each, resource) || each === attributes.resource),
+        rule.resources?.some((each) => isSameOrTypo(each, resource) || each === attributes.resource),
     )
     .sort(
       (a, b) =>

@@ -1,9 +1,9 @@
 // Finds the object that the user edits, and explains a reference to an object that does not exist.
+import { findSimilarName } from '#lib/formats/editDistance.ts';
 import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { resourceOfKind } from '#kubernetes/controllers/shared/resources.ts';
-import { editDistance, isSimilarName } from '#lib/formats/editDistance.ts';
 import { kubectlCommand, locate, namespaceFlag, resourceArgument, sentence, step } from './steps.ts';
 import type { Answer, Location, Sentence, Step, WhyContext } from './types.ts';
 
@@ -75,18 +75,6 @@ export function containerField({ spec }: Pick<Pod, 'spec'>, { name }: Container)
   const list = spec.initContainers?.some((each) => each.name === name) ? 'initContainers' : 'containers';
   return `${list}[${(spec[list] ?? []).findIndex((each) => each.name === name)}]`;
 }
-
-const sortLetters = (name: string): string => [...name].sort().join('');
-
-/** Finds a likely typo, which includes swapped letters. */
-export const findSimilarName = (wanted: string, names: readonly string[]): string | undefined =>
-  names
-    .filter(
-      (name) =>
-        name !== wanted &&
-        (isSimilarName(name.toLowerCase(), wanted.toLowerCase()) || sortLetters(name) === sortLetters(wanted)),
-    )
-    .sort((a, b) => editDistance(a, wanted) - editDistance(b, wanted))[0];
 
 export interface MissingObject {
   kind: string;

@@ -1,5 +1,6 @@
 // Finds the commands with which the user tried to make a change, but did not. The record says how each one ended, and
 // what it was aimed at. Resemblance to a command of the solution only selects which of these facts are worth stating.
+import { isTypo } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { CommandEffects, KubectlInvocation, ObjectTarget } from '#lib/effects.ts';
 import { isInspection } from '../../walkthrough/inspection.ts';
@@ -9,7 +10,7 @@ import { baseNameOf, isScratchFile } from '../files.ts';
 import { isReadOnly } from '../lines.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
-import { isNearSpelling, splitWords } from '../words.ts';
+import { splitWords } from '../words.ts';
 import { toPlace } from './writers.ts';
 
 /** Whether the line itself went on to make the change for which kubectl had failed. An unknown verb has no invocation. */
@@ -58,7 +59,7 @@ function listWords({ line, input = '' }: WorkStep): string[] {
 function matchWord(word: string, others: readonly string[]): number {
   const isShortFor = (short: string, long: string): boolean => /^(|s|ment)$/.test(long.replace(short, ''));
   if (others.some((other) => isShortFor(word, other) || isShortFor(other, word))) return 1;
-  return others.some((other) => isNearSpelling(word, other)) ? 0.9 : 0;
+  return others.some((other) => isTypo(word, other)) ? 0.9 : 0;
 }
 
 /** From 0 for commands without a common word to 1 for two spellings of the same command. */
@@ -76,7 +77,7 @@ function measureResemblance(a: WorkStep, b: WorkStep): number {
 
 const minResemblance = { intent: 0.7, repetition: 0.75 };
 
-const isSimilar = (a = '', b = ''): boolean => a === b || isNearSpelling(a, b);
+const isSimilar = (a = '', b = ''): boolean => a === b || isTypo(a, b);
 
 /** Whether kubectl's verb could have made this edit. */
 function canMake(verb: string, edit: Difference): boolean {

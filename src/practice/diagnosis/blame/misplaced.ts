@@ -13,10 +13,10 @@ import {
 import { parseObjectId } from '../compare/objects.ts';
 import { measureSimilarity, valueAt } from '../compare/values.ts';
 import { baseNameOf, parseDocuments } from '../files.ts';
-import { isNearSpelling, splitWords } from '../words.ts';
+import { splitWords } from '../words.ts';
 
 const isAlike = (found: string, wanted: string): boolean =>
-  isSimilarName(found, wanted) || isNearSpelling(found, wanted);
+  isSimilarName(found, wanted);
 
 /** Returns the kind and the name of the object in a manifest. Any other file is identified by its text. */
 function identifyContent(text = ''): string {

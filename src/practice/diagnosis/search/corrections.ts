@@ -1,4 +1,5 @@
 // Proposes small corrections of what the user wrote, which may take another route than the solution.
+import { isTypo } from '#lib/formats/editDistance.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { deepEqual, isObject } from '#lib/json.ts';
@@ -15,7 +16,7 @@ import { subtract, valueAt } from '../compare/values.ts';
 import { findFile, findHost, isEditable } from '../files.ts';
 import type { DiagnosedTask } from '../types.ts';
 import type { ProvenRepair, Verifier } from '../verifier.ts';
-import { isNearSpelling, replaceWord, splitWords } from '../words.ts';
+import { replaceWord, splitWords } from '../words.ts';
 import { listReaders } from './restarts.ts';
 
 /** Each correction costs a trial. */
@@ -85,7 +86,7 @@ function correctTypos({ lab, start }: DiagnosedTask, values: readonly PartDiffer
     const known = [...new Set([...old, ...intended, ...inCluster, ...paths])];
     return words.flatMap((word) =>
       known
-        .filter((other) => isNearSpelling(word, other))
+        .filter((other) => isTypo(word, other))
         .slice(0, 2)
         .map((other) => respell(value, word, other)),
     );

@@ -1,4 +1,5 @@
 // The sentences that call something wrong. Each one takes the verifier's proof that its edit is necessary.
+import { isTypo } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { type Difference, isMissing, isPart, keyOf, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
@@ -8,7 +9,7 @@ import { findFile } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { DiagnosedTask, Phrase } from '../types.ts';
 import type { Necessary } from '../verifier.ts';
-import { isNearSpelling, splitWords } from '../words.ts';
+import { splitWords } from '../words.ts';
 import { type DescribedState, nameSubject } from './places.ts';
 import { describeState, findReleaseChange, isStated } from './states.ts';
 
@@ -40,8 +41,8 @@ function findTypo(edit: Difference): string | undefined {
   if (!isPart(edit)) return undefined;
   const [own, wanted] = [splitWords(edit.mine), splitWords(edit.reference)];
   const [word = '', ...others] = subtract(own, wanted);
-  const isTypo = others.length === 0 && !/\d/.test(word) && subtract(wanted, own).length <= 1;
-  return isTypo && wanted.some((other) => isNearSpelling(word, other)) ? word : undefined;
+  const isOneWord = others.length === 0 && !/\d/.test(word) && subtract(wanted, own).length <= 1;
+  return isOneWord && wanted.some((other) => isTypo(word, other)) ? word : undefined;
 }
 
 /** These clauses do not show by themselves that something is left to do. */

@@ -1,5 +1,6 @@
 // Explains an object, a command or a whole cluster. It also looks at the near future, because a Pod that is starting,
 // or that is in backoff after a repair, has no cause. The links are not verified yet: see evidence.ts.
+import { findSimilarName } from '#lib/formats/editDistance.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
@@ -13,7 +14,7 @@ import { listHostSymptoms } from '../../why/hosts/symptoms.ts';
 import { followChain } from '../../why/index.ts';
 import { explainObjectLimit, findCommandLimit, isLimitCause } from '../../why/limits.ts';
 import { explainPendingAddress } from '../../why/network/loadBalancer.ts';
-import { findSimilarName, subjectOf } from '../../why/objects.ts';
+import { subjectOf } from '../../why/objects.ts';
 import { explainOutput } from '../../why/output.ts';
 import { inCommand } from '../../why/input/command.ts';
 import { findRemovedUsage } from '../../why/input/removed.ts';

@@ -54,7 +54,7 @@ function traceReads(expression: string, variables: Variables): Map<string, Visit
 const displayPath = (path: string): string => path.replace(/^\w+(\[\d+\])?\.?/, '');
 
 const isSimilarKey = (found: string, wanted: string): boolean =>
-  isSimilarName(found.toLowerCase(), wanted.toLowerCase()) ||
+  isSimilarName(found, wanted) ||
   found.endsWith(`/${wanted}`) ||
   wanted.endsWith(`/${found}`);
 

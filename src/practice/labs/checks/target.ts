@@ -1,6 +1,6 @@
 // The target of a check: one object by name or several by selector, plus the additional objects that its conditions
 // use.
-import { editDistance, isSimilarName } from '#lib/formats/editDistance.ts';
+import { isTypo } from '#lib/formats/editDistance.ts';
 import { type Json, memoizeFrozen, withoutNulls } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
@@ -133,7 +133,7 @@ export const describeTarget = ({ resource, namespace, name }: CheckTarget): stri
  * `web-shared`.
  */
 const isLikelyTypo = (found: string, wanted: string): boolean =>
-  editDistance(found, wanted) <= Math.ceil(wanted.length / 8) && found.replace(/\D/g, '') === wanted.replace(/\D/g, '');
+  isTypo(found, wanted) && found.replace(/\D/g, '') === wanted.replace(/\D/g, '');
 
 /**
  * The finding for a missing object. Mentions an object with that name in another namespace, or one with a similar name.
@@ -155,7 +155,7 @@ export function missingObjectFinding(client: Client, target: CheckTarget): Findi
     ...(target.namespace ? { namespace: target.namespace } : {}),
   })
     .map(({ metadata }) => metadata.name)
-    .find((name) => isSimilarName(name, target.name as string));
-  if (!near || !isLikelyTypo(near, target.name as string)) return { expected, found: 'it does not exist' };
+    .find((name) => isLikelyTypo(name, target.name as string));
+  if (!near) return { expected, found: 'it does not exist' };
   return { expected, found: `it does not exist, but there is one named ${near}`, slip: 'name' };
 }

@@ -1,5 +1,5 @@
 // Finds the word that the user has misspelled in the command of a tutorial step.
-import { editDistance } from '#lib/formats/editDistance.ts';
+import { isTypo } from '#lib/formats/editDistance.ts';
 import type { TutorialStep } from '../../labs/index.ts';
 
 export interface StepTypo {
@@ -10,13 +10,9 @@ export interface StepTypo {
 /** Shorter words are too often similar by chance. */
 const listWords = (text: string): string[] => text.match(/[a-z][a-z\d]{3,}/gi) ?? [];
 
-const sortLetters = (word: string): string => [...word].sort().join('');
-
-/** One wrong letter, or two that are swapped. kubectl accepts both the singular and the plural. */
-function isMisspelling(typed: string, wanted: string): boolean {
-  if (typed === `${wanted}s` || wanted === `${typed}s`) return false;
-  return editDistance(typed, wanted) <= (sortLetters(typed) === sortLetters(wanted) ? 2 : 1);
-}
+/** kubectl accepts both the singular and the plural. */
+const isMisspelling = (typed: string, wanted: string): boolean =>
+  typed !== `${wanted}s` && wanted !== `${typed}s` && isTypo(typed, wanted);
 
 export function findStepTypo(
   { solution = '', also = {}, challenge }: TutorialStep,

@@ -1,4 +1,5 @@
 // Finds the error in a kubectl command. Each rule proposes corrected commands, and a run on a copy decides between them.
+import { findTypo } from '#lib/formats/editDistance.ts';
 import { commandPath, findChild, rootCommand } from '#clients/kubectl/grammar/commands.ts';
 import { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
 import { findCommand } from '#clients/kubectl/grammar/find.ts';
@@ -8,7 +9,6 @@ import { splitShellWords } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { sentence } from '../steps.ts';
 import type { Answer, CommandTrace, Sentence, UserShell, WhyContext } from '../types.ts';
-import { findTypo } from './words.ts';
 
 interface TypedCommand {
   /** The words after `kubectl`. */

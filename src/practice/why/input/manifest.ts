@@ -1,4 +1,5 @@
 // Finds the line of a manifest that kubectl or the API server has rejected, and its repair.
+import { findTypo } from '#lib/formats/editDistance.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { specialTypeNames } from '#kubernetes/apis/schema.ts';
 import { splitShellWords } from '#lib/formats/shellWords.ts';
@@ -9,7 +10,6 @@ import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Location, Sentence, WhyContext } from '../types.ts';
 import { type CheckedDocument, checkDocument, findFieldLine, joinField, listLinePaths, listNodes } from './document.ts';
 import { chooseEdit, type LineEdit, listEditsNear } from './edits.ts';
-import { findTypo } from './words.ts';
 
 interface ManifestDocument extends CheckedDocument {
   file: string;

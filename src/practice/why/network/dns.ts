@@ -1,4 +1,5 @@
 // Explains a name that does not resolve: the client's DNS server, the way to it, CoreDNS, and the name itself.
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import type { Pod, Service } from '#kubernetes/apis/types.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
@@ -10,7 +11,7 @@ import { findProgramQuestion } from '../hosts/program.ts';
 import { demonstrate, execCommand, kubectlCommand, locate, sentence, step, stepWithAlternatives } from '../steps.ts';
 import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
 import { isDnsFlow, listDnsQueries } from './flows.ts';
-import { findHostAt, findOnly, findPodAt, formatList, isSimilar, locateInClient, podExists } from './peers.ts';
+import { findHostAt, findOnly, findPodAt, formatList, locateInClient, podExists } from './peers.ts';
 
 interface PodLookup {
   name: string;
@@ -173,7 +174,7 @@ function explainWrongName(
       ? undefined
       : (findOnly(namesakes) ??
         findOnly(
-          services.filter(({ metadata }) => metadata.namespace === namespace && isSimilar(metadata.name, label)),
+          services.filter(({ metadata }) => metadata.namespace === namespace && isSimilarName(metadata.name, label)),
         )));
   const where = locateName(lookup, context);
   const params = { name, label, namespace, pod: pod.metadata.name };

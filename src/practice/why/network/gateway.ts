@@ -1,4 +1,5 @@
 // Explains a Gateway or a route that does not serve requests, from the graph that the Gateway controller builds.
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import {
   buildGatewayGraph,
   type GatewayGraph,
@@ -13,7 +14,7 @@ import { showStatus } from '../status.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Location, Step, WhyContext } from '../types.ts';
 import { explainBackend } from './ingress.ts';
-import { findOnly, formatList, isSimilar } from './peers.ts';
+import { findOnly, formatList } from './peers.ts';
 
 /** Empty if the Gateway API is not installed. */
 export const listGatewayObjects = (resource: string, { cluster, client }: WhyContext) => {
@@ -73,7 +74,7 @@ function explainMissingParent(route: KubeObject, graph: GatewayGraph): Answer {
   const { name, namespace: own = '' } = route.metadata;
   const [ref] = route.spec.parentRefs ?? [];
   const gateways = graph.gateways.map(({ object }) => object);
-  const meant = findOnly(gateways.filter(({ metadata }) => isSimilar(metadata.name, ref?.name ?? '')));
+  const meant = findOnly(gateways.filter(({ metadata }) => isSimilarName(metadata.name, ref?.name ?? '')));
   const params = {
     kind: route.kind,
     name,

@@ -1,4 +1,5 @@
 // Explains an Ingress that does not serve requests: its class, its controller and its backends.
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { listIngressPaths, resolveIngressClass } from '#kubernetes/addons/controllers/ingressnginx/classes.ts';
 import { findServicePort, listReadyEndpoints } from '#kubernetes/addons/controllers/services.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -7,7 +8,7 @@ import { CommandLine } from '#kubernetes/client/commandLine.ts';
 import { listComponentRuns, parseArgvFlags } from '#linux/host/index.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
-import { findOnly, formatList, isSimilar } from './peers.ts';
+import { findOnly, formatList } from './peers.ts';
 import { findRefusalOf } from '../hosts/refusals.ts';
 
 interface BackendReference {
@@ -30,7 +31,7 @@ export function explainBackend(reference: BackendReference, { client }: WhyConte
     const local = services.filter(({ metadata }) => metadata.namespace === namespace);
     const meant =
       findOnly(services.filter(({ metadata }) => metadata.name === name)) ??
-      findOnly(local.filter(({ metadata }) => isSimilar(metadata.name, name)));
+      findOnly(local.filter(({ metadata }) => isSimilarName(metadata.name, name)));
     const found = { ...params, service: meant?.metadata.name ?? '', home: meant?.metadata.namespace ?? '' };
     return {
       steps: [

@@ -4,7 +4,6 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import type { Pod, Service } from '#kubernetes/apis/types.ts';
 import { NetworkObjectCache } from '#kubernetes/network/objectCache.ts';
-import { editDistance } from '#lib/formats/editDistance.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { sentence } from '../steps.ts';
 import type { Location, Sentence, WhyContext } from '../types.ts';
@@ -42,12 +41,6 @@ export const describePeer = (ip: string, pod: KubeObject | undefined): Sentence 
 export const locateInClient = (what: 'clientPort' | 'clientName' | 'clientRequest' | 'clientHost'): Location => ({
   text: sentence(`network.${what}`),
 });
-
-/** Whether one name is probably a misspelling of the other, or the same with a suffix. */
-export const isSimilar = (one: string, other: string): boolean =>
-  editDistance(one, other) <= Math.min(2, Math.floor(Math.max(one.length, other.length) / 3)) ||
-  one.startsWith(`${other}-`) ||
-  other.startsWith(`${one}-`);
 
 /** Returns the item if there is exactly one. */
 export const findOnly = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? items[0] : undefined);

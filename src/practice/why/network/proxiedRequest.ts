@@ -1,4 +1,5 @@
 // Explains an HTTP error from ingress-nginx or from a Gateway's nginx, by routing the request as the proxy does.
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { buildGatewayProxyConfiguration } from '#kubernetes/addons/controllers/gateway/configuration.ts';
 import { hostnamesOverlap } from '#kubernetes/addons/controllers/gateway/hostnames.ts';
 import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
@@ -16,7 +17,7 @@ import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Question, WhyContext } from '../types.ts';
 import { buildGraph, explainAttachment, explainRouteBackends, listGatewayObjects } from './gateway.ts';
 import { explainBackend, explainIngressClass, listIngressBackends, listIngressHosts } from './ingress.ts';
-import { findOnly, formatList, isSimilar, locateInClient } from './peers.ts';
+import { findOnly, formatList, locateInClient } from './peers.ts';
 import { showResponse } from './responses.ts';
 
 interface ProxiedRequest {
@@ -44,7 +45,7 @@ function explainNoMatch(
 ): Answer {
   const host = getRequestHost(request);
   const withHost = candidates.filter(({ hasHost }) => hasHost);
-  const isNear = (name: string): boolean => isSimilar(name, host) || name.split('.')[0] === host.split('.')[0];
+  const isNear = (name: string): boolean => isSimilarName(name, host) || name.split('.')[0] === host.split('.')[0];
   const similar = candidates.filter(({ hosts }) => hosts.some(isNear));
   const near = [withHost, similar, candidates].find((list) => list.length > 0) ?? [];
   const [first] = near;

@@ -1,4 +1,5 @@
 // Explains a Service without a working endpoint: its selector, its Pods, and its target ports.
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
 import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -15,7 +16,7 @@ import { isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { withSteps } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Cause, Question, Step, Symptom, WhyContext } from '../types.ts';
-import { createNetworkView, findOnly, formatList, isSimilar, locateInClient } from './peers.ts';
+import { createNetworkView, findOnly, formatList, locateInClient } from './peers.ts';
 
 const describeNoEndpoints = (service: Service): Step =>
   step(
@@ -108,7 +109,7 @@ function findIntendedPod(service: Service, pods: readonly Pod[], context: WhyCon
       const labels = Object.values(pod.metadata.labels ?? {});
       const isRelated =
         others.length > 0 ||
-        labels.some((each) => [value, service.metadata.name].some((name) => isSimilar(each, name)));
+        labels.some((each) => [value, service.metadata.name].some((name) => isSimilarName(each, name)));
       return isRelated && podsOfService(withSelector(others), [pod]).length > 0;
     });
   const near = pods.filter(isNear);
