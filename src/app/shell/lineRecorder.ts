@@ -1,8 +1,8 @@
 // Records the command lines of a terminal on the simulated hosts, if its cluster belongs to an attempt.
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
-import { isReadOnlyLine } from '#practice/walkthrough/commandText.ts';
 import type { StepOrigin } from '#practice/review/record.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
@@ -106,7 +106,9 @@ export function* recordLine(
   const recorder = isWork ? recordStep(lease, () => originOf(terminal, recorded)) : undefined;
   if (recorder) recorded.onRecord?.(recorder);
   // A script on standard input can do anything, whatever the line says.
-  const mayChange = (isWork && !isReadOnlyLine(recorded.line)) || (recorded.isLocal && /^ssh \S+$/.test(recorded.line));
+  const mayChange =
+    (isWork && !isReadOnly(recorded.line, { isCertain: true })) ||
+    (recorded.isLocal && /^ssh \S+$/.test(recorded.line));
   const background = terminal.hasBackground && !mayChange ? recordBackgroundStep(lease, terminal) : undefined;
   const [shell] = terminal.state.shells.slice(-1);
   let output = '';

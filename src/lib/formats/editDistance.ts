@@ -48,7 +48,9 @@ const isPrefix = (short: string, long: string): boolean =>
 /** The loose rule, for suggesting a name: it is the same, has a suffix, or has one typing error in four letters. */
 export function isSimilarName(a: string, b: string): boolean {
   const longest = Math.max(a.length, b.length);
-  return isPrefix(a, b) || isPrefix(b, a) || isWithinErrors(a, b, longest < 3 ? 0 : Math.max(1, Math.floor(longest / 4)));
+  return (
+    isPrefix(a, b) || isPrefix(b, a) || isWithinErrors(a, b, longest < 3 ? 0 : Math.max(1, Math.floor(longest / 4)))
+  );
 }
 
 const findClosest = (word: string, names: readonly string[]): string | undefined =>
@@ -56,11 +58,17 @@ const findClosest = (word: string, names: readonly string[]): string | undefined
 
 /** Returns the closest name of which the word is a typo. */
 export const findTypo = (word: string, names: readonly string[]): string | undefined =>
-  findClosest(word, names.filter((name) => isTypo(word, name)));
+  findClosest(
+    word,
+    names.filter((name) => isTypo(word, name)),
+  );
 
 /** Returns the closest other name that is similar. */
 export const findSimilarName = (word: string, names: readonly string[]): string | undefined =>
-  findClosest(word, names.filter((name) => name !== word && isSimilarName(word, name)));
+  findClosest(
+    word,
+    names.filter((name) => name !== word && isSimilarName(word, name)),
+  );
 
 /** Returns a " Did you mean ...?" suggestion for an unknown name, or an empty string if no name is similar. */
 export function didYouMean(typed: string, names: readonly string[]): string {

@@ -1,5 +1,5 @@
 // Recognizes the evidence that a hint has asked for in the output of the user's own command.
-import { isReadOnly } from './lines.ts';
+import { isReadOnly } from '../walkthrough/readOnly.ts';
 import type { Evidence } from './types.ts';
 
 /** Returns the line of the output that shows the mistake. `output` has no styles. */

@@ -1,11 +1,5 @@
 // Selects the lines of a lab's script that have to run. Before a line has run, only its text is known.
-import { isReadOnlyLine } from '../walkthrough/commandText.ts';
-import { isInspection } from '../walkthrough/inspection.ts';
-
-/** Whether a line changes nothing that is graded. It may wait, set a variable or run a temporary Pod. */
-export const isReadOnly = (line: string): boolean =>
-  isReadOnlyLine(line) ||
-  (!/(^|[\s;])([})]|done|fi) *>/.test(line) && isInspection(line.replace(/(^|[|;&] *)k /g, '$1kubectl ')));
+import { isReadOnly } from '../walkthrough/readOnly.ts';
 
 export const isWait = (line: string): boolean =>
   /^(ssh \S+ ["']?)?(sleep|until|while|kubectl( -n \S+)? (wait|rollout status)|cka-lab clock)\b/.test(line);

@@ -1,4 +1,5 @@
 // Derives a walkthrough from a solution script, by running each of its commands in the way that a user would type it.
+import { isReadOnly } from './readOnly.ts';
 import { parse } from 'unbash';
 import type { Cluster } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
@@ -8,7 +9,6 @@ import type { DocsLink, Lab } from '../labs/index.ts';
 import { listApiServerUids } from '#cluster/apiServerOutage.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import { type Conversion, convertEdit } from './edits.ts';
-import { isInspection } from './inspection.ts';
 import { type OutlinedCommand, type OutlinedStep, outlineScript } from './outline.ts';
 import { ScriptShell } from './shell.ts';
 import { listCommands, listHereDocs, printHereDoc, sourceOf, stagesOf, wordsOf } from './syntax.ts';
@@ -49,7 +49,7 @@ function convertAssignment(conversion: Conversion): boolean {
   const assignments = node.prefix.filter((each) => each.type === 'Assignment');
   if (!node.name && assignments.length === 0) return false;
   const [, name, command] = /^(\w+)="?\$\((?!\()(.*)\)"?$/s.exec(sourceOf(part)) ?? [];
-  if (name && command && !isInspection(command)) {
+  if (name && command && !isReadOnly(command)) {
     convertScript(command, conversion);
     shell.run(`${name}=${singleQuoted(transcript.copyOutput(name))}`);
   } else if (!node.name) shell.run(sourceOf(part));

@@ -1,11 +1,11 @@
 // The terminal of the user who follows the walkthrough. It runs what the user would type, and records it in steps.
+import { isReadOnly } from './readOnly.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { createTerminal } from '../terminal/scripts/userScript.ts';
 import type { UserTerminal } from '../terminal/index.ts';
 import { candidateHome } from '../runner/userFiles.ts';
 import { diffEdit } from './editDiff.ts';
-import { isInspection } from './inspection.ts';
 import { selectOutput } from './output.ts';
 import type { ScriptShell } from './shell.ts';
 import { formatCopiedValue, type TypedLine, type WalkthroughStep } from './types.ts';
@@ -72,7 +72,7 @@ export class Transcript {
     this.follow(shell);
     const [line, status] = this.record(command);
     const output = this.outputs.get(line) ?? '';
-    if (status !== 0 || isInspection(command)) line.output = selectOutput(output, []).lines;
+    if (status !== 0 || isReadOnly(command)) line.output = selectOutput(output, []).lines;
   }
 
   /** Runs a command that opens an editor, such as `kubectl edit`. */

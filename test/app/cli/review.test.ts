@@ -1,7 +1,7 @@
 // Tests `cka-lab review` with the built programs, as separate processes in the user's own shell.
 // @module-tag long
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { expect, it, onTestFinished } from 'vitest';
-import { isInspection } from '#practice/walkthrough/inspection.ts';
 import { getLab } from '../../practice/labs/labText.ts';
 import { ShippedUser } from '../../shipped/user.ts';
 
@@ -16,7 +16,7 @@ it('reviews, retries, lists and deletes an attempt', () => {
   const { id, namespace } = lab;
   const lines = lab.solution.split('\n').filter((line) => /^kubectl (?!exec)/.test(line));
   // The commands up to the repair.
-  const solution = lines.slice(0, lines.findIndex((line) => !isInspection(line)) + 1).join('\n');
+  const solution = lines.slice(0, lines.findIndex((line) => !isReadOnly(line)) + 1).join('\n');
   expect(run('cka-lab review')).toBe(
     'cka-lab: No attempts have been recorded yet. Run `cka-lab start` to start a lab.\n',
   );

@@ -1,6 +1,13 @@
 // Tests the two rules for what a typo is.
 import { expect, it } from 'vitest';
-import { countTypingErrors, editDistance, findSimilarName, findTypo, isSimilarName, isTypo } from '#lib/formats/editDistance.ts';
+import {
+  countTypingErrors,
+  editDistance,
+  findSimilarName,
+  findTypo,
+  isSimilarName,
+  isTypo,
+} from '#lib/formats/editDistance.ts';
 
 it('counts two swapped letters as one typing error, and as two edits for Cobra', () => {
   expect([countTypingErrors('ngnix', 'nginx'), editDistance('ngnix', 'nginx')]).toEqual([1, 2]);

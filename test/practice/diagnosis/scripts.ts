@@ -1,9 +1,9 @@
 // Diagnoses the work of a script, as if a user had typed its commands.
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
-import { isReadOnly } from '#practice/diagnosis/lines.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
 import {
   forkCluster,

@@ -1,4 +1,5 @@
 // Runs a script on a lab's cluster as a recorded attempt, one command at a time and in simulated time.
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +12,6 @@ import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/u
 import type { ProofStart } from '#app/proofs/scriptProof.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { isReadOnlyLine } from '#practice/walkthrough/commandText.ts';
 import { RecordedAttempt } from '#practice/session/review/grading.ts';
 import { type AttemptReview, AttemptReviews } from '#practice/session/review/index.ts';
 import { loadStateBefore } from '#practice/session/review/retry.ts';
@@ -125,7 +125,7 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
         const culprit = commands.findLast(({ broke }) => broke.includes(id));
         expect([outcome, command]).toEqual(culprit ? ['broken', culprit.number] : ['never reached', null]);
         expect(commands.slice(command ?? 0).filter(({ passed }) => passed.includes(id))).toEqual([]);
-        if (culprit) expect(isReadOnlyLine(culprit.line), culprit.line).toBe(false);
+        if (culprit) expect(isReadOnly(culprit.line, { isCertain: true }), culprit.line).toBe(false);
       }
     },
     expectRetries() {

@@ -1,6 +1,6 @@
 // Finds what makes a walkthrough a poor example, although it solves the task.
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { isInspection } from '#practice/walkthrough/inspection.ts';
 import { maxPlainLines, omission } from '#practice/walkthrough/output.ts';
 import { listTypedLines, type TypedLine, type WalkthroughStep } from '#practice/walkthrough/types.ts';
 
@@ -41,7 +41,7 @@ export function reviewWalkthrough({ domain }: Lab, steps: readonly WalkthroughSt
   const [first] = listTypedLines(steps).filter(({ command }) => !/^ssh \S+$/.test(command));
   const last = steps.at(-1);
   const isVerified = last?.title.startsWith('Verify') && listTypedLines([last]).some(({ output }) => output.length > 0);
-  const investigates = first && !first.edit && isInspection(first.command);
+  const investigates = first && !first.edit && isReadOnly(first.command);
   return [
     ...(steps.some(({ title }) => title === '') ? ['the first commands have no comment with a title'] : []),
     ...(isVerified ? [] : ['the last step must have a title that starts with "Verify", and show output']),

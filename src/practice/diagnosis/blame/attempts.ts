@@ -1,13 +1,12 @@
 // Finds the commands with which the user tried to make a change, but did not. The record says how each one ended, and
 // what it was aimed at. Resemblance to a command of the solution only selects which of these facts are worth stating.
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { isTypo } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { CommandEffects, KubectlInvocation, ObjectTarget } from '#lib/effects.ts';
-import { isInspection } from '../../walkthrough/inspection.ts';
 import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { baseNameOf, isScratchFile } from '../files.ts';
-import { isReadOnly } from '../lines.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
 import { splitWords } from '../words.ts';
@@ -42,7 +41,7 @@ function isMeantToChange(step: WorkStep): boolean {
   const { writes, filesWritten, filesRefused, programs, error } = effects;
   if (listWrites(step).length + writes.length + filesWritten.length + filesRefused.length > 0) return true;
   const { argv = [] } = error?.program ?? programs.at(-1) ?? {};
-  return (argv[0] !== 'kubectl' || argv.includes('exec')) && !isInspection(argv.map(quoteWord).join(' '));
+  return (argv[0] !== 'kubectl' || argv.includes('exec')) && !isReadOnly(argv.map(quoteWord).join(' '));
 }
 
 /** These words say where and how a command runs, and not what it does. */

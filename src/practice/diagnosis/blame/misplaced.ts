@@ -15,9 +15,6 @@ import { measureSimilarity, valueAt } from '../compare/values.ts';
 import { baseNameOf, parseDocuments } from '../files.ts';
 import { splitWords } from '../words.ts';
 
-const isAlike = (found: string, wanted: string): boolean =>
-  isSimilarName(found, wanted);
-
 /** Returns the kind and the name of the object in a manifest. Any other file is identified by its text. */
 function identifyContent(text = ''): string {
   const [document] = parseDocuments(text);
@@ -30,7 +27,7 @@ function isSameCreation(needed: Difference, own: Difference): boolean {
     if (needed.reference?.directory !== own.mine?.directory) return false;
     const content = identifyContent(own.mine?.text);
     const hasSameContent = content !== '' && content === identifyContent(needed.reference?.text);
-    return hasSameContent || isAlike(baseNameOf(own.subject), baseNameOf(needed.subject));
+    return hasSameContent || isSimilarName(baseNameOf(own.subject), baseNameOf(needed.subject));
   }
   const [wanted, found] = [parseObjectId(needed.subject), parseObjectId(own.subject)];
   if (wanted.name === found.name) return wanted.kind.replace('Cluster', '') === found.kind.replace('Cluster', '');
@@ -38,7 +35,7 @@ function isSameCreation(needed: Difference, own: Difference): boolean {
     needed.type === 'object' &&
     own.type === 'object' &&
     measureSimilarity({ ...needed.reference, metadata: 0 }, { ...own.mine, metadata: 0 }) > 0.9;
-  return wanted.kind === found.kind && (hasSameContent || isAlike(found.name, wanted.name));
+  return wanted.kind === found.kind && (hasSameContent || isSimilarName(found.name, wanted.name));
 }
 
 function isSameSetting(needed: FieldDifference, own: FieldDifference): boolean {

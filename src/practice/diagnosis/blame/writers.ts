@@ -1,9 +1,10 @@
 // Finds in the record the command that gave a place its value, and follows that value back through the files it read.
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import type { FileAccess, ObjectTarget } from '#lib/effects.ts';
 import { deepEqual } from '#lib/json.ts';
-import { isReadOnlyLine } from '../../walkthrough/commandText.ts';
 import { candidateHome } from '../../runner/userFiles.ts';
 import { type Difference, isPart, isSameSubject, keyOf, type Place } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
@@ -66,7 +67,7 @@ function mayHaveWritten({ effects }: WorkStep, place: Place, state: ClusterState
   if (!effects) return true;
   const { programs, writes, filesWritten } = effects;
   const hasOtherProgram = programs.some(
-    ({ argv }) => !fullyRecorded.test(argv[0] ?? '') && !isReadOnlyLine(argv.join(' ')),
+    ({ argv }) => !fullyRecorded.test(argv[0] ?? '') && !isReadOnly(argv.map(quoteWord).join(' '), { isCertain: true }),
   );
   if (hasOtherProgram) return true;
   if (place.host === undefined) {

@@ -1,7 +1,8 @@
 // Tells the commands of a solution that do the work from those that only prepare them.
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { isRestart } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
-import { isReadOnly, isShellSetup, isWait } from '../lines.ts';
+import { isShellSetup, isWait } from '../lines.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import type { DiagnosedTask } from '../types.ts';
 import { splitWords } from '../words.ts';

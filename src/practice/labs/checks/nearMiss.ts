@@ -54,9 +54,7 @@ function traceReads(expression: string, variables: Variables): Map<string, Visit
 const displayPath = (path: string): string => path.replace(/^\w+(\[\d+\])?\.?/, '');
 
 const isSimilarKey = (found: string, wanted: string): boolean =>
-  isSimilarName(found, wanted) ||
-  found.endsWith(`/${wanted}`) ||
-  wanted.endsWith(`/${found}`);
+  isSimilarName(found, wanted) || found.endsWith(`/${wanted}`) || wanted.endsWith(`/${found}`);
 
 /** The API server rejects a misspelled field, so only the keys of these maps can be misspelled. */
 const freeFormMap =

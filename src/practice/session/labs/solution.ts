@@ -1,4 +1,5 @@
 // The worked solutions of the open lab, of recorded attempts and of exam tasks. Getting one records nothing.
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import type { ExamRecord } from '../../progress/index.ts';
@@ -12,7 +13,6 @@ import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import { deriveWalkthrough, listScriptSteps } from '../../walkthrough/derive.ts';
-import { isInspection } from '../../walkthrough/inspection.ts';
 import { listTypedLines, type WalkthroughStep } from '../../walkthrough/types.ts';
 import { typeActions } from '../../walkthrough/typing.ts';
 
@@ -33,7 +33,7 @@ interface StartingState {
 }
 
 const investigates = (step: WalkthroughStep): boolean =>
-  listTypedLines([step]).every(({ command, edit }) => !edit && isInspection(command));
+  listTypedLines([step]).every(({ command, edit }) => !edit && isReadOnly(command));
 
 const cacheKeyOf = (lab: Lab, attempt: number | undefined): string => JSON.stringify([attempt, lab.id, lab.solution]);
 

@@ -1,5 +1,6 @@
 // Diagnoses the last state of a recorded attempt. The result is saved with the record, so that a check, the hints, `why`
 // and the reports show the same one.
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { deepEqual } from '#lib/json.ts';
 import { CanceledError } from '#lib/sim/index.ts';
@@ -13,7 +14,6 @@ import type { DiagnosisResult, WorkStep } from '../../diagnosis/types.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
-import { isReadOnlyLine } from '../../walkthrough/commandText.ts';
 import { RecordedAttempt } from './grading.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { isFailureStatus } from '../../review/slips.ts';
@@ -70,7 +70,9 @@ function loadStart(store: SessionStore, attempt: RecordedAttempt): ClusterState 
 }
 
 const countWorkSteps = ({ timeline }: RecordedAttempt): number =>
-  timeline.steps.findLastIndex(({ kind, line, change }) => kind !== 'command' || change || !isReadOnlyLine(line)) + 1;
+  timeline.steps.findLastIndex(
+    ({ kind, line, change }) => kind !== 'command' || change || !isReadOnly(line, { isCertain: true }),
+  ) + 1;
 
 /** Whether the user may have changed something, or has tried to. */
 export function mayHaveStarted(attempt: RecordedAttempt): boolean {

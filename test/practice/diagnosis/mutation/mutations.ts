@@ -1,6 +1,7 @@
 // The kinds of mistakes that the mutation test injects. When a reader finds a wrong diagnosis, add its kind here.
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { isReadOnly, isShellSetup } from '#practice/diagnosis/lines.ts';
+import { isShellSetup } from '#practice/diagnosis/lines.ts';
 import type { ScriptLine } from './noise.ts';
 
 export interface Mutation {
