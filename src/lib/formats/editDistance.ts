@@ -8,8 +8,8 @@ function measureDistance(a: string, b: string, allowsSwaps: boolean): number {
     const next = [i + 1];
     for (let j = 0; j < b.length; j++) {
       const isSwap = allowsSwaps && i > 0 && j > 0 && a[i] === b[j - 1] && a[i - 1] === b[j];
-      const replaced = isSwap ? previous[j - 1]! + 1 : row[j]! + (a[i] === b[j] ? 0 : 1);
-      next.push(Math.min(row[j + 1]! + 1, next[j]! + 1, replaced));
+      const best = Math.min(row[j + 1]! + 1, next[j]! + 1, row[j]! + (a[i] === b[j] ? 0 : 1));
+      next.push(isSwap ? Math.min(best, previous[j - 1]! + 1) : best);
     }
     previous = row;
     row = next;
