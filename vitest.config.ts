@@ -2,8 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type ProjectConfig, type TestSpecification } from 'vitest/node';
-import { inkInTests, patchedPackages } from './build/ink.mjs';
-import { plainExports } from './build/plainExports.mjs';
+import { resolveToBundle } from './build/testBundle.mjs';
 import { allShares, longTag, shareTag } from './build/tiers.mjs';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
@@ -33,8 +32,6 @@ class ProofsFirstSequencer extends BaseSequencer {
 const shared = {
   // Use all cores; the default leaves one free.
   maxWorkers: '100%',
-  // Cache transformed modules in node_modules for the next run.
-  experimental: { fsModuleCache: true },
   tags: [longTag, ...allShares.map(shareTag)].map((name) => ({ name })),
   // Generous enough for slow or busy machines. The timeout is only meant to stop hung tests.
   testTimeout: 300_000,
@@ -44,12 +41,10 @@ const shared = {
   env: { NODE_EXTRA_CA_CERTS: '' },
 };
 
-/** All projects have the same plugins, because Vitest would otherwise transform every module once for each of them. */
 const createProject = (options: ProjectConfig) => ({
-  plugins: [inkInTests(root), plainExports(root)],
+  plugins: [resolveToBundle(root)],
   test: {
     ...shared,
-    server: { deps: { inline: patchedPackages } },
     // Tests do not modify shared state, and reloading the simulator for each file would take as long as most files' tests.
     isolate: false,
     ...options,
@@ -60,7 +55,9 @@ export default defineConfig({
   test: {
     ...shared,
     sequence: { sequencer: ProofsFirstSequencer },
-    globalSetup: 'test/shipped/folder.ts',
+    globalSetup: ['test/sourceBundle.ts', 'test/shipped/folder.ts'],
+    // Vitest does not see the modules in the bundle.
+    forceRerunTriggers: ['**/src/**'],
     projects: [
       createProject({ name: 'main', include: ['test/**/*.test.{ts,tsx}'], exclude: ptyTests, pool: 'threads' }),
       createProject({ name: 'pty', include: ptyTests, pool: 'forks' }),

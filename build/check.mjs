@@ -1,4 +1,4 @@
-// The test runner behind `npm test` and `npm run proofs`: runs the selected tiers, then the static checks (see
+// The test runner behind `npm test`, `npm run proofs` and `npm run check`: runs the selected tiers (see
 // checkOptions.mjs). The last line of output is `N passed, N failed`, followed by `, N skipped` if any selected tests
 // were skipped.
 import { readFileSync } from 'node:fs';
@@ -94,7 +94,7 @@ async function startVitest(options) {
     tagsFilter: [filter],
     // In CI, Vitest fails on unused snapshots, which would include those of the tests in other tiers.
     // `runTests` fails on the missing ones instead.
-    update: 'new',
+    update: options.isUpdating ? 'all' : 'new',
   });
   let outcome;
   try {

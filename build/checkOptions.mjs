@@ -5,13 +5,16 @@ import { allShares, shareCount, shareOfCommit } from './tiers.mjs';
 
 export const usage = `Usage: npm test -- [OPTION...] [WORD...]
        npm run proofs -- [OPTION...] [WORD...]
+       npm run check
 
 Each WORD selects the test files, labs, drills, faults, pages or recordings whose path contains it.
 
   --tiers LIST  The tiers to run, separated by commas: static, quick, ci, full.
-                Default: static,quick for npm test, quick,ci for npm test with a WORD, and all for npm run proofs.
+                Default: quick for npm test, quick,ci for npm test with a WORD, and quick,ci,full for npm run proofs.
+                The static tier is npm run check: the type checker, the linter and knip.
   --share N     Run only this share of the full tier: 1 to ${shareCount}, or "commit" for the share of the current commit.
   --shard I/N   Divide the test files into N parts and run part I. The static checks belong to part 1.
+  --update      Write the snapshots of the selected tests again.
   --list        Print the selected tests without running them.`;
 
 const tierNames = ['static', 'quick', 'ci', 'full'];
@@ -42,12 +45,13 @@ export function parseCheckOptions(args) {
       tiers: { type: 'string' },
       share: { type: 'string' },
       shard: { type: 'string' },
+      update: { type: 'boolean' },
       list: { type: 'boolean' },
       help: { type: 'boolean' },
     },
   });
   const tiers = values.tiers?.split(',') ?? [
-    ...(words.length > 0 ? ['quick', 'ci'] : ['static', 'quick']),
+    ...(words.length > 0 ? ['quick', 'ci'] : ['quick']),
     ...(values.proofs ? ['ci', 'full'] : []),
   ];
   const unknown = tiers.find((tier) => !tierNames.includes(tier));
@@ -65,6 +69,7 @@ export function parseCheckOptions(args) {
       shares: tiers.includes('full') ? shares : [],
     },
     reportsLeftOut: words.length > 0 && values.tiers === undefined,
+    isUpdating: values.update === true,
     isListing: values.list === true,
     isHelp: values.help === true,
   };

@@ -1,8 +1,6 @@
-// Plugins that patch Ink. The build and the tests share the patches that draw frames. The build also makes Ink start
-// faster and work with the code cache (start.js needs a script, and scripts cannot use top-level await). Each patch
-// throws if the package source has changed.
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+// The esbuild plugin that patches Ink, for the build and the tests. Ink then draws and starts faster, and works with the
+// code cache (start.js needs a script, and scripts cannot use top-level await). Each patch throws if the package source
+// has changed.
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 
@@ -74,30 +72,14 @@ const drawingPatches = (root, widthModule = join(root, 'src/app/ui/text/width.ts
   [/string-width\/index\.js$/, exportAsDefault('widthOf', widthModule)],
 ];
 
-/** The packages that contain or import a patched file. Vitest has to transform them instead of leaving them to Node.js. */
-export const patchedPackages = [
-  /node_modules\/(ink|ink-testing-library|cli-truncate|widest-line|wrap-ansi|string-width)\//,
-];
-
-export const inkInTests = (root) => ({
-  // Vitest's cache of transformed modules depends on the names of the plugins, but not on their code.
-  name: `ink-in-tests-${createHash('sha1')
-    .update(readFileSync(join(root, 'build/ink.mjs')))
-    .digest('hex')}`,
-  enforce: 'pre',
-  async load(path) {
-    if (!patchedPackages.some((pattern) => pattern.test(path))) return undefined;
-    const patch = drawingPatches(root).find(([filter]) => filter.test(path))?.[1];
-    // Vitest warns about each source map whose sources are not in the package.
-    return (await (patch ? patch(path) : readFile(path, 'utf8'))).replace(/^\/\/# sourceMappingURL=.*/m, '');
-  },
-});
+/** esbuild matches a filter against the native path, which has backslashes on Windows. */
+const withAnySeparator = ({ source }) => new RegExp(source.replaceAll('\\/', '[\\\\/]'));
 
 export const inkAtOnce = (root) => ({
   name: 'ink-at-once',
   setup(build) {
     const load = (filter, contents) =>
-      build.onLoad({ filter }, async ({ path }) => ({
+      build.onLoad({ filter: withAnySeparator(filter) }, async ({ path }) => ({
         contents: await contents(path),
         loader: 'js',
         resolveDir: dirname(path),

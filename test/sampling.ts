@@ -27,3 +27,16 @@ export const sampledTier = (interval: number, index: number): Tier => (index % i
 /** Pairs each case with its `sampledTier`. */
 export const sampleCases = <T>(interval: number, cases: readonly T[]): [T, Tier][] =>
   cases.map((item, index) => [item, sampledTier(interval, index)]);
+
+/**
+ * Returns a function that gives the cases named in `sample` the CI tier, and the others the share of `key`. It throws if
+ * a name is not among `names`, because renaming a case would otherwise remove it from CI unnoticed.
+ */
+export function sampleByName(
+  names: readonly string[],
+  sample: readonly string[],
+): (name: string, key?: string | number) => Tier {
+  const unknown = sample.filter((name) => !names.includes(name));
+  if (unknown.length > 0) throw new Error(`No case is named ${unknown.join(' or ')}.`);
+  return (name, key = name) => (sample.includes(name) ? ciTier : fullTier(key));
+}

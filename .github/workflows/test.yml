@@ -39,6 +39,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ env.NEWEST_NODE }}
+      - run: bash .ci/run check
       - run: bash .ci/run test
       - run: bash .ci/run smoke
 

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { parseCheckOptions } from '../../build/checkOptions.mjs';
 import { selectTests } from '../../build/selectTests.mjs';
 import { allShares, includesTags, shareOfCommit } from '../../build/tiers.mjs';
-import { ciTier, fullTier, quickTier } from '../sampling.ts';
+import { ciTier, fullTier, quickTier, sampleByName } from '../sampling.ts';
 
 const root = join(import.meta.dirname, '../..');
 const parse = (line: string) => parseCheckOptions(line.split(' ').filter(Boolean));
@@ -23,6 +23,11 @@ describe('tiers', () => {
       expect(includesTags(parse('--proofs').selection, tags)).toBe(true);
     },
   );
+
+  it('a sample by name refuses a case that does not exist', () => {
+    expect(['a', 'b'].map((name) => sampleByName(['a', 'b'], ['a'])(name))).toEqual([ciTier, fullTier('b')]);
+    expect(() => sampleByName(['a', 'b'], ['a', 'c'])).toThrow(new Error('No case is named c.'));
+  });
 
   it('consecutive commits select every share', () => {
     expect(new Set(allShares.map((i) => shareOfCommit(1234 + i)))).toEqual(new Set(allShares));
@@ -81,7 +86,10 @@ describe('files', () => {
   });
 
   it('only the first shard runs the static checks', () => {
-    expect(['--shard 1/2', '--shard 2/2'].map((line) => parse(line).hasStaticChecks)).toEqual([true, false]);
+    expect(['--shard 1/2', '--shard 2/2'].map((line) => parse(`--tiers static ${line}`).hasStaticChecks)).toEqual([
+      true,
+      false,
+    ]);
   });
 });
 

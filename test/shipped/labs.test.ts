@@ -12,7 +12,7 @@ import { readExams, readLabs } from '#app/content/labs.ts';
 import { packageDirectory } from '#app/content/packageFolder.ts';
 import { taskOfGoal } from '../practice/families/seeds.ts';
 import { recordingStartTime } from '../recorded/recordings.ts';
-import { ciTier, fullTier } from '../sampling.ts';
+import { fullTier, sampleByName } from '../sampling.ts';
 import { ShippedUser } from './user.ts';
 
 /** Real bash cannot reach the simulated hosts, so such labs run in the simulated shell. */
@@ -53,12 +53,15 @@ describe('the built programs', () => {
   for (const [id, { domain }] of each(2, readLabs().filter(usesHosts)))
     it(`${id} passes verification`, fullTier(id), () => expectVerified(join(packageDirectory(), 'labs', domain, id)));
 
+  const tierOf = sampleByName(
+    listTaskFamilies().map(({ id }) => id),
+    ['gen-storage'],
+  );
   for (const { id: family, goals } of listTaskFamilies())
     for (const level of taskLevels) {
       // Each level takes another goal.
       const goal = goals.filter(({ levels }) => levels.includes(level)).at(-level);
       const id = goal ? formatGeneratedId(taskOfGoal(family, goal, level)) : family;
-      const isInCi = family === 'gen-storage' && level === 1;
-      it(`${id} passes verification`, isInCi ? ciTier : fullTier(id), () => expectVerified(id));
+      it(`${id} passes verification`, level === 1 ? tierOf(family, id) : fullTier(id), () => expectVerified(id));
     }
 });

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { BackgroundRunner } from '#app/background/runner.ts';
 import { processExists } from '#app/store/lockOwner.ts';
-import * as time from '#app/system/sleep.ts';
 import { createEmptyProgress } from '#practice/progress/index.ts';
 import type { ReviewJob } from '#practice/session/review/index.ts';
 import { waitUntil } from '../../until.ts';
@@ -78,10 +77,10 @@ it('repeats a request only if the progress has changed', async () => {
 
 it('renews only the items that have expired, and checks the others after ten minutes', async () => {
   const { runner, prepare, waitForJob, read } = openRunner();
-  const clock = vi.spyOn(time, 'monotonicNow');
+  const clock = vi.spyOn(process, 'uptime');
   onTestFinished(() => clock.mockRestore());
   const prepareAt = async (seconds: number): Promise<void> => {
-    clock.mockReturnValue(seconds * 1000);
+    clock.mockReturnValue(seconds);
     prepare('lasting', 'expiring', `at${seconds}`);
     await waitForJob(`at${seconds}`);
     await runner.runReviewJob(reviewJob('/'));

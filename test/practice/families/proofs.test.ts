@@ -1,5 +1,5 @@
 // Runs the proofs of `cka-lab lab test` on one generated task of each goal and level, where a warning counts as a
-// failure, and solves every shape. CI solves every third goal, and runs all proofs of one. `GENERATED_SEEDS=1-200`
+// failure, and solves every shape. CI solves every goal, and runs all proofs of one. `GENERATED_SEEDS=1-200`
 // replaces the tasks of all tiers.
 import { describe, expect, it } from 'vitest';
 import { generatedProofs } from '#app/proofs/generated.ts';
@@ -17,7 +17,7 @@ import { listTaskFamilies } from '#practice/families/families.ts';
 import type { TaskLevel } from '#practice/families/family.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
 import { shareCount } from '../../../build/tiers.mjs';
-import { ciTier, fullTier, type Tier } from '../../sampling.ts';
+import { ciTier, fullTier, type Tier, sampleByName } from '../../sampling.ts';
 import { expectSavedVerification } from '../labs/generatedProofs.ts';
 import { proveAfterIdleTime } from '../labs/idle.ts';
 import { initialClusterState, sharedRunsOf } from '../labs/learner.ts';
@@ -103,6 +103,11 @@ function defineShapeProofs(family: string): void {
     });
 }
 
+const tierOfFamily = sampleByName(
+  listTaskFamilies().map(({ id }) => id),
+  ['gen-rbac'],
+);
+
 for (const { id, goals } of listTaskFamilies()) {
   if (requested) {
     for (const options of tasksOfSeeds(id, ...requested)) defineProofs(options, ciTier);
@@ -120,8 +125,8 @@ for (const { id, goals } of listTaskFamilies()) {
     });
   }
   for (const [i, goal] of goals.entries()) {
-    const isSampled = i === 0 && id === 'gen-rbac';
-    if (i % 3 === 2)
+    // The quick tier solves the first goal.
+    if (i > 0)
       it(`${id}/${goal.id} is solved`, ciTier, () =>
         expectProved(sharedRunsOf(fillTask(taskOfGoal(id, goal))), ['solution']),
       );
@@ -129,8 +134,8 @@ for (const { id, goals } of listTaskFamilies()) {
       expect(proveAfterIdleTime(sharedRunsOf(fillTask(taskOfGoal(id, goal))))).toEqual([]),
     );
     for (const level of goal.levels) {
-      const full = fullTier(`${id}/${goal.id}/${level}`);
-      const tier = level === 2 && isSampled ? ciTier : full;
+      const key = `${id}/${goal.id}/${level}`;
+      const tier = level === 2 && i === 0 ? tierOfFamily(id, key) : fullTier(key);
       defineProofs(taskOfGoal(id, goal, level), tier);
     }
   }

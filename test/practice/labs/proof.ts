@@ -65,7 +65,7 @@ async function expectSolvedInBash(lab: Lab): Promise<void> {
 const needsHost = ({ host, solution }: Lab): boolean => host !== undefined || /\bssh\b/.test(solution);
 
 /**
- * Defines the tests for every lab in a domain. CI solves the first variant of every second lab, and runs one proof of each
+ * Defines the tests for every lab in a domain. CI solves the first variant of every lab, and runs one proof of each
  * kind on the first lab. The other proofs reuse each other's runs, so they are in one share.
  */
 export function proveDomain(domain: ExamDomain): void {
@@ -79,7 +79,7 @@ export function proveDomain(domain: ExamDomain): void {
       const proofs = listProofs(lab, isFirst && lab.steps !== undefined);
       const index = isFirst ? labCount++ : -1;
       const tierOf = (proof: LabProof): Tier => {
-        if (!isFirst || index % 2 === 1) return share;
+        if (!isFirst) return share;
         if (proof.kind === 'steps' || proof.name === 'solution.sh') return sampledTier(50, index);
         const isFirstOfKind = proof === proofs.find(({ kind }) => kind === proof.kind);
         return index === 0 && isFirstOfKind ? ciTier : share;

@@ -1,4 +1,4 @@
-// Regenerates lab.schema.json and fault.schema.json from the loaders' schemas. Run this file with `npx tsx`.
+// Regenerates lab.schema.json and fault.schema.json from the loaders' schemas.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { faultSchemaDocument } from '#practice/labs/incidents/schema.ts';

@@ -1,12 +1,15 @@
 // Verifies the ticket of each fault, and proves the repairs that are derived from it. The CI tier has a sample.
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
-import { ciTier, fullTier } from '../../../sampling.ts';
+import { ciTier, sampleByName } from '../../../sampling.ts';
 import { proveCandidates } from './candidates/proof.ts';
 import { findContradiction } from './observations.ts';
 import { brokenState, createIncidentWith, drawValuesOf, healthyState } from './proof.ts';
 
-const sample = ['kubelet-server-ca', 'readiness-port', 'listener-hostname'];
+const tierOf = sampleByName(
+  readIncidentCatalog().faults.map(({ id }) => id),
+  ['kubelet-server-ca', 'readiness-port', 'listener-hostname'],
+);
 
 it('notices a ticket that the cluster contradicts', ciTier, () => {
   const [fault] = readIncidentCatalog().faults.filter(({ id }) => id === 'listener-hostname');
@@ -16,7 +19,7 @@ it('notices a ticket that the cluster contradicts', ciTier, () => {
 });
 
 for (const fault of readIncidentCatalog().faults)
-  it(fault.id, sample.includes(fault.id) ? ciTier : fullTier(fault.id), () => {
+  it(fault.id, tierOf(fault.id), () => {
     const lab = createIncidentWith(fault.id);
     const setup = { fault, lab, values: drawValuesOf(fault), healthy: healthyState(lab), broken: brokenState(lab) };
     expect(findContradiction(setup.broken, fault.observed, setup.values)).toBeUndefined();

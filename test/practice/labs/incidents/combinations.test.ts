@@ -4,13 +4,17 @@ import { expect, it } from 'vitest';
 import { deriveWalkthrough } from '#practice/walkthrough/derive.ts';
 import { Cluster } from '#cluster/index.ts';
 import { copyClusterState } from '#cluster/copy.ts';
-import { ciTier, fullTier } from '../../../sampling.ts';
+import { sampleByName } from '../../../sampling.ts';
 import { brokenState, createIncident, proveIncident } from './proof.ts';
 
 const options = Array.from({ length: 100 }, (_, seed) => ({ level: seed % 4 === 0 ? 3 : 2, seed }) as const);
+const tierOf = sampleByName(
+  options.map(({ seed }) => String(seed)),
+  ['0'],
+);
 
 for (const incident of options)
-  it(`level ${incident.level}, seed ${incident.seed}`, incident.seed === 0 ? ciTier : fullTier(incident.seed), () => {
+  it(`level ${incident.level}, seed ${incident.seed}`, tierOf(String(incident.seed), incident.seed), () => {
     const lab = createIncident(incident);
     const state = brokenState(lab);
     expect(deriveWalkthrough(lab, new Cluster(copyClusterState(state), false))?.problems).toEqual([]);

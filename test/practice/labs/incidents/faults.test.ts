@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { proveWalkthrough, typingSpeeds } from '#app/proofs/walkthrough/index.ts';
 import { Cluster } from '#cluster/index.ts';
-import { ciTier, fullTier } from '../../../sampling.ts';
+import { ciTier, fullTier, sampleByName } from '../../../sampling.ts';
 import { proveAfterIdleTime } from '../idle.ts';
 import { createIncident, createIncidentWith, createRuns, grade, healthyState, proveIncident } from './proof.ts';
 
@@ -19,11 +19,16 @@ it.each(catalog.applications.map((application) => [application.id, application] 
   },
 );
 
+const walkthroughTierOf = sampleByName(
+  catalog.faults.map(({ id }) => id),
+  ['kubelet-flag'],
+);
+
 for (const [i, { id }] of catalog.faults.entries()) {
   it(id, i % 48 === 0 ? ciTier : fullTier(id), () => {
     expect(proveIncident(createIncidentWith(id))).toEqual([]);
   });
-  it(`${id} has a walkthrough that can be typed`, id === 'kubelet-flag' ? ciTier : fullTier(id), () => {
+  it(`${id} has a walkthrough that can be typed`, walkthroughTierOf(id), () => {
     const runs = createRuns(createIncidentWith(id));
     const failures = typingSpeeds.map((speed) => proveWalkthrough(runs, speed)).filter(({ passed }) => !passed);
     expect(failures.map(({ name, details }) => [name, ...details])).toEqual([]);

@@ -11,7 +11,7 @@ import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { copyClusterState } from '#cluster/copy.ts';
-import { ciTier, fullTier } from '../../../sampling.ts';
+import { fullTier, sampleByName } from '../../../sampling.ts';
 import { tasksOfSeeds } from '../../families/seeds.ts';
 import { createIncidentWith, createRuns } from '../incidents/proof.ts';
 import { sharedRunsOf } from '../learner.ts';
@@ -45,8 +45,13 @@ function prove(quick: ProofRuns): void {
 
 const fill = (template: Lab): Lab => withValues(template, drawValues(template, 0));
 
-for (const lab of readLabs().filter(({ solution }) => replacesApiServer(solution)))
-  it(lab.id, lab.id === 'ts-apiserver-bad-plugin' ? ciTier : fullTier(lab.id), () => prove(sharedRunsOf(fill(lab))));
+const labs = readLabs().filter(({ solution }) => replacesApiServer(solution));
+const tierOf = sampleByName(
+  labs.map(({ id }) => id),
+  ['ts-apiserver-bad-plugin'],
+);
+
+for (const lab of labs) it(lab.id, tierOf(lab.id), () => prove(sharedRunsOf(fill(lab))));
 
 for (const { id } of readIncidentCatalog().faults.filter(({ repair }) => replacesApiServer(repair)))
   it(`the fault ${id}`, fullTier(id), () => prove(createRuns(createIncidentWith(id))));

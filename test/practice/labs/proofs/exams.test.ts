@@ -7,7 +7,7 @@ import { scoreLab } from '#practice/runner/score.ts';
 import type { ExamReport } from '#practice/session/index.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { ciTier, fullTier } from '../../../sampling.ts';
+import { fullTier, sampleByName } from '../../../sampling.ts';
 import { Candidate } from '../../session/exams/candidate.ts';
 import { prepareLabCached } from '../learner.ts';
 
@@ -53,9 +53,14 @@ function pointsFor(lab: Lab, script: string): number {
   return scoreLab(lab, cluster, before, (path) => givenFilesOf(lab)[path]).points;
 }
 
+const tierOf = sampleByName(
+  plans.map(({ id }) => id),
+  ['mock-a'],
+);
+
 for (const [i, plan] of plans.entries())
   describe(plan.id, () => {
-    it('scores 100 with the solutions', plan.id === 'mock-a' ? ciTier : fullTier(i), async () => {
+    it('scores 100 with the solutions', tierOf(plan.id, i), async () => {
       const { report, screens } = await takeExam(plan, ({ solution }) => solution);
       const failed = report.tasks
         .filter(({ points }) => points < 100)

@@ -13,7 +13,7 @@ import { createTerminal } from '#practice/terminal/scripts/userScript.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import { currentRelease } from '#releases/index.ts';
-import { ciTier, fullTier } from '../../../sampling.ts';
+import { ciTier, sampleByName } from '../../../sampling.ts';
 import { initialClusterState } from '../learner.ts';
 
 interface Snapshot {
@@ -145,11 +145,14 @@ function expectOwnWorkToSurvive(user: User, lab: Tutorial, action: () => boolean
 }
 
 /** A file, a node, and the control plane of a tutorial's own cluster. */
-const sampledSteps = ['pods/update', 'node/static', 'repair/exited'];
+const tierOf = sampleByName(
+  readTutorials().flatMap(({ id, steps }) => steps.map((step) => `${id}/${step.id}`)),
+  ['pods/update', 'node/static', 'repair/exited'],
+);
 
 describe.each(readTutorials().map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
   for (const [index, step] of lab.steps.entries()) {
-    const tier = sampledSteps.includes(`${id}/${step.id}`) ? ciTier : fullTier(id);
+    const tier = tierOf(`${id}/${step.id}`, id);
     const next = lab.steps[index + 1];
 
     it(`restores ${step.id} after damage`, tier, () => {

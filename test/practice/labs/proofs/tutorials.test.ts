@@ -8,7 +8,7 @@ import { proveLab } from '#app/proofs/lab.ts';
 import { renderStep, type ShownStep, tutorialText } from '#app/ui/screens/tutorial/text.ts';
 import { joinTask } from '#app/ui/screens/work/fit.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
-import { ciTier, fullTier, quickTier } from '../../../sampling.ts';
+import { quickTier, sampleByName } from '../../../sampling.ts';
 import { initialClusterState } from '../learner.ts';
 
 /** The rows that the task pane keeps in a window of 80x24 when the terminal is full. */
@@ -16,7 +16,6 @@ const paneRows = 11;
 
 /** The `order` of the last tutorial whose proof runs in the quick tier. */
 const lastQuickTutorial = 1;
-const ciTutorials = ['deployments', 'autoscaling', 'install'];
 
 const tutorials = readTutorials();
 const english = loadTranslations('en');
@@ -67,8 +66,13 @@ function listFailures(results: ProofResults): string[][] {
   return results.filter(({ passed }) => !passed).map(({ name, details }) => [name, ...details]);
 }
 
+const laterTierOf = sampleByName(
+  tutorials.map(({ id }) => id),
+  ['deployments', 'autoscaling', 'install'],
+);
+
 describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s', (_, tutorial) => {
-  const laterTier = ciTutorials.includes(tutorial.id) ? ciTier : fullTier(tutorial.id);
+  const laterTier = laterTierOf(tutorial.id);
   const tier = tutorial.order <= lastQuickTutorial ? quickTier : laterTier;
   it('can be completed step by step, and explains only output that is still visible', tier, () => {
     const results = prove(tutorial);

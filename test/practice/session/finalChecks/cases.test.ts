@@ -6,7 +6,7 @@ import { domains as examDomains } from '#practice/labs/index.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
 import { isRightAnswer, listAnswerScripts } from '#practice/session/finalChecks/answer.ts';
-import { ciTier, fullTier } from '../../../sampling.ts';
+import { ciTier, sampleByName } from '../../../sampling.ts';
 import { FinalCheckJudge } from './eligibility.ts';
 
 const cases = readFinalCheckCases();
@@ -66,10 +66,13 @@ it.each([
   expect(new FinalCheckJudge(id).findObjection(name)).toBe(objection);
 });
 
-const sample = ['gen-rbac-2-247', 'gen-storage-2-458'];
+const tierOf = sampleByName(
+  tasks.map(([id]) => id),
+  ['gen-rbac-2-247', 'gen-storage-2-458'],
+);
 
 for (const [id, { right, wrong }] of tasks)
-  it(`${id} makes fair final checks`, sample.includes(id) ? ciTier : fullTier(id), () => {
+  it(`${id} makes fair final checks`, tierOf(id), () => {
     const judge = new FinalCheckJudge(id);
     for (const name of [...right, ...wrong])
       expect(judge.findObjection(name), `${name}: run \`npm run final-checks -- ${id}\``).toBeUndefined();
