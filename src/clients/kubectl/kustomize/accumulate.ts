@@ -3,7 +3,7 @@
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
-import { parseYamlStrictly, SeparatorError, splitYamlDocuments, toYaml } from '#lib/yaml/yaml.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { readYamlText } from '../textFiles.ts';
@@ -11,7 +11,9 @@ import { resolveKustomizePath, assertDirectory, findKustomizationFile, loadFile 
 import { addCrdDefinitions } from './crds.ts';
 import { addConfiguration, type TransformerConfig } from './configurations.ts';
 import { generateResource, type GeneratedResource } from './generators.ts';
-import { type Kustomization, readKustomization } from './kustomization.ts';
+import { assertMetadata, MalformedYamlError, parseResources } from './documents.ts';
+import type { Kustomization, KustomizeVar } from './fields.ts';
+import { readKustomization } from './kustomization.ts';
 import { applyMergePatch, applyPatch } from './patches.ts';
 import { runGeneratorPlugins, runTransformerPlugins } from './plugins.ts';
 import { cloneRepository, isRepository } from './remote.ts';
@@ -21,7 +23,6 @@ import {
   formatGoResourceId,
   idOf,
   formatResourceId,
-  newResource,
   type ResourceOrigin,
   type KustomizeResource,
   sameId,
@@ -35,7 +36,7 @@ import {
   setNamespace,
   setReplicas,
 } from './transformers.ts';
-import { addVars, type KustomizeVar } from './vars.ts';
+import { addVars } from './vars.ts';
 
 export interface KustomizeTarget {
   environment: KubectlEnvironment;
@@ -51,42 +52,6 @@ export interface KustomizeTarget {
    * resource.
    */
   origin?: string;
-}
-
-/** Expands a List into its items. */
-const expandList = (document: Json): Json[] =>
-  Array.isArray(document?.items) && /List$/.test(document.kind ?? '') ? document.items : [document];
-
-function goMeta({ apiVersion = '', kind = '', metadata = {} }: Json): string {
-  const map = (value: Json): string =>
-    `map[${Object.entries(value ?? {})
-      .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([k, v]) => `${k}:${v}`)
-      .join(' ')}]`;
-  return `{{${apiVersion} ${kind}} {{${metadata.name ?? ''} ${metadata.namespace ?? ''}} ${map(metadata.labels)} ${map(metadata.annotations)}}}`;
-}
-
-class MalformedYamlError extends CommandError {}
-
-function parseResources(text: string, file: string): KustomizeResource[] {
-  let documents: Json[];
-  try {
-    documents = splitYamlDocuments(text)
-      .map(parseYamlStrictly)
-      .filter((d) => d !== null);
-  } catch (error) {
-    if (error instanceof SeparatorError) throw new CommandError(`invalid document separator: ${error.line}`);
-    throw new MalformedYamlError(
-      `accumulating resources from '${file}': MalformedYAMLError: ${errorMessage(error).replace('yaml: line 1: ', 'yaml: ')} in File: ${file}`,
-    );
-  }
-  return documents.flatMap(expandList).map((object) => {
-    if (!object.apiVersion && !object.kind && !object.metadata) throw new CommandError('missing Resource metadata');
-    if (!object.kind) throw new CommandError(`missing kind in object ${goMeta(object)}`);
-    if (!object.metadata?.name && !object.metadata?.generateName)
-      throw new CommandError(`missing metadata.name in object ${goMeta(object)}`);
-    return newResource(object);
-  });
 }
 
 function append(resources: KustomizeResource[], added: readonly KustomizeResource[]): void {
@@ -261,10 +226,19 @@ function runGenerators(target: KustomizeTarget, kustomization: Kustomization, re
   for (const generated of runGeneratorPlugins(target, kustomization.generators ?? [])) absorb(resources, generated);
 }
 
-const convertLegacyHelmCharts = ({ helmChartInflationGenerator = [] }: Kustomization): Json[] =>
-  helmChartInflationGenerator.map(({ chartName, ...chart }: Json) => ({ name: chartName, ...chart }));
+const convertLegacyHelmCharts = ({ helmChartInflationGenerator = [] }: Kustomization): object[] =>
+  helmChartInflationGenerator.map(({ chartName, ...chart }) => ({ name: chartName, ...chart }));
 
-type TransformerStep = [plugin: string, entries: readonly Json[], change: (entry: Json) => void];
+interface TransformerStep {
+  plugin: string;
+  run(): void;
+}
+
+const stepsFor = <Entry>(
+  plugin: string,
+  entries: readonly Entry[],
+  change: (entry: Entry) => void,
+): TransformerStep[] => entries.map((entry) => ({ plugin, run: () => change(entry) }));
 
 /**
  * Lists the transformations configured by a kustomization's fields. They run in this order, regardless of their order
@@ -275,47 +249,40 @@ function listTransformerSteps(
   k: Kustomization,
   resources: KustomizeResource[],
 ): TransformerStep[] {
-  const one = (value: Json): Json[] => (value === undefined || value === '' ? [] : [value]);
-  const hasLabels = k.labels?.length > 0 || Object.keys(k.commonLabels ?? {}).length > 0;
+  const one = <T>(value: T | undefined): T[] => (value ? [value] : []);
+  const hasLabels = (k.labels ?? []).length > 0 || Object.keys(k.commonLabels ?? {}).length > 0;
   return [
-    [
-      'PatchStrategicMerge',
-      k.patchesStrategicMerge?.length ? [k.patchesStrategicMerge] : [],
-      (all: string[]) => all.forEach((entry) => applyMergePatch(environment, path, resources, entry)),
-    ],
-    ['Patch', k.patches ?? [], (entry) => applyPatch(environment, path, resources, entry)],
-    ['Namespace', one(k.namespace), (namespace) => setNamespace(resources, namespace)],
-    ['Prefix', one(k.namePrefix), (prefix) => addAffix(resources, prefix, 'prefix', known.namePrefix)],
-    ['Suffix', one(k.nameSuffix), (suffix) => addAffix(resources, suffix, 'suffix', known.nameSuffix)],
-    ['Label', k.labels ?? [], (entry) => addLabels(resources, entry, known.commonLabels)],
-    [
-      'Label',
-      hasLabels ? [k.commonLabels ?? {}] : [],
-      (pairs) => addCommonLabels(resources, pairs, known.commonLabels),
-    ],
-    ['Annotations', one(k.commonAnnotations), (pairs) => addAnnotations(resources, pairs, known.commonAnnotations)],
-    [
-      'PatchJson6902',
-      k.patchesJson6902 ?? [],
-      (entry) => applyPatch(environment, path, resources, entry, 'PatchJson6902Transformer'),
-    ],
-    ['ReplicaCount', k.replicas ?? [], (entry) => setReplicas(resources, entry, known.replicas)],
-    ['ImageTag', k.images ?? [], (entry) => setImage(resources, entry, known.images)],
-    [
-      'Replacement',
-      k.replacements?.length ? [k.replacements] : [],
-      (all: Json[]) => all.forEach((entry) => applyReplacement(environment, path, resources, entry)),
-    ],
+    ...stepsFor('PatchStrategicMerge', k.patchesStrategicMerge?.length ? [k.patchesStrategicMerge] : [], (all) =>
+      all.forEach((entry) => applyMergePatch(environment, path, resources, entry)),
+    ),
+    ...stepsFor('Patch', k.patches ?? [], (entry) => applyPatch(environment, path, resources, entry)),
+    ...stepsFor('Namespace', one(k.namespace), (namespace) => setNamespace(resources, namespace)),
+    ...stepsFor('Prefix', one(k.namePrefix), (prefix) => addAffix(resources, prefix, 'prefix', known.namePrefix)),
+    ...stepsFor('Suffix', one(k.nameSuffix), (suffix) => addAffix(resources, suffix, 'suffix', known.nameSuffix)),
+    ...stepsFor('Label', k.labels ?? [], (entry) => addLabels(resources, entry, known.commonLabels)),
+    ...stepsFor('Label', hasLabels ? [k.commonLabels ?? {}] : [], (pairs) =>
+      addCommonLabels(resources, pairs, known.commonLabels),
+    ),
+    ...stepsFor('Annotations', one(k.commonAnnotations), (pairs) =>
+      addAnnotations(resources, pairs, known.commonAnnotations),
+    ),
+    ...stepsFor('PatchJson6902', k.patchesJson6902 ?? [], (entry) =>
+      applyPatch(environment, path, resources, entry, 'PatchJson6902Transformer'),
+    ),
+    ...stepsFor('ReplicaCount', k.replicas ?? [], (entry) => setReplicas(resources, entry, known.replicas)),
+    ...stepsFor('ImageTag', k.images ?? [], (entry) => setImage(resources, entry, known.images)),
+    ...stepsFor('Replacement', k.replacements?.length ? [k.replacements] : [], (all) =>
+      all.forEach((entry) => applyReplacement(environment, path, resources, entry)),
+    ),
   ];
 }
 
 function runTransformers(target: KustomizeTarget, k: Kustomization, resources: KustomizeResource[]): void {
-  for (const [plugin, entries, change] of listTransformerSteps(target, k, resources)) {
-    for (const entry of entries) {
-      change(entry);
-      if (target.origin !== undefined)
-        recordTransformer(resources, builtinPluginOrigin(target, `${plugin}Transformer`));
-    }
+  for (const { plugin, run } of listTransformerSteps(target, k, resources)) {
+    run();
+    // A patch or a replacement can remove what the next step needs.
+    for (const { object } of resources) assertMetadata(object);
+    if (target.origin !== undefined) recordTransformer(resources, builtinPluginOrigin(target, `${plugin}Transformer`));
   }
   runTransformerPlugins(target, k.transformers ?? [], resources);
   // Validators are transformers that may fail but must not change anything, so they run on a copy.

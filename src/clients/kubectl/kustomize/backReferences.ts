@@ -8,15 +8,16 @@ import {
   idOf,
   formatResourceId,
   isClusterScoped,
+  listSubjects,
   originalId,
   type KustomizeResource,
 } from './resource.ts';
 import { hasAtLeast } from '#lib/tuples.ts';
 
 /** Returns the namespaces of the ServiceAccount subjects of a RoleBinding or ClusterRoleBinding. */
-const subjectNamespaces = ({ object }: KustomizeResource): string[] =>
-  object.kind === 'RoleBinding' || object.kind === 'ClusterRoleBinding'
-    ? (object.subjects ?? []).flatMap((subject: Json) =>
+const subjectNamespaces = (resource: KustomizeResource): string[] =>
+  resource.object.kind === 'RoleBinding' || resource.object.kind === 'ClusterRoleBinding'
+    ? listSubjects(resource).flatMap((subject) =>
         subject.kind === 'ServiceAccount' && subject.namespace ? [subject.namespace] : [],
       )
     : [];

@@ -7,6 +7,7 @@ import { textAfterLast } from '#lib/strings.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';
 import type { TransformerConfig } from './configurations.ts';
+import { scalarText } from './resource.ts';
 
 type Definitions = Readonly<Record<string, Json>>;
 
@@ -49,7 +50,7 @@ function parseDefinitions(text: string, file: string): Definitions {
 
 const propertiesOf = (definition: Json): Record<string, Json> => {
   const schema = definition?.Schema ?? definition?.schema;
-  return schema?.properties ?? {};
+  return isObject(schema?.properties) ? schema.properties : {};
 };
 
 /** Collects field specs from the properties of one type, following `$ref`s. */
@@ -60,7 +61,10 @@ function readType(
   type: string,
   path: readonly string[],
 ): void {
+  // Hides the type from its own fields, which can refer to it.
+  const others = { ...definitions, [type]: {} };
   for (const [name, property] of Object.entries(propertiesOf(definitions[type]))) {
+    if (!isObject(property)) continue;
     const at = [...path, name];
     const spec = { kind, path: at.join('/') };
     if (property[extension('annotation')] !== undefined) known.commonAnnotations.push(spec);
@@ -69,12 +73,12 @@ function readType(
     const target = property[extension('object-ref-kind')];
     if (property[extension('object-ref-api-version')] !== undefined && target !== undefined) {
       known.nameReferences.push({
-        target: { kind: target },
+        target: { kind: scalarText(target) },
         kind,
-        path: [...at, property[extension('object-ref-name-key')] ?? 'name'].join('/'),
+        path: [...at, scalarText(property[extension('object-ref-name-key')]) || 'name'].join('/'),
       });
     }
-    if (typeof property.$ref === 'string') readType(known, kind, definitions, property.$ref, at);
+    if (typeof property.$ref === 'string') readType(known, kind, others, property.$ref, at);
   }
 }
 

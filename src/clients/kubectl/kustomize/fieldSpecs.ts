@@ -1,17 +1,9 @@
 // Field specs: the paths at which a transformer modifies objects. Paths traverse lists and can create missing fields.
+import type { FieldSpec } from './fields.ts';
 import { type Json, isObject } from '#lib/json.ts';
 import { idOf, type KustomizeResource } from './resource.ts';
 
-export interface FieldSpec {
-  /** For example `spec/template/metadata/labels`. A list along the path matches all of its items. */
-  path: string;
-  kind?: string;
-  group?: string;
-  version?: string;
-  create?: boolean;
-}
-
-/** Splits a field path. A slash inside a field name is escaped as `\/`. */
+/** Splits a path such as `spec/template/metadata/labels`. A slash inside a field name is escaped as `\/`. */
 export const splitFieldPath = (path: string): string[] =>
   path
     .split(/(?<!\\)\//)
@@ -35,7 +27,8 @@ export function changeAt(
   change: (found: Json) => Json,
   missing: () => Json = () => ({}),
 ): void {
-  const [first = '', ...rest] = path;
+  const [first, ...rest] = path;
+  if (first === undefined) return;
   if (Array.isArray(value)) {
     for (const item of value) changeAt(item, path, create, change, missing);
     return;
@@ -59,7 +52,7 @@ export function changeFields(
 ): void {
   for (const spec of specs)
     if (fieldSpecApplies(spec, resource))
-      changeAt(resource.object, splitFieldPath(spec.path), spec.create ?? false, change);
+      changeAt(resource.object, splitFieldPath(spec.path ?? ''), spec.create ?? false, change);
 }
 
 const workloads = ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet'];

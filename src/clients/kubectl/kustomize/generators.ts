@@ -1,4 +1,5 @@
 // configMapGenerator and secretGenerator: build objects from literals, files and env files.
+import type { GeneratorArgs, GeneratorOptions } from './fields.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
@@ -30,8 +31,7 @@ function stripQuotes(value: string): string {
 
 function literalPair(source: string): Pair {
   const at = source.indexOf('=');
-  if (at < 0) throw new CommandError(`invalid literal source ${source}, expected key=value`);
-  if (at === 0) throw new CommandError(`invalid literal source ${source}, expected key=value`);
+  if (at <= 0) throw new CommandError(`invalid literal source ${source}, expected key=value`);
   return [source.slice(0, at), Buffer.from(stripQuotes(source.slice(at + 1)))];
 }
 
@@ -70,7 +70,7 @@ function readSources<T>(subject: string, sources: readonly string[], read: (sour
   );
 }
 
-function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<string, Uint8Array> {
+function pairsOf(directory: GeneratorDirectory, args: GeneratorArgs, kind: string): Map<string, Uint8Array> {
   const envs: string[] = [...(args.envs ?? []), ...(args.env ? [args.env] : [])];
   const literals: string[] = args.literals ?? [];
   const pairs = [
@@ -103,7 +103,7 @@ function base64(bytes: Uint8Array): string {
 const secretData = (pairs: ReadonlyMap<string, Uint8Array>): Json =>
   pairs.size > 0 ? { data: Object.fromEntries([...pairs].map(([key, bytes]) => [key, base64(bytes)])) } : {};
 
-interface GeneratorOptions {
+interface MergedOptions {
   labels: Record<string, string>;
   annotations: Record<string, string>;
   immutable: boolean;
@@ -111,7 +111,7 @@ interface GeneratorOptions {
 }
 
 /** Merges the global `generatorOptions` with the options of one generator. */
-function mergeOptions(all: Json = {}, own: Json = {}): GeneratorOptions {
+function mergeOptions(all: GeneratorOptions = {}, own: GeneratorOptions = {}): MergedOptions {
   return {
     labels: { ...all.labels, ...own.labels },
     annotations: { ...all.annotations, ...own.annotations },
@@ -124,8 +124,8 @@ export function generateResource(
   environment: KubectlEnvironment,
   path: string,
   kind: 'ConfigMap' | 'Secret',
-  args: Json,
-  common: Json,
+  args: GeneratorArgs & { type?: string },
+  common?: GeneratorOptions,
 ): GeneratedResource {
   const directory: GeneratorDirectory = { environment, path: resolveKustomizePath('/', path) };
   const lower = kind.toLowerCase();

@@ -6,7 +6,7 @@ import { CommandError } from '../errors.ts';
 import { accumulate, type KustomizeTarget, loadKustomization } from './accumulate.ts';
 import { fixBackReferences } from './backReferences.ts';
 import { emptyTransformerConfig } from './configurations.ts';
-import type { Kustomization } from './kustomization.ts';
+import type { Kustomization } from './fields.ts';
 import { toSlashes } from '../kubeconfig/paths.ts';
 import { resolveKustomizePath, assertDirectory, type KustomizeEnvironment } from './files.ts';
 import { sortInLegacyOrder } from './order.ts';

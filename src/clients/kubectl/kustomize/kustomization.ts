@@ -1,14 +1,12 @@
 // Parses and validates kustomization.yaml, including its deprecated fields.
 import { withErrorPrefix } from '#lib/errors.ts';
-import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';
-import { readKustomizationFields } from './fields.ts';
-
-export type Kustomization = Record<string, Json>;
+import { decode } from './decode.ts';
+import { type Kustomization, kustomization as kustomizationShape } from './fields.ts';
 
 const editFix = "Run 'kustomize edit fix' to update your Kustomization automatically.";
-const deprecated: readonly [field: string, instead: string, note?: string][] = [
+const deprecated: readonly [field: keyof Kustomization, instead: string, note?: string][] = [
   ['bases', 'resources'],
   ['imageTags', 'images'],
   ['commonLabels', 'labels'],
@@ -24,11 +22,9 @@ export function readKustomization(
   text: string,
   directory: string,
 ): { kustomization: Kustomization; warnings: string[] } {
-  const read: Json = withErrorPrefix('invalid Kustomization: ', () => parseYaml(text), CommandError);
+  const read: unknown = withErrorPrefix('invalid Kustomization: ', () => parseYaml(text), CommandError);
   if (read === null) throw new CommandError('kustomization.yaml is empty');
-  const kustomization: Kustomization = Object.fromEntries(
-    Object.entries(readKustomizationFields(read)).filter(([, value]) => value !== null),
-  );
+  const kustomization = decode(read, kustomizationShape, { errorPrefix: 'invalid Kustomization: ' });
   if (!Object.keys(kustomization).some((field) => !notContent.has(field)))
     throw new CommandError('kustomization.yaml is empty');
   const warnings = deprecated

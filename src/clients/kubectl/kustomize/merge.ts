@@ -3,6 +3,7 @@
 import { deepCopy, deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
 import { toStyledYaml } from '#lib/yaml/yamlPrint.ts';
 import { CommandError } from '../errors.ts';
+import { scalarText } from './resource.ts';
 import type { SchemaLookup } from '#kubernetes/apimachinery/strategicMerge.ts';
 
 /**
@@ -26,7 +27,7 @@ function withoutDirectives(value: Json): Json {
   return out;
 }
 
-const keyValuesOf = (item: Json, keys: readonly string[]): string[] => keys.map((key) => String(item?.[key] ?? ''));
+const keyValuesOf = (item: Json, keys: readonly string[]): string[] => keys.map((key) => scalarText(item?.[key]));
 
 /**
  * Items match if all their keys are equal. Of several keys, such as a port and its protocol, one that only one side sets
@@ -73,7 +74,7 @@ function checkPatch(live: Json, patch: Json): void {
   }
   const strategy = isObject(patch) ? patch.$patch : undefined;
   if (strategy !== undefined && !['delete', 'merge', 'replace'].includes(strategy))
-    throw new CommandError(`unknown patch strategy '${strategy}'`);
+    throw new CommandError(`unknown patch strategy '${scalarText(strategy)}'`);
 }
 
 /** Returns the patched value, or undefined if the patch deletes it. */

@@ -1,5 +1,6 @@
 // Applies kustomize patches: strategic merge patches to the object they name or to a target, and JSON patches to a
 // target.
+import type { Patch } from './fields.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
@@ -10,13 +11,21 @@ import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { loadFile } from './files.ts';
 import { mergeValue } from './merge.ts';
-import { idOf, formatResourceId, newResource, storePreviousId, type KustomizeResource, sameId } from './resource.ts';
+import {
+  idOf,
+  formatResourceId,
+  newResource,
+  scalarText,
+  storePreviousId,
+  type KustomizeResource,
+  sameId,
+} from './resource.ts';
 import { matchesResourceSelector } from './selectors.ts';
 
 type ParsedPatch = { merges: Json[] } | { operations: Json[] } | undefined;
 
 const isResource = (document: Json): boolean =>
-  isObject(document) && Boolean(document.kind) && Boolean(document.metadata?.name);
+  isObject(document) && scalarText(document.kind) !== '' && scalarText(document.metadata?.name) !== '';
 
 function parse(text: string): ParsedPatch {
   try {
@@ -33,9 +42,14 @@ function parse(text: string): ParsedPatch {
   }
 }
 
-function mergeInto(resources: KustomizeResource[], target: KustomizeResource, patch: Json, options: Json = {}): void {
+function mergeInto(
+  resources: KustomizeResource[],
+  target: KustomizeResource,
+  patch: Json,
+  options: Patch['options'] = {},
+): void {
   const { apiVersion, kind, metadata } = target.object;
-  const merged = mergeValue(target.object, patch, patchLookupForKind(apiVersion ?? '', kind ?? ''));
+  const merged = mergeValue(target.object, patch, patchLookupForKind(scalarText(apiVersion), scalarText(kind)));
   if (merged === undefined) {
     resources.splice(resources.indexOf(target), 1);
     return;
@@ -82,7 +96,7 @@ const pluginConfigError = (plugin: string, config: Json, reason: string): Comman
 function loadPatchText(
   environment: KubectlEnvironment,
   directory: string,
-  { path, patch }: Json,
+  { path, patch = '' }: Patch,
   refuse: (reason: string) => CommandError,
 ): string {
   if (!path) return patch;
@@ -98,7 +112,7 @@ export function applyPatch(
   environment: KubectlEnvironment,
   directory: string,
   resources: KustomizeResource[],
-  entry: Json,
+  entry: Patch,
   plugin = 'PatchTransformer',
 ): void {
   const refuse = (reason: string): CommandError => pluginConfigError(plugin, entry, reason);
@@ -109,7 +123,8 @@ export function applyPatch(
   const parsed = parse(text);
   const origin = `[${entry.path ? `path: ${goQuote(entry.path)}` : `patch: ${goQuote(text)}`}]`;
   if (!parsed) throw refuse(`unable to parse SM or JSON patch from ${origin}`);
-  const targets = entry.target && resources.filter((resource) => matchesResourceSelector(entry.target, resource));
+  const selector = entry.target;
+  const targets = selector && resources.filter((resource) => matchesResourceSelector(selector, resource));
   if ('operations' in parsed) {
     if (!targets) throw new CommandError(`must specify a target for JSON patch ${origin}`);
     for (const target of targets) applyOperations(target, parsed.operations);

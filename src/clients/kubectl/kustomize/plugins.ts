@@ -4,6 +4,9 @@ import { getOwn, type Json, isObject } from '#lib/json.ts';
 import { parseYamlStrictly, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
+import { bool, decode, type Decoded, list, map, string, struct, yamlUnmarshalOptions } from './decode.ts';
+import { assertMetadata } from './documents.ts';
+import { fieldSpec, generator, image, patch, replacementField, replica } from './fields.ts';
 import { changeFields } from './fieldSpecs.ts';
 import { resolveKustomizePath, fileTypeOf, findKustomizationFile, loadFile } from './files.ts';
 import { generateResource, type GeneratedResource } from './generators.ts';
@@ -15,6 +18,7 @@ import {
   formatResourceId,
   formatGvk,
   newResource,
+  scalarText,
   type ResourceOrigin,
   type KustomizeResource,
 } from './resource.ts';
@@ -27,20 +31,51 @@ interface PluginContext {
   origin?: string;
 }
 
-type Transformer = (resources: KustomizeResource[], config: Json, context: PluginContext) => void;
+const fieldSpecs = list(fieldSpec);
+const metadata = struct('ObjectMeta', { name: string, namespace: string });
+
+/** The fields of all built-in transformers. */
+const transformerConfig = struct(
+  'builtins.TransformerPlugin',
+  {
+    metadata,
+    fieldSpecs,
+    labels: map(string),
+    annotations: map(string),
+    prefix: string,
+    suffix: string,
+    unsetOnly: bool,
+    imageTag: image,
+    replica,
+    jsonOp: string,
+    paths: list(string),
+    patches: string,
+    replacements: list(replacementField),
+  },
+  patch,
+);
+const generatorConfig = struct('builtins.GeneratorPlugin', { metadata, type: string }, generator);
+
+type Transformer = (
+  resources: KustomizeResource[],
+  config: Decoded<typeof transformerConfig>,
+  context: PluginContext & { errorPrefix: string },
+) => void;
+
+const missingFieldSpecs = 'fieldSpecs is not expected to be nil';
 
 const keyValueTransformer =
-  (field: string): Transformer =>
-  (resources, config) => {
-    if (!config.fieldSpecs) throw pluginConfigError(config, 'fieldSpecs is not expected to be nil');
+  (field: 'labels' | 'annotations'): Transformer =>
+  (resources, config, { errorPrefix }) => {
+    if (!config.fieldSpecs) throw new CommandError(errorPrefix + missingFieldSpecs);
     for (const resource of resources)
       changeFields(resource, config.fieldSpecs, (found) => ({ ...(isObject(found) ? found : {}), ...config[field] }));
   };
 
 const affix =
   (side: 'prefix' | 'suffix'): Transformer =>
-  (resources, config) => {
-    if (!config.fieldSpecs) throw pluginConfigError(config, 'fieldSpecs is not expected to be nil');
+  (resources, config, { errorPrefix }) => {
+    if (!config.fieldSpecs) throw new CommandError(errorPrefix + missingFieldSpecs);
     addAffix(resources, config[side] ?? '', side);
   };
 
@@ -83,8 +118,8 @@ const transformers: Readonly<Record<string, Transformer>> = {
   },
 };
 
-const pluginConfigError = (config: Json, reason: string): CommandError =>
-  new CommandError(`plugin ${formatResourceId(idOf(newResource(config)))} fails configuration: ${reason}`);
+const errorPrefixOf = (config: Json): string =>
+  `plugin ${formatResourceId(idOf(newResource(config)))} fails configuration: `;
 
 const isInline = ({ environment, path }: PluginContext, entry: string): boolean =>
   (entry.includes('\n') || fileTypeOf(environment, resolveKustomizePath(path, entry)) === undefined) &&
@@ -114,8 +149,9 @@ function originOf(
   };
 }
 
-function unknownPluginError({ apiVersion = '', kind = '' }: Json): CommandError {
-  if (apiVersion === 'builtin')
+function unknownPluginError(config: Json): CommandError {
+  const kind = scalarText(config.kind);
+  if (config.apiVersion === 'builtin')
     return new CommandError(`unable to load builtin ${formatGvk({ group: '', version: 'builtin', kind })}`);
   return new CommandError(`external plugins disabled; unable to load external plugin '${kind}'`);
 }
@@ -128,9 +164,14 @@ export function runTransformerPlugins(
   for (const { entry, config } of entries.flatMap((each) =>
     loadPluginConfigs(context, each).map((found) => ({ entry: each, config: found })),
   )) {
-    const transformer = config.apiVersion === 'builtin' ? getOwn(transformers, config.kind) : undefined;
+    const transformer = config.apiVersion === 'builtin' ? getOwn(transformers, scalarText(config.kind)) : undefined;
     if (!transformer) throw unknownPluginError(config);
-    transformer(resources, config, context);
+    const errorPrefix = errorPrefixOf(config);
+    transformer(resources, decode(config, transformerConfig, yamlUnmarshalOptions(errorPrefix)), {
+      ...context,
+      errorPrefix,
+    });
+    for (const { object } of resources) assertMetadata(object);
     if (context.origin !== undefined) recordTransformer(resources, originOf(context, entry, config));
   }
 }
@@ -143,16 +184,10 @@ const kinds: Readonly<Record<string, 'ConfigMap' | 'Secret'>> = {
 export function runGeneratorPlugins(context: PluginContext, entries: readonly string[]): GeneratedResource[] {
   return entries.flatMap((entry) =>
     loadPluginConfigs(context, entry).map((config) => {
-      const kind = config.apiVersion === 'builtin' ? getOwn(kinds, config.kind) : undefined;
+      const kind = config.apiVersion === 'builtin' ? getOwn(kinds, scalarText(config.kind)) : undefined;
       if (!kind) throw unknownPluginError(config);
-      const { name, namespace } = config.metadata ?? {};
-      const generated = generateResource(
-        context.environment,
-        context.path,
-        kind,
-        { ...config, name, ...(namespace ? { namespace } : {}) },
-        {},
-      );
+      const args = decode(config, generatorConfig, yamlUnmarshalOptions(errorPrefixOf(config)));
+      const generated = generateResource(context.environment, context.path, kind, { ...args, ...args.metadata });
       if (context.origin !== undefined) generated.resource.origin = originOf(context, entry, config);
       return generated;
     }),

@@ -4,8 +4,17 @@ import { type Json, isObject } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
+import { decode, list, yamlUnmarshalOptions } from './decode.ts';
+import {
+  type FieldOptions,
+  type Replacement,
+  type ReplacementField,
+  replacement as replacementShape,
+  type Selector,
+  type TargetSelector,
+} from './fields.ts';
 import { loadFile } from './files.ts';
-import { formatResourceId, type KustomizeResource } from './resource.ts';
+import { formatResourceId, type KustomizeResource, scalarText } from './resource.ts';
 import { matchesResourceSelector } from './selectors.ts';
 
 /**
@@ -74,7 +83,7 @@ function findFields(value: Json, parts: readonly string[], create: boolean): Fie
   });
 }
 
-const formatSelector = ({ group, version, kind, name, namespace }: Json): string =>
+const formatSelector = ({ group, version, kind, name, namespace }: Selector): string =>
   formatResourceId({
     group: group ?? '',
     version: version ?? '',
@@ -83,8 +92,14 @@ const formatSelector = ({ group, version, kind, name, namespace }: Json): string
     namespace: namespace ?? '',
   });
 
-function extractPart(value: Json, options: Json): Json {
+function assertScalar(value: unknown): void {
+  if (typeof value === 'object' && value !== null)
+    throw new CommandError('delimiter option can only be used with scalar nodes');
+}
+
+function extractPart(value: Json, options: FieldOptions | undefined): Json {
   if (!options?.delimiter) return value;
+  assertScalar(value);
   const parts = String(value).split(options.delimiter);
   const index = options.index ?? 0;
   if (index < 0 || index >= parts.length)
@@ -92,7 +107,7 @@ function extractPart(value: Json, options: Json): Json {
   return parts[index];
 }
 
-function sourceOf(resources: readonly KustomizeResource[], { source, sourceValue }: Json): Json {
+function sourceOf(resources: readonly KustomizeResource[], { source = {}, sourceValue }: Replacement): Json {
   if (sourceValue !== undefined) return sourceValue;
   const found = resources.filter((resource) => matchesResourceSelector(source, resource));
   if (found.length === 0)
@@ -111,13 +126,14 @@ function sourceOf(resources: readonly KustomizeResource[], { source, sourceValue
  * Applies the `delimiter` option: returns the old value with one part replaced, or the new value if there is no
  * delimiter.
  */
-function insertPart(old: Json, value: Json, options: Json): Json {
+function insertPart(old: Json, value: Json, options: FieldOptions | undefined): Json {
   if (!options?.delimiter) return value;
+  assertScalar(old);
   const parts = String(old ?? '').split(options.delimiter);
   const index = options.index ?? 0;
-  if (index < 0) parts.unshift(String(value));
-  else if (index >= parts.length) parts.push(String(value));
-  else parts[index] = String(value);
+  if (index < 0) parts.unshift(scalarText(value));
+  else if (index >= parts.length) parts.push(scalarText(value));
+  else parts[index] = scalarText(value);
   return parts.join(options.delimiter);
 }
 
@@ -136,7 +152,7 @@ function coerceToFieldType(old: Json, value: Json): Json {
   throw new CommandError(`map[string]interface {}(nil): yaml: cannot decode !!str \`${value}\` as a ${tagOf(old)}`);
 }
 
-function applyTo(resource: KustomizeResource, target: Json, value: Json): void {
+function applyTo(resource: KustomizeResource, target: TargetSelector, value: Json): void {
   const { fieldPaths = ['metadata.name'], options = {} } = target;
   for (const path of fieldPaths) {
     const fields = findFields(resource.object, splitFieldPath(path), options.create ?? false);
@@ -146,18 +162,19 @@ function applyTo(resource: KustomizeResource, target: Json, value: Json): void {
   }
 }
 
-function replace(resources: readonly KustomizeResource[], replacement: Json): void {
+function replace(resources: readonly KustomizeResource[], replacement: Replacement): void {
   if (!replacement.source && replacement.sourceValue === undefined)
     throw new CommandError('replacements must specify a source and at least one target');
   if (!replacement.targets?.length)
     throw new CommandError('replacements must specify a source and at least one target');
   const value = sourceOf(resources, replacement);
   for (const target of replacement.targets) {
-    if (!target.select) throw new CommandError('target must specify resources to select');
+    const { select } = target;
+    if (!select) throw new CommandError('target must specify resources to select');
     const rejected = (resource: KustomizeResource): boolean =>
-      (target.reject ?? []).some((selector: Json) => matchesResourceSelector(selector, resource));
+      (target.reject ?? []).some((selector) => matchesResourceSelector(selector, resource));
     for (const resource of resources)
-      if (matchesResourceSelector(target.select, resource) && !rejected(resource)) applyTo(resource, target, value);
+      if (matchesResourceSelector(select, resource) && !rejected(resource)) applyTo(resource, target, value);
   }
 }
 
@@ -165,8 +182,11 @@ export function applyReplacement(
   environment: KubectlEnvironment,
   directory: string,
   resources: readonly KustomizeResource[],
-  entry: Json,
+  entry: ReplacementField,
 ): void {
-  const read = entry.path ? parseYaml(loadFile(environment, directory, entry.path)) : entry;
-  for (const replacement of Array.isArray(read) ? read : [read]) replace(resources, replacement);
+  const read: unknown = entry.path && parseYaml(loadFile(environment, directory, entry.path));
+  const replacements = entry.path
+    ? decode(Array.isArray(read) ? read : [read], list(replacementShape), yamlUnmarshalOptions())
+    : [entry];
+  for (const replacement of replacements) replace(resources, replacement);
 }

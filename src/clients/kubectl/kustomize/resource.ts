@@ -1,6 +1,6 @@
 // An object during a kustomize build, with its previous names and pending work.
 import { goQuote } from '#lib/go/goFormat.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
+import { deepCopy, isObject, type Json } from '#lib/json.ts';
 import { findBuiltInByKind, splitGroupVersion } from '#kubernetes/apis/resources.ts';
 
 /** Identifies an object in a build by group, version, kind, name and namespace. */
@@ -41,14 +41,21 @@ export const newResource = (object: Json): KustomizeResource => ({
   suffixes: [],
 });
 
+/** kustomize reads a map, a list or null as an empty string where it expects a scalar. */
+export const scalarText = (value: unknown): string => (typeof value === 'object' ? '' : String(value ?? ''));
+
+/** Returns the subjects of a RoleBinding or ClusterRoleBinding. */
+export const listSubjects = ({ object }: KustomizeResource): Json[] =>
+  Array.isArray(object.subjects) ? object.subjects.filter(isObject) : [];
+
 export function idOf({ object }: KustomizeResource): ResourceId {
-  const { group, version } = splitGroupVersion(String(object.apiVersion ?? ''));
+  const { group, version } = splitGroupVersion(scalarText(object.apiVersion));
   return {
     group,
     version,
-    kind: object.kind ?? '',
-    name: object.metadata?.name ?? '',
-    namespace: object.metadata?.namespace ?? '',
+    kind: scalarText(object.kind),
+    name: scalarText(object.metadata?.name),
+    namespace: scalarText(object.metadata?.namespace),
   };
 }
 

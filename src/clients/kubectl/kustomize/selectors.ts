@@ -1,7 +1,7 @@
 // Matches objects against the selector of a patch or replacement.
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
-import type { Json } from '#lib/json.ts';
+import type { Selector } from './fields.ts';
 import { idOf, type KustomizeResource } from './resource.ts';
 
 const matchesPattern = (pattern: string | undefined, values: readonly string[]): boolean =>
@@ -13,7 +13,7 @@ function hasLabels(selector: string | undefined, labels: Record<string, string> 
 
 /** The name and namespace may match either the current ID or a previous one. */
 export function matchesResourceSelector(
-  { group, version, kind, name, namespace, labelSelector, annotationSelector }: Json,
+  { group, version, kind, name, namespace, labelSelector, annotationSelector }: Selector,
   resource: KustomizeResource,
 ): boolean {
   const current = idOf(resource);

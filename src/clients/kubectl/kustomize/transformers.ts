@@ -1,4 +1,5 @@
 // kustomize's built-in transformers: namespace, name prefix and suffix, labels, annotations, replicas and images.
+import type { FieldSpec, Image, Label, Replica } from './fields.ts';
 import { type Json, isObject } from '#lib/json.ts';
 import { CommandError } from '../errors.ts';
 import {
@@ -7,12 +8,19 @@ import {
   changeFields,
   commonAnnotations,
   commonLabels,
-  type FieldSpec,
   metadataLabels,
   replicaKinds,
   templateLabels,
 } from './fieldSpecs.ts';
-import { idOf, isClusterScoped, storePreviousId, type KustomizeResource, sameId } from './resource.ts';
+import {
+  idOf,
+  listSubjects,
+  isClusterScoped,
+  scalarText,
+  storePreviousId,
+  type KustomizeResource,
+  sameId,
+} from './resource.ts';
 
 const bindings = new Set(['RoleBinding', 'ClusterRoleBinding']);
 const webhooks = new Set(['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']);
@@ -29,7 +37,7 @@ function moveTo(resource: KustomizeResource, namespace: string): void {
     object.metadata = { ...object.metadata, namespace };
   }
   if (bindings.has(id.kind))
-    for (const subject of object.subjects ?? [])
+    for (const subject of listSubjects(resource))
       if (subject.kind === 'ServiceAccount' && subject.name === 'default') subject.namespace = namespace;
   if (id.kind === 'APIService') changeAt(object, ['spec', 'service', 'namespace'], false, put);
   if (webhooks.has(id.kind)) changeAt(object, ['webhooks', 'clientConfig', 'service', 'namespace'], false, put);
@@ -89,7 +97,8 @@ export function addAffix(
   side: 'prefix' | 'suffix',
   extraSpecs: readonly FieldSpec[] = [],
 ): void {
-  const renamed = (name: Json): string => (side === 'prefix' ? `${affix}${name}` : `${name}${affix}`);
+  const renamed = (name: Json): string =>
+    side === 'prefix' ? `${affix}${scalarText(name)}` : `${scalarText(name)}${affix}`;
   for (const resource of resources) {
     const { metadata, kind } = resource.object;
     if (keepName.has(kind)) continue;
@@ -106,7 +115,7 @@ const add =
 
 export function addLabels(
   resources: readonly KustomizeResource[],
-  { pairs, includeSelectors, includeTemplates, fields = [] }: Json,
+  { pairs, includeSelectors, includeTemplates, fields = [] }: Label,
   extraSpecs: readonly FieldSpec[] = [],
 ): void {
   if (Object.keys(pairs ?? {}).length === 0) return;
@@ -120,13 +129,13 @@ export function addLabels(
 
 export const addCommonLabels = (
   resources: readonly KustomizeResource[],
-  pairs: Json,
+  pairs: Label['pairs'],
   extraSpecs: readonly FieldSpec[] = [],
 ): void => addLabels(resources, { pairs, includeSelectors: true }, extraSpecs);
 
 export function addAnnotations(
   resources: readonly KustomizeResource[],
-  pairs: Json,
+  pairs: Label['pairs'],
   extraSpecs: readonly FieldSpec[] = [],
 ): void {
   for (const resource of resources) changeFields(resource, [...commonAnnotations, ...extraSpecs], add(pairs));
@@ -134,7 +143,7 @@ export function addAnnotations(
 
 export function setReplicas(
   resources: readonly KustomizeResource[],
-  { name, count }: Json,
+  { name = '', count }: Replica,
   extraSpecs: readonly FieldSpec[] = [],
 ): void {
   const scaled = (resource: KustomizeResource): boolean =>
@@ -169,7 +178,7 @@ function splitImage(image: string): ImageName {
     : { name: rest.slice(0, colon), tag: rest.slice(colon + 1), digest };
 }
 
-function renameImage(image: Json, { name, newName, newTag, tagSuffix, digest }: Json): Json {
+function renameImage(image: Json, { name = '', newName, newTag, tagSuffix, digest }: Image): Json {
   if (typeof image !== 'string') return image;
   const current = splitImage(image);
   // The name may include the tag and the digest.
@@ -183,7 +192,7 @@ function renameImage(image: Json, { name, newName, newTag, tagSuffix, digest }: 
 }
 
 /** Updates container images at any depth. */
-function changeImages(value: Json, change: Json): void {
+function changeImages(value: Json, change: Image): void {
   if (Array.isArray(value)) {
     for (const item of value) changeImages(item, change);
     return;
@@ -201,7 +210,7 @@ function changeImages(value: Json, change: Json): void {
 
 export function setImage(
   resources: readonly KustomizeResource[],
-  image: Json,
+  image: Image,
   extraSpecs: readonly FieldSpec[] = [],
 ): void {
   for (const resource of resources) {

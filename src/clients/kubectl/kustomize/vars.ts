@@ -1,12 +1,13 @@
 // `vars`: substitutes field values for $(NAME) in the strings of other objects. Superseded by `replacements`, but still
 // supported.
+import type { FieldSpec, KustomizeVar } from './fields.ts';
 import { goValue } from '#lib/go/goFormat.ts';
 import { type Json, isObject, mapValues } from '#lib/json.ts';
 import { splitGroupVersion } from '#kubernetes/apis/resources.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { logLine } from '../log.ts';
-import { changeFields, type FieldSpec } from './fieldSpecs.ts';
+import { changeFields } from './fieldSpecs.ts';
 import {
   effectiveNamespace,
   idOf,
@@ -17,12 +18,6 @@ import {
   sameKind,
   sameNamespace,
 } from './resource.ts';
-
-export interface KustomizeVar {
-  name?: string;
-  objref?: Partial<ResourceId> & { apiVersion?: string };
-  fieldref?: { fieldPath?: string };
-}
 
 const podFields = ['args', 'command', 'env/value', 'volumeMounts/mountPath'];
 const podPaths = ['containers', 'initContainers'].flatMap((list) => podFields.map((field) => `${list}/${field}`));
