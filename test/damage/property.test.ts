@@ -7,28 +7,10 @@ import { copyClusterState } from '#cluster/copy.ts';
 import { ciTier, fullTier } from '../sampling.ts';
 import { type DamageName, damages, damagesByFormat } from './damages.ts';
 import { type Target, targets } from './targets.ts';
-import { User } from './user.ts';
+import { createUserFor, titleOf, User } from './user.ts';
 
 /** Set DAMAGE_SEED to damage the files in other places. */
 const seed = process.env.DAMAGE_SEED ?? 'cka-lab';
-/** Seconds for a component to restart, and for a new leader to be elected. */
-const restartTime = 30;
-
-const titleOf = ({ reader, source }: Target): string =>
-  `${reader}: ${typeof source === 'string' ? source : `ConfigMap ${source.name}, ${source.key}`}`;
-
-function prepare({ source, host, sample, setup }: Target): ClusterState {
-  const user = new User();
-  if (sample !== undefined) user.write(source, sample, host);
-  if (setup !== undefined) user.succeed(setup, host);
-  if (sample !== undefined || setup !== undefined) user.wait(restartTime);
-  return user.cluster.state;
-}
-
-function restart(user: User, target: Target): void {
-  if (target.restart !== undefined) user.run(target.restart, target.host);
-  if (target.log !== undefined) user.wait(restartTime);
-}
 
 /**
  * The API server stores a Secret, the controllers and the scheduler place a Pod, and every Node and Pod becomes ready.
@@ -53,7 +35,7 @@ function damageAndRestore(user: User, target: Target, damage: DamageName): void 
     user.succeed('kubectl create secret generic early --from-literal=a=b');
   }
 
-  restart(user, target);
+  user.restart(target);
   const { status, stdout, stderr } = user.run(works, host);
   const evidence = `${stdout}${stderr}${log === undefined || status === 0 ? '' : user.output(log, host)}`;
   const details = `the file:\n${damaged.slice(0, 1500)}\nthe output:\n${evidence.slice(-1500)}`;
@@ -63,7 +45,7 @@ function damageAndRestore(user: User, target: Target, damage: DamageName): void 
   if (!target.stopsApi) user.succeed('kubectl get nodes');
 
   user.write(source, original, host);
-  restart(user, target);
+  user.restart(target);
   user.succeed(works, host);
   if (log !== undefined) expectHealthy(user);
 }
@@ -75,7 +57,7 @@ for (const [i, target] of targets.entries())
     const kinds = damagesByFormat[target.format];
     for (const damage of kinds)
       it(damage, damage === kinds[i % kinds.length] ? ciTier : fullTier(`${titleOf(target)} ${damage}`), () => {
-        prepared ??= prepare(target);
+        prepared ??= createUserFor(target).cluster.state;
         damageAndRestore(new User(copyClusterState(prepared)), target, damage);
       });
   });

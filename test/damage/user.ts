@@ -7,6 +7,8 @@ import { initialClusterState } from '../practice/labs/learner.ts';
 import type { Target } from './targets.ts';
 
 const controlPlane = 'controlplane';
+/** Seconds for a component to restart, and for a new leader to be elected. */
+const restartTime = 30;
 
 export class User {
   cluster: Cluster;
@@ -26,6 +28,12 @@ export class User {
 
   wait(seconds: number): void {
     this.cluster.advance(this.cluster.now + seconds * 1000);
+  }
+
+  /** Makes a reader load its file again. */
+  restart({ restart, log, host }: Target): void {
+    if (restart !== undefined) this.run(restart, host);
+    if (log !== undefined) this.wait(restartTime);
   }
 
   /** Continues from the saved state, as the next command does, so that nothing is remembered in a cache. */
@@ -58,4 +66,16 @@ export class User {
     if (status !== 0) throw new Error(`${command.slice(0, 200)}\nexited with ${status}: ${stdout}${stderr}`);
     return stdout;
   }
+}
+
+export const titleOf = ({ reader, source }: Target): string =>
+  `${reader}: ${typeof source === 'string' ? source : `ConfigMap ${source.name}, ${source.key}`}`;
+
+/** Returns a user whose cluster has the target's file in use. */
+export function createUserFor({ source, host, sample, setup }: Target): User {
+  const user = new User();
+  if (sample !== undefined) user.write(source, sample, host);
+  if (setup !== undefined) user.succeed(setup, host);
+  if (sample !== undefined || setup !== undefined) user.wait(restartTime);
+  return user;
 }

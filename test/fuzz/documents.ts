@@ -1,4 +1,5 @@
 // Generators of malformed manifests: valid manifests with mutated values, or text with missing characters.
+import { walkPaths } from './shapes.ts';
 import fc, { type Arbitrary } from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { readdirSync } from 'node:fs';
@@ -28,14 +29,6 @@ function manifests(): Json[] {
     }
   }
   return [...found.values()];
-}
-
-/** Yields every path in a value. */
-function* walkPaths(value: Json, path: (string | number)[] = []): Generator<(string | number)[]> {
-  yield path;
-  if (typeof value !== 'object' || value === null) return;
-  for (const key of Object.keys(value))
-    yield* walkPaths(value[key], [...path, Array.isArray(value) ? Number(key) : key]);
 }
 
 type Change = 'replace' | 'remove' | 'add' | 'repeat';

@@ -170,7 +170,7 @@ export function applyJsonPatch(document: Json, patch: Json): Json {
       typeof operation.op === 'string' && Object.hasOwn(operations, operation.op)
         ? operations[operation.op]
         : undefined;
-    if (!apply) throw new Error(`Unexpected kind: ${operation.op ?? 'unknown'}`);
+    if (!apply) throw new Error(`Unexpected kind: ${typeof operation.op === 'string' ? operation.op : 'unknown'}`);
     return apply(result, operation);
   }, deepCopy(document));
 }

@@ -50,7 +50,7 @@ export function parseProgressExport(text: string, name: string): UserProgress {
   if (!Number.isInteger(file.format) || file.format < 1 || file.format > exportFormatVersion) {
     const version = Number(file.format) > exportFormatVersion ? 'a newer' : 'a different';
     throw new SessionError(
-      `Cannot import ${name}: it was exported by ${version} version of cka-lab (format ${file.format}; this version supports formats 1 to ${exportFormatVersion}).`,
+      `Cannot import ${name}: it was exported by ${version} version of cka-lab (format ${JSON.stringify(file.format ?? null)}; this version supports formats 1 to ${exportFormatVersion}).`,
     );
   }
   if (isNestedDeeperThan(file, maxNestingDepth))

@@ -105,7 +105,7 @@ function processImportValues(chart: Chart, log: HelmLogger): void {
   const all = coalesceValues(chart, {}, log, true);
   let imported: HelmValues = {};
   for (const dependency of dependencies) {
-    const entries = dependency['import-values']?.map(parseImportEntry);
+    const entries = dependency['import-values']?.filter(Boolean).map(parseImportEntry);
     if (!entries) continue;
     for (const { child, parent, isNamed } of entries) {
       try {

@@ -60,8 +60,8 @@ export class HelmStructDecoder {
     for (const [key, each] of Object.entries(value)) {
       const shape = getOwn(fields, key);
       const field = path ? `${path}.${key}` : key;
-      if (shape) read[key] = this.read(each, shape, `${struct}.${field}`, field);
-      else this.unknown ??= key;
+      if (!shape) this.unknown ??= key;
+      else if (each !== null) read[key] = this.read(each, shape, `${struct}.${field}`, field);
     }
     return read;
   }

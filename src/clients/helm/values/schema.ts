@@ -129,7 +129,7 @@ class Validator {
     const names = Object.keys(value).sort(byCodePoint);
     const errors: SchemaError[] = [];
     const missingOf = (expected: Json): string[] =>
-      Array.isArray(expected) ? expected.filter((name) => !Object.hasOwn(value, name)) : [];
+      Array.isArray(expected) ? expected.filter((name) => typeof name === 'string' && !Object.hasOwn(value, name)) : [];
     if (names.length < schema.minProperties) add(`minProperties: got ${names.length}, want ${schema.minProperties}`);
     if (names.length > schema.maxProperties) add(`maxProperties: got ${names.length}, want ${schema.maxProperties}`);
     const missing = missingOf(schema.required);

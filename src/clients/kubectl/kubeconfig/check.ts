@@ -37,12 +37,16 @@ export function validateKubeconfigFile(raw: Json): void {
       `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme ${goQuote(scheme)}`,
     );
   for (const section of kubeconfigSections) checkSection(section, raw[section]);
+  checkField('Config.current-context', 'string', raw['current-context']);
 }
 
 function checkSection(section: KubeconfigSection, list: Json): void {
   if (list === undefined || list === null) return;
   if (!Array.isArray(list)) throw mismatch(list, `Config.${section}`, `[]v1.${goNames[section][0]}`);
   for (const item of list) {
+    if (item !== null && jsonKind(item) !== 'object')
+      throw mismatch(item, `Config.${section}`, `v1.${goNames[section][0]}`);
+    checkField(`${goNames[section][0]}.${section}.name`, 'string', item?.name);
     const entry = item?.[sectionEntryKeys[section]];
     if (entry === undefined || entry === null) continue;
     if (typeof entry !== 'object' || Array.isArray(entry))

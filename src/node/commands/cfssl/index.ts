@@ -21,6 +21,7 @@ import {
   defaultSigning,
   parseExpiry,
   parseGoFlags,
+  parseCertificateRequest,
   parseJsonObject,
   readInput,
   type SigningProfile,
@@ -49,7 +50,7 @@ const deriveBytes = ({ shell }: CommandCall, text: string): Buffer =>
   createHash('sha256').update(`${shell.machine.hostname} ${shell.machine.now()} ${text}`).digest();
 
 function generateRequest(call: CommandCall, request: Json): { keys: KeyPair; csr: string } {
-  const { algo, size } = request.key ?? { algo: 'ecdsa', size: 256 };
+  const { algo = 'ecdsa', size = 256 } = request.key ?? {};
   log(call, 'generate received request');
   log(call, 'received CSR');
   log(call, `generating key: ${algo}-${size}`);
@@ -140,13 +141,13 @@ const defaults: Readonly<Record<string, object>> = {
 
 const subcommands: Readonly<Record<string, Subcommand>> = {
   *genkey(call, { flags, operands }) {
-    const request = parseJsonObject(yield* readInput(call, operands[0]));
+    const request = parseCertificateRequest(yield* readInput(call, operands[0]));
     if (flags.has('initca')) return createCa(call, request);
     const { keys, csr } = generateRequest(call, request);
     return JSON.stringify({ csr, key: keys.privateKey });
   },
   *gencert(call, given) {
-    const request = parseJsonObject(yield* readInput(call, given.operands[0]));
+    const request = parseCertificateRequest(yield* readInput(call, given.operands[0]));
     if (given.flags.has('initca')) {
       log(call, 'generating a new CA key and certificate from CSR');
       return createCa(call, request);

@@ -1,9 +1,10 @@
 // The flags and JSON input of cfssl: certificate requests and signing profiles.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import type { DistinguishedNameAttributes, KeyUsage } from '#lib/pki/x509.ts';
+import { type GoStructs, unmarshalStruct } from '#kubernetes/componentconfig/structs.ts';
 import { type CommandCall, readAll, type ShellProgram } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { type OpensslSubject, subjectFromAttributes } from '../openssl/names.ts';
@@ -51,6 +52,24 @@ export function parseJsonObject(text: string, formatError = (cause: string) => c
   const [first] = text.trim();
   const isTruncated = first === undefined || (first === '{' && !text.trim().endsWith('}'));
   throw new CfsslError(formatError(isTruncated ? 'unexpected end of JSON input' : 'invalid character in JSON input'));
+}
+
+const requestStructs: GoStructs = {
+  CertificateRequest: {
+    CN: 'string',
+    names: '[]csr.Name',
+    hosts: '[]string',
+    key: 'csr.KeyRequest',
+    ca: 'csr.CAConfig',
+  },
+  Name: { C: 'string', ST: 'string', L: 'string', O: 'string', OU: 'string' },
+  KeyRequest: { algo: 'string', size: 'int' },
+  CAConfig: { expiry: 'string' },
+};
+
+export function parseCertificateRequest(text: string): Json {
+  const request = parseJsonObject(text);
+  return withErrorPrefix('', () => unmarshalStruct(request, 'CertificateRequest', requestStructs).value, CfsslError);
 }
 
 const listOf = (value: Json): Json[] => (Array.isArray(value) ? value : []);

@@ -47,7 +47,7 @@ export function readConfig({ shell }: CommandCall, path: string): CrictlConfig {
   for (const [name, value] of Object.entries(parseConfigYaml(text))) {
     if (getOwn(defaults, name) === undefined) throw new UrfaveCommandError(`Config option '${name}' is not valid`);
     config[name] = withErrorContext(`parsing config option '${name}'`, () =>
-      parseOptionValue(name, value === null ? '' : String(value)),
+      parseOptionValue(name, typeof value === 'object' ? '' : String(value)),
     );
   }
   return config;

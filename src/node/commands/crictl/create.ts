@@ -2,6 +2,8 @@
 // on the host stops them.
 import { withErrorPrefix } from '#lib/errors.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
+import { unmarshalJson } from '#kubernetes/componentconfig/json.ts';
+import type { GoStructs } from '#kubernetes/componentconfig/structs.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import type { CriContainerConfig, PodSandboxConfig } from '../../runtime/index.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
@@ -12,7 +14,37 @@ import { requireId } from './containers.ts';
 import { readRegistryCredentials, pullImage } from './images.ts';
 import { withErrorContext } from './errors.ts';
 
-function readConfigFile<T>({ call }: UrfaveContext, path: string): Partial<T> {
+/** The fields of the CRI's messages that are simulated. */
+const configStructs: GoStructs = {
+  PodSandboxConfig: {
+    metadata: 'v1.PodSandboxMetadata',
+    hostname: 'string',
+    log_directory: 'string',
+    labels: 'map[string]string',
+    annotations: 'map[string]string',
+    linux: 'v1.LinuxPodSandboxConfig',
+  },
+  PodSandboxMetadata: { name: 'string', uid: 'string', namespace: 'string', attempt: 'uint32' },
+  LinuxPodSandboxConfig: { cgroup_parent: 'string' },
+  ContainerConfig: {
+    metadata: 'v1.ContainerMetadata',
+    image: 'v1.ImageSpec',
+    command: '[]string',
+    args: '[]string',
+    working_dir: 'string',
+    envs: '[]v1.KeyValue',
+    labels: 'map[string]string',
+    annotations: 'map[string]string',
+    log_path: 'string',
+    stdin: 'bool',
+    tty: 'bool',
+  },
+  ContainerMetadata: { name: 'string', attempt: 'uint32' },
+  ImageSpec: { image: 'string' },
+  KeyValue: { key: 'string', value: 'string' },
+};
+
+function readConfigFile<T>({ call }: UrfaveContext, path: string, type: string): Partial<T> {
   const text = mapFileError(
     () => call.shell.readFile(path),
     (error) =>
@@ -20,11 +52,17 @@ function readConfigFile<T>({ call }: UrfaveContext, path: string): Partial<T> {
         error.code === 'ENOENT' ? `config at ${path} not found` : `open ${path}: permission denied`,
       ),
   );
-  return withErrorPrefix('error converting YAML to JSON: ', () => parseYaml(text) ?? {}, UrfaveCommandError);
+  const value = withErrorPrefix('error converting YAML to JSON: ', () => parseYaml(text), UrfaveCommandError);
+  const read = (): Partial<T> => unmarshalJson(JSON.stringify(value), type, configStructs);
+  return withErrorPrefix('error unmarshaling JSON: while decoding JSON: ', read, UrfaveCommandError);
 }
 
 function loadSandboxConfig(context: UrfaveContext, path: string): PodSandboxConfig {
-  const config = readConfigFile<PodSandboxConfig & { linux: { cgroup_parent?: string } }>(context, path);
+  const config = readConfigFile<PodSandboxConfig & { linux: { cgroup_parent?: string } }>(
+    context,
+    path,
+    'v1.PodSandboxConfig',
+  );
   const { metadata, linux } = config;
   if (!metadata) throw new UrfaveCommandError('metadata is not set');
   if (!metadata.name || !metadata.namespace)
@@ -39,7 +77,7 @@ function loadSandboxConfig(context: UrfaveContext, path: string): PodSandboxConf
 }
 
 function loadContainerConfig(context: UrfaveContext, path: string): CriContainerConfig {
-  const { metadata, image, ...config } = readConfigFile<CriContainerConfig>(context, path);
+  const { metadata, image, ...config } = readConfigFile<CriContainerConfig>(context, path, 'v1.ContainerConfig');
   if (!metadata) throw new UrfaveCommandError('metadata is not set');
   if (!metadata.name)
     throw new UrfaveCommandError(`name is not in metadata ${JSON.stringify(JSON.stringify(metadata))}`);

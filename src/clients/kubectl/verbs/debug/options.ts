@@ -38,7 +38,7 @@ function loadCustomProfile({ flags, environment }: KubectlCall): Json | undefine
   );
   try {
     // Fields that a Container does not have are dropped.
-    return decode(parseYaml(text), containerType, getSchemaByName(containerType) ?? {}).value;
+    return decode(parseYaml(text) ?? {}, containerType, getSchemaByName(containerType) ?? {}).value;
   } catch (error) {
     throw new CommandError(`${path} does not contain a valid container spec: ${errorMessage(error)}`);
   }

@@ -26,7 +26,7 @@ const patchTypes = {
   strategic: {
     mime: 'application/strategic-merge-patch+json',
     apply: (value: Json, patch: Json): Json =>
-      strategicMergePatch(value, patch, patchLookupForKind(value.apiVersion, value.kind)),
+      strategicMergePatch(value, patch ?? {}, patchLookupForKind(value.apiVersion, value.kind)),
   },
 } as const;
 

@@ -288,17 +288,18 @@ function validateDiscovery({
 }: JoinConfiguration['discovery']): FieldError[] {
   if (!tokenDiscovery && !file) return [invalidValue('discovery', '', 'bootstrapToken or file must be set')];
   const at = 'discovery.bootstrapToken';
+  const endpoint = tokenDiscovery?.apiServerEndpoint ?? '';
   const ofToken = tokenDiscovery && [
     ...errorIf(!tokenDiscovery.apiServerEndpoint, () => required(at, 'APIServerEndpoint is not set')),
     ...errorIf(!tokenDiscovery.caCertHashes?.length && !tokenDiscovery.unsafeSkipCAVerification, () =>
       invalidValue(`${at}.caCertHashes`, '', missingCaHashesMessage),
     ),
     ...validateToken(tokenDiscovery.token, `${at}.token`),
-    ...errorIf(!/:[^:]*$/.test(tokenDiscovery.apiServerEndpoint), () =>
+    ...errorIf(!/:[^:]*$/.test(endpoint), () =>
       invalidValue(
         `${at}.apiServerEndpoint`,
-        tokenDiscovery.apiServerEndpoint,
-        `address ${tokenDiscovery.apiServerEndpoint}: missing port in address`,
+        endpoint,
+        `${endpoint && `address ${endpoint}: `}missing port in address`,
       ),
     ),
   ];
