@@ -28,7 +28,7 @@ const enough = 3;
 function locateCache() {
   const directory = join(dist, 'compiled');
   try {
-    mkdirSync(directory, { recursive: true });
+    mkdirSync(directory, { recursive: true, mode: 0o700 });
     accessSync(directory, constants.W_OK);
     return { directory };
   } catch {
@@ -37,12 +37,37 @@ function locateCache() {
   }
 }
 
-/** Writes the V8 code cache, followed by one byte with the number of runs it covers. */
+/** A cache file starts with a checksum and the number of runs that it covers, in four bytes each. */
+const headerSize = 8;
+
+/** V8 does not verify a cache, and crashes on a damaged one. Loading zlib or crypto would take longer than this loop. */
+function computeChecksum(data) {
+  const words = new Int32Array(data.buffer, data.byteOffset, data.length >> 2);
+  let sum = data.length;
+  for (let i = 0; i < words.length; i++) sum = (Math.imul(sum, 31) + words[i]) | 0;
+  return sum;
+}
+
+/** Returns undefined if the cache is missing, damaged, or belongs to another user. */
+function readCache(path) {
+  try {
+    const file = readFileSync(path);
+    const data = file.subarray(headerSize);
+    return file.readInt32LE(0) === computeChecksum(data) ? { data, commands: file.readInt32LE(4) } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The cache is executable code, so only the user can access it. */
 function writeCache(path, { script, commands }) {
   const draft = `${path}.${process.pid}`;
-  mkdirSync(dirname(path), { recursive: true });
+  const file = Buffer.concat([Buffer.alloc(headerSize), script.createCachedData()]);
+  file.writeInt32LE(computeChecksum(file.subarray(headerSize)), 0);
+  file.writeInt32LE(commands, 4);
+  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   try {
-    writeFileSync(draft, Buffer.concat([script.createCachedData(), Buffer.of(commands)]));
+    writeFileSync(draft, file, { mode: 0o600 });
     renameSync(draft, path);
   } catch (error) {
     unlinkSync(draft);
@@ -117,9 +142,9 @@ exports.start = function start(name, use = '') {
     // A script's name has a hash of its content, so another version does not have it.
     if (modifiedAt === undefined) throw new Error('cka-lab was updated and must be restarted. Your work is saved.');
     const cache = join(location.directory, `${path}-${use}${process.version}-${process.arch}-${modifiedAt}`);
-    const kept = existsSync(cache) ? readFileSync(cache) : undefined;
-    const script = new Script(readSource(file), { filename: file, cachedData: kept?.subarray(0, -1) });
-    const commands = kept && !script.cachedDataRejected ? kept.at(-1) : 0;
+    const kept = readCache(cache);
+    const script = new Script(readSource(file), { filename: file, cachedData: kept?.data });
+    const commands = kept && !script.cachedDataRejected ? kept.commands : 0;
     if (commands < enough) incomplete.set(cache, { script, commands });
     const found = script.runInThisContext();
     return typeof found === 'function' ? { [path]: found } : found;

@@ -10,6 +10,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
@@ -49,6 +50,19 @@ it('two windows create one cluster, and a damaged one is created again with the 
   truncateSync(file, 1000);
   expect(await getNodes('c')).toEqual(nodes);
   expect(readFileSync(file).equals(first)).toBe(true);
+});
+
+it('the code cache is private, and a damaged one is replaced', async () => {
+  const { root, getNodes } = install('code-cache');
+  await getNodes('home');
+  const compiled = join(root, 'dist/compiled');
+  const file = join(compiled, readdirSync(compiled).find((name) => name.startsWith('kubectl.cjs-'))!);
+  if (process.platform !== 'win32')
+    expect([compiled, file].map((path) => statSync(path).mode & 0o777)).toEqual([0o700, 0o600]);
+  const damaged = readFileSync(file).fill(0, 100_000, 104_096);
+  writeFileSync(file, damaged);
+  expect(await getNodes('home')).toEqual(nodes);
+  expect(readFileSync(file).subarray(100_000, 104_096).some(Boolean)).toBe(true);
 });
 
 it('a read-only installation keeps its caches in the lab home, and removes those of other builds', async () => {
