@@ -49,8 +49,9 @@ if (locked.some(([path, wanted]) => isRequired(wanted) && installed[path]?.versi
   const install = `npm ci ${scope} --include=optional --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=error`;
   reportProgress(`installing the ${tools} tools (about ${megabytes} MB, only needed once)`);
   // During `npm install -g`, npm passes its own target to scripts. The build tools belong in this directory.
+  // It also passes the `allow-scripts` of the user's .npmrc, which `npm ci` rejects in the environment.
   const env = Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^npm_config_(global|location|prefix)$/i.test(name)),
+    Object.entries(process.env).filter(([name]) => !/^npm_config_(global|location|prefix|allow.scripts)$/i.test(name)),
   );
   // Use the system shell: on Windows, npm is a script that only a shell can start.
   const options = { cwd: root, env, stdio: ['inherit', 2, 'inherit'], shell: true };
