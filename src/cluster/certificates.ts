@@ -3,7 +3,7 @@
 import { mapValues, parseTime } from '#lib/json.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import type { HostState } from '#linux/host/index.ts';
-import type { ClusterState } from './state.ts';
+import { allMachines, type ClusterState } from './state.ts';
 import { type Pki, createProfilePki } from './profiles/index.ts';
 import { commandLineFor } from './profiles/programs.ts';
 import { findSelfSignedCertificate } from './selfSignedCertificate.ts';
@@ -90,7 +90,7 @@ export function renewExpiredCertificates(
   from: Instant,
   until: Instant,
 ): CertificateReplacer | undefined {
-  const { pki, seed, profile, hosts, hostnames } = state;
+  const { pki, seed, profile, hostnames } = state;
   const hasExpired = (pem: string): boolean => {
     const end = parseTime(parseCertificate(pem).notAfter);
     return end > from && end <= until;
@@ -109,7 +109,7 @@ export function renewExpiredCertificates(
     ca: renewed(pki.ca),
     files: mapValues(pki.files, (text) => renewed(text)),
   };
-  for (const host of hosts) {
+  for (const host of allMachines(state)) {
     for (const [path, file] of Object.entries(host.files)) {
       const text = renewed(file.text);
       if (text !== file.text) host.files[path] = { ...file, text, at: until };
