@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve as resolveReal } from 'node:path';
 import { errorMessage } from '#lib/errors.ts';
 import { type ShellEditorResult, type ShellEditorWait, resolveShellPath } from '#linux/shell/index.ts';
-import { toDiskError } from '../system/disk.ts';
+import { toDiskError, withTempDirectoryErrors } from '../system/disk.ts';
 import { currentOwner } from '../store/lockOwner.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
 import type { ProcessEnvironment } from './userEditor.ts';
@@ -45,7 +45,7 @@ export class RunningEditor {
   ) {
     const { cwd, machine } = wait;
     const opened = request.files.map((word) => resolveShellPath(cwd, word));
-    this.mirror = FileMirror.create(machine.files, cwd, opened);
+    this.mirror = withTempDirectoryErrors(() => FileMirror.create(machine.files, cwd, opened));
     this.referenceFiles = new ReferenceFiles(this.mirror.directory);
     this.session = {
       lab: resolveReal(lease.directory),

@@ -7,10 +7,11 @@ import spawn from 'cross-spawn';
 import { fnv32 } from '#lib/sim/index.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { CacheDirectory } from '../store/cacheDirectory.ts';
+import { withTempDirectoryErrors } from '../system/disk.ts';
 import { removeTree } from '../system/remove.ts';
 import { editorFamily } from './arguments.ts';
 import { withSlashes } from './names.ts';
-import { findProgram, type ProcessEnvironment, programName } from './userEditor.ts';
+import { findOnPath, findProgram, type ProcessEnvironment, programName } from './userEditor.ts';
 import { prepareVimStartup, sourceCommand, unixLineEndings } from './vim.ts';
 
 /**
@@ -68,15 +69,19 @@ export function findVimSupport(command: string, env: ProcessEnvironment): VimSup
   const name = programName(command);
   if (editorFamily(name) !== 'vim') return 'plain';
   const program = findProgram(command, env);
-  const support = results.get(program) ?? testVim(program, name, env);
+  const support = results.get(program) ?? withTempDirectoryErrors(() => testVim(program, name, env));
   results.set(program, support);
   return support;
 }
 
+/** Returns the name of an installed editor that works. */
+export const findWorkingEditor = (env: ProcessEnvironment): string | undefined =>
+  ['vim', 'nvim', 'nano', 'vi'].find((name) => findOnPath(name, env) && findVimSupport(name, env) !== 'broken');
+
 const limitations: Partial<Record<VimSupport, string>> = {
   degraded:
     "cannot run cka-lab's integration, so it edits plain copies, which are saved to the host. F1 and F8 are unavailable, :! may fail, and absolute paths in :e and :w refer to your own computer.",
-  broken: 'could not edit a test file, so cka-lab uses its built-in editor instead.',
+  broken: 'could not edit a test file, so cka-lab does not use it.',
 };
 
 /** Returns what is unavailable in the editor, unless the user of this lab home has already been told. */

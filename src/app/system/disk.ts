@@ -1,5 +1,6 @@
 // Converts file system errors into messages that name the file and suggest a fix.
 import { existsSync, mkdirSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { quoteShellArgument } from './invocation.ts';
 import { errorCode, errorField } from './errors.ts';
@@ -83,6 +84,20 @@ export function withDiskErrors<Result>(path: string, action: () => Result): Resu
     return action();
   } catch (error) {
     throw toDiskError(error, path);
+  }
+}
+
+/** Runs file operations in the system's temporary directory, which does not depend on CKA_LAB_HOME. */
+export function withTempDirectoryErrors<Result>(action: () => Result): Result {
+  try {
+    return action();
+  } catch (error) {
+    if (!errorField(error, 'syscall')) throw error;
+    const state = isDiskFull(error) ? 'is full' : existsSync(tmpdir()) ? 'is not writable' : 'does not exist';
+    const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
+    throw new DiskError(`the temporary directory ${tmpdir()} ${state}. Set ${variable} to another directory`, {
+      cause: error,
+    });
   }
 }
 

@@ -1,4 +1,6 @@
 // Runs a lab shell directly in the user's terminal, without the app's screens or Ink.
+import { findWorkingEditor } from '../../editor/vimSupport.ts';
+import { withEditorDirectories } from '../../editor/windowsEditors.ts';
 import type { AppShell, TerminalWindow } from '../appDeps.ts';
 import { ActionRunner } from '../tty/actionRunner.ts';
 import { Keyboard, type KeyPress } from '../tty/keyboard.ts';
@@ -6,8 +8,14 @@ import { RawTerminal, readWindowSize } from '../tty/rawTerminal.ts';
 import { Terminal } from '../terminal/terminal.ts';
 import { InlineDisplay } from './display.ts';
 
-const noEditor =
-  'no editor was found on your computer. Install vim or nano, or run `cka-lab` and use the built-in editor.';
+/** The built-in editor needs the app's screens. */
+function explainMissingEditor(): string {
+  const working = findWorkingEditor(withEditorDirectories(process.env));
+  const remedy = working
+    ? `that editor is not available. Use ${working}`
+    : 'no working editor was found on your computer. Install vim or nano';
+  return `${remedy}, or run \`cka-lab\` and use the built-in editor.`;
+}
 
 const bracketedPasteOff = '\x1b[?2004l';
 
@@ -37,7 +45,7 @@ export const plainOutlet: TerminalWindow = {
   },
   write: (text) => void process.stdout.write(text),
   handOver: async (action) => action(),
-  edit: () => Promise.reject(new Error(noEditor)),
+  edit: () => Promise.reject(new Error(explainMissingEditor())),
 };
 
 class InlineSession {
