@@ -1,4 +1,5 @@
 // Replays sessions recorded on a real cluster and checks the results against the list of known failures.
+import { findRealProgram } from '../realPrograms.ts';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
@@ -125,10 +126,13 @@ export function expectRecorded(session: string, verdicts: readonly Verdict[]): v
 
 const tierOf = (session: string, index: number): Tier => (isNodeSession(session) ? ciTier : sampledTier(6, index));
 
+const hasGnuTools = process.platform === 'linux' && findRealProgram(['sed'], /\(GNU sed\)/) !== undefined;
+
 /** Defines the tests for one topic. */
 export function testTopic(topic: string): void {
   const failing = readKnownFailures();
-  describe(topic, () => {
+  // Pipelines and editors run in this computer's bash, with the GNU tools that the recordings used.
+  describe.skipIf(!hasGnuTools)(topic, () => {
     for (const [index, session] of sessionsOf(topic).entries()) {
       it(session, tierOf(session, index), async () => {
         const verdicts = await replay(session);

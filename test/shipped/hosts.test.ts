@@ -9,7 +9,7 @@ afterAll(() => user.leave());
 /** Returns the terminal output for the lines. Uses a drill, which reads its lines from stdin. */
 const screenAfter = (lines: string): string =>
   /\ncandidate@base:~\$ [\s\S]*\n(?=candidate@base:~\$ \n)/
-    .exec(user.type('cka-lab drill cronjob', lines).stdout)?.[0]
+    .exec(user.run(['drill', 'cronjob'], lines).stdout)?.[0]
     .slice(1) ?? '';
 
 /** Extracts the typed commands, which are the lines with a prompt. */

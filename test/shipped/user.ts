@@ -49,8 +49,17 @@ export class ShippedUser {
   }
 
   type(line: string, input = ''): UserCommandResult {
+    return this.spawn('bash', ['-c', line], input);
+  }
+
+  /** Runs cka-lab without a shell, so that it also works on Windows. */
+  run(args: readonly string[], input = ''): UserCommandResult {
+    return this.spawn(node, [`--import=${preload}`, programs['cka-lab'], ...args], input);
+  }
+
+  private spawn(program: string, args: readonly string[], input: string): UserCommandResult {
     this.wait(commandTime / 1000);
-    const { stdout, stderr, status } = spawnSync('bash', ['-c', line], {
+    const { stdout, stderr, status } = spawnSync(program, args, {
       cwd: this.cwd,
       env: this.env,
       input,

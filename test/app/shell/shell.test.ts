@@ -261,7 +261,10 @@ it('exec replaces the current shell', async () => {
   expect(shell.hasExited).toBe(true);
 });
 
-it("opens the user's editor, or the built-in one if none is installed", async () => {
+// On Windows, a script without an extension is not a program.
+const itWithScripts = it.skipIf(process.platform === 'win32');
+
+itWithScripts("opens the user's editor, or the built-in one if none is installed", async () => {
   const path = join(folder, 'vi');
   writeFileSync(path, '#!/bin/sh\nPATH=/usr/bin:/bin sed -i.bak s/before/after/ "$1"\n');
   chmodSync(path, 0o755);
@@ -277,7 +280,7 @@ it("opens the user's editor, or the built-in one if none is installed", async ()
   expect((await typed("kubectl get cm it -o jsonpath='{.data.x}'; ls /tmp")).text).toBe('after');
 });
 
-it("pages with the user's less, or prints all output if it is not installed", async () => {
+itWithScripts("pages with the user's less, or prints all output if it is not installed", async () => {
   await typed('printf "one\\ntwo\\n" > x');
   expect((await typed('cat x | less; less x nope')).text).toBe('one\ntwo\nless: nope: No such file or directory\n');
   writeFileSync(join(folder, 'less'), `#!/bin/sh\n{ echo "$@"; /bin/cat; } > ${folder}/read\n`);

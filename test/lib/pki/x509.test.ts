@@ -1,5 +1,6 @@
 // Tests that issued certificates and tokens parse and verify, including with openssl if it is installed.
-import { execFileSync, spawnSync } from 'node:child_process';
+import { findRealProgram } from '../../realPrograms.ts';
+import { execFileSync } from 'node:child_process';
 import { createPublicKey } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -49,7 +50,8 @@ const file = (name: string, text: string): string => {
   writeFileSync(join(folder, name), text);
   return join(folder, name);
 };
-const hasOpenssl = spawnSync('openssl', ['version']).status === 0;
+/** The LibreSSL of macOS has other options and messages. */
+const hasOpenssl = findRealProgram(['openssl'], /OpenSSL 3/, 'version') !== undefined;
 
 test('an issued certificate parses and verifies', () => {
   expect(parseCertificate(leaf)).toMatchObject({
