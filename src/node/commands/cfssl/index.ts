@@ -21,7 +21,7 @@ import {
   defaultSigning,
   parseExpiry,
   parseGoFlags,
-  parseCertificateRequest,
+  parseRequestJson,
   parseJsonObject,
   readInput,
   type SigningProfile,
@@ -141,13 +141,13 @@ const defaults: Readonly<Record<string, object>> = {
 
 const subcommands: Readonly<Record<string, Subcommand>> = {
   *genkey(call, { flags, operands }) {
-    const request = parseCertificateRequest(yield* readInput(call, operands[0]));
+    const request = parseRequestJson(yield* readInput(call, operands[0]));
     if (flags.has('initca')) return createCa(call, request);
     const { keys, csr } = generateRequest(call, request);
     return JSON.stringify({ csr, key: keys.privateKey });
   },
   *gencert(call, given) {
-    const request = parseCertificateRequest(yield* readInput(call, given.operands[0]));
+    const request = parseRequestJson(yield* readInput(call, given.operands[0]));
     if (given.flags.has('initca')) {
       log(call, 'generating a new CA key and certificate from CSR');
       return createCa(call, request);

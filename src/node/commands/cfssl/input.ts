@@ -67,7 +67,7 @@ const requestStructs: GoStructs = {
   CAConfig: { expiry: 'string' },
 };
 
-export function parseCertificateRequest(text: string): Json {
+export function parseRequestJson(text: string): Json {
   const request = parseJsonObject(text);
   return withErrorPrefix('', () => unmarshalStruct(request, 'CertificateRequest', requestStructs).value, CfsslError);
 }
