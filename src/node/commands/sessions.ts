@@ -82,7 +82,7 @@ function formatEndAndDuration(from: number, until: number): string {
 
 /** Lists the boots recorded in the journal. Of user logins, only the current sessions are known. */
 export const last: ShellCommand = defineSyncTool(
-  ['n|limit=', 'F|fulltimes', 'x|system', 'a|hostlast', 'i|ip', 'w|fullnames'],
+  ['n|limit=', '!F|fulltimes', '!x|system', 'a|hostlast', 'i|ip', 'w|fullnames'],
   (call, options) => {
     const { host } = machineOf(call);
     const { journal = [], facts, bootedAt } = host;

@@ -177,7 +177,7 @@ class Calculator {
 }
 
 export const bc: ShellCommand = defineTool(
-  ['l|mathlib', 'q|quiet', 's|standard', 'i', 'w', 'version'],
+  ['l|mathlib', 'q|quiet', '!s|standard', 'i', 'w', 'version'],
   function* (call, options) {
     const calculator = new Calculator(options.has('l') ? 20 : 0);
     try {

@@ -100,7 +100,7 @@ function* verifyChecksums(call: CommandCall, options: ToolOptions, algorithm: st
 
 const digest = (algorithm: string): ShellCommand =>
   defineTool(
-    ['b|binary', 't|text', 'c|check', 'tag', 'status', 'quiet', 'w|warn', 'strict', 'ignore-missing', 'z|zero'],
+    ['b|binary', 't|text', 'c|check', 'tag', 'status', 'quiet', 'w|warn', 'strict', 'ignore-missing', '!z|zero'],
     function* (call, options) {
       if (options.has('c')) return yield* verifyChecksums(call, options, algorithm);
       const all = yield* readInputFiles(call, options.words);

@@ -211,7 +211,7 @@ export const od = defineTool(
 );
 
 export const xxd = defineTool(
-  ['p|ps|plain', 'r|revert', 'l|len=', 's|seek=', 'c|cols=', 'g|groupsize=', 'u', 'i', 'b'],
+  ['p|ps|plain', 'r|revert', 'l|len=', 's|seek=', 'c|cols=', 'g|groupsize=', 'u', '!i', 'b'],
   function* (call, options) {
     const all = yield* readInputFiles(call, options.words.slice(0, 1));
     if (all.length === 0) return 2;
@@ -245,7 +245,7 @@ export const xxd = defineTool(
   },
 );
 
-export const strings = defineTool(['n|bytes=', 'a|all', 't|radix=', 'f', 'NUMBER='], function* (call, options) {
+export const strings = defineTool(['n|bytes=', 'a|all', 't|radix=', '!f', 'NUMBER='], function* (call, options) {
   const all = yield* readInputFiles(call, options.words);
   const least = Number(options.value('n') ?? options.value('NUMBER') ?? 4);
   for (const { text } of all)

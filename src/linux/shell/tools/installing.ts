@@ -14,7 +14,7 @@ import {
 
 /** Copies files and sets their mode, which is executable by default. */
 export const install = defineSyncTool(
-  ['m|mode=', 'o|owner=', 'g|group=', 'd|directory', 'D', 'v|verbose', 't|target-directory=', 'C', 'p', 's', 'T', 'b'],
+  ['m|mode=', 'o|owner=', 'g|group=', 'd|directory', 'D', 'v|verbose', 't|target-directory=', 'C', 'p', 's', 'T', '!b'],
   (call, options) => {
     const { files } = call.shell.machine;
     const mode = parseFileMode(options.value('m') ?? '755', 0, false);

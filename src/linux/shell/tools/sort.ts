@@ -133,7 +133,7 @@ const optionSpec = [
   'T|temporary-directory=',
   'parallel=',
   'sort=',
-  'debug',
+  '!debug',
   'k|key=',
   't|field-separator=',
   'o|output=',

@@ -145,7 +145,7 @@ export const date = defineSyncTool(
     's|set=',
     'r|reference=',
     'rfc-3339=',
-    'debug',
+    '!debug',
   ],
   (call, options) => {
     const { shell } = call;
@@ -199,7 +199,7 @@ export const which = defineSyncTool(['a|all', 's'], ({ out, shell }, options) =>
 });
 
 /** Prints the path of a program. Man pages and sources are not simulated. */
-export const whereis = defineSyncTool(['b', 'm', 's', 'u', 'B=', 'M=', 'S=', 'f', 'l'], (call, { words }) => {
+export const whereis = defineSyncTool(['b', 'm', 's', 'u', '!B=', '!M=', '!S=', 'f', 'l'], (call, { words }) => {
   if (words.length === 0) return printToolError(call, 'not enough arguments');
   for (const name of words) {
     const path = findProgramPath(call.shell, name);

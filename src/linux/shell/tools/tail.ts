@@ -54,7 +54,7 @@ const standardTail = defineTool(
     's|sleep-interval=',
     '!pid=',
     'max-unchanged-stats=',
-    'z|zero-terminated',
+    '!z|zero-terminated',
   ],
   function* (call, options) {
     const amount = parseAmount(options);

@@ -75,7 +75,7 @@ function* showPage(call: CommandCall, page: string): ShellProgram<boolean> {
   return true;
 }
 
-export const man: ShellCommand = defineTool(['a', 'f', 'k', 'P=', 's='], function* (call, { words }) {
+export const man: ShellCommand = defineTool(['a', '!f', '!k', 'P=', 's='], function* (call, { words }) {
   const [section = '', ...rest] = words;
   const pages = rest.length > 0 && /^\d$/.test(section) ? rest : words;
   if (pages.length === 0) {

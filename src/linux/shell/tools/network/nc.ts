@@ -123,7 +123,7 @@ function usage({ err }: CommandCall): number {
 }
 
 const openBsd = defineTool(
-  ['z', 'v', 'u', 'n', '4', 'N', 'w=', 'h', 'l', 'k', 'p=', 's=', 'i=', 'q='],
+  ['z', 'v', 'u', 'n', '4', 'N', 'w=', 'h', 'l', 'k', 'p=', '!s=', 'i=', 'q='],
   function* (call, options) {
     const own = options.value('p') ?? options.words.at(-1) ?? '';
     if (options.has('l'))
@@ -152,7 +152,7 @@ const busyboxReporter: ConnectionReporter = {
 };
 
 const busybox = defineTool(
-  ['z', 'v', 'u', 'n', 'l', 'k', 'p=', 'w=', 'i=', 's=', 'e=', 'o='],
+  ['z', 'v', 'u', 'n', 'l', 'k', 'p=', 'w=', 'i=', '!s=', 'e=', '!o='],
   function* (call, options) {
     if (options.has('l'))
       return yield* networkEnvironmentOf(call).listen(

@@ -82,7 +82,7 @@ function createIputilsReporter(host: string, name: string, own: string): PingRep
   };
 }
 
-const iputils = defineTool(['c=', 'W=', 'w=', 'i=', 's=', 'I=', 'n', 'q', '4'], function* (call, options) {
+const iputils = defineTool(['c=', 'W=', 'w=', 'i=', '!s=', '!I=', 'n', 'q', '4'], function* (call, options) {
   const [host] = options.words;
   if (host === undefined) return printToolError(call, 'usage error: Destination address required');
   const network = networkEnvironmentOf(call);
@@ -116,12 +116,15 @@ const createBusyboxReporter = (host: string, address: string): PingReporter => (
   },
 });
 
-const busybox = defineTool(['c=', 'W=', 'w=', 'i=', 's=', 'I=', 't=', 'A', 'q', '4', '6'], function* (call, options) {
-  const [host = ''] = options.words;
-  const address = yield* networkEnvironmentOf(call).lookUp(call, host);
-  if (address === undefined) return printToolError(call, `bad address '${host}'`);
-  call.out.push(`PING ${host} (${address}): 56 data bytes\n`);
-  return yield* send(call, options, address, createBusyboxReporter(host, address));
-});
+const busybox = defineTool(
+  ['c=', 'W=', 'w=', 'i=', '!s=', '!I=', '!t=', 'A', 'q', '4', '6'],
+  function* (call, options) {
+    const [host = ''] = options.words;
+    const address = yield* networkEnvironmentOf(call).lookUp(call, host);
+    if (address === undefined) return printToolError(call, `bad address '${host}'`);
+    call.out.push(`PING ${host} (${address}): 56 data bytes\n`);
+    return yield* send(call, options, address, createBusyboxReporter(host, address));
+  },
+);
 
 export const ping = selectNetworkToolVariant({ gnu: iputils, busybox });

@@ -60,7 +60,7 @@ function parseColumnSpecs(words: readonly string[]): { name: string; head: strin
   });
 }
 
-export const busyboxPs = defineTool(['o=', 'T', 'Z', 'a', 'A', 'd', 'e', 'f', 'l'], function* (call, options) {
+export const busyboxPs = defineTool(['o=', '!T', '!Z', 'a', 'A', 'd', 'e', 'f', 'l'], function* (call, options) {
   yield* waitForPipelineStart();
   const chosen = parseColumnSpecs(options.has('o') ? options.values('o') : ['pid,user,time,args']);
   const unknown = chosen.find(({ name }) => !Object.hasOwn(columns, name));

@@ -39,7 +39,7 @@ function renderScreen(table: ProcessTable): string[] {
 const clear = '\u001b[H\u001b[J';
 
 /** Redraws the screen periodically. With -b, prints each snapshot after the previous one. */
-export const busyboxTop = defineTool(['b', 'n=', 'd=', 'm', 'H'], function* (call: CommandCall, options) {
+export const busyboxTop = defineTool(['b', 'n=', 'd=', '!m', 'H'], function* (call: CommandCall, options) {
   const most = Number(options.value('n') ?? Number.POSITIVE_INFINITY);
   const { machine } = call.shell;
   for (let round = 1; ; round += 1) {

@@ -150,7 +150,7 @@ const optionSpecs = [
   'u|unbuffered',
   'z|null-data',
   'posix',
-  'debug',
+  '!debug',
   'sandbox',
   'follow-symlinks',
   'b|binary',

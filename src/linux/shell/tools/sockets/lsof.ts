@@ -113,7 +113,7 @@ export const lsof: ShellCommand = defineSyncTool(
 /** Builds fuser for the signal that -k sends. Operands are `6443/tcp`, or a bare port with `-n tcp`. */
 const createFuser = (signal: string): ShellCommand =>
   defineSyncTool(
-    ['k|kill', 'n|namespace=', 'v|verbose', 's|silent', 'i|interactive', 'a|all', 'm|mount', 'u|user', 'w'],
+    ['k|kill', 'n|namespace=', 'v|verbose', 's|silent', 'i|interactive', 'a|all', '!m|mount', 'u|user', 'w'],
     (call, options) => {
       if (options.words.length === 0) return printToolError(call, 'No process specification given');
       const sockets = listSocketEntries(call).filter(hasVisibleOwner);

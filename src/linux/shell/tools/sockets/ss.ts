@@ -20,7 +20,7 @@ const optionSpec = [
   'e|extended',
   '!i|info',
   '!m|memory',
-  'o|options',
+  '!o|options',
   'r|resolve',
   's|summary',
   '!x|unix',

@@ -115,7 +115,7 @@ export const mount: ShellCommand = defineSyncTool(
 
 /** Mounts created by the system or the kubelet are reported as busy. */
 export const umount: ShellCommand = defineSyncTool(
-  ['f|force', 'l|lazy', 'R|recursive', 'v|verbose', 'n', 'r', 't|types=', 'a|all'],
+  ['f|force', 'l|lazy', '!R|recursive', 'v|verbose', 'n', 'r', 't|types=', 'a|all'],
   (call, options) => {
     const { may, mounting, mounts } = systemOf(call);
     if (options.words.length === 0) return printToolError(call, 'bad usage');

@@ -1,4 +1,5 @@
 // BusyBox's wget.
+import { textBefore } from '#lib/strings.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { connectErrorMessages } from '../network/connectFailures.ts';
@@ -7,6 +8,7 @@ import { tryFileOperation, defineTool } from '../tool.ts';
 import {
   type HttpFetchOptions,
   fetchHttpUrl,
+  formatServerResponse,
   type HttpFetchResult,
   parseUrl,
   httpReasonPhrase,
@@ -22,7 +24,7 @@ const optionSpec = [
   ...['q|quiet', 'c|continue', 'S|server-response', 'spider', 'no-check-certificate'],
   ...[
     'O|output-document=',
-    'o|output-file=',
+    '!o|output-file=',
     'T|timeout=',
     't|tries=',
     'P|directory-prefix=',
@@ -30,7 +32,7 @@ const optionSpec = [
     'Y|proxy=',
     'header=',
     'post-data=',
-    'post-file=',
+    '!post-file=',
   ],
 ];
 
@@ -50,15 +52,20 @@ function* fetchWithRedirects(
   call: CommandCall,
   url: ParsedHttpUrl,
   request: HttpFetchOptions,
-  quiet: boolean,
+  options: ToolOptions,
   left = 10,
 ): ShellProgram<HttpFetchResult> {
   const result = yield* fetchHttpUrl(call, url, request);
   const authority = url.port === (url.tls ? 443 : 80) ? url.host : `${url.host}:${url.port}`;
-  if (!quiet && result.sort !== 'unresolved')
+  if (!options.has('q') && result.sort !== 'unresolved')
     call.err.push(`Connecting to ${authority} (${result.address}:${url.port})\n`);
+  if (options.has('S') && result.sort === 'answer') {
+    const lines = formatServerResponse(result.answer, call.shell.machine.now());
+    // BusyBox stops reading at an error status, and also prints the empty line after the headers.
+    call.err.push(result.answer.status >= 400 ? `${textBefore(lines, '\n')}\n` : `${lines}  \n`);
+  }
   const next = result.sort === 'answer' && left > 0 ? getRedirectTarget(url, result.answer) : undefined;
-  return next ? yield* fetchWithRedirects(call, next, request, quiet, left - 1) : result;
+  return next ? yield* fetchWithRedirects(call, next, request, options, left - 1) : result;
 }
 
 export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call, options) {
@@ -76,7 +83,7 @@ export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call,
     trusts: true,
     ...(post === undefined ? {} : { body: post }),
   };
-  const result = yield* fetchWithRedirects(call, url, request, quiet);
+  const result = yield* fetchWithRedirects(call, url, request, options);
   const failed = (reason: string): number => {
     const status = printToolError(call, reason);
     const notice = getLimitNotice(url, result);
@@ -97,7 +104,8 @@ export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call,
     if (!quiet) err.push('remote file exists\n');
     return 0;
   }
-  return saveWget(options.value('O') ?? (url.path.split('?')[0]?.split('/').pop() || 'index.html'), body, quiet, call);
+  const name = url.path.split('?')[0]?.split('/').pop() || 'index.html';
+  return saveWget(options.value('O') ?? (options.has('P') ? `${options.value('P')}/${name}` : name), body, quiet, call);
 });
 
 function saveWget(target: string, body: string, quiet: boolean, call: CommandCall): number {

@@ -214,3 +214,9 @@ export function formatResponseHead({ status, body, headers = {} }: WebResponse, 
     ...Object.entries(all).map(([name, value]) => `${name}: ${value}`),
   ];
 }
+
+/** The lines that `wget -S` prints for a response. */
+export const formatServerResponse = (response: WebResponse, now: number): string =>
+  formatResponseHead(response, now)
+    .map((line) => `  ${line}\n`)
+    .join('');

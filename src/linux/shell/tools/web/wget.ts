@@ -10,6 +10,7 @@ import { busyboxWget } from './busyboxWget.ts';
 import {
   type HttpFetchOptions,
   formatHttpUrl,
+  formatServerResponse,
   type HttpFetchResult,
   fetchHttpUrl,
   parseUrl,
@@ -68,7 +69,7 @@ function formatCertificateErrors({ host }: ParsedHttpUrl, shown: ServerCertifica
 }
 
 /** Formats the log of name resolution and connection, including any failure. */
-function formatConnectionLog(url: ParsedHttpUrl, result: HttpFetchResult): string {
+function formatConnectionLog(url: ParsedHttpUrl, result: HttpFetchResult, showsHeaders: boolean): string {
   const resolving = isIPv4Literal(url.host) ? '' : `Resolving ${url.host} (${url.host})... `;
   if (result.sort === 'unresolved')
     return `${resolving}failed: Name or service not known.\nwget: unable to resolve host address \u2018${url.host}\u2019\n`;
@@ -81,7 +82,7 @@ function formatConnectionLog(url: ParsedHttpUrl, result: HttpFetchResult): strin
     return `${connecting}connected.\nGnuTLS: An unexpected TLS packet was received.\nUnable to establish SSL connection.\n`;
   if (result.sort === 'untrusted')
     return `${connecting}connected.\n${formatCertificateErrors(url, result.shown).join('\n')}\nTo connect to ${url.host} insecurely, use \`--no-check-certificate'.\n`;
-  return `${connecting}connected.\nHTTP request sent, awaiting response... ${result.sort === 'mute' ? 'No data received.' : `${result.answer.status} ${httpReasonPhrase(result.answer.status)}`}\n`;
+  return `${connecting}connected.\nHTTP request sent, awaiting response... ${result.sort === 'mute' ? 'No data received.' : showsHeaders ? '' : `${result.answer.status} ${httpReasonPhrase(result.answer.status)}`}\n`;
 }
 
 const exitStatuses: Readonly<Record<HttpFetchResult['sort'], number>> = {
@@ -127,15 +128,19 @@ function* fetchWithRedirects(
   url: ParsedHttpUrl,
   log: (text: string) => void,
   request: HttpFetchOptions,
+  showsHeaders: boolean,
   left = 20,
 ): ShellProgram<HttpFetchResult> {
   log(`--${stamp(call.shell.machine.now())}--  ${formatHttpUrl(url)}\n`);
   const result = yield* fetchHttpUrl(call, url, request);
-  log(formatConnectionLog(url, result));
+  log(formatConnectionLog(url, result, showsHeaders));
+  // -q does not hide the headers.
+  if (showsHeaders && result.sort === 'answer')
+    call.err.push(formatServerResponse(result.answer, call.shell.machine.now()));
   const next = result.sort === 'answer' && left > 0 ? getRedirectTarget(url, result.answer) : undefined;
   if (!next) return result;
   log(`Location: ${formatHttpUrl(next)} [following]\n`);
-  return yield* fetchWithRedirects(call, next, log, request, left - 1);
+  return yield* fetchWithRedirects(call, next, log, request, showsHeaders, left - 1);
 }
 
 /** Reads the CA file. An unreadable file means that no CA is trusted. */
@@ -161,14 +166,15 @@ function* download(call: CommandCall, options: ToolOptions, text: string): Shell
   );
   const authorities = readCaFile(call, options.value('ca-certificate'));
   if (options.has('spider')) log('Spider mode enabled. Check if remote file exists.\n');
-  const result = yield* fetchWithRedirects(call, url, log, {
+  const request: HttpFetchOptions = {
     method: body === undefined ? (options.has('spider') ? 'HEAD' : 'GET') : 'POST',
-    headers: { 'User-Agent': 'Wget/1.21.4', Accept: '*/*', ...headers },
+    headers: { 'User-Agent': options.value('U') ?? 'Wget/1.21.4', Accept: '*/*', ...headers },
     timeoutMs: options.has('T') ? Number(options.value('T')) * 1000 : undefined,
     trusts: options.has('no-check-certificate'),
     ...(authorities === undefined ? {} : { authorities }),
     ...(body === undefined ? {} : { body }),
-  });
+  };
+  const result = yield* fetchWithRedirects(call, url, log, request, options.has('S'));
   const printNotice = (): void => {
     // With -q, only a terminal gets the notice: a script expects no output, and has the exit status.
     const notice = getLimitNotice(url, result);

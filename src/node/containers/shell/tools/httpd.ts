@@ -9,7 +9,7 @@ import { nativeCommand } from '../native.ts';
 const notFoundPage =
   '<HTML><HEAD><TITLE>404 Not Found</TITLE></HEAD>\n<BODY><H1>404 Not Found</H1>\nThe requested URL was not found\n</BODY></HTML>\n';
 
-const optionSpec = ['p=', 'h=', 'c=', 'r=', 'u=', 'e=', 'd=', 'm=', 'f', 'i', 'v'];
+const optionSpec = ['p=', 'h=', 'c=', 'r=', 'u=', '!e=', '!d=', '!m=', 'f', '!i', 'v'];
 
 function run(start: ContainerStartContext): ContainerProgram {
   const options = parseToolOptions(start.argv.slice(1), compileOptionSpecs(optionSpec));
