@@ -43,6 +43,18 @@ function tryListComponentPods(client: UpgradeData['client'], component: string):
   }
 }
 
+/** Moves back the manifests of those of the components that have been replaced. */
+function rollBackManifests(call: CommandCall, backup: string, components: readonly string[]): void {
+  for (const component of components) {
+    const text = tryReadHostFile(call, `${backup}/${component}.yaml`);
+    if (text === undefined) continue;
+    writeFileWithParents(call, `${staticPodManifestDirectory}/${component}.yaml`, text);
+    removeAll(call, `${backup}/${component}.yaml`);
+  }
+  const { environment, hostname } = machineOf(call);
+  environment.touch(hostname);
+}
+
 function* replaceManifest(
   data: UpgradeData,
   component: string,
@@ -82,10 +94,12 @@ function* replaceManifest(
       (isSame || pod.metadata.annotations?.[configHashAnnotation] !== before)
     );
   };
-  if (!(yield* pollUntil(call, restartTimeoutMs, isNew)))
+  if (!(yield* pollUntil(call, restartTimeoutMs, isNew))) {
+    rollBackManifests(call, backup, component === 'etcd' ? [component] : controlPlaneComponentNames);
     throw new CobraError(
       `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: static Pod hash for component ${component} on Node ${config.nodeRegistration.name} did not change after 5m0s: context deadline exceeded`,
     );
+  }
   printLines(
     call,
     `[apiclient] Found ${tryListComponentPods(client, component).length} Pods for label selector component=${component}`,
