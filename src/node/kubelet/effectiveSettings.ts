@@ -1,5 +1,5 @@
 // Merges the kubelet's flags, its configuration file and upstream's defaults, for the settings that it validates. This
-// includes settings that are not simulated, so only validation may read the result.
+// includes settings that are not simulated, so only validation and /configz may read the result.
 import { parseGoDuration } from '#lib/go/duration.ts';
 import type { Json } from '#lib/json.ts';
 import { textBefore } from '#lib/strings.ts';

@@ -1,7 +1,7 @@
 // The kubelet's informational endpoints: /healthz, /configz, /pods, /stats/summary and /metrics/resource.
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
-import { kubeletConfigOf } from './settings.ts';
+import { buildEffectiveConfig } from './configz.ts';
 import { type RequestRateLookup, type NodeUsage, measureNodeUsage } from './usage.ts';
 import { ifReachable, type KubeletContext } from './podSyncContext.ts';
 
@@ -9,7 +9,7 @@ type Endpoint = (host: HostState, context: KubeletContext, load: RequestRateLook
 
 const json = (value: object): string => JSON.stringify(value);
 
-const configz: Endpoint = (host) => json({ kubeletconfig: kubeletConfigOf(host) });
+const configz: Endpoint = (host) => json({ kubeletconfig: buildEffectiveConfig(host) });
 
 const pods: Endpoint = (host, { client }) =>
   json({
