@@ -1,6 +1,7 @@
 // Refreshes ConfigMap and Secret volumes from their sources at the Pod's next sync, and no earlier.
 import { deepEqual } from '#lib/json.ts';
 import { catchUpPod } from './catchUp.ts';
+import { resumeProbes } from './probes.ts';
 import { podSyncFingerprint } from './staleVolumes.ts';
 import { ifReachable, type PodSyncContext } from './podSyncContext.ts';
 import { updateTask } from '../runtime/task.ts';
@@ -13,6 +14,7 @@ export function syncVolumes(sync: PodSyncContext): void {
   catchUpPod(sync);
   for (const { run } of Object.values(record.containers))
     if (run?.past) updateTask(run, { past: { ...run.past, renewedAt: sync.now } });
+  resumeProbes(sync);
   const gone = Object.entries(record.outdated.objects).filter(([source]) => {
     const [resource, name] = source.split('/') as [string, string];
     return !ifReachable(() => context.client.find(resource, name, pod.metadata.namespace));

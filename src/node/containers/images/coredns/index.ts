@@ -59,7 +59,8 @@ function serve(start: ContainerStartContext, corefile: Corefile, running: CoreDn
   const reload = detectCorefileReload(start, corefile, running);
   const at = (instant: Instant): CoreDnsConfig =>
     reload?.configuration && reload.at <= instant ? reload.configuration : running;
-  const both = [running, ...(reload?.configuration ? [reload.configuration] : [])];
+  // A reload closes the ports that the new Corefile does not have, such as that of the readiness probe.
+  const both = [at(start.predictedAt ?? start.at), reload?.configuration ?? running];
   const dns = [...new Set(both.flatMap(({ zones }) => zones.map(({ port }) => port)))];
   const pages = [...new Set(both.flatMap((each) => each.pages.map(({ port }) => port)))];
   const before = apiWaitLines(start, running);
@@ -93,6 +94,7 @@ function serve(start: ContainerStartContext, corefile: Corefile, running: CoreDn
   return {
     ...program,
     logs: (until) => [...program.logs(until), ...later.filter((line) => line.at <= until)],
+    next: (instant) => program.next?.(instant) ?? (reload && reload.at > instant ? reload.at : undefined),
     shutdownLog: (instant) =>
       [
         '[INFO] SIGTERM: Shutting down servers then terminating',
