@@ -510,6 +510,8 @@ work:
     reset the cluster, press Ctrl-G r.
   resetSandbox: Delete the sandbox cluster and its files, and create a new one?
   newSandbox: The sandbox has a new cluster.
+  placeholdersOn: Placeholders are on. Unknown images run as a generic web server.
+  placeholdersOff: Placeholders are off. Unknown images cannot be pulled.
   labels:
     test: 'TEST'
     finalCheck: FINAL CHECK
@@ -882,6 +884,9 @@ actions:
   describe:
     label: Describe
     help: 'Run `kubectl describe` on the selection'
+  placeholders:
+    label: Placeholders
+    help: Turn on or off the placeholders for images that are not simulated
   resetSandbox:
     label: Reset
     help: Replace the sandbox with a new cluster of the same profile

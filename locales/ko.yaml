@@ -472,6 +472,8 @@ work:
     이 클러스터에서 자유롭게 실험하세요. 변경 사항은 저장되며 채점되지 않습니다. 노드에 접속하려면 `ssh node01` 명령을 실행하세요. 클러스터를 초기화하려면 Ctrl-G r을 누르세요.
   resetSandbox: 샌드박스 클러스터와 파일을 삭제하고 새로 만들까요?
   newSandbox: 샌드박스 클러스터를 새로 만들었습니다.
+  placeholdersOn: 플레이스홀더를 켰습니다. 알 수 없는 이미지는 범용 웹 서버로 실행됩니다.
+  placeholdersOff: 플레이스홀더를 껐습니다. 알 수 없는 이미지는 가져올 수 없습니다.
   labels:
     test: '테스트'
     exam: '시험'
@@ -826,6 +828,9 @@ actions:
   describe:
     label: 상세 정보
     help: '선택한 항목에 `kubectl describe` 실행'
+  placeholders:
+    label: 플레이스홀더
+    help: 시뮬레이션되지 않는 이미지의 플레이스홀더 켜기 또는 끄기
   resetSandbox:
     label: 초기화
     help: 샌드박스를 같은 프로필의 새 클러스터로 교체

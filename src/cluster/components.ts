@@ -24,7 +24,7 @@ import { isControllerEnabled } from '#kubernetes/client/controllerNames.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { withFields } from '#lib/json.ts';
 import { runningInstalledComponents } from './instances.ts';
-import { allMachines, type ClusterState } from './state.ts';
+import { allMachines, type ClusterState, usesPlaceholders } from './state.ts';
 import { controllers, horizontalPodAutoscaler, localPathProvisioner } from '#kubernetes/controllers/index.ts';
 import { installableComponents } from '#kubernetes/addons/controllers/index.ts';
 import { kubelet, type PodNetworkFactory } from '#node/kubelet/index.ts';
@@ -142,6 +142,7 @@ export function createClusterComponents(
       seed,
       sleeps,
       isSandbox: () => state.isSandbox === true,
+      hasPlaceholders: () => usesPlaceholders(state),
       reportRanking: (ranking: NodeRanking) => recordObservation(state, { ranking }),
       recorder: new EventRecorder(recorded),
     };

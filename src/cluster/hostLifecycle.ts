@@ -105,14 +105,14 @@ const podsWithStaleBackoffs = ({ pods, units }: HostState): string[] =>
 /** Returns the work to enqueue after a change on a host: kubelet syncs and pending systemd restarts. */
 export const reconcilesAfterHostChange = (
   host: HostState | undefined,
+  podKeys: readonly string[] = [],
 ): [component: string, key: string, at?: Instant][] =>
   host === undefined
     ? []
     : [
-        ...[hostKey, ...podsWithUnseenExits(host), ...podsWithStaleBackoffs(host)].map((key): [string, string] => [
-          `kubelet/${host.name}`,
-          key,
-        ]),
+        ...[hostKey, ...podKeys, ...podsWithUnseenExits(host), ...podsWithStaleBackoffs(host)].map(
+          (key): [string, string] => [`kubelet/${host.name}`, key],
+        ),
         ...listPendingRestarts(host).map(([unit, at]): [string, string, Instant] => [hostProcessName(host), unit, at]),
       ];
 

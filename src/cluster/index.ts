@@ -278,8 +278,9 @@ export class Cluster {
    * Makes a host's kubelet react to changes in its files, units and processes, and systemd restart any units that need
    * it.
    */
-  touch(hostName: string): void {
-    for (const args of reconcilesAfterHostChange(this.findHostByName(hostName))) this.simulation.enqueue(...args);
+  touch(hostName: string, podKeys: readonly string[] = []): void {
+    for (const args of reconcilesAfterHostChange(this.findHostByName(hostName), podKeys))
+      this.simulation.enqueue(...args);
     this.settle();
   }
 

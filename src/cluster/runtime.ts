@@ -5,8 +5,8 @@ import { ApiClient } from '#kubernetes/client/index.ts';
 import { textBefore } from '#lib/strings.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { nodeCredential } from './components.ts';
-import type { ClusterState } from './state.ts';
-import { getPullAuthError } from '#node/containers/index.ts';
+import { type ClusterState, usesPlaceholders } from './state.ts';
+import { getPullAuthError, lookUpPlaceholder } from '#node/containers/index.ts';
 import {
   createContainerEngine,
   type PodNetworkFactory,
@@ -31,28 +31,29 @@ const relistPeriodMs = 1_000;
 const pullFailureDelayMs = 800;
 
 const createRegistryLookup =
-  (host: HostState, network: PodNetworkFactory, now: Instant): ImageRegistryLookup =>
+  (host: HostState, network: PodNetworkFactory, now: Instant, hasPlaceholders: boolean): ImageRegistryLookup =>
   (text, auth) => {
-    const image = resolveImageFromHost(host, text, { network, now });
+    const image = (hasPlaceholders && lookUpPlaceholder(text)) || resolveImageFromHost(host, text, { network, now });
     if ('invalid' in image)
       return {
         error: `rpc error: code = Unknown desc = failed to parse image reference ${JSON.stringify(text)}: invalid reference format`,
         durationMs: 0,
       };
     if ('error' in image) return { error: image.error, durationMs: pullFailureDelayMs };
-    const { repository, name, digest, bytes, pullTime } = image;
+    const { repository, name, digest, bytes, pullTime, isPlaceholder } = image;
     const server = textBefore(repository, '/');
     const refused = getPullAuthError(image, auth ? [{ server, user: auth.username, password: auth.password }] : []);
     return refused
       ? { error: refused, durationMs: pullFailureDelayMs }
-      : { repository, name, digest, bytes, durationMs: pullTime[0] };
+      : { repository, name, digest, bytes, isPlaceholder, durationMs: pullTime[0] };
   };
 
 export function createHostRuntime(
-  { sim, seed, hosts }: ClusterState,
+  state: ClusterState,
   name: string,
   { server, network, load, wake }: HostRuntimeDeps,
 ): HostContainerRuntime | undefined {
+  const { sim, seed, hosts } = state;
   const host = hosts.find((each) => each.name === name);
   if (!host) return undefined;
   const { now } = sim;
@@ -65,7 +66,7 @@ export function createHostRuntime(
   const own = createContainerRuntime({
     host,
     now,
-    registry: createRegistryLookup(host, network, now),
+    registry: createRegistryLookup(host, network, now, usesPlaceholders(state)),
     changed,
     make: {
       sandbox: engine.runSandbox,

@@ -118,7 +118,13 @@ export interface ClusterState {
   isUntrusted?: true;
   /** The user is working freely, without a task or a tutorial, so no fault was planted. The lease sets this. */
   isSandbox?: true;
+  /** The user has turned placeholders on. */
+  hasPlaceholders?: true;
 }
+
+/** A tutorial can run on the user's own cluster, and may teach a failed pull. */
+export const usesPlaceholders = ({ isSandbox, hasPlaceholders }: ClusterState): boolean =>
+  isSandbox === true && hasPlaceholders === true;
 
 /**
  * Returns the release that was selected when the cluster was created, which is also that of the user's own kubectl.

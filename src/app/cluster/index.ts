@@ -69,13 +69,19 @@ export function openLab(
   return lease;
 }
 
-/** Creates a new sandbox with the profile and release of another cluster. */
+function createSandbox(profile: LabProfile, release: Release | undefined, hasPlaceholders = false): ClusterState {
+  const state = createClusterState(profile, Date.now(), release);
+  if (hasPlaceholders) state.hasPlaceholders = true;
+  return state;
+}
+
+/** Creates a new sandbox with the profile, the release and the placeholder setting of another cluster. */
 export const createSandboxLike = (state: ClusterState): ClusterState =>
-  createClusterState(state.profile, Date.now(), selectedReleaseOf(state));
+  createSandbox(state.profile, selectedReleaseOf(state), state.hasPlaceholders);
 
 /** Replaces the saved cluster with a new one, even if the old one is unreadable. The caller must not hold the lease. */
-export function resetCluster(lease: LabLease, profile: LabProfile, release?: Release): void {
-  replaceCluster(lease, { state: createClusterState(profile, Date.now(), release) });
+export function resetCluster(lease: LabLease, profile: LabProfile, release?: Release, hasPlaceholders = false): void {
+  replaceCluster(lease, { state: createSandbox(profile, release, hasPlaceholders) });
 }
 
 /** Replaces the cluster with a new one of the same profile and release. Call this in a transaction. */

@@ -109,6 +109,8 @@ export interface AppDeps {
   watchObjects(query: ObjectQuery, changed: (roots: readonly ObjectNode[] | undefined) => void): () => void;
   /** Replaces the user's cluster with a new one, which is the standard one unless it keeps its profile and version. */
   newCluster(options?: { keepsProfile: boolean }): void;
+  /** Turns the sandbox's placeholders on or off, and returns whether they are now on. */
+  togglePlaceholders(): boolean;
   /** Watches the tutorial until closed. `changed` is called when the step's status changes. */
   watchTutorial(changed: () => void): Pick<TutorialWatcher, 'recheck' | 'skip' | 'close'>;
   readPreferences(): Preferences;

@@ -91,6 +91,8 @@ export interface ComponentContext {
   shouldYield?(): boolean;
   /** Whether the user is working without a task or a tutorial. */
   isSandbox?(): boolean;
+  /** Whether an image that is not simulated gets a placeholder. */
+  hasPlaceholders?(): boolean;
   /** Reports a decision of the scheduler to observers. */
   reportRanking?(ranking: NodeRanking): void;
   /** The cluster's seed, for deterministic random values. */

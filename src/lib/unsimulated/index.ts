@@ -32,7 +32,13 @@ export const explainMissingChart = (name: string): string | undefined =>
     ? formatLimitNotice(`the chart ${name}`, 'Run "helm search hub" to list the simulated charts.')
     : undefined;
 
-export const formatImageNotice = (reference: string): string =>
+export const formatSandboxImageNotice = (reference: string): string =>
+  formatLimitNotice(
+    `the image ${shortRepositoryOf(reference)}`,
+    'Run "cka-lab cluster placeholders on" to run a placeholder instead.',
+  );
+
+const formatImageNotice = (reference: string): string =>
   formatLimitNotice(
     `the image ${shortRepositoryOf(reference)}`,
     'Use a common image such as nginx, httpd, redis or busybox.',

@@ -97,6 +97,8 @@ export type { HostFacts, InstalledPackage };
 export interface HostImage {
   names: string[];
   bytes: number;
+  /** It stands in for an image that is not simulated. */
+  isPlaceholder?: true;
 }
 
 /** How a container exited, or will exit unless it is stopped earlier. */
@@ -139,6 +141,8 @@ export interface ContainerRun {
   imageID: string;
   argv: string[];
   env: Record<string, string>;
+  /** A placeholder runs instead of the image. */
+  isPlaceholder?: true;
   /** The host PID of the main process. `title` is its process title, if that differs from argv. */
   pid?: number;
   title?: string;

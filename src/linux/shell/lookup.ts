@@ -140,11 +140,12 @@ export function findProgram(shell: Shell, name: string): ShellCommand | CommandL
   if (name.includes('/')) {
     const whole = shell.resolve(name);
     const found = files.stat(whole);
-    if (!found && !programAt(shell, name)) return { problem: `${name}: No such file or directory`, status: 127 };
+    if (!found && !programAt(shell, name))
+      return shell.machine.fallbackProgram?.() ?? { problem: `${name}: No such file or directory`, status: 127 };
     if (found?.directory) return { problem: `${name}: Is a directory`, status: 126 };
     if (path === undefined) return { problem: `${name}: Permission denied`, status: 126 };
   }
-  if (path === undefined) return commandNotFound(shell, name);
+  if (path === undefined) return shell.machine.fallbackProgram?.() ?? commandNotFound(shell, name);
   const text =
     files.stat(shell.resolve(path)) !== undefined && files.allows(shell.resolve(path), 'r') ? shell.readFile(path) : '';
   const isScript = text.startsWith('#!');

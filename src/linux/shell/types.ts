@@ -256,6 +256,8 @@ export interface ShellMachine extends ShellWindowSize {
   program(name: string): ShellCommand | undefined;
   /** Like `program`, but also finds a program whose package is not installed. */
   standaloneProgram?(name: string): ShellCommand | undefined;
+  /** Returns what runs instead of a program that does not exist. */
+  fallbackProgram?(): ShellCommand | undefined;
   /** The PEM certificates that the administrator added to the system's trust store. */
   trustedAuthorities?(): string | undefined;
   /** The names of all installed programs, for completion and `type`. */

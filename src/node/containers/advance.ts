@@ -18,7 +18,7 @@ import { startNativeProgram } from './shell/native.ts';
 import { startCommandLine } from './shell/run.ts';
 import type { ContainerWait, ContainerWorld } from './shell/world.ts';
 import type { Image, ProgramFactory } from './images/image.ts';
-import { imageOf } from './registry.ts';
+import { imageOfStart } from './registry.ts';
 import { resolveLaunch, createContainerWorld } from './start.ts';
 
 /** A running program and the time to advance it to. */
@@ -102,7 +102,7 @@ class ScriptRunner implements ProgramRunner {
     image: Image,
   ) {
     this.world = createContainerWorld(start, image, live.until, never, new ReplayLog(start.past));
-    this.program = startCommandLine(this.world, start.argv, start.stdin ? undefined : '');
+    this.program = startCommandLine(this.world, start.argv, start.stdin || start.tty ? undefined : '');
     this.next();
   }
 
@@ -139,7 +139,7 @@ class ScriptRunner implements ProgramRunner {
 }
 
 function createRunner(live: ProgramAdvanceRequest): ProgramRunner {
-  const image = imageOf(live.start.image);
+  const image = imageOfStart(live.start);
   const launched = resolveLaunch(live.start, image);
   // A program that started once should start again. If it no longer does, it produces no output.
   if ('startError' in launched)

@@ -6,7 +6,7 @@ import type { FileChange, ContainerProgram, ContainerStartContext } from './prog
 import { runContainerArgv } from './shell/run.ts';
 import type { ContainerShellSession } from './shell/session.ts';
 import type { ContainerWorld } from './shell/world.ts';
-import { imageOf } from './registry.ts';
+import { imageOfStart } from './registry.ts';
 import { execProblem, applyImageToStart, resolveLaunch, createContainerWorld } from './start.ts';
 import { computeProgramUsage } from './usage.ts';
 
@@ -47,7 +47,7 @@ function buildExecStart(
   const own = [...(program?.changes?.(known) ?? []), ...recent];
   const all = own.length === 0 ? others : [...others, ...own].sort((a, b) => a.at - b.at);
   return {
-    ...applyImageToStart(start, imageOf(start.image)),
+    ...applyImageToStart(start, imageOfStart(start)),
     argv,
     at,
     since: start.since ?? start.at,
@@ -68,7 +68,7 @@ function worldBeside(
   const inherited = frame ? { env: frame.env, directory: frame.cwd } : {};
   const world = createContainerWorld(
     { ...buildExecStart(start, program, { ...command, at }, changes), ...inherited },
-    imageOf(start.image),
+    imageOfStart(start),
     command.until,
     maxExecSteps,
     memory,
@@ -88,7 +88,7 @@ export function execInContainer(
   const conversation = new Conversation({ now: at, interruptedAt, isInteractive: true, createWorld });
   if (session) return conversation.type(session, input ?? '');
   const world = createWorld({ at, changes: [] });
-  const problem = execProblem(imageOf(start.image), argv[0] ?? '', world.files, world.start.directory);
+  const problem = execProblem(imageOfStart(start), argv[0] ?? '', world.files, world.start.directory);
   if (problem)
     return { startError: `OCI runtime exec failed: exec failed: unable to start container process: ${problem}` };
   if (terminal || (byLines && input === undefined)) {
@@ -120,7 +120,7 @@ export function attachToMain(
   command: ContainerExecCommand,
 ): ContainerExecResult | ExecStartFailure {
   const { at, input = '', terminal, session } = command;
-  const image = imageOf(given.image);
+  const image = imageOfStart(given);
   const launched = resolveLaunch(given, image);
   if ('startError' in launched) return launched;
   const { start } = launched;
@@ -156,6 +156,8 @@ export function execWithTimeout(
   timeout: number,
 ): { code: number; output: string; changes: readonly FileChange[]; end: Instant } {
   const result = execInContainer(start, program, { argv, at, input: '', terminal: false, until: at + timeout });
+  // The command was written for the real image.
+  if (start.placeholder) return { code: 0, output: '', changes: 'startError' in result ? [] : result.changes, end: at };
   if ('startError' in result) return { code: 1, output: result.startError, changes: [], end: at };
   const output = result.chunks.map((chunk) => chunk.text).join('');
   if (!result.ending)

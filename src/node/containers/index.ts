@@ -3,13 +3,14 @@
 import type { ContainerProgram, ContainerStartContext, StartFailure } from './program.ts';
 import { getImageFiles } from './images/rootfs.ts';
 import { applyImageToStart } from './start.ts';
-import { imageOf, lookUpImage } from './registry.ts';
+import { imageOf, lookUpImage, imageOfStart } from './registry.ts';
 import { getPathKind } from './shell/directories.ts';
 
 export { attachToMain, execInContainer, execWithTimeout, type ContainerShellSession } from './containerExec.ts';
 export { runcFailurePrefix } from './start.ts';
 export { createKubectlEnvironment } from './images/kubectl/environment.ts';
 export { listNginxStatements } from './images/nginx/syntax.ts';
+export { describePlaceholder } from './images/placeholder.ts';
 export { mongosh } from './mongosh.ts';
 export { startProgram } from './prediction.ts';
 export { advancePrograms, type ProgramAdvanceRequest, type ProgramAdvanceResult } from './advance.ts';
@@ -34,6 +35,7 @@ export {
   type RegistryCredentials,
   formatRegistryRequestError,
   lookUpImage,
+  lookUpPlaceholder,
   type RegistryImage,
   getPullAuthError,
   registryHostOf,
@@ -79,4 +81,4 @@ export type { HostProgramRequest, HostProgramResult, HostProgramRunner } from '.
 
 /** Adds the files and the environment of the container's image. */
 export const withImageContents = (start: ContainerStartContext): ContainerStartContext =>
-  applyImageToStart(start, imageOf(start.image));
+  applyImageToStart(start, imageOfStart(start));

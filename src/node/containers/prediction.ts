@@ -11,7 +11,7 @@ import type {
   ContainerStartContext,
   StartFailure,
 } from './program.ts';
-import { imageOf } from './registry.ts';
+import { imageOfStart } from './registry.ts';
 import { chunksToLines } from './shell/lines.ts';
 import { startNativeProgram } from './shell/native.ts';
 import { type ShellRunResult, runContainerArgv } from './shell/run.ts';
@@ -20,7 +20,7 @@ import { resolveLaunch, createContainerWorld } from './start.ts';
 
 /** Returns the predicted behavior of a container's program. The result is deterministic for a given start. */
 export function startProgram(given: ContainerStartContext): ContainerProgram | StartFailure {
-  const image = imageOf(given.image);
+  const image = imageOfStart(given);
   const launched = resolveLaunch(given, image);
   if ('startError' in launched) return launched;
   const { start, server } = launched;
@@ -44,7 +44,7 @@ function simulateUntil(start: ContainerStartContext, image: Image, until: Instan
     until === Number.POSITIVE_INFINITY ? stepBudget : Number.POSITIVE_INFINITY,
     new ReplayLog(start.past),
   );
-  const result = runContainerArgv(world, start.argv, start.stdin ? undefined : '');
+  const result = runContainerArgv(world, start.argv, start.stdin || start.tty ? undefined : '');
   world.replayLog?.close();
   return { world, result };
 }

@@ -43,6 +43,8 @@ export interface ProgramReplayState {
 /** The parameters and environment that a container's program is started with. */
 export interface ContainerStartContext {
   image: string;
+  /** Set if a placeholder runs instead of the image. That of an init container exits, so that the Pod can start. */
+  placeholder?: { ports: readonly number[]; isInit?: boolean };
   /** Entrypoint and arguments, as the runtime executes them. */
   argv: readonly string[];
   env: Readonly<Record<string, string>>;
@@ -287,6 +289,8 @@ export interface ContainerProgram {
   processes?: readonly ContainerProcess[];
   /** Handles an HTTP request on one of the listening ports. */
   respond?(port: number, path: string, at: Instant, request: ContainerRequest): ContainerResponse;
+  /** Its ports accept HTTP, HTTPS and gRPC alike. */
+  speaksAnyProtocol?: true;
   /** The image does not produce the responses, so callers must send their requests through the network. */
   answersElsewhere?: true;
   /** Handles a request in another protocol, such as Redis or SQL. The response includes any resulting file writes. */

@@ -1,11 +1,13 @@
 // The simulated image registries that the nodes can pull from: their repositories, tags and sizes.
 import { textBefore } from '#lib/strings.ts';
 import { countTypingErrors } from '#lib/formats/editDistance.ts';
-import { explainMissingImage, formatImageNotice } from '#lib/unsimulated/index.ts';
+import { explainMissingImage, formatSandboxImageNotice } from '#lib/unsimulated/index.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { seededBytes as chance } from '#lib/sim/index.ts';
 import { type Image, type ImageRepository, unknownImage } from './images/image.ts';
 import * as images from './images/index.ts';
+import { placeholderImage } from './images/placeholder.ts';
+import type { ContainerStartContext } from './program.ts';
 import { parseImageReference, shortRepositoryOf } from '#lib/formats/imageReference.ts';
 
 /** Registry prefixes that mirror another registry. */
@@ -56,6 +58,7 @@ export interface RegistryImage {
   bytes: number;
   /** The minimum and maximum pull duration in ms. */
   pullTime: readonly [number, number];
+  isPlaceholder?: true;
 }
 
 const hex = memoizeByText((text: string): string => Buffer.from(chance(32, 'digest', text)).toString('hex'));
@@ -128,6 +131,9 @@ export function imageOf(text: string): Image {
   known.set(text, found);
   return found;
 }
+
+export const imageOfStart = ({ image, placeholder }: ContainerStartContext): Image =>
+  placeholder ? placeholderImage : imageOf(image);
 
 function resolveTaggedImage(text: string): Image {
   const { repository, tag = '' } = parseImageReference(text) ?? { repository: text };
@@ -203,17 +209,28 @@ function isNearMiss(typed: string, name: string): boolean {
   return Math.abs(typed.length - name.length) <= 2 && countTypingErrors(typed, name) <= (name.length >= 12 ? 2 : 1);
 }
 
-/**
- * Returns the notice if a limit of the lab is why an image cannot be pulled. The lab is offline, so in the sandbox any
- * repository may exist, unless it is a near miss of a simulated one. In a task, an unknown name may be the planted fault.
- */
-export function findImageNotice(text: string, isSandbox = false): string | undefined {
+/** The lab is offline, so any repository that is not simulated may exist, unless it is a near miss of one that is. */
+function mayExistElsewhere(text: string): boolean {
   const repository = parseImageReference(text)?.repository;
-  if (repository === undefined || !('error' in lookUpImage(text))) return undefined;
-  const notice = explainMissingImage(text);
-  if (notice || !isSandbox) return notice;
-  if (findRepository(repository) || textBefore(repository, '/') in privateRegistries) return undefined;
+  if (repository === undefined || findRepository(repository)) return false;
+  if (explainMissingImage(text)) return true;
   const typed = shortRepositoryOf(repository);
-  const isTypo = [...getCatalog().keys()].some((name) => isNearMiss(typed, shortRepositoryOf(name)));
-  return isTypo ? undefined : formatImageNotice(text);
+  return (
+    !(textBefore(repository, '/') in privateRegistries) &&
+    ![...getCatalog().keys()].some((name) => isNearMiss(typed, shortRepositoryOf(name)))
+  );
+}
+
+/** Returns the notice if a limit of the lab is why an image cannot be pulled. In a task, an unknown name may be the fault. */
+export function findImageNotice(text: string, isSandbox = false): string | undefined {
+  if (!mayExistElsewhere(text)) return undefined;
+  return isSandbox ? formatSandboxImageNotice(text) : explainMissingImage(text);
+}
+
+/** Returns what a node stores for an image if placeholders are on, or undefined if the image gets none. */
+export function lookUpPlaceholder(text: string): RegistryImage | undefined {
+  const reference = parseImageReference(text);
+  if (!reference || !mayExistElsewhere(text)) return undefined;
+  const { repository, name, digest = `sha256:${hex(name)}` } = reference;
+  return { repository, name, digest, bytes: 2_215_000, pullTime: [800, 1200], isPlaceholder: true };
 }

@@ -145,13 +145,16 @@ export function createContainerWorld(
       (isTool(name) ? hasProgram(image, name, (path) => world.textOf(path)) : hasRealProgram(image, name));
     return findImageCommand(image, name) ?? (exists ? toolOf(name, family) : undefined);
   };
-  const world = new SimulatedContainerWorld(
+  const world: ContainerWorld = new SimulatedContainerWorld(
     start,
     {
       family,
       hasBind: image.has?.includes('dig') === true,
       ...(image.oldNslookup ? { oldNslookup: true } : {}),
       program,
+      // At a prompt or in an exec, a missing program is more likely a typo.
+      fallbackProgram: () =>
+        image.fallbackProgram && !world.mainProcess && !start.stdin ? nativeCommand(image.fallbackProgram) : undefined,
       repl: (name) => image.repls?.[stripBinDirectory(name)],
       host: hostToolset,
     },
@@ -200,17 +203,17 @@ export function resolveLaunch(
   if (start.memoryLimit !== undefined && start.memoryLimit < minMemoryBytes)
     return { startError: `${runcFailurePrefix}container init was OOM-killed (memory limit too low?)` };
   const path = name.includes('/') ? resolveShellPath(start.directory ?? '/', name) : name;
-  const own = findImageProgram(image, name) ?? findImageProgram(image, path);
+  const findProblem = (): string | undefined =>
+    execProblem(image, name, new ContainerFiles(start, () => start.at), start.directory);
+  const fallback = image.fallbackProgram && findProblem() ? image.fallbackProgram : undefined;
+  const own = findImageProgram(image, name) ?? findImageProgram(image, path) ?? fallback;
   if (own)
     return {
       start: withFields(start, { argv }),
       server: (begun) => exitIfDaemonized(withFields(own(begun), { serves: true }), begun),
     };
   // A process that is already running does not depend on its file any more.
-  const problem =
-    start.past && argv === start.argv
-      ? undefined
-      : execProblem(image, name, new ContainerFiles(start, () => start.at), start.directory);
+  const problem = start.past && argv === start.argv ? undefined : findProblem();
   if (!problem) return { start: withFields(start, { argv }) };
   if (argv === start.argv) return { startError: `${runcFailurePrefix}${problem}` };
   if (/(permission denied|is a directory)$/.test(problem))

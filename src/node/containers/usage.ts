@@ -1,7 +1,7 @@
 // Computes a running program's CPU and memory usage from its image, the current time and its limits.
 import { type Instant, seededInt } from '#lib/sim/index.ts';
 import type { ContainerProgram, ContainerStartContext } from './program.ts';
-import { imageOf } from './registry.ts';
+import { imageOfStart } from './registry.ts';
 
 export interface ProgramUsage {
   /** CPU usage in nanocores. */
@@ -25,7 +25,7 @@ export function computeProgramUsage(
   at: Instant,
   { requests = 0, cpuLimit }: { requests?: number; cpuLimit?: number } = {},
 ): ProgramUsage {
-  const image = imageOf(start.image);
+  const image = imageOfStart(start);
   const [cpu, memory] = program?.serves ? (image.idle ?? [1, 9]) : [0.05, 0.5];
   const stated = program?.usage?.(at);
   const wanted = (stated?.cpu ?? cpu * milli) + requests * (image.perRequest ?? 0.3) * milli;

@@ -1,8 +1,16 @@
 // Ensures that container images are present: uses a local copy, pulls the image, or reports a pull error.
 import { getOwn } from '#lib/json.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
-import { findImageNotice, lookUpImage, type RegistryImage, getPullAuthError } from '../containers/index.ts';
+import {
+  describePlaceholder,
+  findImageNotice,
+  lookUpImage,
+  lookUpPlaceholder,
+  type RegistryImage,
+  getPullAuthError,
+} from '../containers/index.ts';
 import { type ContainerSlot, kubeletReleaseOf } from '#linux/host/index.ts';
+import { hasPlaceholderImage } from './placeholders.ts';
 import { registryCredentialsFor, reportMissingPullSecrets } from './pullSecrets.ts';
 import { resolveImageFromHost } from './registryConnection.ts';
 import { pickDuration } from './timing.ts';
@@ -19,8 +27,22 @@ export const hasImage = ({ host }: PodSyncContext, name: string): boolean =>
   host.images.some((image) => image.names.includes(name));
 
 /** Adds a pulled image to the node's image store. */
-export function storeImage({ host }: PodSyncContext, { repository, digest, name, bytes }: RegistryImage): void {
-  host.images.push({ names: [`${repository}@${digest}`, name], bytes });
+export function storeImage(
+  { host }: PodSyncContext,
+  { repository, digest, name, bytes, isPlaceholder }: RegistryImage,
+): void {
+  host.images.push({ names: [`${repository}@${digest}`, name], bytes, ...(isPlaceholder && { isPlaceholder }) });
+}
+
+/** A placeholder needs no registry, so it also serves a course that builds its image on the node. */
+function providePlaceholder(sync: PodSyncContext, container: Container, slot: ContainerSlot): boolean {
+  const image = lookUpPlaceholder(container.image!);
+  if (image && !hasImage(sync, image.name)) storeImage(sync, image);
+  if (!image || !hasPlaceholderImage(sync.host, image.name)) return false;
+  recordPodEvent(sync, { reason: 'Placeholder', message: describePlaceholder(image.name), container });
+  for (const key of ['pull', 'pullBackoff'] as const) delete slot[key];
+  slot.pulled = true;
+  return true;
 }
 
 /**
@@ -28,14 +50,15 @@ export function storeImage({ host }: PodSyncContext, { repository, digest, name,
  */
 export function ensureImage(sync: PodSyncContext, container: Container, slot: ContainerSlot): boolean {
   if (sync.host.runtime === 'hollow' || slot.pulled) return true;
-  const { now, requeueTimes, context, record } = sync;
+  const { now, requeueTimes, context, record, host } = sync;
+  if (context.hasPlaceholders?.() && providePlaceholder(sync, container, slot)) return true;
   if (slot.waiting.reason === 'ErrImagePull') return backOff(sync, container, slot);
   const image = lookUpImage(container.image!);
   if ('invalid' in image) return reportInvalidImageName(sync, container, slot, image.invalid);
   const refusal = 'error' in image ? undefined : getPullAuthError(image, registryCredentialsFor(sync));
   if (!slot.pull) {
     // An image that was pulled with credentials is not available to Pods that lack them.
-    const isPresent = hasImage(sync, image.name) && refusal === undefined;
+    const isPresent = hasImage(sync, image.name) && refusal === undefined && !hasPlaceholderImage(host, image.name);
     if (isPresent && container.imagePullPolicy !== 'Always') {
       recordPodEvent(sync, {
         reason: 'Pulled',

@@ -174,7 +174,8 @@ function findDialError(
 }
 
 /** Returns undefined if the port accepts both schemes, or if the program does not respond by itself. */
-function findServedScheme({ ports, respond }: ContainerProgram, port: number): string | undefined {
+function findServedScheme({ ports, respond, speaksAnyProtocol }: ContainerProgram, port: number): string | undefined {
+  if (speaksAnyProtocol) return undefined;
   const served = ports.find((each) => each.port === port);
   return served?.scheme ?? (served && respond && !served.tls && !served.mute ? 'http' : undefined);
 }
@@ -281,7 +282,8 @@ function runNetworkProbe(
   if (probe.grpc) {
     const { port } = probe.grpc;
     // The gRPC probe retries until it times out, both when it cannot connect and when the port serves plain HTTP.
-    const speaksGrpc = listening(port) && program?.ports.findLast((each) => each.port === port)?.mute;
+    const speaksGrpc =
+      listening(port) && (program?.speaksAnyProtocol || program?.ports.findLast((each) => each.port === port)?.mute);
     return speaksGrpc
       ? undefined
       : `timeout: failed to connect service "${record.sandbox?.ip}:${port}" within ${probe.timeoutSeconds ?? 1}s: context deadline exceeded`;

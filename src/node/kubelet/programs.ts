@@ -40,6 +40,7 @@ import {
   mountPoints,
 } from './mounts.ts';
 import { sharedNamespacesOf } from './namespaces.ts';
+import { configurePlaceholder, hasPlaceholderImage } from './placeholders.ts';
 import { lowestBindablePort, containerPrivilegesOf, containerUserOf } from './security.ts';
 import { sysctlsOf } from './sysctls.ts';
 import { allContainers, type PodSyncContext } from './podSyncContext.ts';
@@ -65,6 +66,7 @@ export function buildProgramStart(
   const network = context.network?.(pod, record.sandbox?.ip ?? '', nodeNameOf(host));
   return {
     image: run.image,
+    ...(run.isPlaceholder ? { placeholder: configurePlaceholder(spec, container) } : {}),
     argv: run.argv,
     env: run.env,
     at: run.startedAt,
@@ -305,6 +307,7 @@ export function prepareRun(
     argv,
     env: withRuntimeEnv(sync, env),
     startedAt: now,
+    ...(hasPlaceholderImage(host, image) ? { isPlaceholder: true } : {}),
   };
   if (host.runtime === 'hollow') return { run, started: undefined };
   const fixed = snapshotSubPathFiles(sync, container);

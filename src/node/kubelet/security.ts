@@ -1,4 +1,5 @@
 // Applies a Pod's security context to its containers: the user that they run as and their privileges.
+import { hasPlaceholderImage } from './placeholders.ts';
 import type { Container, PodSecurityContext, PodSpec, SecurityContext } from '#kubernetes/apis/types.ts';
 import { type ProgramUser, getImageUid, getImageUserName } from '../containers/index.ts';
 import {
@@ -14,6 +15,8 @@ import { defaultContainerCapabilities } from '../runtime/index.ts';
 import { sysctlsOf } from './sysctls.ts';
 import { ContainerConfigError, ContainerCreateError, type PodSyncContext } from './podSyncContext.ts';
 
+const nonRootUid = 65_532;
+
 /** The security context fields that can be set on both the Pod and the container. */
 type SharedSetting = keyof PodSecurityContext & keyof SecurityContext;
 
@@ -24,7 +27,7 @@ const settingOf = <K extends SharedSetting>(
 ): SecurityContext[K] | PodSecurityContext[K] => own[name] ?? pod[name];
 
 /** Enforces runAsNonRoot: throws if the container would run as root, or if that cannot be verified. */
-export function verifyRunAsNonRoot({ spec, pod, record }: PodSyncContext, container: Container): void {
+export function verifyRunAsNonRoot({ spec, pod, record, host }: PodSyncContext, container: Container): void {
   if (settingOf(spec, container, 'runAsNonRoot') !== true) return;
   const user = settingOf(spec, container, 'runAsUser');
   const location = `(pod: "${pod.metadata.name}_${pod.metadata.namespace}(${record.uid})", container: ${container.name})`;
@@ -35,7 +38,7 @@ export function verifyRunAsNonRoot({ spec, pod, record }: PodSyncContext, contai
     throw new ContainerConfigError(
       `container has runAsNonRoot and image has non-numeric user (${name}), cannot verify user is non-root ${location}`,
     );
-  if (getImageUid(container.image!) === 0)
+  if (getImageUid(container.image!) === 0 && !hasPlaceholderImage(host, container.image!))
     throw new ContainerConfigError(`container has runAsNonRoot and image will run as root ${location}`);
 }
 
@@ -70,7 +73,8 @@ export function containerUserOf(
   { securityContext: own = {}, image = '' }: Container,
 ): ProgramUser {
   const given = own.runAsUser ?? pod.runAsUser;
-  const uid = given ?? getImageUid(image);
+  // Only a placeholder starts with `runAsNonRoot` although its image has no user.
+  const uid = given ?? (getImageUid(image) || ((own.runAsNonRoot ?? pod.runAsNonRoot) ? nonRootUid : 0));
   const gid = own.runAsGroup ?? pod.runAsGroup ?? (given === undefined ? uid : 0);
   const groups = new Set<number>([
     gid,

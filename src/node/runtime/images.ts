@@ -14,7 +14,7 @@ import { toNanoseconds } from './inventory.ts';
 
 /** The result of looking up an image in a registry: the image, or the runtime's error message. */
 type RegistryLookupResult =
-  | { repository: string; name: string; digest: string; bytes: number; durationMs: number }
+  | { repository: string; name: string; digest: string; bytes: number; isPlaceholder?: true; durationMs: number }
   | { error: string; durationMs: number };
 export type ImageRegistryLookup = (image: string, auth?: AuthConfig) => RegistryLookupResult;
 
@@ -118,6 +118,7 @@ export function createImageService(
           addImage(host, namespace, {
             names: [`${lookup.repository}@${lookup.digest}`, lookup.name],
             bytes: lookup.bytes,
+            ...(lookup.isPlaceholder && { isPlaceholder: true }),
           });
       };
       return {

@@ -301,6 +301,7 @@ export function fakeMachine(): AppDeps & {
     watchObjects: () => () => {},
     kubernetes: currentRelease.name,
     newCluster: () => {},
+    togglePlaceholders: () => true,
     readPreferences: () => preferences,
     savePreferences: (changed) => Object.assign(preferences, changed),
     listLanguages: () => new Map([['en', 'English']]),

@@ -14,3 +14,13 @@ it('resets the sandbox only after confirmation', async () => {
   expect(newCluster.mock.calls).toEqual([[{ keepsProfile: true }]]);
   expect(frame()).toContain('The sandbox has a new cluster.');
 });
+
+it('turns placeholders on and off from the menu', async () => {
+  const togglePlaceholders = vi.fn().mockReturnValueOnce(true).mockReturnValueOnce(false);
+  const { app, frame, type } = openTestApp(80, 24, { togglePlaceholders });
+  app.work('sandbox', 'sandbox');
+  await type('', '\x07', 'l');
+  expect(frame()).toContain('Placeholders are on.');
+  await type('\x07', 'l');
+  expect(frame()).toContain('Placeholders are off.');
+});

@@ -1,5 +1,6 @@
 // cka-lab without a subcommand: opens the interactive app. Ink is imported lazily so that other commands do not load
 // it.
+import { switchPlaceholders } from '../../cluster/placeholders.ts';
 import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
 import { BackgroundRunner } from '../../background/runner.ts';
@@ -115,6 +116,7 @@ export function createAppEnvironment(language?: string): AppDeps {
       watcher = new TutorialWatcher(lease, session, changed);
       return watcher;
     },
+    togglePlaceholders: () => switchPlaceholders(lease, 'toggle'),
     newCluster: (options) =>
       lease.transact(() => {
         session.refuseWhenBusy();

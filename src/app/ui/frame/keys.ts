@@ -33,6 +33,7 @@ const bindings = {
   closeTerminal: { letter: 'w' },
   settings: { letter: 'g' },
   mouse: { letter: 'm' },
+  placeholders: { letter: 'l' },
   insert: { letter: 'i', key: 'shift-tab' },
   insertPrevious: { letter: ',', key: 'alt-,' },
   wholeTask: { letter: '.', key: 'ctrl-t' },

@@ -30,6 +30,8 @@ export interface Image {
   takesWords?: true;
   /** The image's servers, by name or path. */
   programs?: Readonly<Record<string, ProgramFactory>>;
+  /** Runs instead of any program that the container starts and the image does not have. */
+  fallbackProgram?: ProgramFactory;
   /** The image's clients and other programs that run to completion. */
   commands?: Readonly<Record<string, ShellCommand>>;
   /** Interactive modes of those commands, for use at a terminal. */
@@ -150,7 +152,7 @@ export const anyVersionTags = /^(latest|stable|\d+(\.\d+){0,2}(-[a-z0-9.]+)*)$/;
 /** Matches tags such as `v1.2.3`. */
 export const releaseTags = /^v?\d+\.\d+\.\d+(-[a-z0-9.]+)?$/;
 
-/** The fallback for an unknown image, which a saved cluster may still contain. It starts and keeps running. */
+/** An image that no registry has, such as one that was imported on the node. It starts and keeps running. */
 export const unknownImage: Image = {
   repositories: {},
   system: 'busybox',

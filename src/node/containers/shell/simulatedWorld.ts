@@ -164,6 +164,10 @@ export class SimulatedContainerWorld implements ContainerWorld {
     return known && repl ? withDialogue(known, repl) : known;
   }
 
+  fallbackProgram(): ShellCommand | undefined {
+    return this.inside.fallbackProgram?.();
+  }
+
   /** Empty, because containers have no command completion. */
   programs(): readonly string[] {
     return [];

@@ -11,6 +11,7 @@ export interface ImageToolset {
   oldNslookup?: boolean;
   /** Resolves a command name on the PATH. */
   program(name: string): ShellCommand | undefined;
+  fallbackProgram?(): ShellCommand | undefined;
   /** Returns a program's interactive terminal mode, if it has one. */
   repl?(name: string): ClientRepl | undefined;
   /** The node's tools, for containers that mount the host file system. */

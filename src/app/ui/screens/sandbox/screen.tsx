@@ -16,6 +16,11 @@ const resetSandbox = (app: App): void =>
     app.showMessage(app.translate('work.newSandbox'));
   });
 
+const togglePlaceholders = (app: App): void =>
+  app.busy('', () =>
+    app.showMessage(app.translate(app.deps.togglePlaceholders() ? 'work.placeholdersOn' : 'work.placeholdersOff')),
+  );
+
 function Sandbox({ terminals }: { terminals: WorkTerminals }) {
   const app = useApp();
   const panes = usePanes();
@@ -37,6 +42,7 @@ function Sandbox({ terminals }: { terminals: WorkTerminals }) {
           key: 'restart',
           run: () => app.confirmDiscard(app.translate('work.resetSandbox'), () => resetSandbox(app)),
         },
+        { name: 'placeholders', key: 'placeholders', run: () => togglePlaceholders(app) },
         { name: 'back', key: 'back', priority: 8, run: () => app.navigate('home') },
       ]}
       about={['help.baseHost']}
