@@ -1,6 +1,7 @@
 // Pod records that are parsed from a save file only when they are used. Most commands use none of a host's ordinary Pods.
 import { defineDeferred, findDeferredSource } from '#lib/deferred.ts';
-import type { HostPod, HostState } from './state.ts';
+import type { HostState } from './state.ts';
+import type { HostPod } from './podState.ts';
 
 type HostPods = HostState['pods'];
 

@@ -136,22 +136,24 @@ export type { ApiAccess, ApiConnectionError, ContainerApiConnection, KubeletClie
 export { listRecurringLines, type RecurringLine, setRecurringLines } from './recurringLines.ts';
 export type { LeaderElectionCandidate, ApiClientStatus } from './controlPlane.ts';
 export type {
-  ContainerConfig,
-  ContainerRun,
-  ContainerSlot,
-  FileWrite,
   HostFacts,
   HostFile,
   HostImage,
-  HostPod,
   HostState,
   JournalEntry,
   KernelState,
   InstalledPackage,
+} from './state.ts';
+export type { FileWrite } from './podState.ts';
+export type {
+  ContainerConfig,
+  ContainerRun,
+  ContainerSlot,
+  HostPod,
   ProbeRecord,
   Sandbox,
   SandboxConfig,
-} from './state.ts';
+} from './podState.ts';
 export { initialUnitFiles, unitFilesByPackage } from './disk/units.ts';
 export {
   readUnitDefinition,

@@ -3,7 +3,8 @@
 import { seededBytes, type Instant } from '#lib/sim/index.ts';
 import { parseKibibytes } from './memory.ts';
 import { isAlive } from './processes.ts';
-import type { HostPod, HostState, MountEntry } from './state.ts';
+import type { HostState, MountEntry } from './state.ts';
+import type { HostPod } from './podState.ts';
 
 export type { MountEntry };
 

@@ -6,7 +6,8 @@ import { logKernelBoot } from './kernelLog.ts';
 import { unmountAll } from './manualMounts.ts';
 import { resetPids } from './pids.ts';
 import { stopSandbox } from './sandbox.ts';
-import type { ContainerSlot, HostPod, HostState } from './state.ts';
+import type { HostState } from './state.ts';
+import type { ContainerSlot, HostPod } from './podState.ts';
 import { reloadUnits, startUnit, stopUnit } from './units.ts';
 import { startsAtBoot, unitFileState, unitNames } from './unitFiles.ts';
 

@@ -4,7 +4,8 @@ import type { Instant } from '#lib/sim/index.ts';
 import { fallbackPidOf, fallbackRuntimePidOf } from './pids.ts';
 import { findRunOfProgram } from './runIndex.ts';
 import { type ListeningSocket, socketsOf } from './sockets.ts';
-import type { ContainerRun, HostPod, HostState } from './state.ts';
+import type { HostState } from './state.ts';
+import type { ContainerRun, HostPod } from './podState.ts';
 import { unitKeyOf } from './unitFiles.ts';
 import { userNameOfUid } from './users.ts';
 
