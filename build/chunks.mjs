@@ -189,8 +189,9 @@ export const appChunks = {
     'src/practice/diagnosis/index.ts',
     'src/practice/diagnosis/scripts.ts',
     'src/practice/diagnosis/trial.ts',
-    'src/practice/session/drills/solvable.ts',
   ],
+  /** Judges the lines of a drill that do not solve it. */
+  drillAccuracy: ['src/practice/session/drills/accuracy/rule.ts', 'src/practice/session/drills/accuracy/correction.ts'],
   /** Runs a solution to show it as a user would type it. */
   walkthrough: ['src/practice/walkthrough/derive.ts', 'src/practice/walkthrough/typing.ts'],
   /** Answers the task of a final check, and explains its result. */

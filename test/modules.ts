@@ -184,7 +184,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'practice/walkthrough': { imports: [...practiceBase, 'practice'], packages: ['diff', 're2js', 'unbash'] },
   'practice/diagnosis': { imports: [...practiceBase, 'practice'], packages: ['diff'] },
   'practice/review': { imports: [...practiceBase, 'practice'] },
-  'practice/session': { imports: [...practiceBase, 'practice', 'kubernetes/apiserver/route'] },
+  'practice/session': { imports: [...practiceBase, 'practice', 'kubernetes/apiserver/route'], packages: ['diff'] },
 
   'app/system': { imports: ['linux/shell'], packages: [...files, 'node:child_process', 'node:tty'] },
   'app/store': {

@@ -1,5 +1,6 @@
 // Records the command lines of a terminal on the simulated hosts, if its cluster belongs to an attempt.
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
+import type { EffectLog } from '#lib/effects.ts';
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
@@ -16,6 +17,8 @@ export interface RecordedLine {
   isLocal?: boolean;
   /** The line that runs on the base host for a local one. */
   simulatedLine?: string;
+  /** Receives what the line does on a cluster that belongs to no attempt, such as that of a drill. */
+  effects?: EffectLog;
   /** Called if the line is recorded, before it runs. */
   onRecord?(recorder: StepRecorder): void;
 }
@@ -129,7 +132,8 @@ export function* recordLine(
       }
     };
   });
-  const status = yield* finishStep(tracked, terminal, recorder);
+  const logged = recorded.effects ? terminal.observer.log(recorded.effects, tracked) : tracked;
+  const status = yield* finishStep(logged, terminal, recorder);
   const line = recorded.isLocal ? recorded.simulatedLine : recorded.line;
   // A pipeline or a script can succeed although one of its commands is not simulated. In a task, that is rarely what
   // the user wants explained.

@@ -1,4 +1,5 @@
 // The app's dependencies, which the CLI supplies: the session and a shell for the terminal.
+import type { EffectLog } from '#lib/effects.ts';
 import type { ObjectNode, ObjectQuery } from '#practice/live/dashboard/objects.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import type { WhyFunction } from './text/why.ts';
@@ -50,7 +51,8 @@ export interface AppShell {
   notices(write: (text: string) => void): void;
   /** Ctrl-D at an empty prompt. */
   endOfInput(write: (text: string) => void): void;
-  run(line: string, window: TerminalWindow): Running;
+  /** Reports what the line does to `recorded.effects`. */
+  run(line: string, window: TerminalWindow, recorded?: { line: string; effects: EffectLog }): Running;
   /** In an exam, returns the running command line and the jobs, which include suspended editors. */
   listCommands?(sparesForeground?: boolean): string[];
   /** Kills the listed commands, and returns where the unsaved text of their editors is. */

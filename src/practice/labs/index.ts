@@ -4,7 +4,6 @@ export { describeTarget } from './checks/target.ts';
 export { type Drill, type DrillGroup, drillGroups, drillToLab, worksOffline } from './drills/drill.ts';
 export { diffEditedFile } from './drills/edits.ts';
 export { listUnmetRequirements, type UnmetRequirement } from './drills/unmet.ts';
-export { usesCommandOf } from './drills/commands.ts';
 export { countKeystrokes, markDifferences, type SolutionLine, shortestSolution } from './drills/shortest.ts';
 export { loadDrills } from './drills/load.ts';
 export { drawCustomExam } from './exams/custom.ts';

@@ -1,8 +1,7 @@
-// Tests the drill screens as whole frames, with real drills and a shell that runs only kubectl.
+// Tests the drill screens as whole frames, with real drills and a shell in simulated time.
 import { expect, it } from 'vitest';
-import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { createLabWorld } from '#practice/runner/world.ts';
+import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 import { DrillRunner } from '#practice/session/index.ts';
 import { drillGroups } from '#practice/labs/index.ts';
 import { readDrills } from '#app/content/labs.ts';
@@ -27,11 +26,12 @@ async function openRound(columns: number, rows: number, name = 'scheduling', lan
   const store = createMemorySessionStore([], initialClusterState, () => deps.clock.now, { drills });
   const runner = new DrillRunner(store);
   Object.assign(deps.session, { drills: runner });
-  const run: AppShell['run'] = (line, outlet) => {
-    const { stdout, stderr } = store.drillSlot.withCluster((cluster) =>
-      createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), {}),
-    );
-    outlet.write(stdout + stderr);
+  const run: AppShell['run'] = (line, outlet, recorded) => {
+    store.drillSlot.withCluster((cluster) => {
+      const terminal = createTerminal(cluster);
+      const program = terminal.script(line, { out: outlet.write, err: outlet.write });
+      runInSimulatedTime(recorded ? terminal.observer.log(recorded.effects, program) : program, cluster);
+    });
     const ignore = (): void => {};
     const done = Promise.resolve({ status: 0, unread: '' });
     return { input: ignore, endInput: ignore, interrupt: ignore, suspend: ignore, done };

@@ -18,7 +18,6 @@ import {
 import { conditionNotMet } from '#practice/labs/checks/condition.ts';
 import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import type { ObjectCheckSpec } from '#practice/labs/checks/object.ts';
-import { AnswerHistory } from '#practice/session/drills/accuracy.ts';
 import { prepareDrill } from '#practice/session/starts/setup.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
@@ -30,7 +29,7 @@ import { sharedRunsOf } from './learner.ts';
 import { listNotices } from '#cluster/notices.ts';
 
 /** Types the script's lines, with each here-document as one input, and returns the terminal output. */
-function typeScript({ cluster }: ProofStart, script: string, answers?: AnswerHistory): string {
+function typeScript({ cluster }: ProofStart, script: string): string {
   const terminal = createTerminal(cluster);
   let screen = '';
   const show = (text: string): void => {
@@ -39,7 +38,6 @@ function typeScript({ cluster }: ProofStart, script: string, answers?: AnswerHis
   for (const line of script.match(/^.*<<'EOF'\n[\s\S]*?^EOF$|^.+$/gm) ?? []) {
     show(`${terminal.prompt}${line}\n`);
     runInSimulatedTime(terminal.run(line, show), cluster);
-    answers?.add(line, cluster.state, []);
   }
   return screen;
 }
@@ -48,9 +46,7 @@ function typeScript({ cluster }: ProofStart, script: string, answers?: AnswerHis
 function screenAfter(lab: Lab, { kind, name, text }: ProofScript): { missing: readonly string[]; screen: string } {
   const runs = sharedRunsOf(lab, prepareDrill);
   const run = runs.fork();
-  const answers = kind === 'wrong' ? undefined : new AnswerHistory(lab, run.cluster.state);
-  const screen = text === '' ? '' : typeScript(run, text, answers);
-  expect(answers?.findSlip(), 'a correct script is right the first time').toBeUndefined();
+  const screen = text === '' ? '' : typeScript(run, text);
   runs.byName.set(name, run);
   if (kind !== 'wrong') expect(listNotices(run.cluster.state)).toEqual([]);
   const findings = run.grade().results.flatMap((result) => result.findings);

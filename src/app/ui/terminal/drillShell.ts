@@ -1,5 +1,6 @@
 // The shell of a drill round, shared by the app and `cka-lab drill`. It stays the same for the terminal while the
 // cluster and the shell behind it are replaced for each drill.
+import { EffectLog } from '#lib/effects.ts';
 import type { DrillRunner, DrillView } from '#practice/session/index.ts';
 import type { AppShell, Running, TerminalWindow } from '../appDeps.ts';
 
@@ -11,6 +12,8 @@ const ignore = (): void => {};
 export class DrillShell implements AppShell {
   private shell: AppShell;
   private isRoundOver = false;
+  /** Of the last command line. */
+  private effects = new EffectLog();
   /** The user is reading a result. No timer runs, and command lines are ignored until `advance` is called. */
   isPaused = false;
 
@@ -28,8 +31,8 @@ export class DrillShell implements AppShell {
   grade(line: string, keys?: number): { view: DrillView; hasVerdict: boolean } | undefined {
     if (this.hasExited || this.isPaused) return undefined;
     if (isGiveUp(line)) return { view: this.giveUp(), hasVerdict: true };
-    const view = this.drills.ran(line, keys);
-    if (this.drills.needsRestore(line)) {
+    const view = this.drills.ran(line, this.effects.summarize(this.shell.status), keys);
+    if (this.drills.needsRestore()) {
       this.reopenAfter(() => this.drills.restore());
       return { view: { ...view, isRestored: true }, hasVerdict: false };
     }
@@ -40,9 +43,9 @@ export class DrillShell implements AppShell {
     return this.reopenAfter(() => this.drills.giveUp());
   }
 
-  /** Call when a drill has ended. Pauses if its result shows a solution, so that reading it costs no time. */
+  /** Call when a drill has ended. Pauses if its result shows a solution or a correction, so that reading it costs no time. */
   pauseForReading({ result, isSprint }: DrillView): boolean {
-    this.isPaused = result?.done === true && result.solution !== undefined && !isSprint;
+    this.isPaused = result?.done === true && (result.solution ?? result.correction) !== undefined && !isSprint;
     return this.isPaused;
   }
 
@@ -95,8 +98,12 @@ export class DrillShell implements AppShell {
       edit: (...args) => release(() => window.edit(...args)),
     };
     this.drills.holdTimer(true);
+    this.effects = new EffectLog();
     // The size of the window can change while the command runs, so it is inherited and not copied.
-    const running = this.shell.run(line, Object.assign(Object.create(window), editing));
+    const running = this.shell.run(line, Object.assign(Object.create(window), editing), {
+      line,
+      effects: this.effects,
+    });
     const done = running.done.finally(() => this.drills.holdTimer(false));
     return { ...running, done, input: (text) => release(() => running.input(text)) };
   }

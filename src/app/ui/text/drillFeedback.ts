@@ -54,8 +54,8 @@ export function renderSolution({ drill, solution = [], tip }: DrillResult, style
   return solution.some(({ diff }) => diff) ? [...advice, ...commands] : [...commands, ...advice];
 }
 
-export const markOfDrill = ({ done, slip }: DrillResult): 'passed' | 'partial' | 'failed' =>
-  done ? (slip ? 'partial' : 'passed') : 'failed';
+export const markOfDrill = ({ done, slips }: DrillResult): 'passed' | 'partial' | 'failed' =>
+  done ? (slips ? 'partial' : 'passed') : 'failed';
 
 export const describeAccuracy = (results: readonly DrillResult[], translations: Translations): string =>
   translations.format('drill.accuracy', {
@@ -81,17 +81,17 @@ export function renderTrend(values: readonly number[]): string {
 }
 
 function describeSuccess(result: DrillResult, { theme, translations }: TextStyle): TextSpan[] {
-  const { time, par, inPar, missed, isBest, keys, fewestKeys, slip } = result;
+  const { time, par, inPar, missed, isBest, keys, fewestKeys, slips } = result;
   const pace = missed ? 'tooSlow' : isBest ? 'best' : inPar ? 'inTarget' : 'overTarget';
-  const remark = slip ? 'corrected' : pace;
+  const remark = slips ? 'corrected' : pace;
   const keystrokes = translations.format(`drill.${(fewestKeys ?? keys) < keys ? 'extraKeystrokes' : 'keystrokes'}`, {
     count: keys,
     fewest: fewestKeys ?? keys,
   });
   return [
     {
-      text: `${slip ? '~' : '✓'} ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time, translations) })}`,
-      style: inPar && !slip ? theme.success : theme.warning,
+      text: `${slips ? '~' : '✓'} ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time, translations) })}`,
+      style: inPar && !slips ? theme.success : theme.warning,
     },
     { text: ` ${translations.format('drill.target', { seconds: par })}` },
     { text: fewestKeys === undefined ? '' : ` · ${keystrokes}` },

@@ -1,7 +1,7 @@
 // Renders the result of a sprint for the app and the CLI: its speed, its accuracy, and advice for three drills.
 import { printable } from '#lib/formats/printable.ts';
 import type { DrillResult, DrillRound, SprintScore } from '#practice/session/index.ts';
-import { describeAccuracy, describeUnmet, markOfDrill, renderTrend } from './drillFeedback.ts';
+import { describeAccuracy, markOfDrill, renderTrend } from './drillFeedback.ts';
 import { renderMark } from './glyphs.ts';
 import { renderFigure } from './scales.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
@@ -26,7 +26,7 @@ function describeRecord({ totals }: DrillRound, sprint: SprintScore, { theme, tr
 
 function renderAdvice(result: DrillResult, style: TextStyle): string[] {
   const { theme, translations, width } = style;
-  const { done, slip, solution = [], fewestKeys = result.keys } = result;
+  const { done, slips: [slip] = [], solution = [], fewestKeys = result.keys } = result;
   const title = formatDrillTitle(translations, { id: result.drill, title: result.title });
   const time = translations.format('sprint.time', { seconds: Math.round(result.time / 1000), target: result.par });
   const wrap = (text: string): string[] => wrapText(text, width - 2).map((row) => `  ${row}`);
@@ -38,7 +38,6 @@ function renderAdvice(result: DrillResult, style: TextStyle): string[] {
           ...wrap(printable(slip.line.split('\n', 1)[0] ?? ''))
             .slice(0, 2)
             .map(theme.code),
-          ...slip.unmet.slice(0, 1).flatMap((unmet) => wrap(describeUnmet(unmet, translations))),
         ]
       : solution.flatMap(({ text }) => wrap(`${label}: ${text}`).map(theme.code))),
   ];
@@ -67,7 +66,7 @@ export function renderSprint(
   const hasTrend = sprint.speeds.length > 1 && widthOf(bottom + trend) + 2 <= width;
   const marks = results.map((result) => renderMark(markOfDrill(result), theme)).join(' ');
   const rows = [top, middle, hasTrend ? alignLeftRight(bottom, trend, width) : bottom, '', marks, ''];
-  const mistakes = results.filter(({ done, slip }) => slip || !done);
+  const mistakes = results.filter(({ done, slips }) => slips || !done);
   const advised = [...new Set([...mistakes, ...results.filter(({ solution }) => solution)])];
   for (const result of advised.slice(0, Math.max(maxAdvice, mistakes.length))) {
     const advice = renderAdvice(result, style);

@@ -1,15 +1,15 @@
 // Runs rounds of drills: short tasks, each in a separate cluster. A drill is graded after every command line. If the
 // user gives up, they type the solution once, and the drill returns in the next round, or in a timed round if time remains.
 // A round never gets longer than announced.
+import { type CommandEffects, EffectLog } from '#lib/effects.ts';
+import { runCancelable } from '#lib/sim/index.ts';
 import { steadyTime } from '#lib/steadyClock.ts';
 import {
   type Drill,
   drawValues,
   fillPlaceholders,
-  type Lab,
   listUnmetRequirements,
   type UnmetRequirement,
-  usesCommandOf,
   declaredReleaseOf,
   withReleaseValues,
   worksOffline,
@@ -22,7 +22,7 @@ import {
   listBlockedDrills,
   sprintRound,
 } from '../../progress/study/index.ts';
-import { AnswerHistory } from './accuracy.ts';
+import { AnswerHistory } from './accuracy/index.ts';
 import { buildDrillResult, buildDrillRun, summarizeRound } from './results.ts';
 import {
   type DrillRoundPlan,
@@ -34,13 +34,18 @@ import {
   startWithEasiest,
 } from './rounds.ts';
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
-import { isUnsolvable } from './solvable.ts';
 import type { DrillRound, DrillSummary, DrillView } from './types.ts';
 import { createDrillInput, type StartRequest } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { planSkillRound } from './skillRound.ts';
 import { scoreLab } from '../../runner/score.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
+
+interface LineGrade {
+  passed: boolean;
+  unmet: UnmetRequirement[];
+  isWrong: boolean;
+}
 
 /** The number of other drills between giving up on a drill and its repeat. */
 const repeatDistance = 3;
@@ -117,7 +122,7 @@ export class DrillRunner {
       ...(isWaiting && { isWaiting }),
       ...(round.name === sprintRound.name && { isSprint: true }),
       elapsed: result?.time ?? (isWaiting ? 0 : this.timeOf(running)),
-      missing: running.isNearMiss ? running.unmet : [],
+      missing: running.isWrong ? running.unmet : [],
       ...(result ? { result } : {}),
     };
   }
@@ -128,20 +133,22 @@ export class DrillRunner {
   }
 
   /**
-   * Records an executed command line and checks whether the goal is reached. `keys` is the number of keystrokes used.
+   * Records an executed command line and checks whether the goal is reached. `effects` are what it did, and `keys` is
+   * the number of keystrokes used.
    */
-  ran(line: string, keys: number = line.length + 1): DrillView {
+  ran(line: string, effects: CommandEffects = new EffectLog().summarize(), keys: number = line.length + 1): DrillView {
     const { running } = this.requireDrill();
     if (running.phase === 'finished') return this.view();
     const time = this.timeOf(running);
-    const { passed, unmet } = this.grade(running, line);
+    const { passed, unmet, isWrong } = this.grade(running, line, effects);
     Object.assign(running, { timedFrom: this.readTimer() - time, heldAt: undefined });
     const hasChanged = JSON.stringify(unmet) !== JSON.stringify(running.unmet);
-    running.isNearMiss = !passed && (hasChanged || usesCommandOf(running.lab.solution, line));
+    running.isWrong = isWrong && !passed;
     running.unmet = unmet;
     if (running.phase === 'solving') {
       running.lines.push(line);
-      if (hasChanged) running.answerLines.push(line);
+      if (isWrong) running.answerLines = [];
+      if (passed || (hasChanged && !isWrong)) running.answerLines.push(line);
       running.keys += keys;
       if (passed) this.recordResult(true, time);
       else this.saveRun(time);
@@ -157,7 +164,7 @@ export class DrillRunner {
    */
   giveUp(): DrillView {
     const { round, running } = this.requireDrill();
-    running.isNearMiss = false;
+    running.isWrong = false;
     if (round.name === sprintRound.name && !running.result) this.recordResult(false, this.timeOf(running));
     if (running.result) {
       this.finishDrill(running);
@@ -165,7 +172,7 @@ export class DrillRunner {
     }
     const time = this.timeOf(running);
     // The user can cancel the preparation, so it comes first.
-    if (running.lines.length > 0) Object.assign(running, this.prepareCluster(running.lab));
+    if (running.lines.length > 0) this.resetCluster(running);
     this.recordResult(false, time);
     if (!running.isRepeat && round.until !== undefined)
       round.queue.splice(repeatDistance, 0, { id: running.drill.id, isRepeat: true });
@@ -173,18 +180,17 @@ export class DrillRunner {
     return this.view();
   }
 
-  /** Whether this command line has left the drill impossible to solve. */
-  needsRestore(line: string): boolean {
+  /** Whether the last command line has left the drill impossible to solve. */
+  needsRestore(): boolean {
     const { running } = this.requireDrill();
-    return running.isNearMiss && this.store.drillSlot.withCluster(({ state }) => isUnsolvable(running, line, state));
+    return running.isWrong && running.answers.isUnsolvable();
   }
 
   /** Returns the cluster to the start of the drill, whose timer keeps running. */
   restore(): void {
     const { running } = this.requireDrill();
     const from = this.readTimer();
-    running.damage ??= { line: running.lines.at(-1) ?? '', unmet: running.unmet };
-    Object.assign(running, this.prepareCluster(running.lab), { isNearMiss: false });
+    this.resetCluster(running);
     running.timedFrom += this.readTimer() - from;
   }
 
@@ -320,7 +326,9 @@ export class DrillRunner {
     const runs = store.readProgress().drills.filter((run) => run.drill === id);
     const variant = round.variant ?? runs.length;
     const { lab } = createDrillInput(drill, variant);
-    const prepared = this.prepareCluster(lab);
+    const { state, before, unmet = [] } = loadOrPrepareStart(store, { lab, isDrill: true });
+    const answers = new AnswerHistory({ lab, before, start: state });
+    store.drillSlot.enter(state);
     // Reading the last result and preparing the cluster count against neither the drill's time nor the round's.
     const timedFrom = this.readTimer();
     if (round.until !== undefined) round.until += timedFrom - pausedAt;
@@ -330,7 +338,9 @@ export class DrillRunner {
     this.running = {
       drill: fillDrill(drill, drill, variant),
       lab,
-      ...prepared,
+      before,
+      unmet,
+      answers,
       isRepeat,
       phase: 'solving',
       shownAt: store.now(),
@@ -339,24 +349,23 @@ export class DrillRunner {
       keys: 0,
       lines: [],
       answerLines: [],
-      isNearMiss: false,
+      isWrong: false,
       best,
     };
   }
 
-  private prepareCluster(lab: Lab): Pick<RunningDrill, 'before' | 'unmet' | 'answers'> {
-    const { state, before, unmet = [] } = loadOrPrepareStart(this.store, { lab, isDrill: true });
-    const answers = new AnswerHistory(lab, state);
+  private resetCluster(running: RunningDrill): void {
+    const { state, before, unmet = [] } = loadOrPrepareStart(this.store, { lab: running.lab, isDrill: true });
+    running.answers.restart({ lab: running.lab, before, start: state });
     this.store.drillSlot.enter(state);
-    return { before, unmet, answers };
+    Object.assign(running, { before, unmet, isWrong: false });
   }
 
-  private grade({ lab, before, answers }: RunningDrill, line: string): { passed: boolean; unmet: UnmetRequirement[] } {
+  private grade({ lab, before, answers }: RunningDrill, line: string, effects: CommandEffects): LineGrade {
     return this.store.drillSlot.withCluster((cluster) => {
       const score = scoreLab(lab, cluster, before, () => undefined);
-      const unmet = listUnmetRequirements(lab.checks, score);
-      answers.add(line, cluster.state, unmet);
-      return { passed: score.passed, unmet };
+      const isWrong = runCancelable(() => answers.add(line, effects, cluster.state, score));
+      return { passed: score.passed, unmet: listUnmetRequirements(lab.checks, score), isWrong };
     });
   }
 

@@ -4,13 +4,14 @@ import { worksOffline } from '../../labs/index.ts';
 import { findSprintRecord, isMiss, listSprints, sprintRound } from '../../progress/study/index.ts';
 import { computeRoundTotals } from './rounds.ts';
 import type { RunningDrill, RunningRound } from './running.ts';
-import { compareWithSolution } from './solution.ts';
+import { buildCorrection, compareWithSolution } from './solution.ts';
 import type { DrillResult, DrillRound, SprintScore } from './types.ts';
 
 export function buildDrillResult(running: RunningDrill, done: boolean, time: number): DrillResult {
-  const { drill, keys, best, lines, answerLines } = running;
+  const { drill, keys, best, lines, answerLines, answers } = running;
   const inPar = done && time <= drill.par * 1000;
-  const slip = done ? (running.damage ?? running.answers.findSlip()) : undefined;
+  const slips = [...answers.slips];
+  const firstTry = slips.length === 0;
   return {
     drill: drill.id,
     title: drill.title,
@@ -19,10 +20,10 @@ export function buildDrillResult(running: RunningDrill, done: boolean, time: num
     par: drill.par,
     keys,
     inPar,
-    ...(slip && { slip }),
-    missed: isMiss({ done, time, firstTry: !slip }, drill.par) && (done || worksOffline(drill)),
+    ...(!firstTry && { slips, correction: buildCorrection(drill, slips, answers.findRightLine()) }),
+    missed: isMiss({ done, time, firstTry }, drill.par) && (done || worksOffline(drill)),
     isBest: done && best !== undefined && time < best,
-    ...compareWithSolution(drill, lines, slip ? lines.slice(-1) : answerLines, { done, inPar, keys }),
+    ...compareWithSolution(drill, lines, answerLines, { done, inPar, keys, slips }),
   };
 }
 
@@ -36,7 +37,7 @@ export function buildDrillRun(round: RunningRound, running: RunningDrill, time: 
     done,
     time,
     keys: running.keys,
-    ...(result && (done || worksOffline(drill)) && { firstTry: done && !result.slip }),
+    ...(result && (done || worksOffline(drill)) && { firstTry: done && !result.slips }),
     ...(round.name === sprintRound.name && { par: drill.par }),
     round: { name: round.name, at: round.startedAt, ...(round.seed !== undefined && { seed: round.seed }) },
     ...(running.isRepeat ? { repeat: true } : {}),

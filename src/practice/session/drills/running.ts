@@ -1,7 +1,7 @@
 // The state of the round and the drill in progress.
 import type { Drill, Lab, LabSnapshot, UnmetRequirement } from '../../labs/index.ts';
-import type { AnswerHistory } from './accuracy.ts';
-import type { DrillPhase, DrillResult, DrillRoundTotals, DrillSlip } from './types.ts';
+import type { AnswerHistory } from './accuracy/index.ts';
+import type { DrillPhase, DrillResult, DrillRoundTotals } from './types.ts';
 
 export interface QueuedDrill {
   id: string;
@@ -42,16 +42,15 @@ export interface RunningDrill {
   finishedAt?: number;
   keys: number;
   lines: string[];
-  /** The lines that changed which requirements are met. */
+  /** The lines since the last wrong one that changed which requirements are met. */
   answerLines: string[];
   answers: AnswerHistory;
-  /** The command after which the cluster had to be restored. */
-  damage?: DrillSlip;
   /** Set while the timer stands still because the user cannot type. */
   heldAt?: number | undefined;
   /** The unmet requirements when the drill was last graded. */
   unmet: readonly UnmetRequirement[];
-  isNearMiss: boolean;
+  /** The last line wrote something that a right answer must undo or replace. */
+  isWrong: boolean;
   /** The best time before this run. */
   best: number | undefined;
   result?: DrillResult;

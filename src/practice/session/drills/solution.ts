@@ -7,7 +7,8 @@ import {
   type SolutionLine,
   shortestSolution,
 } from '../../labs/index.ts';
-import type { DrillResult } from './types.ts';
+import type { DrillSlip } from './accuracy/index.ts';
+import type { DrillCorrection, DrillResult } from './types.ts';
 
 const editorCommand = /(^|[;&|] *|sudo +)(vim?|nano|(k|kubectl) (.* )?edit) /;
 
@@ -20,23 +21,31 @@ function findUnusedJsonPath({ group, solution }: Drill, typed: readonly string[]
   return isUnused ? /-o ?jsonpath=('[^']*'|"[^"]*"|\S+)/.exec(solution.join('\n'))?.[0] : undefined;
 }
 
+const addDiffs = (drill: Drill, lines: readonly SolutionLine[]): SolutionLine[] =>
+  lines.map((line) => {
+    const diff = diffEditedFile(line.text, drill.files, drill.edited);
+    return diff ? { ...line, diff } : line;
+  });
+
 /** The placeholders of `drill` must be replaced. `typed` has all command lines, and `answer` those that solved it. */
 export function compareWithSolution(
   drill: Drill,
   typed: readonly string[],
   answer: readonly string[],
-  { done, inPar, keys }: Pick<DrillResult, 'done' | 'inPar' | 'keys'>,
-): Pick<DrillResult, 'fewestKeys' | 'solution' | 'tip'> {
+  { done, inPar, keys, slips = [] }: Pick<DrillResult, 'done' | 'inPar' | 'keys' | 'slips'>,
+): Pick<DrillResult, 'fewestKeys' | 'solution' | 'isShorter' | 'tip'> {
   const shortest = shortestSolution(drill.solution.join('\n'));
   const tip = drill.tip === undefined ? {} : { tip: drill.tip };
   const fewestKeys = countKeystrokes(shortest);
   if (done && !drill.edited && !typed.some((line) => editorCommand.test(line))) {
     // Looking around and corrected typos do not make the solution a shorter command. With several commands, the lines
     // that only prepare the answer cannot be told from looking.
-    const used = Math.min(keys, countKeystrokes(shortest.length === 1 ? answer : typed));
+    const kept = typed.filter((line) => !slips.some((slip) => slip.line === line));
+    const used = Math.min(keys, countKeystrokes(shortest.length === 1 ? answer : kept));
+    const isShorter = fewestKeys < countKeystrokes(typed.slice(-1));
     const isTyped = shortest.every((text) => typed.some((line) => line.trim() === text));
     if (used - fewestKeys >= minSaving && !isTyped)
-      return { fewestKeys, solution: markDifferences(shortest, typed), ...tip };
+      return { fewestKeys, solution: markDifferences(shortest, kept), ...(isShorter && { isShorter }), ...tip };
     const text = findUnusedJsonPath(drill, typed);
     return {
       fewestKeys: fewestKeys <= used ? fewestKeys : keys,
@@ -45,9 +54,23 @@ export function compareWithSolution(
   }
   // Keystrokes in an editor are unknown, so the time decides whether there is something to learn.
   if (inPar) return {};
-  const solution = shortest.map((text): SolutionLine => {
-    const diff = diffEditedFile(text, drill.files, drill.edited);
-    return { text, marks: [], ...(diff ? { diff } : {}) };
-  });
-  return { solution, ...tip };
+  return {
+    solution: addDiffs(
+      drill,
+      shortest.map((text) => ({ text, marks: [] })),
+    ),
+    ...tip,
+  };
+}
+
+/** `ownLine` is a right line in the user's spelling. Without it, the solution is shown. */
+export function buildCorrection(
+  drill: Drill,
+  slips: readonly DrillSlip[],
+  ownLine: string | undefined,
+): DrillCorrection {
+  const wrong = slips.map(({ line }) => line);
+  const right = ownLine === undefined ? shortestSolution(drill.solution.join('\n')) : [ownLine];
+  const marked = markDifferences(right, wrong.slice(0, 1));
+  return { wrong: markDifferences(wrong, right), right: ownLine === undefined ? addDiffs(drill, marked) : marked };
 }

@@ -1,6 +1,7 @@
 // The data that the drill runner gives to the app and the CLI.
 import type { DrillGroup, SolutionLine, UnmetRequirement } from '../../labs/index.ts';
 import type { DrillStanding } from '../../progress/study/index.ts';
+import type { DrillSlip } from './accuracy/index.ts';
 
 export interface DrillSummary extends DrillStanding {
   id: string;
@@ -16,10 +17,11 @@ export interface DrillSummary extends DrillStanding {
   isDue: boolean;
 }
 
-/** A command whose answer the user had to take back, and what was wrong after it. */
-export interface DrillSlip {
-  line: string;
-  unmet: readonly UnmetRequirement[];
+/** The wrong lines of a drill, and the right ones. The marks are the words in which they differ. */
+export interface DrillCorrection {
+  wrong: readonly SolutionLine[];
+  /** One line in the user's spelling, or else the solution. */
+  right: readonly SolutionLine[];
 }
 
 export interface DrillResult {
@@ -35,14 +37,18 @@ export interface DrillResult {
   /** The keystrokes of the shortest good solution. Undefined if it or the user used an editor, whose keystrokes are unknown. */
   fewestKeys?: number;
   inPar: boolean;
-  /** Set if the drill was solved, but not the first time. */
-  slip?: DrillSlip;
+  /** The wrong lines, if there were any, also in a drill that was then given up. */
+  slips?: readonly DrillSlip[];
+  /** Set with `slips`. */
+  correction?: DrillCorrection;
   /** A missed drill comes first in the next round. */
   missed: boolean;
   /** True for a new best time; false if there is no earlier time. */
   isBest: boolean;
   /** The shortest good solution, if the user gave up, typed a longer one, or was over target in an editor. */
   solution?: readonly SolutionLine[];
+  /** Set if the solution is shorter than the user's last line. */
+  isShorter?: true;
   /** Markdown to show with the solution. */
   tip?: string;
 }
@@ -73,7 +79,7 @@ export interface DrillView {
   elapsed: number;
   /** Milliseconds remaining in a timed round. */
   remaining?: number;
-  /** The unmet requirements, if the last command line was a near miss. */
+  /** The unmet requirements, if the last command line was wrong. */
   missing: readonly UnmetRequirement[];
   /** Set once the drill is solved or given up. */
   result?: DrillResult;

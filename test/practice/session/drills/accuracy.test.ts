@@ -5,6 +5,7 @@ import { readDrills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { renderSprint } from '#app/ui/text/sprint.ts';
 import { drawValues, fillPlaceholders } from '#practice/labs/index.ts';
+import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
 import { planRound, planSprintRound } from '#practice/session/drills/rounds.ts';
 import { DrillRunner } from '#practice/session/index.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
@@ -34,8 +35,8 @@ function type(template: string, seconds = 2, variant = 0) {
     drawValues(drill, variant),
   );
   now += seconds * 1000;
-  store.drillSlot.withCluster((cluster) => runScript(cluster, line));
-  return drills.ran(line);
+  const effects = store.drillSlot.withCluster((cluster) => openPrompt(cluster)(line));
+  return drills.ran(line, effects);
 }
 
 const run = 'k run __POD__ -n __SPACE__ --image=nginx:1.29';
@@ -97,6 +98,26 @@ it.each<[name: string, isRight: boolean, drill: string, ...lines: string[]]>([
     'k auth can-i --list --as system:serviceaccount:__SPACE__:__ACCOUNT__ > /opt/drill/out.txt',
     'SOLUTION',
   ],
+  ['a cordon before the drain', true, 'cordon-drain', 'k cordon __NODE__', 'SOLUTION'],
+  [
+    'one of two flags',
+    true,
+    'set-resources',
+    'k set resources deploy __APP__ -n __SPACE__ -c app --limits=cpu=200m,memory=128Mi',
+    'SOLUTION',
+  ],
+  ['a look into a container', true, 'exec-env', 'k exec deploy/__APP__ -n __SPACE__ -- env | grep PORT', 'SOLUTION'],
+  ['an answer file that was only touched', true, 'pods-wide', 'touch /opt/drill/out.txt', 'SOLUTION'],
+  ['a change to an unrelated object', false, 'run-pod', 'k label no node01 tier=__TIER__', 'SOLUTION'],
+  ['a misspelled key', false, 'label-node', 'k label no __NODE__ dsk=__DISK__', 'SOLUTION'],
+  [
+    'a forgotten dry run',
+    false,
+    'dryrun-yaml',
+    'k run __POD__ --image=__IMAGE__',
+    'k delete po __POD__ --force',
+    'SOLUTION',
+  ],
   ['the wrong scope', false, 'role', 'k create clusterrole __ROLE__ --verb=get --resource=po', 'SOLUTION'],
   ['an overwritten file', false, 'jsonpath-pod-ip', 'k get po -n __SPACE__ > /opt/drill/out.txt', 'SOLUTION'],
   [
@@ -108,11 +129,74 @@ it.each<[name: string, isRight: boolean, drill: string, ...lines: string[]]>([
   ],
 ])('after %s, the drill is right the first time: %s', (_, isRight, id, ...lines) => {
   drills.start(id);
-  const result = lines.map((line) => type(line)).at(-1)?.result;
+  const views = lines.map((line) => type(line));
+  const result = views.at(-1)?.result;
+  expect(
+    views.some(({ missing }) => missing.length > 0),
+    'Not yet',
+  ).toBe(!isRight);
   expect(result).toMatchObject({ done: true, missed: !isRight });
   expect(store.readProgress().drills).toMatchObject([{ firstTry: isRight }]);
   const { due = 0 } = drills.offers().find((offer) => offer.id === `dr-${id}`)!;
   expect(due - now > 3_600_000).toBe(isRight);
+});
+
+it('records what was wrong, and corrects it in the spelling of the user', ciTier, () => {
+  const describeSlip = ([id = '', ...lines]: string[]): string => {
+    drills.start(id);
+    for (const line of lines) type(line);
+    const { slips = [], correction } = drills.view().result ?? drills.giveUp().result ?? {};
+    const facts = slips.map(({ line, mistake }) => `${line}\n  ${Object.values(mistake).filter(Boolean).join(' | ')}`);
+    return [...facts, ...(correction?.right ?? []).map(({ text }) => `  ${text}`)].join('\n');
+  };
+  const answers = [
+    ['headless', 'k create svc clusterip __APP__ --tcp __PORT__ --clusterip None'],
+    ['priorityclass', 'k create priorityclass __NAME__ --value 7'],
+    ['cordon-drain', 'k drain controlplane --ignore-daemonsets --delete-emptydir-data'],
+    ['taint-node', 'k taint no node01 node02 __KEY__=night:NoSchedule'],
+    ['cm-literal', 'k -n __SPACE__ create cm typo --from-literal LEVEL=__LEVEL__ --from-literal TONE=warm'],
+    ['clusterrole', 'k create role __ROLE__ --verb get,list --resource __SHORT__'],
+    [
+      'pods-wide',
+      'k get po -owide --show-labels >/opt/drill/out.txt',
+      'k -n __SPACE__ get po -owide --show-labels >/opt/drill/out.txt',
+    ],
+    ['explain-field', 'k explain pod.spec.topologySpreadConstraints.__FIELD__ > /opt/drill/out.txt'],
+    ['run-pod-env-port', 'k run __POD__ -n __SPACE__ --image=httpd --env=MODE=__MODE__ --env=ZONE=a'],
+    ['secret-update', `k patch secret __SECRET__ -n __SPACE__ -p '{"stringData":{"user":"hidden"}}'`],
+  ];
+  expect(answers.map(describeSlip).join('\n')).toMatchInlineSnapshot(`
+    "k create svc clusterip gallery --tcp 7000 --clusterip None
+      namespace | Service gallery | default | meadow
+      k create svc clusterip gallery --tcp 7000 --clusterip None -n meadow
+    k create priorityclass routine --value 7
+      value | PriorityClass routine | value | 7 | 55000
+      k create priorityclass routine --value 55000
+    k drain controlplane --ignore-daemonsets --delete-emptydir-data
+      node | Node controlplane | controlplane | node02
+      k drain node02 --ignore-daemonsets --delete-emptydir-data
+    k taint no node01 node02 batch=night:NoSchedule
+      node | Node node02 | node02 | node01
+      k taint no node01 batch=night:NoSchedule
+    k -n canyon create cm typo --from-literal LEVEL=11 --from-literal TONE=warm
+      name | ConfigMap typo | typo | flags
+      k -n canyon create cm flags --from-literal LEVEL=11 --from-literal TONE=warm
+    k create role viewer --verb get,list --resource ns
+      type | Role viewer | Role | ClusterRole
+      k create clusterrole viewer --verb get,list --resource ns
+    k get po -owide --show-labels >/opt/drill/out.txt
+      empty | /opt/drill/out.txt
+      k -n lagoon get po -owide --show-labels >/opt/drill/out.txt
+    k explain pod.spec.topologySpreadConstraints.topologyKey > /opt/drill/out.txt
+      file | /opt/drill/out.txt | /opt/drill/out.txt | /opt/drill/field.txt
+      k explain pod.spec.topologySpreadConstraints.topologyKey > /opt/drill/field.txt
+    k run signal -n coast --image=httpd --env=MODE=debug --env=ZONE=a
+      missing | Pod signal | ports | [{"containerPort":9090,"protocol":"TCP"}]
+      k run signal -n coast --image=httpd --port=9090 --env=MODE=debug --env=ZONE=a
+    k patch secret cipher -n canyon -p '{"stringData":{"user":"hidden"}}'
+      value | Secret cipher | user
+      k patch secret cipher -n canyon -p '{"stringData":{"user":"ada"}}'"
+  `);
 });
 
 it('never suggests a longer command', () => {

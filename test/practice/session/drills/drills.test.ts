@@ -1,11 +1,10 @@
 // Tests drills in a session, with a test-controlled clock.
 import { beforeEach, describe, expect, it } from 'vitest';
-import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import { type Lab, loadDrills, worksOffline } from '#practice/labs/index.ts';
 import { rankBySkills } from '#practice/progress/study/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { planRound } from '#practice/session/drills/rounds.ts';
-import { createLabWorld } from '#practice/runner/world.ts';
+import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
 import { searchDrills, Session } from '#practice/session/index.ts';
 import { readDrills, readLabs } from '#app/content/labs.ts';
 import { initialClusterState } from '../../labs/learner.ts';
@@ -23,8 +22,8 @@ beforeEach(() => {
 /** Types a line that takes `seconds` to enter. */
 function type(line: string, seconds = 4) {
   now += seconds * 1000;
-  store.drillSlot.withCluster((cluster) => createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), {}));
-  return session.drills.ran(line);
+  const effects = store.drillSlot.withCluster((cluster) => openPrompt(cluster)(line));
+  return session.drills.ran(line, effects);
 }
 
 /** The names that the current goal shows as code. */
@@ -58,6 +57,7 @@ it('ends once all checks pass, and reports the time, the keystrokes and personal
     missed: false,
     isBest: false,
     solution: [{ text: `k uncordon ${node}`, marks: [[0, 10]] }],
+    isShorter: true,
     tip: readDrills().find(({ id }) => id === 'dr-uncordon')?.tip,
   });
   expect(session.drills.next()).toBeUndefined();
@@ -109,8 +109,8 @@ it('names the object that is wrong', () => {
   ]);
   session.drills.start('scale');
   const [name, space] = namesInGoal();
-  expect(type(`k scale deploy ${name} --replicas=9`).missing).toMatchObject([
-    { subject: `Deployment ${name} in namespace ${space}`, found: '2' },
+  expect(type(`k scale deploy ${name} -n ${space} --replicas=9`).missing).toMatchObject([
+    { subject: `Deployment ${name} in namespace ${space}`, found: '9' },
   ]);
 });
 
@@ -253,9 +253,8 @@ describe('an abandoned drill', () => {
     const [, namespace = ''] = /namespace `(\S+)`/.exec(goal) ?? [];
     const [, app = ''] = /app=([\w-]+)/.exec(goal) ?? [];
     const needsRestoreAfter = (pod: string): boolean => {
-      const line = `kubectl delete pod ${pod} -n ${namespace} --now`;
-      type(line);
-      return session.drills.needsRestore(line);
+      type(`kubectl delete pod ${pod} -n ${namespace} --now`);
+      return session.drills.needsRestore();
     };
     expect([needsRestoreAfter(`${app}-1`), needsRestoreAfter('sack')]).toEqual([false, true]);
     session.drills.restore();

@@ -33,7 +33,7 @@ const countExtraKeys = ({ done, keys, fewestKeys }: DrillResult): number | undef
 /** Skipped and corrected drills come first, and then those that took the largest share of their target. */
 const rankByNeed = (results: readonly DrillResult[]): DrillResult[] =>
   results.toSorted(
-    (a, b) => Number(a.done) - Number(b.done) || Number(!a.slip) - Number(!b.slip) || b.time / b.par - a.time / a.par,
+    (a, b) => Number(a.done) - Number(b.done) || Number(!a.slips) - Number(!b.slips) || b.time / b.par - a.time / a.par,
   );
 
 function createTable({ theme, translations, width: available }: TextStyle) {

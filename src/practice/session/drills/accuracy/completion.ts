@@ -1,0 +1,153 @@
+// Tests whether an object is a correct first half: whether a right answer can keep all that the user gave it.
+import type { Cluster } from '#cluster/index.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { applySchemaDefaults } from '#kubernetes/apis/decode.ts';
+import { findBuiltInByKind, splitGroupVersion } from '#kubernetes/apis/resources.ts';
+import type { Client } from '#kubernetes/client/index.ts';
+import type { WriteRequest } from '#lib/effects.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
+import { writeFile } from '#linux/host/index.ts';
+import { keyOf, type PartDifference } from '../../../diagnosis/compare/difference.ts';
+import { editStored, toManifest, toWritten } from '../../../diagnosis/compare/objects.ts';
+import { applyValues, compareValues, listScalars, valueAt } from '../../../diagnosis/compare/values.ts';
+import { findHost } from '../../../diagnosis/files.ts';
+import { forkCluster } from '../../../diagnosis/scripts.ts';
+import { createLabWorld } from '../../../runner/world.ts';
+import { describeWrite, findObject, isSameTarget } from './storedObjects.ts';
+import { listFailedChecks, loadRightAnswer } from './trial.ts';
+import type { AnswerStep, DrillMistake, DrillTask } from './types.ts';
+
+/** How an object differs from that of the right answer. */
+interface Comparison {
+  /** The user has not written these fields yet. */
+  open: PartDifference[];
+  /** The user has written something else. */
+  own: PartDifference[];
+}
+
+const compare = (mine: Json, reference: Json): PartDifference[] =>
+  compareValues(mine, reference).map((change) => ({ ...change, subject: '' }));
+
+/** The default of `targetPort` is the port that the user gave, so it counts as theirs. */
+function isFilledIn(object: Json, difference: PartDifference): boolean {
+  const { path, mine } = difference;
+  if (keyOf(difference) === 'targetPort') return false;
+  // The generators of kubectl derive a label and a selector from the name.
+  if (['app', 'run'].includes(keyOf(difference)) && mine === object.metadata.name) return true;
+  const copy = applyValues(object, [{ type: 'field', path, mine, reference: undefined }]);
+  const resource = findBuiltInByKind({ ...splitGroupVersion(copy.apiVersion), kind: copy.kind });
+  if (resource) applySchemaDefaults(copy, resource.schema, resource.typeName);
+  resource?.logic.applyDefaults?.(copy);
+  return deepEqual(valueAt(copy, path), mine);
+}
+
+const isShorterList = ({ mine, reference }: PartDifference): boolean =>
+  Array.isArray(mine) && Array.isArray(reference) && mine.every((item) => reference.includes(item));
+
+/** The right value is under another key of the same map. */
+const isMisnamed = (extra: PartDifference, lacking: PartDifference): boolean =>
+  extra.reference === undefined &&
+  lacking.mine === undefined &&
+  deepEqual([extra.path.slice(0, -1), extra.mine], [lacking.path.slice(0, -1), lacking.reference]);
+
+function compareWithRight(original: KubeObject | undefined, current: KubeObject, right: KubeObject): Comparison {
+  const [mine, reference] = [toWritten(current), toWritten(right)];
+  const required = original ? compare(toWritten(original), reference) : [];
+  const isOpen = (each: PartDifference): boolean => {
+    if (!original) return each.mine === undefined || isShorterList(each) || isFilledIn(mine, each);
+    // The indexes of a list change when the user adds or removes an entry.
+    const isRequired = required.some((one) => deepEqual([keyOf(one), one.mine], [keyOf(each), each.mine]));
+    return isRequired || (each.mine === undefined && valueAt(toWritten(original), each.path) === undefined);
+  };
+  const differences = compare(mine, reference);
+  const own = differences.filter((each) => !isOpen(each));
+  const open = differences.filter((each) => !own.includes(each));
+  const renamed = own.map((extra): PartDifference => {
+    const lacking = open.find((each) => isMisnamed(extra, each));
+    if (!lacking) return extra;
+    open.splice(open.indexOf(lacking), 1);
+    const { subject, path } = extra;
+    return { subject, type: 'field', path: path.slice(0, -1), mine: keyOf(extra), reference: keyOf(lacking) };
+  });
+  return { open, own: renamed };
+}
+
+function isAccepted(request: () => unknown): boolean {
+  try {
+    request();
+    return true;
+  } catch (error) {
+    if (error instanceof ApiError) return false;
+    throw error;
+  }
+}
+
+/** Returns false if the API server refuses some of the fields, as it does for most of those of a Pod. */
+function addFields(client: Client, write: WriteRequest, current: KubeObject, open: PartDifference[]): boolean {
+  const add = (fields: readonly PartDifference[]): boolean =>
+    fields.length === 0 || isAccepted(() => client.replace(write.resource, editStored(current, fields)));
+  if (add(open)) return true;
+  add(open.filter(({ path }) => path[0] === 'metadata'));
+  return false;
+}
+
+/** Writes the other objects and the files of the right answer. */
+function addRemainingWork(task: DrillTask, cluster: Cluster, client: Client, judged: WriteRequest): void {
+  const right = loadRightAnswer(task);
+  for (const write of right.writes.filter((each) => !isSameTarget(each, judged))) {
+    const [current, wanted] = [findObject(cluster.state, write), findObject(right.state, write)];
+    const { resource, name = '', namespace } = write;
+    if (current && wanted) addFields(client, write, current, compare(toWritten(current), toWritten(wanted)));
+    else if (wanted) isAccepted(() => client.create(resource, toManifest(toWritten(wanted))));
+    else if (current) isAccepted(() => client.delete(resource, name, namespace, { gracePeriodSeconds: 0 }));
+  }
+  for (const { host, path } of right.files) {
+    const [machine, file] = [findHost(cluster.state, host), findHost(right.state, host)?.files[path]];
+    if (machine && file && !file.directory) writeFile(machine, path, file.text, file);
+  }
+}
+
+const formatValue = (value: unknown): string | undefined =>
+  value === undefined || typeof value === 'string' ? value : JSON.stringify(value);
+
+/** Prefers a value that the task names, because the other differences can be the user's free choice. */
+function describeDifference(task: DrillTask, write: WriteRequest, { open, own }: Comparison): DrillMistake {
+  const isNamed = ({ reference }: PartDifference): boolean =>
+    reference !== undefined && listScalars(reference).some((value) => value !== '' && task.lab.task.includes(value));
+  const difference = own.find(isNamed) ?? open.find(isNamed) ?? own[0] ?? open[0];
+  const isWrong =
+    difference === undefined ||
+    own.includes(difference) ||
+    own.some(({ mine }) => isNamed({ ...difference, reference: mine }));
+  const facts = { kind: isWrong ? 'value' : 'missing', subject: describeWrite(write) } as const;
+  if (!difference) return facts;
+  const values = { found: formatValue(difference.mine), expected: formatValue(difference.reference) };
+  return { ...facts, field: keyOf(difference), ...(write.kind !== 'Secret' && values) };
+}
+
+export const describeMissingField = (task: DrillTask, write: WriteRequest, current: KubeObject, right: KubeObject) =>
+  describeDifference(task, write, compareWithRight(undefined, current, right));
+
+/** Judges an object that the right answer also has, by completing the user's answer on a copy and grading that. */
+export function findWrongValue(
+  task: DrillTask,
+  step: AnswerStep,
+  write: WriteRequest,
+  right: KubeObject,
+): DrillMistake | undefined {
+  const cluster = forkCluster(step.after);
+  const { client } = createLabWorld(cluster);
+  const [original, current] = [findObject(task.start, write), findObject(cluster.state, write)];
+  if (!current) return undefined;
+  const comparison = compareWithRight(original, current, right);
+  const isComplete = addFields(client, write, current, comparison.open);
+  if (isComplete && comparison.own.length === 0) return undefined;
+  const mistake = describeDifference(task, write, comparison);
+  const previous = findObject(step.before, write);
+  // The line has changed only fields that the task does not concern, such as those of another container.
+  if (original && previous && comparison.own.every(({ reference }) => reference === undefined))
+    if (compareWithRight(original, previous, right).open.length === comparison.open.length) return mistake;
+  addRemainingWork(task, cluster, client, write);
+  return listFailedChecks(task, cluster).length > 0 ? mistake : undefined;
+}

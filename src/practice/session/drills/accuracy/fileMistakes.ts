@@ -1,0 +1,100 @@
+// Finds the mistake in the files that a command line wrote. A file that no check reads is a draft.
+import { diffArrays } from 'diff';
+import type { ClusterState } from '#cluster/index.ts';
+import { fileAt, writeFile } from '#linux/host/index.ts';
+import { compareLines } from '../../../diagnosis/compare/values.ts';
+import { baseNameOf, findHost, maxComparedLength } from '../../../diagnosis/files.ts';
+import { forkCluster } from '../../../diagnosis/scripts.ts';
+import { isSamePath, isUserFile } from './steps.ts';
+import { listFailedChecks, loadRightAnswer } from './trial.ts';
+import type { AnswerStep, DrillMistake, DrillTask, HostPath } from './types.ts';
+
+export function readText(state: ClusterState, { host, path }: HostPath): string | undefined {
+  const machine = findHost(state, host);
+  const file = machine && fileAt(machine, path);
+  return file?.directory ? undefined : file?.text;
+}
+
+/** The files of the right answer that a check names, and those that configure a host. */
+function listAnswerFiles(task: DrillTask): HostPath[] {
+  const checks = JSON.stringify(task.lab.checks);
+  return loadRightAnswer(task).files.filter(({ path }) =>
+    isUserFile(path)
+      ? new RegExp(`["/]${baseNameOf(path).replace(/\W/g, '\\$&')}[\\\\" ]`).test(checks)
+      : path.startsWith('/etc/'),
+  );
+}
+
+/** Words, and line breaks with their indentation. */
+const splitWords = (text: string): string[] => `\n${text}`.match(/\n[ \t]*(?=\S)|\S+/g) ?? [];
+
+const countEdits = (from: string, to: string): number =>
+  diffArrays(splitWords(from), splitWords(to)).reduce(
+    (sum, { added, removed, count }) => sum + (added || removed ? count : 0),
+    0,
+  );
+
+/** Output can be appended to a new file. In an existing one, each edit so far must be one that the right text needs. */
+function isFirstHalf(original: string | undefined, text: string, right: string): boolean {
+  if (!original) return right.startsWith(text) && text.endsWith('\n');
+  const isComparable = text.length < maxComparedLength && Math.abs(text.length - right.length) < maxComparedLength / 10;
+  return isComparable && countEdits(original, text) + countEdits(text, right) === countEdits(original, right);
+}
+
+/** A failed command has shown its error, and the shell's redirection is all that has emptied the file. */
+const isEmptyAnswer = ({ effects: { error, programs } }: AnswerStep): boolean =>
+  error === undefined && programs.some(({ argv }) => !['touch', 'ssh', 'sudo'].includes(argv[0] ?? ''));
+
+function judgeAnswerFile(task: DrillTask, step: AnswerStep, file: HostPath): DrillMistake | undefined {
+  const [original, text] = [readText(task.start, file), readText(step.after, file)];
+  const [right = '', subject] = [readText(loadRightAnswer(task).state, file), file.path];
+  if (text === undefined) return original === undefined ? undefined : { kind: 'unwanted', subject };
+  if (text === original || text === right) return undefined;
+  if (text.trim() === '') return isEmptyAnswer(step) ? { kind: 'empty', subject } : undefined;
+  if (isFirstHalf(original, text, right)) return undefined;
+  // A value in the output of a command can be that of a Secret.
+  if (!original) return { kind: 'value', subject };
+  const isOwn = (line: string): boolean => !original.split('\n').includes(line);
+  const hunk = compareLines(text, right).find(({ mine, reference }) => mine.some(isOwn) && reference.length > 0);
+  return { kind: 'value', subject, found: hunk?.mine[0], expected: hunk?.reference[0] };
+}
+
+const directoryOf = ({ path }: HostPath): string => path.slice(0, path.lastIndexOf('/'));
+
+/** Whether the text would earn points in the answer file. The length tells an answer from a long listing that contains it. */
+function isAnswer(task: DrillTask, step: AnswerStep, text: string, answer: HostPath): boolean {
+  const right = readText(loadRightAnswer(task).state, answer) ?? '';
+  if (text.length > 2 * right.length + 2) return false;
+  const cluster = forkCluster(step.after);
+  const host = findHost(cluster.state, answer.host);
+  if (host) writeFile(host, answer.path, text, { owner: 'candidate' });
+  return listFailedChecks(task, cluster).length < step.failed.length;
+}
+
+function findMisplacedAnswer(
+  task: DrillTask,
+  step: AnswerStep,
+  file: HostPath,
+  answer: HostPath,
+): DrillMistake | undefined {
+  const [text, subject] = [readText(step.after, file), file.path];
+  if (!text?.trim() || text === readText(task.start, file)) return undefined;
+  if (file.path === answer.path) return { kind: 'node', subject, found: file.host, expected: answer.host };
+  if (!isUserFile(answer.path) || readText(task.start, answer)) return undefined;
+  const right = readText(loadRightAnswer(task).state, answer) ?? '';
+  const isBegun = directoryOf(file) === directoryOf(answer) && isFirstHalf(undefined, text, right);
+  const isMisplaced = isBegun || isAnswer(task, step, text, answer);
+  return isMisplaced ? { kind: 'file', subject, found: file.path, expected: answer.path } : undefined;
+}
+
+/** `hasGained` is true if the line has satisfied a check, which a file in other words than the solution's can do. */
+export function findFileMistake(task: DrillTask, step: AnswerStep, hasGained: boolean): DrillMistake | undefined {
+  if (step.files.length === 0 || hasGained) return undefined;
+  const answers = listAnswerFiles(task);
+  const written = step.files.filter((file) => answers.some((answer) => isSamePath(answer, file)));
+  const mistakes =
+    written.length > 0
+      ? written.map((file) => judgeAnswerFile(task, step, file))
+      : step.files.flatMap((file) => answers.map((answer) => findMisplacedAnswer(task, step, file, answer)));
+  return mistakes.find(Boolean);
+}

@@ -1,0 +1,115 @@
+// Finds the mistake in what a command line wrote to the API server.
+import type { ClusterState } from '#cluster/index.ts';
+import { allMachines } from '#cluster/state.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { WriteRequest } from '#lib/effects.ts';
+import { isReleaseRecord, toWritten } from '../../../diagnosis/compare/objects.ts';
+import { listScalars } from '../../../diagnosis/compare/values.ts';
+import { parseDocuments } from '../../../diagnosis/files.ts';
+import { findWrongValue } from './completion.ts';
+import { isUserFile, listAcceptedWrites } from './steps.ts';
+import { describeWrite, findObject, isSameTarget, isUnchanged, readDecision } from './storedObjects.ts';
+import { loadRightAnswer } from './trial.ts';
+import type { AnswerStep, DrillMistake, DrillTask } from './types.ts';
+
+/** A ClusterRole in place of a Role is the same answer in the wrong scope. */
+const familyOf = ({ kind }: WriteRequest): string => kind.replace(/^Cluster/, '');
+
+const listGoalWords = ({ lab }: DrillTask): string[] => lab.task.match(/[\w-]+([.:/][\w-]+)*/g) ?? [];
+
+/** Describes a write that was meant for another object. */
+export function describeMisplacement(
+  write: WriteRequest,
+  meant: Pick<WriteRequest, 'kind' | 'name' | 'namespace'>,
+): DrillMistake {
+  const subject = describeWrite(write);
+  if (write.kind !== meant.kind) return { kind: 'type', subject, found: write.kind, expected: meant.kind };
+  if (write.namespace !== meant.namespace)
+    return { kind: 'namespace', subject, found: write.namespace, expected: meant.namespace };
+  return { kind: write.kind === 'Node' ? 'node' : 'name', subject, found: write.name, expected: meant.name };
+}
+
+/** A new object that resembles none of the answer is a scratch object, such as a Pod for a test. */
+function findMisplacedObject(task: DrillTask, write: WriteRequest, created: KubeObject): DrillMistake | undefined {
+  const right = loadRightAnswer(task);
+  const goal = listGoalWords(task);
+  const listNamedValues = (object: KubeObject | undefined): string[] => {
+    const { kind: _, metadata, ...fields } = toWritten(object);
+    return [...listScalars([fields, metadata.labels]), ...Object.keys(fields.data ?? {})].filter((word) =>
+      goal.includes(word),
+    );
+  };
+  const candidates = right.writes.filter((each) => findObject(right.state, each));
+  const isAlike = (each: WriteRequest): boolean => {
+    if (familyOf(each) !== familyOf(write) || findObject(task.start, each)) return false;
+    const wanted = listNamedValues(findObject(right.state, each));
+    const isSamePlace = each.namespace === write.namespace && write.namespace !== 'default';
+    return isSamePlace || listNamedValues(created).some((value) => wanted.includes(value));
+  };
+  const meant =
+    candidates.find((each) => each.name === write.name && each.kind === write.kind) ??
+    candidates.find(isAlike) ??
+    candidates.find((each) => each.name === write.name && !findObject(task.start, each));
+  if (!meant) return undefined;
+  const mistake = describeMisplacement(write, meant);
+  // The task leaves the name to the user, so the mistake is in the content.
+  const isFreeName = mistake.kind === 'name' && !goal.some((word) => meant.name?.startsWith(word));
+  return isFreeName ? { kind: 'value', subject: mistake.subject } : mistake;
+}
+
+/** Whether the user has a file from which to create the object again. */
+export const hasManifest = (state: ClusterState, { kind, name }: WriteRequest): boolean =>
+  allMachines(state).some(({ files }) =>
+    Object.entries(files).some(
+      ([path, { text }]) =>
+        isUserFile(path) &&
+        text.includes(kind) &&
+        parseDocuments(text).some((each: Partial<KubeObject>) => each.kind === kind && each.metadata?.name === name),
+    ),
+  );
+
+/** The right answer does not write this object. */
+function findUnrelatedChange(
+  task: DrillTask,
+  write: WriteRequest,
+  original: KubeObject,
+  current: KubeObject | undefined,
+): DrillMistake | undefined {
+  const meant = loadRightAnswer(task).writes.filter((each) => each.kind === write.kind);
+  // Its controller replaces a deleted Pod.
+  const isReplaced =
+    !current && meant.length === 0 && original.metadata.ownerReferences?.some(({ controller }) => controller);
+  if (isReplaced || isUnchanged(original, current)) return undefined;
+  const [only, ...others] = meant;
+  return only && others.every((each) => isSameTarget(each, only))
+    ? describeMisplacement(write, only)
+    : { kind: 'unwanted', subject: describeWrite(write) };
+}
+
+function judgeWrite(task: DrillTask, step: AnswerStep, write: WriteRequest): DrillMistake | undefined {
+  const [original, previous, current] = [task.start, step.before, step.after].map((state) => findObject(state, write));
+  if (isUnchanged(previous, current) || isReleaseRecord(current ?? previous)) return undefined;
+  const right = loadRightAnswer(task);
+  if (!right.writes.some((each) => isSameTarget(each, write))) {
+    if (original) return findUnrelatedChange(task, write, original, current);
+    return current && findMisplacedObject(task, write, current);
+  }
+  const [wanted, subject] = [findObject(right.state, write), describeWrite(write)];
+  if (!wanted || isUnchanged(original, current)) return undefined;
+  if (!current) {
+    const isKept = original?.metadata.uid === wanted.metadata.uid;
+    return isKept && !hasManifest(step.after, write) ? { kind: 'unwanted', subject } : undefined;
+  }
+  const [found, expected] = [readDecision(current), readDecision(wanted)];
+  if (found !== undefined) return found === expected ? undefined : { kind: 'value', subject, found, expected };
+  return findWrongValue(task, step, write, wanted);
+}
+
+export function findObjectMistake(task: DrillTask, step: AnswerStep): DrillMistake | undefined {
+  const writes = listAcceptedWrites(step.effects);
+  for (const write of writes.filter((each, i) => writes.findIndex((other) => isSameTarget(each, other)) === i)) {
+    const mistake = judgeWrite(task, step, write);
+    if (mistake) return mistake;
+  }
+  return undefined;
+}

@@ -1,0 +1,29 @@
+// Lists what a command line wrote.
+import type { ClusterState } from '#cluster/index.ts';
+import { allMachines } from '#cluster/state.ts';
+import { type CommandEffects, isIncidentalFile, type WriteRequest } from '#lib/effects.ts';
+import type { AnswerStep, HostPath } from './types.ts';
+
+/** The directories in which users keep answers and drafts. */
+export const isUserFile = (path: string): boolean => /^\/(home|root|tmp|srv|opt\/drill)\//.test(path);
+
+export const isSamePath = (a: HostPath, b: HostPath): boolean => a.host === b.host && a.path === b.path;
+
+export const listAcceptedWrites = ({ writes }: CommandEffects): WriteRequest[] =>
+  writes.filter(({ outcome }) => outcome === 'accepted');
+
+/** An editor is a real program, whose files are not among the effects. */
+export function listWrittenFiles(effects: CommandEffects, before: ClusterState, after: ClusterState): HostPath[] {
+  const earlier = new Map(allMachines(before).map(({ name, files }) => [name, files]));
+  const edited = allMachines(after).flatMap(({ name: host, files }) =>
+    Object.keys(files)
+      .filter((path) => (isUserFile(path) || /^\/etc\/(?!kubernetes\/|cni\/)/.test(path)) && !isIncidentalFile(path))
+      .filter((path) => files[path]?.text !== earlier.get(host)?.[path]?.text)
+      .map((path) => ({ host, path })),
+  );
+  const logged = effects.filesWritten.flatMap(({ host, path }) => (host === undefined ? [] : { host, path }));
+  return [...logged, ...edited.filter((file) => !logged.some((other) => isSamePath(file, other)))];
+}
+
+export const hasWritten = ({ effects, files }: Pick<AnswerStep, 'effects' | 'files'>): boolean =>
+  files.length > 0 || effects.endsWithChange || listAcceptedWrites(effects).length > 0;
