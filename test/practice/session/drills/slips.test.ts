@@ -35,7 +35,10 @@ function play(drill: Drill, lines: readonly string[]) {
     const effects = type(line);
     const score = scoreLab(lab, cluster, before, () => undefined);
     isSolved = score.passed;
-    isRefused ||= effects.error !== undefined;
+    // kubectl changes nothing if a selector matches nothing, or a node is already uncordoned.
+    const isIdle =
+      effects.kubectl.some(({ isWrite }) => isWrite) && effects.writes.length + effects.filesWritten.length === 0;
+    isRefused ||= effects.error !== undefined || isIdle;
     if (answers.add(line, effects, cluster.state, score) || isSolved) break;
   }
   return { slips: answers.slips, isSolved, isRefused };
@@ -46,7 +49,14 @@ function injectSlips(drill: Drill): string[] {
   const { solution } = fillLab(drill);
   const values = Object.entries(drawValues(drill, 0)).flatMap(([name, value]) => {
     const other = [1, 2, 3].map((run) => drawValues(drill, run)[name]).find((each) => each !== value);
-    return other === undefined ? [] : fillLab(drill, { [name]: other }).solution;
+    if (other === undefined) return [];
+    const script = fillLab(drill, { [name]: other }).solution;
+    // A file that is named after the object keeps its name, so that there is only one slip.
+    const inSameFile = ['yaml', 'jwt'].reduce(
+      (text, suffix) => text.replaceAll(`${other}.${suffix}`, `${value}.${suffix}`),
+      script,
+    );
+    return inSameFile === solution ? script : inSameFile;
   });
   const places = [
     solution.replace(/\bnode0([12])\b/g, (_, n) => `node0${3 - Number(n)}`),
@@ -79,11 +89,11 @@ function listNoise(drill: Drill): string[] {
 
 /** One drill for each way to answer. The others are in the full tier. */
 const sample =
-  /^dr-(taint-node|cordon-drain|run-pod|role|can-i|expose-nodeport|vim-substitute|apt-hold|helm-install|edit-emptydir)$/;
+  /^dr-(taint-node|cordon-drain|run-pod|role|can-i|expose-nodeport|vim-substitute|apt-hold|set-env|helm-install|edit-emptydir)$/;
 
 for (const drill of readDrills())
   describe(drill.id, sample.test(drill.id) ? ciTier : fullTier(drill.id), () => {
-    it('counts every injected slip that is accepted and leaves it unsolved', () => {
+    it('counts every injected slip that writes something and leaves it unsolved', () => {
       const outcomes = injectSlips(drill).map((script) => ({ script, ...play(drill, splitScript(script)) }));
       const slips = outcomes.filter((each) => each.slips.length > 0 || !(each.isSolved || each.isRefused));
       if (process.env.CKA_LAB_PRINT_FIGURES)

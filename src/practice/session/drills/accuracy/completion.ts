@@ -58,7 +58,13 @@ function compareWithRight(original: KubeObject | undefined, current: KubeObject,
     if (!original) return each.mine === undefined || isShorterList(each) || isFilledIn(mine, each);
     // The indexes of a list change when the user adds or removes an entry.
     const isRequired = required.some((one) => deepEqual([keyOf(one), one.mine], [keyOf(each), each.mine]));
-    return isRequired || (each.mine === undefined && valueAt(toWritten(original), each.path) === undefined);
+    const entries = valueAt(toWritten(original), each.path.slice(0, -1));
+    const isOriginalEntry = Array.isArray(entries) && entries.some((entry) => deepEqual(entry, each.mine));
+    return (
+      isRequired ||
+      isOriginalEntry ||
+      (each.mine === undefined && valueAt(toWritten(original), each.path) === undefined)
+    );
   };
   const differences = compare(mine, reference);
   const own = differences.filter((each) => !isOpen(each));
@@ -113,13 +119,12 @@ const formatValue = (value: unknown): string | undefined =>
 
 /** Prefers a value that the task names, because the other differences can be the user's free choice. */
 function describeDifference(task: DrillTask, write: WriteRequest, { open, own }: Comparison): DrillMistake {
-  const isNamed = ({ reference }: PartDifference): boolean =>
-    reference !== undefined && listScalars(reference).some((value) => value !== '' && task.lab.task.includes(value));
-  const difference = own.find(isNamed) ?? open.find(isNamed) ?? own[0] ?? open[0];
-  const isWrong =
-    difference === undefined ||
-    own.includes(difference) ||
-    own.some(({ mine }) => isNamed({ ...difference, reference: mine }));
+  const isNamed = (value: unknown): boolean =>
+    value !== undefined && listScalars(value).some((text) => text !== '' && task.lab.task.includes(text));
+  const isRequired = ({ reference }: PartDifference): boolean => isNamed(reference);
+  const difference = own.find(isRequired) ?? open.find(isRequired) ?? own[0] ?? open[0];
+  // A value of the task can also be in the wrong field.
+  const isWrong = difference === undefined || own.includes(difference) || own.some(({ mine }) => isNamed(mine));
   const facts = { kind: isWrong ? 'value' : 'missing', subject: describeWrite(write) } as const;
   if (!difference) return facts;
   const values = { found: formatValue(difference.mine), expected: formatValue(difference.reference) };

@@ -80,21 +80,22 @@ function findMisplacedAnswer(
   const [text, subject] = [readText(step.after, file), file.path];
   if (!text?.trim() || text === readText(task.start, file)) return undefined;
   if (file.path === answer.path) return { kind: 'node', subject, found: file.host, expected: answer.host };
-  if (!isUserFile(answer.path) || readText(task.start, answer)) return undefined;
+  if (!isUserFile(answer.path)) return undefined;
   const right = readText(loadRightAnswer(task).state, answer) ?? '';
-  const isBegun = directoryOf(file) === directoryOf(answer) && isFirstHalf(undefined, text, right);
+  const isBegun =
+    !readText(task.start, answer) && directoryOf(file) === directoryOf(answer) && isFirstHalf(undefined, text, right);
   const isMisplaced = isBegun || isAnswer(task, step, text, answer);
   return isMisplaced ? { kind: 'file', subject, found: file.path, expected: answer.path } : undefined;
 }
 
 /** `hasGained` is true if the line has satisfied a check, which a file in other words than the solution's can do. */
 export function findFileMistake(task: DrillTask, step: AnswerStep, hasGained: boolean): DrillMistake | undefined {
-  if (step.files.length === 0 || hasGained) return undefined;
+  if (step.files.length === 0) return undefined;
   const answers = listAnswerFiles(task);
   const written = step.files.filter((file) => answers.some((answer) => isSamePath(answer, file)));
   const mistakes =
     written.length > 0
-      ? written.map((file) => judgeAnswerFile(task, step, file))
+      ? written.map((file) => (hasGained ? undefined : judgeAnswerFile(task, step, file)))
       : step.files.flatMap((file) => answers.map((answer) => findMisplacedAnswer(task, step, file, answer)));
   return mistakes.find(Boolean);
 }

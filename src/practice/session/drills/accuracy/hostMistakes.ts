@@ -1,6 +1,6 @@
 // Finds a change that a program of the solution made on another host, or to something else.
 import type { CommandEffects, ProgramRun } from '#lib/effects.ts';
-import { isUserFile } from './steps.ts';
+import { hasChangedKernelOrPackages, isUserFile } from './steps.ts';
 import { loadRightAnswer } from './trial.ts';
 import type { AnswerStep, DrillMistake, DrillTask } from './types.ts';
 
@@ -15,9 +15,10 @@ const listPrograms = ({ programs }: CommandEffects): ProgramRun[] =>
 
 const listOperands = ({ argv }: ProgramRun): string[] => argv.slice(2).filter((word) => !word.startsWith('-'));
 
-export function findHostMistake(task: DrillTask, { effects }: AnswerStep): DrillMistake | undefined {
-  if (!changesHost(effects)) return undefined;
-  const wanted = loadRightAnswer(task).lines.filter(changesHost).flatMap(listPrograms);
+export function findHostMistake(task: DrillTask, step: AnswerStep): DrillMistake | undefined {
+  const { effects } = step;
+  if (!changesHost(effects) && !hasChangedKernelOrPackages(step)) return undefined;
+  const wanted = loadRightAnswer(task).lines.flatMap(listPrograms);
   for (const program of listPrograms(effects)) {
     const subject = program.argv.slice(0, 2).join(' ');
     const meant = wanted.find(({ argv }) => argv.slice(0, 2).join(' ') === subject);

@@ -29,7 +29,7 @@ export class AnswerHistory {
     const earlier = this.steps.slice(this.restoredAt);
     const before = earlier.at(-1)?.after ?? task.start;
     const files = listWrittenFiles(effects, before, state);
-    if (!hasWritten({ effects, files })) return false;
+    if (!hasWritten({ effects, files, before, after: state })) return false;
     const failed = results.flatMap(({ id, findings }) => (findings.length > 0 ? id : []));
     // Nothing follows the line that solves the drill, so its state needs no copy.
     const step = { line, effects, files, before, after: passed ? state : copyClusterState(state), failed };

@@ -4,7 +4,7 @@ import { allMachines } from '#cluster/state.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { WriteRequest } from '#lib/effects.ts';
 import { isReleaseRecord, toWritten } from '../../../diagnosis/compare/objects.ts';
-import { listScalars } from '../../../diagnosis/compare/values.ts';
+import { compareValues, listScalars } from '../../../diagnosis/compare/values.ts';
 import { parseDocuments } from '../../../diagnosis/files.ts';
 import { findWrongValue } from './completion.ts';
 import { isUserFile, listAcceptedWrites } from './steps.ts';
@@ -41,7 +41,10 @@ function findMisplacedObject(task: DrillTask, write: WriteRequest, created: Kube
   };
   const candidates = right.writes.filter((each) => findObject(right.state, each));
   const isAlike = (each: WriteRequest): boolean => {
-    if (familyOf(each) !== familyOf(write) || findObject(task.start, each)) return false;
+    if (familyOf(each) !== familyOf(write)) return false;
+    const differences = compareValues(toWritten(created), toWritten(findObject(right.state, each)));
+    if (differences.every(({ mine }) => listScalars(mine).includes(created.metadata.name))) return true;
+    if (findObject(task.start, each)) return false;
     const wanted = listNamedValues(findObject(right.state, each));
     const isSamePlace = each.namespace === write.namespace && write.namespace !== 'default';
     return isSamePlace || listNamedValues(created).some((value) => wanted.includes(value));
@@ -53,7 +56,7 @@ function findMisplacedObject(task: DrillTask, write: WriteRequest, created: Kube
   if (!meant) return undefined;
   const mistake = describeMisplacement(write, meant);
   // The task leaves the name to the user, so the mistake is in the content.
-  const isFreeName = mistake.kind === 'name' && !goal.some((word) => meant.name?.startsWith(word));
+  const isFreeName = mistake.kind === 'name' && !task.lab.task.split(/\W/).includes(meant.name?.split('-')[0] ?? '');
   return isFreeName ? { kind: 'value', subject: mistake.subject } : mistake;
 }
 

@@ -2,6 +2,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
 import { type CommandEffects, isIncidentalFile, type WriteRequest } from '#lib/effects.ts';
+import { deepEqual } from '#lib/json.ts';
 import type { AnswerStep, HostPath } from './types.ts';
 
 /** The directories in which users keep answers and drafts. */
@@ -25,5 +26,18 @@ export function listWrittenFiles(effects: CommandEffects, before: ClusterState, 
   return [...logged, ...edited.filter((file) => !logged.some((other) => isSamePath(file, other)))];
 }
 
-export const hasWritten = ({ effects, files }: Pick<AnswerStep, 'effects' | 'files'>): boolean =>
-  files.length > 0 || effects.endsWithChange || listAcceptedWrites(effects).length > 0;
+/** These are no files, so the effects name only the program that has changed them. */
+export function hasChangedKernelOrPackages({ before, after }: Pick<AnswerStep, 'before' | 'after'>): boolean {
+  const read = (state: ClusterState): unknown => allMachines(state).map(({ kernel, packages }) => [kernel, packages]);
+  return !deepEqual(read(before), read(after));
+}
+
+export function hasWritten(step: Omit<AnswerStep, 'line' | 'failed'>): boolean {
+  const { effects, files } = step;
+  return (
+    files.length > 0 ||
+    effects.endsWithChange ||
+    listAcceptedWrites(effects).length > 0 ||
+    hasChangedKernelOrPackages(step)
+  );
+}
