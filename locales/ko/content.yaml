@@ -256,6 +256,16 @@ drills:
   dr-job-parallel: completions
   dr-pvc-bind: PVC 바인딩
   dr-pv-release: claimRef 제거
+  dr-generate-emptydir: emptyDir가 있는 새 파드
+  dr-generate-resources: 리소스를 지정한 새 파드
+  dr-generate-liveness-probe: 프로브가 있는 새 파드
+  dr-generate-second-container: 컨테이너가 둘인 새 파드
+  dr-generate-run-as-user: 사용자 ID를 지정한 새 파드
+  dr-generate-secret-env: 시크릿 키를 쓰는 새 파드
+  dr-generate-readiness-probe: 프로브가 있는 새 디플로이먼트
+  dr-generate-configmap-volume: 컨피그맵을 쓰는 새 디플로이먼트
+  dr-generate-toleration: 톨러레이션이 있는 새 디플로이먼트
+  dr-generate-sidecar: 사이드카가 있는 새 디플로이먼트
   dr-edit-indent: 들여쓰기 수정
   dr-edit-shift-block: 블록 들여쓰기
   dr-edit-tabs: 탭 바꾸기
@@ -364,6 +374,16 @@ tips:
   dr-set-resources: '`-c`가 없으면 `set resources`는 파드 템플릿의 모든 컨테이너를 바꿉니다.'
   dr-set-serviceaccount: '`set sa`는 서비스어카운트가 있는지 검사하지 않습니다. 없으면 레플리카셋이 파드를 만들지 못합니다.'
   dr-set-env: '레이블, 어노테이션, 테인트처럼 끝에 `-`를 붙이면 변수가 제거됩니다. `DEBUG=`는 값을 비울 뿐입니다.'
+  dr-generate-emptydir: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. `volumeMounts`는 `name`에, `volumes`는 `containers`에 들여쓰기를 맞추세요.'
+  dr-generate-resources: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. `resources: {}`가 이미 있으므로 필드를 다시 추가하지 말고 중괄호를 바꾸세요.'
+  dr-generate-liveness-probe: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. `livenessProbe`의 들여쓰기를 `name`에 맞추세요. 이미 생성된 파드에는 프로브를 추가할 수 없습니다.'
+  dr-generate-second-container: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. vim에서 `2yy`로 컨테이너의 처음 두 줄을 복사하고 `p`로 커서 아래에 붙여 넣습니다.'
+  dr-generate-run-as-user: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. `--` 뒤의 내용은 모두 컨테이너에 전달되므로 이 플래그는 그 앞에 쓰세요.'
+  dr-generate-secret-env: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. `env`의 들여쓰기를 `name`에 맞추세요.'
+  dr-generate-readiness-probe: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. `periodSeconds`는 `httpGet`이 아니라 프로브의 필드입니다.'
+  dr-generate-configmap-volume: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. `volumes`는 파드 템플릿의 필드이므로 `containers`에 들여쓰기를 맞추세요.'
+  dr-generate-toleration: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. `tolerations`는 파드 템플릿의 필드이므로 `containers`에 들여쓰기를 맞추세요.'
+  dr-generate-sidecar: '`--dry-run=client -o yaml`로 매니페스트를 생성하세요. 사이드카는 `restartPolicy: Always`가 있는 초기화 컨테이너입니다.'
   dr-edit-indent: '오류는 잘못된 줄이나 그 근처를 가리킵니다. vim에서 `:N`은 N번째 줄로 이동하고, `:set sw=2` 뒤의 `<<`는 공백 두 칸을 지웁니다.'
   dr-edit-shift-block: '컨테이너의 모든 필드를 `image`에 맞추세요. vim에서 `:set sw=2 et`를 실행하고 `V`와 `j`로 줄을 선택한 뒤 `>`로 들여씁니다.'
   dr-edit-tabs: 'vim에서 `:set list`는 탭을 `^I`로 표시합니다. `:set et ts=2`와 `:retab`을 차례로 실행하면 탭이 공백 두 칸으로 바뀝니다.'

@@ -6,7 +6,7 @@ summary: Keep several replicas running, scale them, roll out a new version, and 
 minutes: 14
 kubernetes: current
 skills: [deployments, rollouts, probes]
-drills: [dr-create-deploy, dr-scale, dr-set-image, dr-edit-readiness-probe]
+drills: [dr-create-deploy, dr-scale, dr-set-image, dr-edit-readiness-probe, dr-generate-readiness-probe]
 lab: gen-workloads/rollback
 cleanup:
   - kubectl delete deployment catalog checkout --ignore-not-found --wait=false

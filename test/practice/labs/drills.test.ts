@@ -20,12 +20,13 @@ import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import type { ObjectCheckSpec } from '#practice/labs/checks/object.ts';
 import { prepareDrill } from '#practice/session/starts/setup.ts';
 import { readDrills } from '#app/content/labs.ts';
-import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
+import { createTerminal, runInSimulatedTime, runScript } from '#practice/terminal/scripts/userScript.ts';
 import { type ProofScript, type ProofStart, scriptsOf } from '#app/proofs/scriptProof.ts';
-import { fullTier, sampleCases } from '../../sampling.ts';
+import { ciTier, fullTier, sampleCases } from '../../sampling.ts';
 import { labVariants } from './variants.ts';
 import { defineGeneratedProofs } from './generatedProofs.ts';
-import { sharedRunsOf } from './learner.ts';
+import { initialClusterState, sharedRunsOf } from './learner.ts';
+import { Cluster } from '#cluster/index.ts';
 import { listNotices } from '#cluster/notices.ts';
 
 /** Types the script's lines, with each here-document as one input, and returns the terminal output. */
@@ -127,6 +128,22 @@ it.each(['indent', 'shift-block', 'tabs', 'quote-number', 'selector', 'api-versi
       );
     // A manifest's type has only two lines.
     expect(new Set(places.flat()).size).toBe(name === 'api-version' ? 2 : 3);
+  },
+);
+
+it.each(readDrills().filter(({ group }) => group === 'generate'))(
+  '$id starts without a file, and its diff is against the manifest that kubectl generates',
+  ciTier,
+  (drill) => {
+    const [
+      {
+        solution: [command = ''],
+        files,
+        given,
+      } = drill,
+    ] = variantsOf(drill);
+    const { stdout } = runScript(new Cluster(initialClusterState('standard'), false), `${command}; cat *.yaml`);
+    expect([given, stdout]).toEqual([[], ...Object.values(files)]);
   },
 );
 

@@ -16,6 +16,7 @@ export const drillGroups = {
   scheduling: 'Scheduling and nodes',
   jobs: 'Jobs',
   storage: 'Storage',
+  generate: 'Generate, edit, apply',
   editing: 'YAML editing',
   vim: 'vim for YAML',
   queries: 'Queries and output',

@@ -137,6 +137,25 @@ export function planSprint(model: StudyModel): PlanItem | undefined {
   return { kind: 'drill', id, title, minutes, reason: 'speed', ...explain({ kind: 'new-drills' }) };
 }
 
+/**
+ * Most exam tasks are solved by generating a manifest and editing it, so these drills come before the other groups, until
+ * the user has tried half of them. A short day gets one at a time.
+ */
+function planHabitDrills(
+  available: readonly Drill[],
+  runs: ReadonlyMap<string, unknown>,
+  maxMinutes: number,
+): PlanItem | undefined {
+  const drills = available.filter(({ group }) => group === 'generate');
+  const [next, ...others] = drills.filter(({ id }) => !runs.has(id));
+  if (!next || others.length < Math.floor(drills.length / 2)) return undefined;
+  const round = [
+    { id: next.group, title: drillGroups[next.group], minutes: estimateDrillMinutes(drills) },
+    { id: next.id, title: next.title, minutes: estimateDrillMinutes([next]) },
+  ].find(({ minutes }) => minutes <= maxMinutes);
+  return round && { kind: 'drill', ...round, reason: 'speed', ...explain({ kind: 'new-drills' }) };
+}
+
 /** Picks the group whose new and due drills are needed most. Skills that the user has met count more than others. */
 export function planDrillRound(model: StudyModel, maxMinutes: number): PlanItem | undefined {
   const runs = groupRunsByDrill(model.progress.drills);
@@ -148,6 +167,8 @@ export function planDrillRound(model: StudyModel, maxMinutes: number): PlanItem 
       : (due === undefined ? 2 : 1) * (isMet ? 3 : 1) + model.needOf(skills);
   };
   const available = listAvailableDrills(model.sources);
+  const habit = planHabitDrills(available, runs, maxMinutes);
+  if (habit) return habit;
   const rounds = (Object.keys(drillGroups) as DrillGroup[])
     .filter((group) => worksOffline({ group }))
     .map((group) => {
