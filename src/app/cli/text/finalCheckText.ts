@@ -1,17 +1,22 @@
 // The output of `cka-lab submit` for a final check. The JSON fields are a public interface (docs/scripting.md).
 import type { FinalCheckReport } from '#practice/session/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
-import { formatVerificationTitle, renderPlantedMistake, renderVerification } from '../../ui/text/finalCheck.ts';
+import {
+  formatOutcome,
+  formatVerificationTitle,
+  renderPlantedMistake,
+  renderVerification,
+} from '../../ui/text/finalCheck.ts';
 import { renderMark } from '../../ui/text/glyphs.ts';
 import { scoreFields, toJson } from './json.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { formatLabScore } from './scoreText.ts';
 
 export function formatFinalCheck(report: FinalCheckReport, output: OutputStyle): string {
-  const { outcome, score, open, recent } = report;
+  const { score, open, recent } = report;
   const style = inEnglish(output);
   const { theme, translations, width } = style;
-  const verdict = theme.strong(translations.format(`finalCheck.outcomes.${outcome}`));
+  const verdict = theme.strong(formatOutcome(report, style));
   const tally = recent.of > 1 ? ` (${translations.format('finalCheck.recent', recent)})` : '';
   const help = score.passed ? '' : 'The task continues as a lab, so you can now run `cka-lab hint`. ';
   return [

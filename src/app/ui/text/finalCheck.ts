@@ -6,12 +6,14 @@ import { type TextStyle, wrapText } from './textStyle.ts';
 import { renderAction, renderOutput } from './walkthrough.ts';
 import { wrapSpans } from './wrap.ts';
 
-/** The sentences below the verdict. */
-export function renderPlantedMistake({ outcome, mistake, score }: FinalCheckReport, style: TextStyle): string[] {
-  const hasHarmed = outcome === 'found' && !score.passed;
-  return [mistake, hasHarmed && style.translations.format('finalCheck.harmed')].flatMap((text) =>
-    text ? wrapSpans(splitInlineCode(text, style.theme), style.width) : [],
-  );
+export const formatOutcome = ({ outcome, wasRight }: FinalCheckReport, { translations }: TextStyle): string =>
+  translations.format(`finalCheck.outcomes.${outcome === 'broken' && !wasRight ? 'replaced' : outcome}`);
+
+/** The sentence below the verdict. */
+export function renderPlantedMistake({ outcome, mistake }: FinalCheckReport, style: TextStyle): string[] {
+  const text =
+    mistake && outcome === 'broken' ? style.translations.format('finalCheck.repaired', { mistake }) : mistake;
+  return text ? wrapSpans(splitInlineCode(text, style.theme), style.width) : [];
 }
 
 export const formatVerificationTitle = ({ outcome }: FinalCheckReport, { translations }: TextStyle): string =>

@@ -12,6 +12,8 @@ import type { TaskOutline } from './sources.ts';
 export const finalCheckItem = { kind: 'drill', id: 'final-check', title: 'Final check', minutes: 3 } as const;
 
 const recentCount = 10;
+/** A task with other skills than this many of the latest is preferred even to one whose skills were practiced. */
+const variedCount = 5;
 const daysAfterExam = 7;
 
 /** The plan offers final checks once the user has practiced the skills of this many tasks. */
@@ -55,6 +57,9 @@ export function chooseFinalCheckTask(model: StudyModel, seed: number, planned: r
     ({ outline, lab }) => (outline ?? model.findOutline(lab))?.skills ?? [],
   );
   const earlier = model.progress.finalChecks ?? [];
+  const listRecentSkills = (count: number): string[] =>
+    earlier.slice(-count).flatMap(({ outline, lab }) => (outline ?? model.findOutline(lab))?.skills ?? []);
+  const [latestSkills, recentSkills] = [listRecentSkills(variedCount), listRecentSkills(recentCount)];
   const rate = ({ id, shape, skills = [] }: TaskOutline): number => {
     const [main = ''] = skills;
     // Each preference outweighs all later ones.
@@ -62,8 +67,10 @@ export function chooseFinalCheckTask(model: StudyModel, seed: number, planned: r
       !plannedShapes.includes(shape),
       !earlier.slice(-recentCount).some(({ lab }) => lab === id),
       lostSkills.includes(main),
+      !latestSkills.includes(main),
       skills.every((skill) => isPracticed(model, skill)),
       isPracticed(model, main),
+      !skills.some((skill) => recentSkills.includes(skill)),
       !earlier.some(({ lab }) => lab === id),
     ].reduce((sum, holds) => 2 * sum + Number(holds), 0);
   };

@@ -1,9 +1,11 @@
 // Explains a submitted final check with the task's Verify step, which runs on copies of the answer and of a right one.
 import type { ClusterState } from '#cluster/index.ts';
 import type { LabScore } from '../../labs/index.ts';
+import { type Difference, isRestart, isSameSubject, pathOf } from '../../diagnosis/compare/difference.ts';
+import { listStateDifferences } from '../../diagnosis/compare/index.ts';
 import { addUserFiles } from '../../diagnosis/files.ts';
 import { forkCluster } from '../../diagnosis/scripts.ts';
-import { listFailures } from '../../diagnosis/trial.ts';
+import { applyEdits, listFailures } from '../../diagnosis/trial.ts';
 import type { DiagnosedTask } from '../../diagnosis/types.ts';
 import { normalizeOutputs } from '../../walkthrough/normalize.ts';
 import type { TypedLine } from '../../walkthrough/types.ts';
@@ -17,8 +19,9 @@ interface OutputDifference {
 }
 
 export interface FinalCheckExplanation {
-  /** `found` has lost points if the repair has broken something else. `broken` was right before the user's change. */
+  /** With `broken`, the user has made a mistake of their own: in a right answer, or while repairing the planted one. */
   outcome: 'found' | 'missed' | 'right' | 'broken';
+  wasRight: boolean;
   /** The description of the planted mistake. */
   mistake: string | undefined;
   /** The command that shows the mistake, or else the whole verification. With `found`, it ran before the repair. */
@@ -41,16 +44,95 @@ const linesOf = (commands: readonly VerifyingCommand[]): TypedLine[] =>
     lines.filter(({ prompt, output }, i) => output.length > 0 || prompt === (lines[i + 1]?.prompt ?? prompt)),
   );
 
-function compareOutputs(task: string, own: readonly TypedLine[], right: readonly TypedLine[]): OutputDifference {
-  const normalize = (line: string): string => normalizeOutputs([[line]], task).join();
-  const subtract = (a: readonly TypedLine[], b: readonly TypedLine[]): string[] => {
-    const known = new Set(['', ...b.flatMap(({ output }) => output).map(normalize)]);
-    return a.flatMap(({ output }) => output).filter((line) => !known.has(normalize(line)));
+const listOutput = (lines: readonly TypedLine[]): string[] => lines.flatMap(({ output }) => output);
+
+/** Returns undefined unless some lines are in only one of the outputs, after `normalize`. */
+function compareLines(
+  own: readonly string[],
+  right: readonly string[],
+  normalize: (line: string) => string,
+): OutputDifference | undefined {
+  const subtract = (a: readonly string[], b: readonly string[]): string[] => {
+    const known = new Set(['', ...b.map(normalize)]);
+    return a.filter((line) => !known.has(normalize(line)));
   };
   const [missing, extra] = [subtract(right, own), subtract(own, right)];
   if (missing.length > 0) return { kind: extra.length > 0 ? 'instead' : 'also', lines: missing };
-  if (extra.length > 0) return { kind: 'without', lines: extra };
-  return { kind: 'instead', lines: right.flatMap(({ output }) => output) };
+  return extra.length > 0 ? { kind: 'without', lines: extra } : undefined;
+}
+
+const collapseSpaces = (line: string): string => line.replace(/(?<=\S)\s+/g, ' ').trimEnd();
+
+/**
+ * Finds the command whose two outputs differ most plainly. A command can be revealing although it prints the same for both
+ * answers, because another one no longer repeats its ID or address. Then that other one has the visible difference.
+ */
+function findVisibleDifference(
+  task: string,
+  own: readonly VerifyingCommand[],
+  right: readonly VerifyingCommand[],
+): { position: number; difference: OutputDifference } | undefined {
+  const revealing = findRevealingCommands({ task }, right, own);
+  const positions = [...revealing.filter((i) => !own[i]?.isAsExpected), ...revealing];
+  const comparisons: ((a: string[], b: string[]) => OutputDifference | undefined)[] = [
+    (a, b) => compareLines(a, b, (line) => normalizeOutputs([[line]], task).join()),
+    (a, b) => compareLines(a, b, collapseSpaces),
+    // Only the order or the number of lines differs.
+    (a, b) =>
+      a.map(collapseSpaces).join('\n') === b.map(collapseSpaces).join('\n') ? undefined : { kind: 'instead', lines: b },
+  ];
+  for (const compare of comparisons)
+    for (const position of positions) {
+      const difference = compare(listOutput(own[position]?.lines ?? []), listOutput(right[position]?.lines ?? []));
+      if (difference) return { position, difference };
+    }
+  return undefined;
+}
+
+/** One path leads to the other, or both are in the same object, file or setting without a path. */
+const isOverlapping = (a: Difference, b: Difference): boolean =>
+  isSameSubject(a, b) &&
+  pathOf(a)
+    .slice(0, pathOf(b).length)
+    .every((key, i) => key === pathOf(b)[i]);
+
+/**
+ * One check can grade both the planted mistake and the user's own. Then the planted answer gets only those of the user's
+ * changes that are in the places where it differs from the solution, and must pass with them.
+ */
+function isRepaired(
+  task: DiagnosedTask,
+  planted: ClusterState,
+  solution: ClusterState,
+  submitted: ClusterState,
+  score: LabScore,
+): boolean {
+  const failed = task.lab.checks.filter(({ id }) =>
+    score.results.some((one) => one.id === id && one.findings.length > 0),
+  );
+  if (listFailures(task, forkCluster(planted), failed).length === 0) return true;
+  const places = listStateDifferences(task, planted, solution);
+  const changes = listStateDifferences(task, planted, submitted);
+  const repairs = changes.filter((change) => isRestart(change) || places.some((place) => isOverlapping(change, place)));
+  // Without another change, the user's repair is incomplete or wrong.
+  if (repairs.length === changes.length) return false;
+  return listFailures(task, applyEdits(planted, repairs).cluster).length === 0;
+}
+
+/** Runs the verification on an answer and on a right one, and chooses the command that tells them apart. */
+export function compareVerifications(
+  { lab }: DiagnosedTask,
+  answer: ClusterState,
+  right: ClusterState | undefined,
+): Pick<FinalCheckExplanation, 'commands' | 'difference' | 'otherCommands'> {
+  const own = runVerification(lab, answer);
+  const { position, difference } = (right && findVisibleDifference(lab.task, own, runVerification(lab, right))) ?? {};
+  if (position === undefined) return { commands: linesOf(own), difference: undefined, otherCommands: [] };
+  return {
+    commands: linesOf(own.slice(position, position + 1)),
+    difference,
+    otherCommands: linesOf(own.toSpliced(position, 1)),
+  };
 }
 
 /** `name` is the script that has answered the task. */
@@ -58,22 +140,14 @@ export function explainFinalCheck(task: DiagnosedTask, name: string, submission:
   const { lab } = task;
   const { score, state, files } = submission;
   const wasRight = isRightAnswer(name);
-  const planted = wasRight ? undefined : plantAnswer(task, name).state;
-  const failed = lab.checks.filter(({ id }) => score.results.some((one) => one.id === id && one.findings.length > 0));
-  const isFound = planted && (score.passed || listFailures(task, forkCluster(planted), failed).length === 0);
-  const outcome = wasRight ? (score.passed ? 'right' : 'broken') : isFound ? 'found' : 'missed';
-  const verdict = { outcome, mistake: wasRight ? undefined : describeAnswer(lab, name) } as const;
-  const own = runVerification(lab, isFound ? planted : addUserFiles(lab, state, files));
-  const right =
-    outcome === 'right' ? own : runVerification(lab, plantAnswer(task, wasRight ? name : solutionName).state);
-  const revealing = findRevealingCommands(lab, right, own);
-  const position = revealing.find((i) => !own[i]?.isAsExpected) ?? revealing[0];
-  if (position === undefined) return { ...verdict, commands: linesOf(own), difference: undefined, otherCommands: [] };
-  const commands = linesOf(own.slice(position, position + 1));
-  return {
-    ...verdict,
-    commands,
-    difference: compareOutputs(lab.task, commands, right[position]?.lines ?? []),
-    otherCommands: linesOf(own.toSpliced(position, 1)),
-  };
+  const submitted = addUserFiles(lab, state, files);
+  const facts = { wasRight, mistake: wasRight ? undefined : describeAnswer(lab, name) };
+  if (wasRight && score.passed)
+    return { outcome: 'right', ...facts, ...compareVerifications(task, submitted, undefined) };
+  const right = plantAnswer(task, wasRight ? name : solutionName).state;
+  if (wasRight) return { outcome: 'broken', ...facts, ...compareVerifications(task, submitted, right) };
+  const planted = plantAnswer(task, name).state;
+  if (score.passed) return { outcome: 'found', ...facts, ...compareVerifications(task, planted, right) };
+  const outcome = isRepaired(task, planted, right, submitted, score) ? 'broken' : 'missed';
+  return { outcome, ...facts, ...compareVerifications(task, submitted, right) };
 }

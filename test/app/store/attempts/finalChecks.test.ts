@@ -29,8 +29,9 @@ it.each([
   ['found', roleTask, 'wrong/all-verbs.sh', [setVerbs('get,list,watch')]],
   ['right', roleTask, 'also/manifests.sh', []],
   ['broken', roleTask, 'solution.sh', [setVerbs('get')]],
+  ['broken', roleTask, 'wrong/all-verbs.sh', [setVerbs('get,list,watch'), 'kubectl delete rolebinding --all -n fjord']],
   [
-    'found',
+    'broken',
     fileTask,
     'wrong/password-encoded.sh',
     [`${readPassword} > password.txt`, 'kubectl delete svc inventory -n atlas'],
@@ -43,6 +44,22 @@ it.each([
   expect(
     formatFinalCheck(report, { theme: plainTheme, width: 80 }).replace(/\n\n[^\n]*[Rr]un\s`.*/s, ''),
   ).toMatchSnapshot();
+});
+
+it.each([
+  ['broken', 's/DoNotSchedule/ScheduleAnyway/; s/maxSkew: 1/maxSkew: 2/'],
+  ['missed', 's/maxSkew: 1/maxSkew: 2/'],
+])('reports %s after %s, although one check grades both fields', async (outcome, edit) => {
+  const fixture = new AttemptFixture();
+  fixture.session.finalChecks.start(1273);
+  await fixture.type(`kubectl -n garnet get deploy tickets -o yaml | sed '${edit}' | kubectl replace -f -`);
+  expect(fixture.session.finalChecks.submit().outcome).toBe(outcome);
+});
+
+it('shows the answer file, and not the source that is the same for both answers', () => {
+  const { session } = new AttemptFixture();
+  session.finalChecks.start(239);
+  expect(session.finalChecks.submit().commands.map(({ command }) => command)).toEqual(['cat server.txt']);
 });
 
 it('looks the same with a right and a wrong answer, and gives no help', async () => {

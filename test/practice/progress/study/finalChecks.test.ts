@@ -65,3 +65,14 @@ it('prefers a practiced skill and another task than the last, unless a seed is g
   expect(pickFinalCheckTask(student.store)).not.toBe(first);
   expect(pickFinalCheckTask(student.store, 7)).toBe(seeded);
 });
+
+it('avoids the skills of the latest final checks, also if the user has practiced only those', () => {
+  const student = new Student({}, catalog);
+  student.attempt('ca-rbac-sa-deployer');
+  const skills = Array.from({ length: 6 }, () => {
+    const [main] = listPickedSkills(student);
+    student.complete({ kind: 'drill', id: 'final-check' });
+    return main;
+  });
+  expect(new Set(skills).size).toBe(6);
+});

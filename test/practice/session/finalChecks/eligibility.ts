@@ -22,9 +22,10 @@ import {
   plantAnswer,
   solutionName,
 } from '#practice/session/finalChecks/answer.ts';
+import { compareVerifications } from '#practice/session/finalChecks/explanation.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
-import { findRevealingCommands, runVerification, type VerifyingCommand } from '#practice/walkthrough/verification.ts';
+import { runVerification, type VerifyingCommand } from '#practice/walkthrough/verification.ts';
 import { settledClusterState } from '../../../initialClusters.ts';
 
 const maxRepairSteps = 3;
@@ -152,8 +153,16 @@ export class FinalCheckJudge {
     return lost === undefined ? undefined : `needs an overwritten value (${lost})`;
   }
 
-  private judgeVerification(answer: PlantedAnswer): string | undefined {
-    const revealing = findRevealingCommands(this.task.lab, this.verify(this.solution), this.verify(answer));
-    return revealing.length > 0 ? undefined : 'is not revealed';
+  /** The result of a final check must compare two outputs that differ visibly. */
+  judgeVerification(answer: PlantedAnswer): string | undefined {
+    const { commands, difference } = compareVerifications(this.task, answer.state, this.solution.state);
+    if (!difference) return 'is not revealed';
+    const [shown, compared] = [commands.flatMap(({ output }) => output), difference.lines].map((lines) =>
+      lines.map((line) => line.trim().replace(/\s+/g, ' ')).join('\n'),
+    );
+    // Lines that the solution does not print are a part of the output, or all of it.
+    return compared !== '' && (shown !== compared || difference.kind === 'without')
+      ? undefined
+      : 'prints the same as the solution';
   }
 }

@@ -74,7 +74,8 @@ export function findOpenWork(app: App): HomeRow | undefined {
     return row('exam', title, right, () => continueExam(app, exam));
   }
   if (!open || open.solved || open.isAfterTest) return undefined;
-  const title = formatTaskTitle(app.deps.translations, open.lab);
+  const task = formatTaskTitle(app.deps.translations, open.lab);
+  const title = open.isFinalCheck ? `${app.translate('drills.groups.final-check')}: ${task}` : task;
   const kind = open.isFinalCheck ? 'drill' : open.mode === 'test' ? 'test' : 'lab';
   return row(kind, title, inProgress, () => app.work('lab', open.lab.id));
 }
