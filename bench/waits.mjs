@@ -112,12 +112,14 @@ export function nextSprintDrill(build) {
     await terminal.waitFor('Sandbox');
     await terminal.send('3', 'Sprint');
     await pause(readingTime);
-    await terminal.send('\r', (screen) => screen.startsWith(' DRILLS'));
+    await terminal.send('\r', (screen) => /^ (SPRINT|DRILLS)/.test(screen));
     await terminal.send('\r', prompt);
     const times = [];
     for (let n = 2; n <= 10; n++) {
       await pause(3000);
-      times.push(await terminal.send(keys.f4, (screen) => screen.split('\n')[0].includes(` ${n}/`)));
+      // The header has a mark for each skipped drill. In 1.2.0, it has the position.
+      const header = new RegExp(`^ SPRINT +([×x] ){${n - 1}}|^ DRILLS.* ${n}/`);
+      times.push(await terminal.send(keys.f4, (screen) => header.test(screen)));
     }
     return summarize('the next drill of a sprint', times);
   });

@@ -517,6 +517,7 @@ work:
     finalCheck: FINAL CHECK
     exam: 'EXAM'
     drills: 'DRILLS'
+    sprint: SPRINT
     tutorial: 'TUTORIAL'
     scenario: 'SCENARIO'
     sandbox: 'SANDBOX'
@@ -1019,8 +1020,6 @@ actions:
     finalCheck:
       label: Next
       help: Start another final check
-    sprint:
-      label: Again
     giveUp:
       label: Give up
       help: Continue with the next drill. The result shows the solution
@@ -1036,7 +1035,7 @@ actions:
       label: Retry missed
       help: Start a round of the drills that you missed
     again:
-      label: New round
+      label: Again
     results:
       label: Details
       help: Show the time, keystrokes and shorter solution of each drill
@@ -1340,7 +1339,7 @@ help:
   drill: |
     Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. Entering `?` at the prompt also shows the solution, and F6 ends the round.
 
-    If a shorter command exists, `^` marks the parts that you did not type, and the timer waits until you press Enter. A drill is missed if you give up, have to correct an answer, or take more than twice the target time. Missed drills come first in the next round.
+    After a wrong answer, the result shows your line and the right one. If a shorter command exists, `^` marks the parts that you did not type, and the timer waits until you press Enter. A drill is missed if you give up, have to correct an answer, or take more than twice the target time. Missed drills come first in the next round.
   prompt:
     complete: Complete the word. Press twice to list the options
     history: Browse the command history
@@ -1367,7 +1366,8 @@ finalCheck:
     right: The answer was right
     missed: The mistake is still there
     broken: The answer was right before your change
-  harmed: Your change has made another check fail.
+    replaced: You repaired the mistake, but made another
+  repaired: 'Repaired: {mistake}'
   recent: '{right} of your last {of} right'
   how: How to see it
   howBefore: How to see it, before your repair
@@ -1383,7 +1383,11 @@ sprint:
   newRecord: A new record, {gain} more than before
   record: Your record is {record}
   seeded: 'Seed {seed}: a chosen seed sets no record'
-  unsolved: '{done} of {attempted} solved, so no record is set'
+  unsolved: 'Only {done} of {of} solved'
+  abandoned: 'Ended after {played} of {of} drills'
+  noSpeed: 'Solve all {of} to get a speed'
+  pace: speed {speed}
+  shortRecord: record {record}
   count: '{count} sprints'
   time: '{seconds} s of {target} s'
   overview: Your sprint record is {record}, where 100 is the target pace.
@@ -1392,7 +1396,7 @@ drills:
   final-check: A task that has been answered, perhaps with one mistake. Verify it, as in the last minutes of the exam.
   sprint: Ten kubectl commands from different groups, with a speed, an accuracy and a record. Advice comes at the end.
   mixed: Short, timed tasks on all topics. Missed drills come first. After them, drills that are due for review alternate with new ones.
-  missed: The drills that you gave up on or had to correct, or that took more than twice the target time.
+  missedCount: '{count} missed'
   noMatch: 'No drill matches "{query}".'
   preparing: Preparing the drill...
   busy: A command is still running. Press Ctrl-C to stop it.
@@ -1423,6 +1427,7 @@ drills:
     scheduling: Scheduling and nodes
     jobs: Jobs
     storage: Storage
+    generate: Generate, edit, apply
     editing: YAML editing
     vim: vim for YAML
     queries: Queries and output

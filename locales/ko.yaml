@@ -479,6 +479,7 @@ work:
     exam: '시험'
     finalCheck: 최종 점검
     drills: '드릴'
+    sprint: 스프린트
     tutorial: '튜토리얼'
     scenario: '시나리오'
     sandbox: '샌드박스'
@@ -963,8 +964,6 @@ actions:
     finalCheck:
       label: 다음
       help: 다른 최종 점검 시작
-    sprint:
-      label: 한 번 더
     giveUp:
       label: 포기
       help: 다음 드릴로 넘어갑니다. 풀이는 결과에 나옵니다
@@ -980,7 +979,7 @@ actions:
       label: 놓친 드릴 다시
       help: 놓친 드릴로 라운드 시작
     again:
-      label: 새 라운드
+      label: 한 번 더
     results:
       label: 자세히
       help: 각 드릴의 시간, 키 입력 수, 더 짧은 풀이 보기
@@ -1277,7 +1276,7 @@ help:
   drill: |
     명령을 실행할 때마다 채점되며, 목표를 달성하면 바로 다음 목표가 나옵니다. 드릴마다 클러스터는 새로 만들어지지만 명령 기록, 별칭, 변수는 유지됩니다. 프롬프트에 `?`를 입력해도 풀이를 볼 수 있고 F6 키로 라운드를 종료할 수 있습니다.
 
-    더 짧은 명령이 있으면 입력하지 않은 부분을 `^` 기호로 표시하며, Enter 키를 누를 때까지 타이머가 멈춥니다. 포기하거나, 답을 고치거나, 목표 시간의 두 배를 넘기면 놓친 드릴이 됩니다. 놓친 드릴은 다음 라운드에서 먼저 나옵니다.
+    오답을 입력했다면 결과에 그 명령과 올바른 명령이 함께 나옵니다. 더 짧은 명령이 있으면 입력하지 않은 부분을 `^` 기호로 표시하며, Enter 키를 누를 때까지 타이머가 멈춥니다. 포기하거나, 답을 고치거나, 목표 시간의 두 배를 넘기면 놓친 드릴이 됩니다. 놓친 드릴은 다음 라운드에서 먼저 나옵니다.
   prompt:
     complete: 단어 자동 완성. 두 번 누르면 후보 표시
     history: 명령 기록 탐색
@@ -1303,7 +1302,8 @@ finalCheck:
     right: 올바른 답안이었습니다
     missed: 실수가 아직 남아 있습니다
     broken: 변경하기 전에는 올바른 답안이었습니다
-  harmed: 변경한 내용 때문에 다른 채점 항목이 실패했습니다.
+    replaced: 실수는 고쳤지만 다른 실수를 했습니다
+  repaired: '고친 실수: {mistake}'
   recent: '최근 {of}회 중 {right}회 정답'
   how: 확인 방법
   howBefore: 확인 방법 (고치기 전)
@@ -1319,7 +1319,11 @@ sprint:
   newRecord: 신기록, 이전보다 {gain} 향상
   record: 최고 기록 {record}
   seeded: '시드 {seed}: 직접 고른 시드는 기록에서 제외'
-  unsolved: '{attempted}개 중 {done}개 해결: 모두 풀어야 기록 인정'
+  unsolved: '{of}개 중 {done}개만 해결'
+  abandoned: '드릴 {of}개 중 {played}개 후 종료'
+  noSpeed: '{of}개를 모두 풀어야 속도가 나옵니다'
+  pace: 속도 {speed}
+  shortRecord: 기록 {record}
   count: 스프린트 {count}회
   time: '{seconds}초 / 목표 {target}초'
   overview: 스프린트 최고 기록은 {record}입니다(목표 속도는 100).
@@ -1328,7 +1332,7 @@ drills:
   final-check: 이미 풀려 있지만 실수가 하나 있을 수도 있는 문제입니다. 시험 막바지처럼 답안을 검증하세요.
   sprint: 서로 다른 그룹의 kubectl 명령 10개로 속도와 정확도를 재고 기록에 도전합니다. 조언은 마지막에 나옵니다.
   mixed: 모든 주제의 짧은 시간제한 문제입니다. 놓친 드릴이 먼저 나오고, 그다음에는 복습할 드릴과 새 드릴이 번갈아 나옵니다.
-  missed: 포기했거나, 답을 고쳤거나, 목표 시간의 두 배를 넘긴 드릴입니다.
+  missedCount: 놓친 드릴 {count}개
   noMatch: '"{query}" 검색어와 일치하는 드릴이 없습니다.'
   preparing: 드릴을 준비하는 중...
   busy: 명령이 아직 실행 중입니다. Ctrl-C 키로 중단하세요.
@@ -1357,6 +1361,7 @@ drills:
     scheduling: 스케줄링과 노드
     jobs: 잡
     storage: 스토리지
+    generate: 생성, 편집, 적용
     editing: YAML 편집
     vim: YAML을 위한 vim
     queries: 조회와 출력

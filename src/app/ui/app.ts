@@ -76,8 +76,7 @@ export class AppController implements App {
   revision = 0;
   /** The screen with the open terminals, which may be behind another one. */
   working: { name: ScreenName; about: string; screen: AppScreen } | undefined;
-  /** The list or report from which the user has started the current work. */
-  origin: AppScreen | 'labs' | 'home' = 'home';
+  origin: App['origin'] = 'home';
   private isStale = false;
   private drawn = 0;
   private waiting: NodeJS.Timeout | undefined;
@@ -225,7 +224,8 @@ export class AppController implements App {
   }
 
   navigate(name: ScreenName): void {
-    if (sections.some((section) => section === name)) this.origin = name === 'labs' ? name : 'home';
+    if (sections.some((section) => section === name))
+      this.origin = name === 'labs' || name === 'drills' ? name : 'home';
     this.show(screens[name](this));
   }
 

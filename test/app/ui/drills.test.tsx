@@ -11,7 +11,7 @@ import { startDrills } from '#app/ui/screens/drill/start.ts';
 import { renderVerdict } from '#app/ui/text/drillFeedback.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
-import { keys, openTestApp } from './window.tsx';
+import { keys, openTestApp, pauseTyping } from './window.tsx';
 
 const ids = ['dr-run-pod', 'dr-uncordon', 'dr-priorityclass', 'dr-edit-readiness-probe', 'dr-edit-liveness-probe'];
 const sizes = [
@@ -113,6 +113,33 @@ it.each(['dr-edit-tabs', 'dr-lookup-daemonset'])('shows the answer of %s as a di
   expect(frame()).toMatchSnapshot('first page');
   await type('\x1b[6~');
   expect(frame()).toMatchSnapshot('second page');
+});
+
+it('shows a wrong line with the right one, and Enter repeats a round that was started from Drills', async () => {
+  const { frame, type, enter, runner, app } = await openRound(80, 24, 'dr-priorityclass');
+  app.origin = 'drills';
+  const value = /value (\d+)/.exec(runner.view().goal)?.[1];
+  await enter(3, 'k create pc NAME --value 7');
+  await enter(3, 'k delete pc NAME');
+  await enter(3, `k create pc NAME --value ${value}`);
+  expect(frame()).toMatchSnapshot('verdict');
+  await type('\r');
+  await pauseTyping(app);
+  expect(frame()).toMatchSnapshot('result');
+  await type('\r');
+  expect(runner.view()).toMatchObject({ id: 'dr-priorityclass', phase: 'solving' });
+});
+
+it('has the marks of a sprint in its header, and no speed for one that was abandoned', async () => {
+  const offered = ['dr-uncordon', 'dr-delete-fast'];
+  const { frame, type, enter, runner, app } = await openRound(80, 24, 'sprint', 'en', offered);
+  app.origin = 'drills';
+  await type('\r');
+  const [name, namespace] = [...runner.view().goal.matchAll(/`(.*?)`/g)].map(([, word]) => word);
+  await enter(4, `k uncordon ${name}; k delete po ${name} -n ${namespace} --now`);
+  expect(frame()).toMatchSnapshot('play');
+  await type(keys.f6);
+  expect(frame()).toMatchSnapshot('result');
 });
 
 it('gives the groups the same English titles as the CLI', () => {

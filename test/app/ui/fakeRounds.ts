@@ -281,9 +281,11 @@ export function fakeDrills(): DrillRunner {
     totals: { attempted: 0, done: 0, inPar: 0 },
     earlier: [],
     missed: [],
+    unplayed: 0,
   };
   const fake: Partial<DrillRunner> = {
     needsRestore: () => false,
+    readSprintRecord: () => null,
     offers: () => offers,
     start: () => view,
     nextStarts: () => [],

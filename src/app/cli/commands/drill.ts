@@ -13,7 +13,7 @@ import { DrillShell } from '../../ui/terminal/drillShell.ts';
 import type { InlineOutput } from '../../ui/inline/index.ts';
 import { renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
-import { formatDrillGoal, formatDrillList, formatDrillRound } from '../text/drillText.ts';
+import { formatDrillGoal, formatDrillList, formatDrillRound, formatSprintStatus } from '../text/drillText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { parseNumber } from './exam.ts';
 import type { AddCommand } from './types.ts';
@@ -77,6 +77,8 @@ class RoundPrinter {
     const style = detectDrillStyle();
     const rows = (hasVerdict ? renderVerdict : renderNearMiss)(view, style);
     const isFinished = view.phase === 'finished';
+    if (isFinished && view.isSprint && this.drills.hasNext())
+      rows.push(formatSprintStatus(this.drills.summary(), style));
     const isPaused = isFinished && this.isInteractive && this.drills.hasNext() && this.shell.pauseForReading(view);
     if (isFinished && !isPaused && this.drills.hasNext()) output.clearScreen();
     if (rows.length > 0) output.printMessage(rows.join('\n'));
@@ -154,7 +156,8 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
   await (isInteractive ? runInTerminal : runPiped)(drills, shell);
   const round = drills.stop();
   writeOut(formatDrillRound(round, detectDrillStyle()));
-  return round.results.length > 0 && round.results.every(({ done }) => done) ? 0 : 1;
+  const isAbandoned = round.results.length === 0 || (round.sprint !== undefined && round.unplayed > 0);
+  return !isAbandoned && round.results.every(({ done }) => done) ? 0 : 1;
 }
 
 function listDrills(words: readonly string[]): void {

@@ -1,10 +1,10 @@
 // Formats drills for the terminal: the list with personal bests, a goal, and a round summary.
-import { sprintRound } from '#practice/progress/study/index.ts';
 import Table from 'cli-table3';
 import type { DrillSummary, DrillRound, DrillView } from '#practice/session/index.ts';
 import { drillGroups } from '#practice/labs/index.ts';
-import { renderRoundTotals } from '../../ui/text/drillFeedback.ts';
-import { renderSprint } from '../../ui/text/sprint.ts';
+import { renderCorrection } from '../../ui/text/drillCommands.ts';
+import { renderDrillHeading, renderRoundTotals } from '../../ui/text/drillFeedback.ts';
+import { formatSprintPace, renderSprint, renderSprintMarks } from '../../ui/text/sprint.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatClockDuration, formatShortDuration } from '../../ui/text/duration.ts';
 import { plainText } from '../../ui/text/inlineText.ts';
@@ -55,16 +55,28 @@ export function formatDrillGoal(view: DrillView, { theme, width }: OutputStyle):
   return ['', heading, ...renderMarkdown(goal, width, theme)].join('\n');
 }
 
+/** The marks of a sprint so far, its speed and the record. */
+export const formatSprintStatus = (round: DrillRound, style: TextStyle): string =>
+  round.sprint ? `${renderSprintMarks(round, style.theme)}   ${formatSprintPace(round.sprint, style)}`.trimEnd() : '';
+
 export function formatDrillRound(round: DrillRound, style: TextStyle): string {
   const { theme } = style;
   if (round.results.length === 0) return `\n${theme.title(`${round.title}:`)} no drills attempted.\n`;
   if (round.sprint) {
-    const heading = `${theme.title(`${round.title}:`)} speed ${round.sprint.speed}`;
-    return ['', heading, '', ...renderSprint(round, round.sprint, style), ''].join('\n');
+    const { score, drills } = renderSprint(round, round.sprint, style);
+    const speed = round.totals.done === round.totals.attempted + round.unplayed ? `speed ${round.sprint.speed}  ` : '';
+    const heading = `${theme.title(`${round.title}:`)} ${speed}${renderSprintMarks(round, theme)}`;
+    return ['', heading, '', ...score, '', ...drills, ''].join('\n');
   }
+  // The verdict of a single solved drill has just shown its correction.
+  const corrections = round.results
+    .filter(({ correction, done }) => correction && (round.results.length > 1 || !done))
+    .flatMap((result) => [renderDrillHeading(result, style), ...renderCorrection(result, style)]);
   const offer = [
     `Missed: ${round.missed.join(', ')}`,
-    `${round.name === sprintRound.name ? '' : 'These come first in the next round. '}To retry now, run \`cka-lab drill missed\`.`,
+    'These come first in the next round. To retry now, run `cka-lab drill missed`.',
   ];
-  return ['', ...renderRoundTotals(round, style), ...(round.missed.length > 0 ? offer : []), ''].join('\n');
+  return ['', ...renderRoundTotals(round, style), ...corrections, ...(round.missed.length > 0 ? offer : []), ''].join(
+    '\n',
+  );
 }

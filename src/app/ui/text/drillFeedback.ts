@@ -1,72 +1,43 @@
-// Renders the feedback of a drill round for the app and the CLI: verdicts, near misses, solutions and totals.
+// Renders the feedback of a drill round for the app and the CLI: verdicts, wrong answers and totals.
 import type { Translations } from '#practice/i18n/index.ts';
 import type { DrillResult, DrillRound, DrillRoundTotals, DrillView } from '#practice/session/index.ts';
-import type { SolutionLine } from '#practice/labs/index.ts';
-import { breakLines } from './commands.ts';
+import { renderCorrection, renderSolution } from './drillCommands.ts';
 import { formatShortDuration } from './duration.ts';
-import { renderMarkdown } from './markdown.ts';
+import { renderMark } from './glyphs.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
-import type { Theme } from './theme.ts';
 import { formatDrillTitle, formatSkillTitle, translateContent } from './titles.ts';
+import { alignLeftRight } from './width.ts';
 import { type TextSpan, wrapSpans } from './wrap.ts';
 
-/** The most unmet requirements that one near miss lists. */
+/** The most unmet requirements that one wrong answer lists. */
 const maxMissing = 2;
 
 /** The most rounds that the trend shows. */
 const trendLength = 12;
 
-/** Puts carets below the marked parts of a command that has been broken into rows. */
-function renderCommand({ text, marks }: SolutionLine, rows: readonly string[], theme: Theme): string[] {
-  const carets = text.replace(/./gs, (_, at) => (marks.some(([start, end]) => start <= at && at < end) ? '^' : ' '));
-  let offset = 0;
-  const markWord = (word: string, spaces: string): string => {
-    offset = text.indexOf(word, offset) + word.length;
-    return carets.slice(offset - word.length, offset + spaces.length).padEnd(word.length + spaces.length);
-  };
-  return rows.flatMap((row, y) => {
-    const typed = y < rows.length - 1 ? row.replace(/ \\$/, '') : row;
-    const marked = typed.replace(/(\S+)( *)/g, (_, word, spaces) => markWord(word, spaces)).trimEnd();
-    return [`  ${theme.code(row)}`, ...(marked ? [`  ${theme.warning(marked)}`] : [])];
-  });
-}
-
-/** Tabs are shown as in vim's list mode, because a diff that replaces them would otherwise show no change. */
-export function renderDiffLine(line: string, theme: Theme): string {
-  if (line.startsWith('@@')) return `    ${theme.quiet('...')}`;
-  const style = line.startsWith('+') ? theme.success : line.startsWith('-') ? theme.failure : theme.quiet;
-  return `  ${style(`${line.slice(0, 1)} ${line.slice(1).replaceAll('\t', '^I')}`)}`;
-}
-
-/** The solution and the tip. The tip precedes a diff, which can be too long for the screen. */
-export function renderSolution({ drill, solution = [], tip }: DrillResult, style: TextStyle): string[] {
-  const { width, theme, translations } = style;
-  const rows = breakLines(
-    solution.map(({ text }) => text),
-    width - 2,
-  );
-  const commands = solution.flatMap((line, index) => [
-    ...renderCommand(line, rows[index] ?? [], theme),
-    ...(line.diff ?? []).map((row) => renderDiffLine(row, theme)),
-  ]);
-  const text = tip && translateContent(translations, `content.tips.${drill}`, tip);
-  const advice = text === undefined ? [] : renderMarkdown(text, width - 2, theme).map((row) => `  ${row}`);
-  return solution.some(({ diff }) => diff) ? [...advice, ...commands] : [...commands, ...advice];
-}
-
 export const markOfDrill = ({ done, slips }: DrillResult): 'passed' | 'partial' | 'failed' =>
   done ? (slips ? 'partial' : 'passed') : 'failed';
 
-export const describeAccuracy = (results: readonly DrillResult[], translations: Translations): string =>
+export const describeAccuracy = (
+  results: readonly DrillResult[],
+  translations: Translations,
+  of = results.length,
+): string =>
   translations.format('drill.accuracy', {
     right: results.filter((result) => markOfDrill(result) === 'passed').length,
-    of: results.length,
+    of,
   });
 
-export function describeUnmet(
-  { subject, expected, found }: DrillView['missing'][number],
-  translations: Translations,
-): string {
+/** The mark, the title and the time of a drill. */
+export function renderDrillHeading(result: DrillResult, { theme, translations, width }: TextStyle): string {
+  const title = formatDrillTitle(translations, { id: result.drill, title: result.title });
+  const time = result.done
+    ? translations.format('sprint.time', { seconds: Math.round(result.time / 1000), target: result.par })
+    : translations.format('result.columns.skipped');
+  return alignLeftRight(`${renderMark(markOfDrill(result), theme)} ${title}`, theme.quiet(time), width);
+}
+
+function describeUnmet({ subject, expected, found }: DrillView['missing'][number], translations: Translations): string {
   const finding = translations.format('drill.finding', { expected, found });
   return subject === undefined ? finding : `${subject}: ${finding}`;
 }
@@ -116,7 +87,8 @@ export function renderVerdict(view: DrillView, style: TextStyle): string[] {
   const verdict = result.done
     ? describeSuccess(result, style)
     : [skipped, { text: ` ${translations.format(request)}` }];
-  return [...wrapSpans(verdict, width), ...renderSolution(result, style)];
+  const render = result.done && result.correction ? renderCorrection : renderSolution;
+  return [...wrapSpans(verdict, width), ...render(result, style)];
 }
 
 export function renderNearMiss(
@@ -176,7 +148,15 @@ export function renderRoundTotals(round: DrillRound, { width, theme, translation
     : [];
   const title = { text: `${translateRoundTitle(round, translations)}:`, style: theme.title };
   return [
-    ...wrapSpans([title, { text: ` ${describeTotals(round.totals, translations)}` }], width),
+    ...wrapSpans(
+      [
+        title,
+        {
+          text: ` ${describeTotals({ ...round.totals, attempted: round.totals.attempted + round.unplayed }, translations)}`,
+        },
+      ],
+      width,
+    ),
     ...[describeAccuracy(round.results, translations), ...comparison, ...describeSlowest(round, translations)].flatMap(
       (text) => wrapText(text, width),
     ),

@@ -1,21 +1,39 @@
-// Renders the result of a sprint for the app and the CLI: its speed, its accuracy, and advice for three drills.
-import { printable } from '#lib/formats/printable.ts';
+// Renders a sprint for the app and the CLI: its marks and speed during play, and its one report.
+import { sprintRound } from '#practice/progress/study/index.ts';
 import type { DrillResult, DrillRound, SprintScore } from '#practice/session/index.ts';
-import { describeAccuracy, markOfDrill, renderTrend } from './drillFeedback.ts';
+import { renderAdvice } from './drillCommands.ts';
+import { describeAccuracy, markOfDrill, renderDrillHeading, renderTrend } from './drillFeedback.ts';
 import { renderMark } from './glyphs.ts';
 import { renderFigure } from './scales.ts';
-import { type TextStyle, wrapText } from './textStyle.ts';
-import { formatDrillTitle } from './titles.ts';
+import type { TextStyle } from './textStyle.ts';
+import type { Theme } from './theme.ts';
 import { alignLeftRight, widthOf } from './width.ts';
 
-/** Every mistake is explained, and shorter commands fill the list up to this length. */
-const maxAdvice = 3;
 const maxWidth = 110;
 
-function describeRecord({ totals }: DrillRound, sprint: SprintScore, { theme, translations }: TextStyle): string {
-  const { speed, record, isRecord, seed } = sprint;
+/** One mark for each drill, and a dot for those that were not played. */
+export const renderSprintMarks = ({ results }: DrillRound, theme: Theme): string =>
+  Array.from({ length: sprintRound.length }, (_, i) =>
+    renderMark(results[i] ? markOfDrill(results[i]) : 'none', theme),
+  ).join(' ');
+
+/** The speed so far and the record, as far as they exist. */
+export const formatSprintPace = (
+  { speed, record }: SprintScore,
+  { translations }: Pick<TextStyle, 'translations'>,
+): string =>
+  [
+    speed !== undefined && translations.format('sprint.pace', { speed }),
+    record !== null && translations.format('sprint.shortRecord', { record }),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+
+function describeRecord(
+  { speed = 0, record, isRecord, seed }: SprintScore,
+  { theme, translations }: TextStyle,
+): string {
   if (seed !== undefined) return translations.format('sprint.seeded', { seed: String(seed) });
-  if (totals.done < totals.attempted) return translations.format('sprint.unsolved', { ...totals });
   if (!isRecord) return translations.format('sprint.record', { record: record ?? 0 });
   const text =
     record === null
@@ -24,53 +42,41 @@ function describeRecord({ totals }: DrillRound, sprint: SprintScore, { theme, tr
   return `${renderMark('passed', theme)} ${theme.strong(theme.success(text))}`;
 }
 
-function renderAdvice(result: DrillResult, style: TextStyle): string[] {
+/** A sprint that was not solved to the end has no large number, which would read as a success. */
+function renderScore({ results, totals, unplayed }: DrillRound, sprint: SprintScore, style: TextStyle): string[] {
   const { theme, translations, width } = style;
-  const { done, slips: [slip] = [], solution = [], fewestKeys = result.keys } = result;
-  const title = formatDrillTitle(translations, { id: result.drill, title: result.title });
-  const time = translations.format('sprint.time', { seconds: Math.round(result.time / 1000), target: result.par });
-  const wrap = (text: string): string[] => wrapText(text, width - 2).map((row) => `  ${row}`);
-  const label = translations.format(done && fewestKeys < result.keys ? 'result.shorter' : 'report.solution');
-  return [
-    alignLeftRight(`${renderMark(markOfDrill(result), theme)} ${title}`, theme.quiet(time), width),
-    ...(slip
-      ? [
-          ...wrap(printable(slip.line.split('\n', 1)[0] ?? ''))
-            .slice(0, 2)
-            .map(theme.code),
-        ]
-      : solution.flatMap(({ text }) => wrap(`${label}: ${text}`).map(theme.code))),
-  ];
-}
-
-/** Advice that does not fit in `height` rows is left out. */
-export function renderSprint(
-  round: DrillRound,
-  sprint: SprintScore,
-  available: TextStyle,
-  height = Number.POSITIVE_INFINITY,
-): string[] {
-  const style = { ...available, width: Math.min(maxWidth, available.width) };
-  const { theme, translations, width } = style;
-  const { results } = round;
-  const lines = [
-    describeRecord(round, sprint, style),
-    translations.format('sprint.speed'),
-    describeAccuracy(results, translations),
-  ];
+  const accuracy = describeAccuracy(results, translations, sprintRound.length);
+  if (totals.done < sprintRound.length) {
+    const counts = { done: totals.done, played: results.length, of: sprintRound.length };
+    const verdict = translations.format(unplayed > 0 ? 'sprint.abandoned' : 'sprint.unsolved', counts);
+    return [
+      `${renderMark('failed', theme)} ${theme.strong(verdict)}`,
+      translations.format('sprint.noSpeed', counts),
+      accuracy,
+    ];
+  }
+  const lines = [describeRecord(sprint, style), translations.format('sprint.speed'), accuracy];
   const [top = '', middle = '', bottom = ''] = renderFigure(
     { value: sprint.speed, color: sprint.isRecord ? theme.success : undefined, lines },
     style,
   );
   const trend = `${renderTrend(sprint.speeds)}  ${translations.format('sprint.count', { count: sprint.speeds.length })}`;
   const hasTrend = sprint.speeds.length > 1 && widthOf(bottom + trend) + 2 <= width;
-  const marks = results.map((result) => renderMark(markOfDrill(result), theme)).join(' ');
-  const rows = [top, middle, hasTrend ? alignLeftRight(bottom, trend, width) : bottom, '', marks, ''];
-  const mistakes = results.filter(({ done, slips }) => slips || !done);
-  const advised = [...new Set([...mistakes, ...results.filter(({ solution }) => solution)])];
-  for (const result of advised.slice(0, Math.max(maxAdvice, mistakes.length))) {
-    const advice = renderAdvice(result, style);
-    if (rows.length + advice.length <= height) rows.push(...advice);
-  }
-  return rows;
+  return [top, middle, hasTrend ? alignLeftRight(bottom, trend, width) : bottom];
+}
+
+/** Wrong answers come first, then skipped drills, and then those with a shorter command. */
+const rankByAdvice = ({ slips, done, solution }: DrillResult): number => (slips ? 0 : !done ? 1 : solution ? 2 : 3);
+
+/** Returns the score, and all drills with their advice. */
+export function renderSprint(
+  round: DrillRound,
+  sprint: SprintScore,
+  available: TextStyle,
+): { score: string[]; drills: string[] } {
+  const style = { ...available, width: Math.min(maxWidth, available.width) };
+  const drills = round.results
+    .toSorted((a, b) => rankByAdvice(a) - rankByAdvice(b))
+    .flatMap((result) => [renderDrillHeading(result, style), ...renderAdvice(result, style)]);
+  return { score: renderScore(round, sprint, style), drills };
 }

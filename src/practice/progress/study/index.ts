@@ -38,6 +38,8 @@ export { explainMissingVim, listAvailableDrills, listBlockedDrills, listBlockedT
 export {
   computeDrillStatistics,
   type DrillStatistics,
+  computeSpeed,
+  type SprintResult,
   findSprintRecord,
   isSprintDrill,
   listSprints,

@@ -17,10 +17,16 @@ export const isSprintDrill = (drill: Pick<Drill, 'group' | 'par' | 'solution'>):
 
 export interface SprintResult {
   at: Instant;
-  /** The targets of the solved drills as a percentage of the time used for all. */
-  speed: number;
-  /** It had no chosen seed, and all its drills were solved. */
-  canSetRecord: boolean;
+  /** Undefined unless all its drills were solved. */
+  speed: number | undefined;
+  /** A sprint with a chosen seed can be rehearsed, so it sets no record. */
+  isSeeded: boolean;
+}
+
+/** The target times as a percentage of the time used. Undefined if no time was used. */
+export function computeSpeed(runs: readonly Pick<DrillRun, 'time' | 'par'>[]): number | undefined {
+  const seconds = sumOf(runs, ({ time }) => time) / 1000;
+  return seconds === 0 ? undefined : Math.round((100 * sumOf(runs, ({ par = 0 }) => par)) / seconds);
 }
 
 /** The sprints that were played to the end, oldest first. */
@@ -29,15 +35,15 @@ export function listSprints(runs: readonly DrillRun[]): SprintResult[] {
   for (const run of runs)
     if (run.round?.name === sprintRound.name) rounds.set(run.round.at, [...(rounds.get(run.round.at) ?? []), run]);
   return [...rounds].flatMap(([at, own]) => {
-    const seconds = sumOf(own, ({ time }) => time) / 1000;
-    if (own.length < sprintRound.length || seconds === 0) return [];
-    const speed = Math.round((100 * sumOf(own, ({ done, par = 0 }) => (done ? par : 0))) / seconds);
-    return { at, speed, canSetRecord: own.every(({ done, round }) => done && round?.seed === undefined) };
+    const speed = computeSpeed(own);
+    if (own.length < sprintRound.length || speed === undefined) return [];
+    const isSeeded = own.some(({ round }) => round?.seed !== undefined);
+    return { at, speed: own.every(({ done }) => done) ? speed : undefined, isSeeded };
   });
 }
 
 export function findSprintRecord(sprints: readonly SprintResult[]): number | null {
-  const speeds = sprints.flatMap(({ speed, canSetRecord }) => (canSetRecord ? speed : []));
+  const speeds = sprints.flatMap(({ speed, isSeeded }) => (isSeeded ? [] : (speed ?? [])));
   return speeds.length > 0 ? Math.max(...speeds) : null;
 }
 

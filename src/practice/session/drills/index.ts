@@ -4,22 +4,14 @@
 import { type CommandEffects, EffectLog } from '#lib/effects.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { steadyTime } from '#lib/steadyClock.ts';
-import {
-  type Drill,
-  drawValues,
-  fillPlaceholders,
-  listUnmetRequirements,
-  type UnmetRequirement,
-  declaredReleaseOf,
-  withReleaseValues,
-  worksOffline,
-} from '../../labs/index.ts';
-import { type DrillRun, recordDrillRun } from '../../progress/index.ts';
+import { type Drill, listUnmetRequirements, type UnmetRequirement } from '../../labs/index.ts';
+import { recordDrillRun } from '../../progress/index.ts';
 import {
   computeDrillStanding,
   explainMissingVim,
-  isMiss,
   listBlockedDrills,
+  listSprints,
+  findSprintRecord,
   sprintRound,
 } from '../../progress/study/index.ts';
 import { AnswerHistory } from './accuracy/index.ts';
@@ -31,8 +23,10 @@ import {
   planRound,
   planSprintRound,
   planTutorialRound,
+  planVariedSprint,
   startWithEasiest,
 } from './rounds.ts';
+import { fillDrill, summarizeDrill } from './offers.ts';
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
 import type { DrillRound, DrillSummary, DrillView } from './types.ts';
 import { createDrillInput, type StartRequest } from '../starts/index.ts';
@@ -51,10 +45,6 @@ interface LineGrade {
 const repeatDistance = 3;
 const preparedSprintDrills = 3;
 
-/** Replaces the placeholders with the values of the drill's run with this 0-based number. */
-const fillDrill = <Content>(content: Content, drill: Drill, run: number): Content =>
-  withReleaseValues(fillPlaceholders(content, drawValues(drill, run)), declaredReleaseOf(drill));
-
 export class DrillRunner {
   /** The name of the last round started: a drill, a group, `mixed`, or `missed`. */
   lastRound: string | undefined;
@@ -65,22 +55,27 @@ export class DrillRunner {
 
   offers(): DrillSummary[] {
     const runs = this.store.readProgress().drills;
-    return this.store.drills().map((drill) => this.summarize(drill, runs));
+    return this.store.drills().map((drill) => summarizeDrill(drill, runs, this.store.now()));
+  }
+
+  readSprintRecord(): number | null {
+    return findSprintRecord(listSprints(this.store.readProgress().drills));
   }
 
   /** Returns the goal of the drill's next run, in Markdown. */
   goalOf(id: string): string {
     const drill = this.store.drills().find((one) => one.id === id);
-    return drill ? this.summarize(drill, this.store.readProgress().drills).goal : '';
+    return drill ? summarizeDrill(drill, this.store.readProgress().drills, this.store.now()).goal : '';
   }
 
   /** `name` is a drill, a group, `mixed`, `missed`, `sprint`, or `tutorial-ID`. A chosen seed can be rehearsed. */
   start(name: string, seed = this.store.now(), isSeedChosen = false): DrillView {
-    return this.startRound(this.plan(name, seed), isSeedChosen ? seed : undefined);
+    return this.startRound(this.plan(name, seed, isSeedChosen), isSeedChosen ? seed : undefined);
   }
 
-  plan(name: string, seed: number): DrillRoundPlan {
-    if (name === sprintRound.name) return planSprintRound(this.store.drills(), seed);
+  plan(name: string, seed: number, isSeedChosen = false): DrillRoundPlan {
+    if (name === sprintRound.name)
+      return (isSeedChosen ? planSprintRound : planVariedSprint)(this.store.drills(), seed);
     const round = this.omitBlockedDrills(
       planTutorialRound(name, this.store.tutorials()) ??
         planSkillRound(name, this.store) ??
@@ -129,7 +124,7 @@ export class DrillRunner {
 
   /** Returns the results of the current round so far. */
   summary(): DrillRound {
-    return summarizeRound(this.requireDrill().round, () => this.store.readProgress().drills);
+    return summarizeRound(this.requireDrill().round);
   }
 
   /**
@@ -280,24 +275,6 @@ export class DrillRunner {
     return { round, running };
   }
 
-  private summarize(drill: Drill, runs: readonly DrillRun[]): DrillSummary {
-    const { id, group, title, par, goal, solution } = drill;
-    const own = runs.filter((run) => run.drill === id);
-    const standing = computeDrillStanding(own, par, this.store.now());
-    const last = own.findLast(({ repeat }) => !repeat);
-    return {
-      id,
-      group,
-      title,
-      goal: fillDrill(goal, drill, own.length),
-      solution,
-      par,
-      ...standing,
-      missed: last !== undefined && isMiss(last, par) && (last.done || worksOffline(drill)),
-      isDue: standing.due !== undefined && standing.due <= this.store.now(),
-    };
-  }
-
   private startRound({ name, title, ids, duration, variant }: DrillRoundPlan, seed?: number): DrillView {
     const { store } = this;
     const startedAt = store.now();
@@ -313,6 +290,7 @@ export class DrillRunner {
       shown: 0,
       isFirst: store.readProgress().drills.length === 0 && ids.length > 1,
       results: [],
+      sprints: listSprints(store.readProgress().drills),
       earlier: listRoundTotals(name, store.readProgress().drills, store.drills()),
     };
     this.startNextDrill(this.round);

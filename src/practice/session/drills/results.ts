@@ -1,7 +1,7 @@
 // Builds the result of a drill, its saved run, and the summary of its round.
 import type { DrillRun } from '../../progress/index.ts';
 import { worksOffline } from '../../labs/index.ts';
-import { findSprintRecord, isMiss, listSprints, sprintRound } from '../../progress/study/index.ts';
+import { computeSpeed, findSprintRecord, isMiss, sprintRound } from '../../progress/study/index.ts';
 import { computeRoundTotals } from './rounds.ts';
 import type { RunningDrill, RunningRound } from './running.ts';
 import { buildCorrection, compareWithSolution } from './solution.ts';
@@ -44,27 +44,25 @@ export function buildDrillRun(round: RunningRound, running: RunningDrill, time: 
   };
 }
 
-function scoreSprint({ startedAt, seed }: RunningRound, runs: readonly DrillRun[]): SprintScore | undefined {
-  const all = listSprints(runs);
-  const own = all.find(({ at }) => at === startedAt);
-  if (!own) return undefined;
-  const earlier = all.filter((sprint) => sprint !== own);
-  const record = findSprintRecord(earlier);
-  const isRecord = own.canSetRecord && own.speed > (record ?? 0);
-  return { speed: own.speed, record, isRecord, seed, speeds: [...earlier, own].map(({ speed }) => speed) };
+function scoreSprint({ results, seed, sprints }: RunningRound): SprintScore {
+  const speed = results.every(({ done }) => done) ? computeSpeed(results) : undefined;
+  const finalSpeed = results.length === sprintRound.length ? speed : undefined;
+  const record = findSprintRecord(sprints);
+  const isRecord = finalSpeed !== undefined && seed === undefined && finalSpeed > (record ?? 0);
+  const speeds = [...sprints.map((sprint) => sprint.speed), finalSpeed].filter((each) => each !== undefined);
+  return { speed, record, isRecord, seed, speeds };
 }
 
-export function summarizeRound(round: RunningRound, readRuns: () => readonly DrillRun[]): DrillRound {
-  const { name, title, results, earlier } = round;
-  const missed = [...new Set(results.filter((result) => result.missed).map(({ drill }) => drill))];
-  const sprint = name === sprintRound.name && results.length === sprintRound.length && scoreSprint(round, readRuns());
+export function summarizeRound(round: RunningRound): DrillRound {
+  const { name, title, results, earlier, until, shown, queue } = round;
   return {
     name,
     title,
     results: [...results],
     totals: computeRoundTotals(results),
     earlier,
-    missed,
-    ...(sprint && { sprint }),
+    missed: [...new Set(results.filter((result) => result.missed).map(({ drill }) => drill))],
+    unplayed: until === undefined ? shown + queue.length - results.length : 0,
+    ...(name === sprintRound.name && { sprint: scoreSprint(round) }),
   };
 }

@@ -45,8 +45,8 @@ export function startWithEasiest(round: DrillRoundPlan, drills: readonly Drill[]
 
 /** The hash is applied twice, because one round orders the IDs of one group alike for neighboring seeds. */
 function shuffle<Item>(items: readonly Item[], seed: number, keyOf: (item: Item) => string): Item[] {
-  const rank = (item: Item): number => fnv32(String(fnv32(`${keyOf(item)}/${seed}`)));
-  return items.toSorted((a, b) => rank(a) - rank(b));
+  const ranked = items.map((item) => ({ item, rank: fnv32(String(fnv32(`${keyOf(item)}/${seed}`))) }));
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
 }
 
 /** One drill from each of ten groups. It depends only on the seed, so everyone gets the same sprint. */
@@ -55,6 +55,25 @@ export function planSprintRound(drills: readonly Drill[], seed: number): DrillRo
   const firsts = shuffled.filter((drill) => shuffled.find(({ group }) => group === drill.group) === drill);
   const { name, title, length } = sprintRound;
   return { name, title, ids: firsts.slice(0, length).map(({ id }) => id), variant: fnv32(String(seed)) };
+}
+
+const maxAnswerFiles = 3;
+const maxExplains = 1;
+
+/** The limit is for a catalog that has no varied sprint. */
+const maxSeeds = 500;
+
+/** Derives seeds from this one until a sprint is not mostly about saving output. */
+export function planVariedSprint(drills: readonly Drill[], seed: number): DrillRoundPlan {
+  const eligible = drills.filter(isSprintDrill);
+  for (let offset = 0; offset < maxSeeds; offset++) {
+    const plan = planSprintRound(eligible, fnv32(`${seed}/${offset}`));
+    const drawn = eligible.filter(({ id }) => plan.ids.includes(id));
+    const files = drawn.filter(({ checks }) => checks.some(({ kind }) => kind === 'file'));
+    const explains = drawn.filter(({ solution }) => solution[0]?.startsWith('kubectl explain '));
+    if (files.length <= maxAnswerFiles && explains.length <= maxExplains) return plan;
+  }
+  return planSprintRound(eligible, seed);
 }
 
 /** Alternates due and new drills, so that each kind gets half of a round. The rest follow. The seed shuffles each kind. */

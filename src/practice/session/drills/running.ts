@@ -1,5 +1,6 @@
 // The state of the round and the drill in progress.
 import type { Drill, Lab, LabSnapshot, UnmetRequirement } from '../../labs/index.ts';
+import type { SprintResult } from '../../progress/study/index.ts';
 import type { AnswerHistory } from './accuracy/index.ts';
 import type { DrillPhase, DrillResult, DrillRoundTotals } from './types.ts';
 
@@ -23,6 +24,8 @@ export interface RunningRound {
   shown: number;
   results: DrillResult[];
   earlier: readonly DrillRoundTotals[];
+  /** The sprints before this round. */
+  sprints: readonly SprintResult[];
   /** Whether the user has never run a drill before. A single drill is not a first round, because the user has chosen it. */
   isFirst: boolean;
 }

@@ -96,14 +96,14 @@ export interface DrillRoundTotals {
 }
 
 export interface SprintScore {
-  /** 100 is the target pace. */
-  speed: number;
+  /** So far, where 100 is the target pace. Undefined before the first result, and once a drill was not solved. */
+  speed: number | undefined;
   /** The record before this sprint. */
   record: number | null;
   isRecord: boolean;
   /** Set if the user chose it. */
   seed: number | undefined;
-  /** The speeds of all sprints, ending with this one. */
+  /** The speeds of all sprints that were solved to the end, including this one. */
   speeds: readonly number[];
 }
 
@@ -117,6 +117,8 @@ export interface DrillRound {
   earlier: readonly DrillRoundTotals[];
   /** The IDs of the drills that were missed in this round. */
   missed: readonly string[];
-  /** Set for a sprint that was played to the end. */
+  /** The number of announced drills that have no result. A timed round announces none. */
+  unplayed: number;
+  /** Set for a sprint. */
   sprint?: SprintScore;
 }

@@ -206,6 +206,18 @@ it('never suggests a longer command', () => {
   expect([result?.done, result?.solution, result?.fewestKeys]).toEqual([true, undefined, result?.keys]);
 });
 
+it('calls the solution shorter only if it is shorter than the last line', () => {
+  drills.start('run-pod');
+  type(run);
+  const { result } = type('k label po __POD__ -n __SPACE__ tier=__TIER__');
+  expect([result?.solution?.length, result?.isShorter]).toEqual([1, undefined]);
+  drills.start('pods-wide');
+  type('k get po -o wide --show-labels > /opt/drill/out.txt');
+  expect(type('k -n __SPACE__ get po -o wide --show-labels > /opt/drill/out.txt').result).not.toHaveProperty(
+    'solution',
+  );
+});
+
 it('shows the JSONPath to a user who copied the value', () => {
   drills.start('jsonpath-pod-ip');
   const { stdout } = store.drillSlot.withCluster((cluster) =>
@@ -242,6 +254,16 @@ describe('a sprint', () => {
     expect(drills.start('sprint', 7).goal).toBe(goal);
   });
 
+  it('has at most three answer files and one explain, unless its seed is chosen', () => {
+    const count = (ids: readonly string[], pattern: RegExp): number =>
+      ids.filter((id) => pattern.test(findDrill(id).solution.join())).length;
+    const sprints = Array.from({ length: 50 }, (_, seed) => drills.plan('sprint', seed).ids);
+    expect(Math.max(...sprints.map((ids) => count(ids, /\/opt\/drill|> /)))).toBe(3);
+    expect(Math.max(...sprints.map((ids) => count(ids, / explain /)))).toBe(1);
+    expect(new Set(sprints.map(String)).size).toBe(50);
+    expect(drills.plan('sprint', 451, true).ids.join(' ')).toMatchInlineSnapshot();
+  });
+
   it('does not count the time in which a command runs', () => {
     drills.start('sprint', 7);
     drills.startTimer();
@@ -253,24 +275,23 @@ describe('a sprint', () => {
   });
 
   it('sets a record only if all ten are solved without a chosen seed', ciTier, () => {
-    const play = (speed: number, { isSeedChosen = false, skips = 0 } = {}): string => {
-      const { variant } = drills.plan('sprint', 7);
+    const play = (speed: number, { isSeedChosen = false, skips = 0, length = 10 } = {}): string => {
+      const { variant } = drills.plan('sprint', 7, isSeedChosen);
       drills.start('sprint', 7, isSeedChosen);
       do {
         const { n, par } = drills.view();
         if (n <= skips) drills.giveUp();
         else type('SOLUTION', (par * 100) / speed, variant);
-      } while (drills.next());
+      } while (drills.view().n < length && drills.next());
       const round = drills.stop();
-      return renderSprint(
-        round,
-        round.sprint!,
-        { width: 78, theme: plainTheme, translations: loadTranslations('en') },
-        9,
-      ).join('\n');
+      const style = { width: 78, theme: plainTheme, translations: loadTranslations('en') };
+      const { score, drills: rows } = renderSprint(round, round.sprint!, style);
+      return [...score, ...rows.slice(0, 3)].join('\n');
     };
     expect(
-      [play(100), play(200, { isSeedChosen: true }), play(200, { skips: 1 }), play(125)].join('\n\n'),
+      [play(100), play(200, { isSeedChosen: true }), play(200, { skips: 1 }), play(300, { length: 1 }), play(125)].join(
+        '\n\n',
+      ),
     ).toMatchInlineSnapshot(`
       "▄█  ▄▀▀▄ ▄▀▀▄   ✓ Your first record
        █  █  █ █  █   Speed, where 100 is the target pace
@@ -312,7 +333,7 @@ describe('a sprint', () => {
     const old = { drill: 'dr-uncordon', at: now, done: true, time: 1000, keys: 9 };
     expect(computeDrillStatistics([...imported.drills, old])).toEqual({
       sprints: { count: 4, record: 125 },
-      accuracy: { right: 39, of: 40 },
+      accuracy: { right: 40, of: 41 },
     });
   });
 });

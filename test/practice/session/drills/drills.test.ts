@@ -310,7 +310,13 @@ it('reports an unknown or inactive drill in one line', () => {
 
 it('searches titles, goals and solutions', () => {
   const search = (query: string): string[] => searchDrills(session.drills.offers(), query).map(({ id }) => id);
-  expect(search('Probe  yaml')).toEqual(['dr-edit-readiness-probe', 'dr-edit-liveness-probe', 'dr-vim-repair-paste']);
+  expect(search('Probe  yaml')).toEqual([
+    'dr-generate-liveness-probe',
+    'dr-generate-readiness-probe',
+    'dr-edit-readiness-probe',
+    'dr-edit-liveness-probe',
+    'dr-vim-repair-paste',
+  ]);
   expect(search('--ignore-daemonsets')).toEqual(['dr-cordon-drain']);
 });
 

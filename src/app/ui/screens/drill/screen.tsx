@@ -11,6 +11,7 @@ import { Terminal } from '../../terminal/terminal.ts';
 import { renderNearMiss, renderVerdict, translateRoundTitle } from '../../text/drillFeedback.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderBar } from '../../text/glyphs.ts';
+import { formatSprintPace, renderSprintMarks } from '../../text/sprint.ts';
 import { formatDrillTitle } from '../../text/titles.ts';
 import { roundResultScreen } from '../results/round.tsx';
 import { sprintResultScreen } from '../results/sprint.tsx';
@@ -47,6 +48,11 @@ function advance({ shell, terminals, finish }: RoundContext): void {
 
 function showVerdict(context: RoundContext, panes: Panes, view: DrillView): void {
   const { app, shell } = context;
+  // The header of a sprint has the marks.
+  if (view.isSprint) {
+    advance(context);
+    return;
+  }
   const name = formatDrillTitle(app.deps.translations, view);
   const goesOn = view.phase === 'finished' && !shell.pauseForReading(view);
   // Below the next goal, the verdict must not look like that goal's.
@@ -56,7 +62,11 @@ function showVerdict(context: RoundContext, panes: Panes, view: DrillView): void
     render: (style) => {
       // A long diff scrolls, so that it does not replace the goal. Commands that must be typed are shown whole.
       const lines = renderVerdict(view, { ...style, theme: { ...style.theme, hasBoldNames: true } });
-      const essential = view.result?.solution?.some(({ diff }) => diff) ? 5 : lines.length;
+      const essential = [view.result?.solution, view.result?.correction?.right].some((shown) =>
+        shown?.some(({ diff }) => diff),
+      )
+        ? 5
+        : lines.length;
       return lines.map((line, index) => ({ lines: [line], rank: index < essential ? 0 : optionalRank }));
     },
   });
@@ -107,17 +117,23 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
 }
 
 /** The bar fills up until the target time. */
-function formatStatus(app: App, drill: DrillView): string {
+function formatStatus(app: App, drill: DrillView, { sprint }: DrillRound): string {
   const { theme } = app;
-  const position =
-    drill.remaining === undefined
+  const position = sprint
+    ? formatSprintPace(sprint, app.deps)
+    : drill.remaining === undefined
       ? `${drill.n}${theme.quiet(`/${drill.of}`)}`
       : app.translate('drill.timeLeft', { time: formatClockDuration(drill.remaining) });
   if (drill.phase !== 'solving' || drill.isWaiting) return theme.quiet('') + position;
   const fraction = drill.elapsed / (drill.par * 1000);
   const target = theme.quiet(`/ ${app.translate('drill.seconds', { seconds: drill.par })}`);
-  const bar = renderBar(fraction, app.size.columns < 80 ? 4 : 14, theme, fraction > 1 ? theme.warning : theme.accent);
-  return `${bar} ${String(Math.floor(drill.elapsed / 1000)).padStart(2)} ${target}   ${position}`;
+  const bar = renderBar(
+    fraction,
+    app.size.columns < (sprint ? 100 : 80) ? 4 : 14,
+    theme,
+    fraction > 1 ? theme.warning : theme.accent,
+  );
+  return `${bar} ${String(Math.floor(drill.elapsed / 1000)).padStart(2)} ${target}   ${position}`.trimEnd();
 }
 
 function Round({ context, initial }: { context: RoundContext; initial: { drill: DrillView; round: DrillRound } }) {
@@ -137,9 +153,9 @@ function Round({ context, initial }: { context: RoundContext; initial: { drill: 
   return (
     <WorkScreen
       {...{ terminals, panes }}
-      label={app.translate('work.labels.drills')}
-      title={translateRoundTitle(round, app.deps.translations)}
-      note={() => formatStatus(app, drill)}
+      label={app.translate(round.sprint ? 'work.labels.sprint' : 'work.labels.drills')}
+      title={round.sprint ? renderSprintMarks(round, app.theme) : translateRoundTitle(round, app.deps.translations)}
+      note={() => formatStatus(app, drill, round)}
       task={{ markdown, render: (style) => renderTaskLines(lead, markdown, style) }}
       isPaused={shell.isPaused}
       onCommand={(line, keys) => runReportingErrors(app, () => grade(context, panes, line, keys))}
@@ -161,7 +177,7 @@ export function drillScreen(app: App): AppScreen {
     app.closeWork();
     const round = drills.stop();
     if (round.results.length === 0) app.navigate('drills');
-    else app.show(round.sprint ? sprintResultScreen(round, round.sprint) : roundResultScreen(app, round));
+    else app.show(round.sprint ? sprintResultScreen(app, round, round.sprint) : roundResultScreen(app, round));
     app.terminalLeft();
   };
   const { changed, handOver } = app;

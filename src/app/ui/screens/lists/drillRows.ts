@@ -8,13 +8,14 @@ import { renderBar, renderMark } from '../../text/glyphs.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { alignRight } from '../../text/width.ts';
 
-/** Each item is the name of a round: a drill, a group, `sprint`, `mixed`, `final-check`, or `missed`. */
+/** Each item is the name of a round: a drill, a group, `sprint`, `mixed`, or `final-check`. */
 type DrillListRow = ListRow<string>;
 
 interface DrillListState {
   readonly offers: readonly DrillSummary[];
   readonly openGroups: readonly string[];
   readonly query: string;
+  readonly sprintRecord: number | null;
 }
 
 function markOf({ missed, isDue, runs }: DrillSummary, { theme }: TextStyle): string | undefined {
@@ -36,24 +37,32 @@ function formatGroupProgress(offers: readonly DrillSummary[], { theme, translati
   return renderBar(done / offers.length, 11, theme) + theme.quiet(count);
 }
 
-function roundRows(offers: readonly DrillSummary[], { translations }: TextStyle): DrillListRow[] {
+function roundRows({ offers, sprintRecord: record }: DrillListState, { translations }: TextStyle): DrillListRow[] {
   const count = offers.filter((offer) => offer.missed).length;
-  const row = (item: string, right: string): DrillListRow => ({
-    cells: [translations.format(`drills.groups.${item}`), right],
+  const row = (item: string, ...notes: (string | false)[]): DrillListRow => ({
+    cells: [translations.format(`drills.groups.${item}`), notes.filter(Boolean).join(' · ')],
     isSpanning: true,
     item,
   });
   return [
-    row('sprint', translations.format('drills.count', { count: sprintRound.length })),
-    row('mixed', translations.format('drills.mixedDuration')),
+    row(
+      'sprint',
+      record !== null && translations.format('sprint.shortRecord', { record }),
+      translations.format('drills.count', { count: sprintRound.length }),
+    ),
+    row(
+      'mixed',
+      count > 0 && translations.format('drills.missedCount', { count }),
+      translations.format('drills.mixedDuration'),
+    ),
     row(finalCheckItem.id, translations.format('finalCheck.duration', finalCheckItem)),
-    ...(count > 0 ? [row('missed', translations.format('drills.count', { count }))] : []),
     { cells: [] },
   ];
 }
 
 /** A search shows the matching drills, with their groups as headings. */
-export function listRows({ offers, openGroups, query }: DrillListState, style: TextStyle): DrillListRow[] {
+export function listRows(state: DrillListState, style: TextStyle): DrillListRow[] {
+  const { offers, openGroups, query } = state;
   const matches = searchDrills(offers, query);
   const groups = Object.keys(drillGroups).flatMap((group): DrillListRow[] => {
     const own = matches.filter((offer) => offer.group === group);
@@ -65,5 +74,5 @@ export function listRows({ offers, openGroups, query }: DrillListState, style: T
     const cells = [`${isOpen ? '▾' : '▸'} ${title}`, formatGroupProgress(own, style)];
     return [{ cells, isSpanning: true, item: group }, ...drills];
   });
-  return query === '' ? [...roundRows(offers, style), ...groups] : groups;
+  return query === '' ? [...roundRows(state, style), ...groups] : groups;
 }

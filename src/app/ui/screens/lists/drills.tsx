@@ -45,7 +45,13 @@ function summarize(app: App, offers: readonly DrillSummary[], query: string): st
   return app.translate('drills.summary', { total, done, due: offers.filter(({ isDue }) => isDue).length });
 }
 
-function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRound: string | undefined }) {
+interface DrillsProps {
+  offers: readonly DrillSummary[];
+  lastRound: string | undefined;
+  sprintRecord: number | null;
+}
+
+function Drills({ offers, lastRound, sprintRecord }: DrillsProps) {
   const app = useApp();
   const groupOf = (name = ''): string => offers.find(({ id }) => id === name)?.group ?? name;
   const [openGroups, setOpenGroups] = useState<readonly string[]>(
@@ -54,7 +60,7 @@ function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRo
   const [chosen, setChosen] = useState(lastRound);
   const search = useSearch(() => setChosen(undefined));
   const { query } = search;
-  const rows = listRows({ offers, openGroups, query }, app.textStyle(app.size.columns));
+  const rows = listRows({ offers, openGroups, query, sprintRecord }, app.textStyle(app.size.columns));
   const items = rows.flatMap(({ item }) => item ?? []);
   const selected = items.find((item) => item === chosen) ?? items[0];
   useUpcoming(selected === undefined ? undefined : { kind: 'round', name: selected, drawnAt: app.upcoming.drawnAt });
@@ -98,7 +104,10 @@ function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRo
 }
 
 export function drillsScreen({ session: { drills }, deps }: App): AppScreen {
-  const { lastRound } = drills;
+  const [lastRound, sprintRecord] = [
+    drills.lastRound === 'missed' ? 'mixed' : drills.lastRound,
+    drills.readSprintRecord(),
+  ];
   const offers = drills.offers().map((offer) => ({ ...offer, title: formatDrillTitle(deps.translations, offer) }));
-  return { view: () => <Drills offers={offers} lastRound={lastRound} /> };
+  return { view: () => <Drills offers={offers} lastRound={lastRound} sprintRecord={sprintRecord} /> };
 }

@@ -9,7 +9,12 @@ import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { formatVerificationTitle, renderPlantedMistake, renderVerification } from '../../text/finalCheck.ts';
+import {
+  formatOutcome,
+  formatVerificationTitle,
+  renderPlantedMistake,
+  renderVerification,
+} from '../../text/finalCheck.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { alignLeftRight } from '../../text/width.ts';
 import { disputeAction } from '../lab/dispute.ts';
@@ -17,33 +22,43 @@ import { renderChecks } from '../lab/help.ts';
 import { openFinalCheck } from '../lab/start.ts';
 import { joinParts } from '../work/fit.ts';
 import { allChecksAction } from './hints.tsx';
-import { nextPlanRow } from './next.tsx';
+import { listPlanRows, type NextRow, useNextPanel } from './next.tsx';
 
-function FinalCheckResult({ report, actions }: { report: FinalCheckReport; actions: readonly Action[] }) {
+interface FinalCheckResultProps {
+  report: FinalCheckReport;
+  /** The next item of today's list, if Enter opens it. */
+  planned: readonly NextRow[];
+  actions: readonly Action[];
+}
+
+function FinalCheckResult({ report, planned, actions }: FinalCheckResultProps) {
   const app = useApp();
+  const next = useNextPanel(planned, false);
   useUpcoming({ kind: 'round', name: finalCheckItem.id, drawnAt: app.upcoming.drawnAt });
   const { outcome, score, open, recent } = report;
   const [narrow, style] = [app.textStyle(app.size.columns - 4), app.textStyle(app.size.columns - 2)];
   const mark = renderMark(score.passed ? 'passed' : 'failed', app.theme);
-  const verdict = `${mark} ${app.theme.strong(app.translate(`finalCheck.outcomes.${outcome}`))}`;
+  const verdict = `${mark} ${app.theme.strong(formatOutcome(report, style))}`;
   const tally = recent.of > 1 ? app.translate('finalCheck.recent', recent) : '';
   const summary = ['', alignLeftRight(verdict, tally, narrow.width), ...renderPlantedMistake(report, narrow)];
   // The checks explain lost points that the verification does not show.
-  const needsChecks = !score.passed && (outcome === 'found' || !report.difference);
+  const needsChecks = !score.passed && ((outcome === 'broken' && !report.wasRight) || !report.difference);
   const checks = needsChecks ? [...joinParts(renderChecks(score.results, { isDiagnosed: false }, style)), ''] : [];
   const lines = [...checks, ...renderVerification(report, style)];
-  const scroll = useScroll(lines.length, Math.max(1, bodyHeight(app.size) - summary.length - panelRows));
+  const height = bodyHeight(app.size) - summary.length - panelRows - (planned.length > 0 ? next.height : 0);
+  const scroll = useScroll(lines.length, Math.max(1, height));
   return (
     <Screen label={app.translate('work.labels.finalCheck')} isGraded title={open.lab.title} actions={actions}>
       <Lines lines={summary} marginLeft={2} />
       <Panel title={formatVerificationTitle(report, style)} note={scroll.position}>
         <ScrollView lines={lines} scroll={scroll} />
       </Panel>
+      {planned.length > 0 && next.panel}
     </Screen>
   );
 }
 
-/** Enter continues today's list if the final check was on it, and otherwise starts another one. */
+/** Enter continues today's list if the user opened the final check from it, and otherwise starts another one. */
 export function submitFinalCheck(app: App, revealSolution: () => void): LabScore {
   const { session } = app;
   const isPlanned = session.progress.plan().items.some((item) => item.id === finalCheckItem.id && isPending(item));
@@ -56,9 +71,10 @@ export function submitFinalCheck(app: App, revealSolution: () => void): LabScore
       app.work('lab', id);
       then?.();
     });
+  const planned = isPlanned ? listPlanRows(app, finalCheckItem) : [];
   const actions: Action[] = [
-    isPlanned
-      ? enterAction(nextPlanRow(app, finalCheckItem).run, 'result.next')
+    planned[0]
+      ? enterAction(planned[0].run, 'result.next')
       : enterAction(() => openFinalCheck(app), 'drill.finalCheck'),
     { name: 'lab.solution', key: 'solution', priority: 7, run: () => resume(revealSolution) },
     allChecksAction(app, report.score.results),
@@ -66,7 +82,10 @@ export function submitFinalCheck(app: App, revealSolution: () => void): LabScore
     { name: 'result.terminal', keys: ['tab'], priority: 6, run: () => resume() },
     backAction(() => app.returnToOrigin()),
   ];
-  app.show({ parent: app.screen, view: () => <FinalCheckResult report={report} actions={actions} /> });
+  app.show({
+    parent: app.screen,
+    view: () => <FinalCheckResult report={report} planned={planned} actions={actions} />,
+  });
   // A second Enter was meant for the question or the prompt.
   app.terminalLeft();
   return report.score;

@@ -41,6 +41,10 @@ export function nextPlanRow(app: App, left: Pick<PlanItem, 'kind' | 'id'>): Next
   };
 }
 
+/** Empty within Drills, where Enter always means more of the same. */
+export const listPlanRows = (app: App, left: Pick<PlanItem, 'kind' | 'id'>): NextRow[] =>
+  app.origin === 'drills' ? [] : [nextPlanRow(app, left)];
+
 /** Returns the panel, its height, and the action of Enter. */
 export function useNextPanel(rows: readonly NextRow[], isFocused = true) {
   const app = useApp();

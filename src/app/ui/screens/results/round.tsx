@@ -1,4 +1,5 @@
-// The result of a round of drills: each time against its target, and a shorter command for the worst drill.
+// The result of a round of drills: each time against its target, the wrong lines with the right ones, and a
+// shorter command.
 import type { DrillResult, DrillRound } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
@@ -6,13 +7,8 @@ import { useApp } from '../../frame/hooks.ts';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
-import {
-  describeAccuracy,
-  markOfDrill,
-  renderRoundTotals,
-  renderSolution,
-  translateRoundTitle,
-} from '../../text/drillFeedback.ts';
+import { renderCorrection, renderSolution, renderTip } from '../../text/drillCommands.ts';
+import { describeAccuracy, markOfDrill, renderRoundTotals, translateRoundTitle } from '../../text/drillFeedback.ts';
 import { formatSpokenDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { renderTargetBar, targetColumnOf } from '../../text/scales.ts';
@@ -20,7 +16,7 @@ import type { TextStyle } from '../../text/textStyle.ts';
 import { formatDrillTitle } from '../../text/titles.ts';
 import { alignRight, fitToWidth, widthOf } from '../../text/width.ts';
 import { startDrills } from '../drill/start.ts';
-import { type NextRow, nextPlanRow, useNextPanel } from './next.tsx';
+import { listPlanRows, type NextRow, useNextPanel } from './next.tsx';
 import { describeTime, ResultSummary, type Summary } from './summary.tsx';
 
 const timeWidth = 10;
@@ -30,10 +26,10 @@ const maxTableWidth = 110;
 const countExtraKeys = ({ done, keys, fewestKeys }: DrillResult): number | undefined =>
   done && fewestKeys !== undefined ? Math.max(0, keys - fewestKeys) : undefined;
 
-/** Skipped and corrected drills come first, and then those that took the largest share of their target. */
+/** Corrected and skipped drills come first, and then those that took the largest share of their target. */
 const rankByNeed = (results: readonly DrillResult[]): DrillResult[] =>
   results.toSorted(
-    (a, b) => Number(a.done) - Number(b.done) || Number(!a.slips) - Number(!b.slips) || b.time / b.par - a.time / a.par,
+    (a, b) => Number(!a.slips) - Number(!b.slips) || Number(a.done) - Number(b.done) || b.time / b.par - a.time / a.par,
   );
 
 function createTable({ theme, translations, width: available }: TextStyle) {
@@ -60,10 +56,8 @@ function createTable({ theme, translations, width: available }: TextStyle) {
 
 /** The command of one drill, if it fits in a row. The details have the others. */
 function renderShorter(result: DrillResult, { theme, translations, width }: TextStyle): string[] {
-  const { done, solution = [] } = result;
-  const label = theme.quiet(
-    translations.format(done && countExtraKeys(result) !== 0 ? 'result.shorter' : 'report.solution'),
-  );
+  const { isShorter, solution = [] } = result;
+  const label = theme.quiet(translations.format(isShorter ? 'result.shorter' : 'report.solution'));
   const rows = solution.map(({ text }) => `    ${label} ${theme.code(text)}`);
   return rows.length === 1 && !solution[0]?.diff && widthOf(rows.join('')) <= width ? rows : [];
 }
@@ -72,35 +66,42 @@ function renderShorter(result: DrillResult, { theme, translations, width }: Text
 function renderDrills({ results }: DrillRound, height: number, style: TextStyle): string[] {
   const { heading, renderRow } = createTable(style);
   const ranked = rankByNeed(results);
-  const worst = ranked.find((result) => renderShorter(result, style).length > 0);
-  const room = height - 1 - (worst ? 1 : 0);
-  const shown = ranked.slice(0, results.length > room ? Math.max(0, room - 1) : room);
+  const worst = ranked.find((result) => !result.correction && renderShorter(result, style).length > 0);
+  const blocks = ranked.map((result) => {
+    const advice = result === worst ? renderShorter(result, style) : renderCorrection(result, style);
+    // The details have a correction that is too long.
+    return { result, rows: [renderRow(result), ...(advice.length + 3 <= height ? advice : [])] };
+  });
+  const countRows = (length: number): number => blocks.slice(0, length).flatMap(({ rows }) => rows).length;
+  const room = countRows(blocks.length) < height ? height - 1 : height - 2;
+  const shown = blocks.filter((_, index) => countRows(index + 1) <= room);
   const count = results.length - shown.length;
   return [
     heading,
-    ...results
-      .filter((result) => shown.includes(result))
-      .flatMap((result) => [renderRow(result), ...(result === worst ? renderShorter(result, style) : [])]),
+    ...results.flatMap((one) => shown.find(({ result }) => result === one)?.rows ?? []),
     ...(count > 0 ? [`  ${style.theme.quiet(style.translations.format('result.moreDrills', { count }))}`] : []),
   ];
 }
 
-export function renderRoundDetails(round: DrillRound, style: TextStyle): string[] {
+function renderRoundDetails(round: DrillRound, style: TextStyle): string[] {
   const { heading, renderRow } = createTable(style);
   const rows = round.results.flatMap((result) => {
-    const solution = renderSolution(result, style);
+    const solution = result.correction
+      ? [...renderCorrection(result, style), ...renderTip(result, style)]
+      : renderSolution(result, style);
     return [renderRow(result), ...solution, ...(solution.length > 0 ? [''] : [])];
   });
   return ['', ...renderRoundTotals(round, style), '', heading, ...rows];
 }
 
 /** An earlier round is comparable only if it had the same drills and solved them all. */
-function summarize(app: App, { name, results, totals, earlier }: DrillRound): Summary {
+function summarize(app: App, { name, results, totals, earlier, unplayed }: DrillRound): Summary {
   const solved = results.filter(({ done }) => done);
   const time = solved.reduce((sum, result) => sum + result.time, 0);
   const target = solved.reduce((sum, { par }) => sum + par * 1000, 0);
-  const isComplete = totals.done > 0 && totals.done === totals.attempted;
-  const isRepeatable = !['mixed', 'missed', 'sprint'].includes(name);
+  const attempted = totals.attempted + unplayed;
+  const isComplete = totals.done > 0 && totals.done === attempted;
+  const isRepeatable = !['mixed', 'missed'].includes(name);
   const times = earlier.flatMap((one) =>
     one.done === totals.done && one.attempted === one.done ? (one.time ?? []) : [],
   );
@@ -114,6 +115,7 @@ function summarize(app: App, { name, results, totals, earlier }: DrillRound): Su
   const best = isComplete && isRepeatable && times.length > 0 ? Math.min(...times) : undefined;
   const verdict = app.translate(`result.round.${mark}`, {
     ...totals,
+    attempted,
     time: formatSpokenDuration(time, app.deps.translations),
   });
   return {
@@ -144,7 +146,7 @@ function RoundResult({ round, rows }: { round: DrillRound; rows: readonly NextRo
   };
   const actions: Action[] = [
     next.action,
-    ...(round.name === 'missed' ? [] : [restart]),
+    ...(round.name === 'missed' || app.origin === 'drills' ? [] : [restart]),
     { name: 'result.commands', keys: ['tab'], priority: 6, run: showDetails },
     backAction(() => app.navigate('drills')),
   ];
@@ -169,6 +171,15 @@ export function roundResultScreen(app: App, round: DrillRound): AppScreen {
     title: app.translate('result.retryMissed', { count }),
     run: () => startDrills(app, round),
   };
-  const rows = [nextPlanRow(app, { kind: 'drill', id: round.name }), ...(count > 0 ? [retry] : [])];
+  // A mixed round begins with the drills that are still missed.
+  const repeated = round.name === 'missed' ? { name: 'mixed', title: round.title } : round;
+  const again: NextRow = {
+    kind: 'drill',
+    title: translateRoundTitle(repeated, app.deps.translations),
+    action: 'drill.again',
+    run: () => startDrills(app, repeated.name),
+  };
+  const [first = again] = listPlanRows(app, { kind: 'drill', id: round.name });
+  const rows = [first, ...(count > 0 && (first !== again || round.results.length > 1) ? [retry] : [])];
   return { view: () => <RoundResult round={round} rows={rows} /> };
 }

@@ -1,33 +1,40 @@
 // The result of a sprint. Enter starts another one, which is prepared while the user reads.
 import type { DrillRound, SprintScore } from '#practice/session/index.ts';
-import type { AppScreen } from '../../context.ts';
+import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useUpcoming } from '../../frame/hooks.ts';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
+import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderSprint } from '../../text/sprint.ts';
+import { renderSprint, renderSprintMarks } from '../../text/sprint.ts';
 import { startDrills } from '../drill/start.ts';
-import { renderRoundDetails } from './round.tsx';
+import { listPlanRows, type NextRow, useNextPanel } from './next.tsx';
 
-function SprintResult({ round, sprint }: { round: DrillRound; sprint: SprintScore }) {
+function SprintResult({ round, sprint, planned }: { round: DrillRound; sprint: SprintScore; planned: NextRow[] }) {
   const app = useApp();
   useUpcoming({ kind: 'round', name: round.name, drawnAt: app.upcoming.drawnAt });
-  const title = app.translate('drills.groups.sprint');
-  const showDetails = (): void =>
-    app.read({ title, lines: (width) => renderRoundDetails(round, app.textStyle(width)) });
+  const next = useNextPanel(planned, false);
+  const again = (): void => startDrills(app, round.name);
   const actions: Action[] = [
-    enterAction(() => startDrills(app, round.name), 'drill.sprint'),
-    { name: 'result.commands', keys: ['tab'], priority: 6, run: showDetails },
+    ...(planned.length > 0
+      ? [next.action, { name: 'drill.again', key: 'restart', priority: 7, run: again } satisfies Action]
+      : [enterAction(again, 'drill.again')]),
     backAction(() => app.navigate('drills')),
   ];
-  const lines = renderSprint(round, sprint, app.textStyle(app.size.columns - 2), bodyHeight(app.size) - 1);
+  const { score, drills } = renderSprint(round, sprint, app.textStyle(app.size.columns - 2));
+  const height = bodyHeight(app.size) - score.length - 2 - (planned.length > 0 ? next.height : 0);
+  const scroll = useScroll(drills.length, Math.max(1, height));
+  const [label, title] = [app.translate('work.labels.sprint'), renderSprintMarks(round, app.theme)];
   return (
-    <Screen label={app.translate('work.labels.drills')} title={title} actions={actions}>
-      <Lines lines={lines} marginTop={1} />
+    <Screen label={label} title={title} note={scroll.position} actions={actions}>
+      <Lines lines={['', ...score, '']} />
+      <ScrollView lines={drills} scroll={scroll} />
+      {planned.length > 0 && next.panel}
     </Screen>
   );
 }
 
-export const sprintResultScreen = (round: DrillRound, sprint: SprintScore): AppScreen => ({
-  view: () => <SprintResult round={round} sprint={sprint} />,
-});
+export function sprintResultScreen(app: App, round: DrillRound, sprint: SprintScore): AppScreen {
+  const planned = listPlanRows(app, { kind: 'drill', id: round.name });
+  return { view: () => <SprintResult round={round} sprint={sprint} planned={planned} /> };
+}

@@ -5,7 +5,7 @@ import type { OpenTutorial } from '#practice/session/index.ts';
 import type { Tutorial } from '#practice/labs/index.ts';
 import { commandsOf, formatStepHint, type StepView } from '#practice/session/labs/steps.ts';
 import type { App } from '../../context.ts';
-import { renderDiffLine } from '../../text/drillFeedback.ts';
+import { renderDiffLine } from '../../text/drillCommands.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
