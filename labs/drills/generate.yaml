@@ -16,7 +16,7 @@ drills:
   - id: dr-generate-emptydir
     skills: [volumes, manifests]
     title: new Pod with an emptyDir
-    par_seconds: 65
+    par_seconds: 70
     goal: In namespace `__SPACE__`, create a Pod `__POD__` with the image `nginx:1.29`. Mount an `emptyDir` volume named `__NAME__` at `__DIRECTORY__`.
     tip: 'Generate the manifest with `--dry-run=client -o yaml`. Align `volumeMounts` with `name`, and `volumes` with `containers`.'
     files:
@@ -80,7 +80,7 @@ drills:
   - id: dr-generate-resources
     skills: [resources, manifests]
     title: new Pod with resources
-    par_seconds: 60
+    par_seconds: 65
     goal: In namespace `__SPACE__`, create a Pod `__POD__` with the image `nginx:1.29`. Give it a CPU request of `__CPU__m` and a memory limit of `__MEMORY__Mi`.
     tip: 'Generate the manifest with `--dry-run=client -o yaml`. It already has `resources: {}`, so replace the braces instead of adding the field again.'
     files:
@@ -142,7 +142,7 @@ drills:
   - id: dr-generate-liveness-probe
     skills: [probes, manifests]
     title: new Pod with a probe
-    par_seconds: 60
+    par_seconds: 65
     goal: In namespace `__SPACE__`, create a Pod `__POD__` with the image `nginx:1.29`. Give it a TCP liveness probe for port 80 with an initial delay of __SECONDS__ seconds.
     tip: 'Generate the manifest with `--dry-run=client -o yaml`. Align `livenessProbe` with `name`. A probe cannot be added to an existing Pod.'
     files:
@@ -332,7 +332,7 @@ drills:
   - id: dr-generate-secret-env
     skills: [secrets, manifests]
     title: new Pod with a Secret key
-    par_seconds: 60
+    par_seconds: 70
     goal: In namespace `__SPACE__`, create a Pod `__POD__` with the image `nginx:1.29`. Set its environment variable `TOKEN` from the key `token` of the Secret `__APP__`.
     tip: 'Generate the manifest with `--dry-run=client -o yaml`. Align `env` with `name`.'
     files:
@@ -396,7 +396,7 @@ drills:
   - id: dr-generate-readiness-probe
     skills: [probes, manifests]
     title: new Deployment, probe
-    par_seconds: 65
+    par_seconds: 75
     goal: In namespace `__SPACE__`, create a Deployment `__APP__` with __COUNT__ replicas of `nginx:1.29`. Add a readiness probe that requests `/` on port 80 over HTTP every __SECONDS__ seconds.
     tip: 'Generate the manifest with `--dry-run=client -o yaml`. `periodSeconds` belongs to the probe, not to `httpGet`.'
     files:
@@ -480,7 +480,7 @@ drills:
   - id: dr-generate-configmap-volume
     skills: [configmaps, volumes, manifests]
     title: new Deployment, ConfigMap
-    par_seconds: 75
+    par_seconds: 85
     goal: In namespace `__SPACE__`, create a Deployment `__APP__` with __COUNT__ replicas of `nginx:1.29`. Mount the ConfigMap `__APP__` at `__DIRECTORY__` as a volume named `__NAME__`.
     tip: 'Generate the manifest with `--dry-run=client -o yaml`. `volumes` belongs to the Pod template, so align it with `containers`.'
     files:
@@ -563,7 +563,7 @@ drills:
   - id: dr-generate-toleration
     skills: [taints, manifests]
     title: new Deployment, toleration
-    par_seconds: 65
+    par_seconds: 70
     goal: In namespace `__SPACE__`, create a Deployment `__APP__` with __COUNT__ replicas of `nginx:1.29`. Tolerate the taint `team=__NAME__:NoSchedule`, which both worker nodes have.
     tip: 'Generate the manifest with `--dry-run=client -o yaml`. `tolerations` belongs to the Pod template, so align it with `containers`.'
     files:
@@ -646,7 +646,7 @@ drills:
   - id: dr-generate-sidecar
     skills: [pods, manifests]
     title: new Deployment, sidecar
-    par_seconds: 75
+    par_seconds: 80
     goal: In namespace `__SPACE__`, create a Deployment `__APP__` with __COUNT__ replicas of `nginx:1.29`. Add a sidecar container named `log` that runs `sleep 1d` in the image `busybox:1.36`.
     tip: 'Generate the manifest with `--dry-run=client -o yaml`. A sidecar is an init container with `restartPolicy: Always`.'
     files:

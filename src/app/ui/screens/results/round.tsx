@@ -22,6 +22,8 @@ import { describeTime, ResultSummary, type Summary } from './summary.tsx';
 const timeWidth = 10;
 const keysWidth = 12;
 const maxTableWidth = 110;
+/** The details have the rest of a longer correction, such as a diff. */
+const maxAdviceRows = 6;
 
 const countExtraKeys = ({ done, keys, fewestKeys }: DrillResult): number | undefined =>
   done && fewestKeys !== undefined ? Math.max(0, keys - fewestKeys) : undefined;
@@ -67,10 +69,13 @@ function renderDrills({ results }: DrillRound, height: number, style: TextStyle)
   const { heading, renderRow } = createTable(style);
   const ranked = rankByNeed(results);
   const worst = ranked.find((result) => !result.correction && renderShorter(result, style).length > 0);
+  const renderMore = (count: number): string =>
+    `  ${style.theme.quiet(style.translations.format('result.moreDrills', { count }))}`;
   const blocks = ranked.map((result) => {
     const advice = result === worst ? renderShorter(result, style) : renderCorrection(result, style);
-    // The details have a correction that is too long.
-    return { result, rows: [renderRow(result), ...(advice.length + 3 <= height ? advice : [])] };
+    const shown = advice.length > maxAdviceRows ? advice.slice(0, maxAdviceRows - 1) : advice;
+    const cut = advice.length - shown.length;
+    return { result, rows: [renderRow(result), ...shown, ...(cut > 0 ? [`  ${renderMore(cut)}`] : [])] };
   });
   const countRows = (length: number): number => blocks.slice(0, length).flatMap(({ rows }) => rows).length;
   const room = countRows(blocks.length) < height ? height - 1 : height - 2;
@@ -79,7 +84,7 @@ function renderDrills({ results }: DrillRound, height: number, style: TextStyle)
   return [
     heading,
     ...results.flatMap((one) => shown.find(({ result }) => result === one)?.rows ?? []),
-    ...(count > 0 ? [`  ${style.theme.quiet(style.translations.format('result.moreDrills', { count }))}`] : []),
+    ...(count > 0 ? [renderMore(count)] : []),
   ];
 }
 
