@@ -157,7 +157,7 @@ describe('an exam', () => {
 });
 
 it('runs a drill in a plain terminal', () => {
-  const lines = ['k uncordon controlplane', '?', 'k uncordon node02'];
+  const lines = ['k uncordon controlplane', 'k cordon node01', '?', 'k uncordon node02'];
   expect(
     type('cka-lab drill uncordon', `${lines.join('\n')}\n`),
   ).toBe(`Run commands to reach the goal. Enter \`?\` for the solution, or Ctrl-D to quit.
@@ -166,6 +166,8 @@ dr-uncordon, target 9 s
 Mark the node \`node02\` as schedulable again.
 candidate@base:~$ k uncordon controlplane
 node/controlplane already uncordoned
+candidate@base:~$ k cordon node01
+node/node01 cordoned
 × Not yet. Node node02: Expected: a schedulable node. Found: node02 is cordoned (spec.unschedulable is true).
 candidate@base:~$ ?
 Skipped. Type the solution once to continue:
@@ -177,6 +179,7 @@ node/node02 uncordoned
 
 uncordon: 0 of 1 done, 0 within target
 0 of 1 right the first time
+CORRECTION
 Missed: dr-uncordon
 These come first in the next round. To retry now, run \`cka-lab drill missed\`.
 => 1
@@ -185,11 +188,12 @@ These come first in the next round. To retry now, run \`cka-lab drill missed\`.
   expect(type('cka-lab drills')).toMatch(/dr-uncordon .* missed\n/);
 });
 
-it('promises no solution and no repetition in a sprint', () => {
+it('promises no solution in a sprint, and reports one that was abandoned', () => {
   const lines = type('cka-lab drill sprint --seed 1', '?\n').split('\n');
-  expect([lines[0], lines.at(-3)]).toEqual([
+  expect([lines[0], lines.find((line) => line.startsWith('× Ended')), lines.at(-2)]).toEqual([
     'Run commands to reach the goal. Enter `?` to skip it, or Ctrl-D to quit.',
-    'To retry now, run `cka-lab drill missed`.',
+    '× Ended after 1 of 10 drills',
+    '=> 1',
   ]);
 });
 

@@ -39,7 +39,10 @@ it('compares a round with the best complete one, and shows a shorter command for
   student.progress.setGoal({ experience: 'new' });
   const start = vi.spyOn(student.session.drills, 'start').mockImplementation(refuse);
   const { app, frame, type } = await openHome(student, 80, 24);
-  const results = [createDrillResult('patch svc', 14), createDrillResult('expose', 26, { keys: 51, solution, isShorter: true })];
+  const results = [
+    createDrillResult('patch svc', 14),
+    createDrillResult('expose', 26, { keys: 51, solution, isShorter: true }),
+  ];
   const earlier = [
     { attempted: 2, done: 1, inPar: 1, time: 9000 },
     { attempted: 2, done: 2, inPar: 0, time: 48_000 },

@@ -8,6 +8,7 @@ import { renderMarkdown } from './markdown.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { translateContent } from './titles.ts';
+import { widthOf } from './width.ts';
 
 type Paint = (text: string) => string;
 
@@ -110,7 +111,7 @@ function pairFileLines({
 }
 
 /** Lines to type, after a mark that says that they are right. */
-export const renderRightLines = (
+const renderRightLines = (
   lines: readonly SolutionLine[],
   style: TextStyle,
   lead = renderMark('passed', style.theme),
@@ -140,14 +141,13 @@ export function renderCorrection(result: DrillResult, style: TextStyle): string[
 
 /** The right line is enough for a drill with a wrong one. */
 export function renderAdvice(result: DrillResult, style: TextStyle): string[] {
-  const { done, correction, solution, isShorter } = result;
-  if (correction && (done || !pairFileLines(result))) return renderCorrection(result, style);
+  const { correction, solution, isShorter } = result;
+  if (correction) return renderCorrection(result, style);
   if (!solution) return [];
-  const label = style.translations.format(isShorter ? 'result.shorter' : 'report.solution');
+  const { theme, translations, width } = style;
+  const label = `  ${theme.quiet(`${translations.format(isShorter ? 'result.shorter' : 'report.solution')}:`)}`;
   const lines = solution.map((line) => ({ ...line, marks: [] }));
-  return [
-    ...renderCorrection(result, style),
-    `  ${style.theme.quiet(`${label}:`)}`,
-    ...renderRightLines(lines, style, ' '),
-  ];
+  const [first, ...others] = lines;
+  const row = first && others.length === 0 ? `${label} ${theme.code(first.text)}` : undefined;
+  return row !== undefined && widthOf(row) <= width ? [row] : [label, ...renderRightLines(lines, style, ' ')];
 }

@@ -261,7 +261,9 @@ describe('a sprint', () => {
     expect(Math.max(...sprints.map((ids) => count(ids, /\/opt\/drill|> /)))).toBe(3);
     expect(Math.max(...sprints.map((ids) => count(ids, / explain /)))).toBe(1);
     expect(new Set(sprints.map(String)).size).toBe(50);
-    expect(drills.plan('sprint', 451, true).ids.join(' ')).toMatchInlineSnapshot();
+    expect(drills.plan('sprint', 451, true).ids.join(' ')).toMatchInlineSnapshot(
+      `"dr-priorityclass dr-pods-wide dr-explain-probe dr-sa-token dr-jsonpath-taints dr-scale-statefulset dr-secret-generic dr-externalname dr-cp-from-pod dr-sort-restarts"`,
+    );
   });
 
   it('does not count the time in which a command runs', () => {
@@ -296,38 +298,37 @@ describe('a sprint', () => {
       "▄█  ▄▀▀▄ ▄▀▀▄   ✓ Your first record
        █  █  █ █  █   Speed, where 100 is the target pace
       ▄█▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time
-
-      ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
-
-      ✓ events --types                                                  20 s of 20 s
-        Shorter: k events -n canyon --types=Warning > /opt/drill/warn.txt
+      ✓ explain a probe                                                 30 s of 30 s
+        Shorter:
+          k explain po.spec.containers.startupProbe.timeoutSeconds \\
 
       ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   Seed 7: a chosen seed sets no record
         ▄▀ █  █ █  █   Speed, where 100 is the target pace
       ▄█▄▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time                   ▅█  2 sprints
-
-      ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
-
       ✓ events --types                                                  10 s of 20 s
         Shorter: k events -n canyon --types=Warning > /opt/drill/warn.txt
+      ✓ explain cj.spec                                                 15 s of 30 s
 
-      ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   9 of 10 solved, so no record is set
-        ▄▀ █  █ █  █   Speed, where 100 is the target pace
-      ▄█▄▄ ▀▄▄▀ ▀▄▄▀   9 of 10 right the first time                   ▅██  3 sprints
+      × Only 9 of 10 solved
+      Solve all 10 to get a speed
+      9 of 10 right the first time
+      × explain a probe                                                      skipped
+        Solution:
+          k explain po.spec.containers.startupProbe.timeoutSeconds \\
 
-      × ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
-
-      × events --types                                                   0 s of 20 s
-        Solution: k events -n canyon --types=Warning > /opt/drill/warn.txt
+      × Ended after 1 of 10 drills
+      Solve all 10 to get a speed
+      1 of 10 right the first time
+      ✓ explain a probe                                                 10 s of 30 s
+        Shorter:
+          k explain po.spec.containers.startupProbe.timeoutSeconds \\
 
       ▄█  ▄▀▀▄ █▀▀▀   ✓ A new record, 25 more than before
        █    ▄▀ ▀▀▀▄   Speed, where 100 is the target pace
-      ▄█▄ ▄█▄▄ ▀▄▄▀   10 of 10 right the first time                  ▅██▅  4 sprints
-
-      ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
-
-      ✓ events --types                                                  16 s of 20 s
-        Shorter: k events -n canyon --types=Warning > /opt/drill/warn.txt"
+      ▄█▄ ▄█▄▄ ▀▄▄▀   10 of 10 right the first time                   ▅█▅  3 sprints
+      ✓ explain a probe                                                 24 s of 30 s
+        Shorter:
+          k explain po.spec.containers.startupProbe.timeoutSeconds \\"
     `);
     const imported = parseProgressExport(formatProgressExport(store.readProgress()), 'progress.json');
     const old = { drill: 'dr-uncordon', at: now, done: true, time: 1000, keys: 9 };

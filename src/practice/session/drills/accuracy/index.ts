@@ -8,7 +8,7 @@ import { findMistake, findRetractedLine, findSurplusChange, isUnsolvable } from 
 import { hasWritten, listAcceptedWrites, listWrittenFiles } from './steps.ts';
 import type { AnswerStep, DrillSlip, DrillTask } from './types.ts';
 
-export type { DrillMistake, DrillSlip } from './types.ts';
+export type { DrillSlip } from './types.ts';
 
 export class AnswerHistory {
   /** In the order in which they were typed. The drill is right the first time if there are none. */
