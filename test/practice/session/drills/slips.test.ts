@@ -49,7 +49,7 @@ function injectSlips(drill: Drill): string[] {
   const { solution } = fillLab(drill);
   const values = Object.entries(drawValues(drill, 0)).flatMap(([name, value]) => {
     const other = [1, 2, 3].map((run) => drawValues(drill, run)[name]).find((each) => each !== value);
-    if (other === undefined) return [];
+    if (other === undefined || other === '' || value === '') return [];
     const script = fillLab(drill, { [name]: other }).solution;
     // A file that is named after the object keeps its name, so that there is only one slip.
     const inSameFile = ['yaml', 'jwt'].reduce(
@@ -64,8 +64,11 @@ function injectSlips(drill: Drill): string[] {
     solution.replace(/(?<= \/(opt\/drill|tmp|srv)\/)[\w-]+/g, 'other'),
     solution.replaceAll(' /opt/drill/', ' ~/'),
   ];
-  return [...new Set([...places, ...values])].filter((script) => script !== solution);
+  return [...new Set([...places, ...values])].filter((script) => script !== solution && !isIneffective(script));
 }
+
+/** The packages of the other node are already held, so this slip changes nothing. */
+const isIneffective = (script: string): boolean => script.includes('apt-mark hold');
 
 function listNoise(drill: Drill): string[] {
   const writes = splitScript(fillLab(drill).solution).filter((line) =>

@@ -5,6 +5,7 @@ import { fileAt, writeFile } from '#linux/host/index.ts';
 import { compareLines } from '../../../diagnosis/compare/values.ts';
 import { baseNameOf, findHost, maxComparedLength } from '../../../diagnosis/files.ts';
 import { forkCluster } from '../../../diagnosis/scripts.ts';
+import type { CheckSpec } from '../../../labs/checks/kind.ts';
 import { isSamePath, isUserFile } from './steps.ts';
 import { listFailedChecks, loadRightAnswer } from './trial.ts';
 import type { AnswerStep, DrillMistake, DrillTask, HostPath } from './types.ts';
@@ -15,15 +16,14 @@ export function readText(state: ClusterState, { host, path }: HostPath): string 
   return file?.directory ? undefined : file?.text;
 }
 
+const namesFile = (checks: readonly CheckSpec[], { path }: HostPath): boolean =>
+  new RegExp(`["/]${baseNameOf(path).replace(/\W/g, '\\$&')}[\\\\" ]`).test(JSON.stringify(checks));
+
 /** The files of the right answer that a check names, and those that configure a host. */
-function listAnswerFiles(task: DrillTask): HostPath[] {
-  const checks = JSON.stringify(task.lab.checks);
-  return loadRightAnswer(task).files.filter(({ path }) =>
-    isUserFile(path)
-      ? new RegExp(`["/]${baseNameOf(path).replace(/\W/g, '\\$&')}[\\\\" ]`).test(checks)
-      : path.startsWith('/etc/'),
+const listAnswerFiles = (task: DrillTask): HostPath[] =>
+  loadRightAnswer(task).files.filter((file) =>
+    isUserFile(file.path) ? namesFile(task.lab.checks, file) : file.path.startsWith('/etc/'),
   );
-}
 
 /** Words, and line breaks with their indentation. */
 const splitWords = (text: string): string[] => `\n${text}`.match(/\n[ \t]*(?=\S)|\S+/g) ?? [];
@@ -93,9 +93,11 @@ export function findFileMistake(task: DrillTask, step: AnswerStep, hasGained: bo
   if (step.files.length === 0) return undefined;
   const answers = listAnswerFiles(task);
   const written = step.files.filter((file) => answers.some((answer) => isSamePath(answer, file)));
+  const failed = task.lab.checks.filter(({ id }) => step.failed.includes(id));
+  const isAccepted = (file: HostPath): boolean => hasGained && !namesFile(failed, file);
   const mistakes =
     written.length > 0
-      ? written.map((file) => (hasGained ? undefined : judgeAnswerFile(task, step, file)))
+      ? written.map((file) => (isAccepted(file) ? undefined : judgeAnswerFile(task, step, file)))
       : step.files.flatMap((file) => answers.map((answer) => findMisplacedAnswer(task, step, file, answer)));
   return mistakes.find(Boolean);
 }
