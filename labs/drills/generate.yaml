@@ -362,7 +362,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.spec.containers.exists(c, shortImage(c.image) == "nginx:1.29")', expect: 'the image nginx:1.29', found: 'object.spec.containers.map(c, c.image)'}
-          - {that: 'env(object.spec.containers[0]).exists(e, e.name == "TOKEN" && e.secret == "__APP__" && e.key == "token")', expect: TOKEN from the key token of Secret __APP__, found: 'env(object.spec.containers[0])'}
+          - {that: 'env(object.spec.containers[0]).exists(e, e.name == "TOKEN" && e.secret == "__APP__" && e.key == "token")', expect: TOKEN from the key token of Secret __APP__, found: 'env(object.spec.containers[0]).map(e, e.name + (e.secret == "" ? " without a Secret" : " from the key " + e.key + " of Secret " + e.secret))'}
     solution:
       - kubectl run __POD__ -n __SPACE__ --image=nginx:1.29 --dry-run=client -o yaml > p.yaml
       - vim p.yaml
@@ -602,7 +602,7 @@ drills:
         conditions:
           - {that: 'object.spec.template.spec.containers.exists(c, shortImage(c.image) == "nginx:1.29")', expect: 'the image nginx:1.29', found: 'object.spec.template.spec.containers.map(c, c.image)'}
           - {that: object.spec.replicas == __COUNT__, expect: __COUNT__ replicas}
-          - {that: 'tolerations(object.spec.template).exists(t, t.key == "team")', expect: a toleration for the key team, found: '"no such toleration"'}
+          - {that: 'tolerations(object.spec.template).exists(t, t.?key.orValue("") == "team" && (t.?operator.orValue("") == "Exists" || t.?value.orValue("") == "__NAME__"))', expect: a toleration for team=__NAME__, found: 'tolerations(object.spec.template).map(t, t.?key.orValue("") + "=" + t.?value.orValue(""))'}
           - {that: rolloutComplete(object), expect: all replicas available, found: describeRollout(object)}
     solution:
       - kubectl create deploy __APP__ -n __SPACE__ --image=nginx:1.29 --replicas=__COUNT__ --dry-run=client -o yaml > d.yaml
