@@ -17,7 +17,7 @@ export function readText(state: ClusterState, { host, path }: HostPath): string 
 }
 
 const namesFile = (checks: readonly CheckSpec[], { path }: HostPath): boolean =>
-  new RegExp(`["/]${baseNameOf(path).replace(/\W/g, '\\$&')}[\\\\" ]`).test(JSON.stringify(checks));
+  new RegExp(`["/]${baseNameOf(path).replace(/\W/g, '\\$&')}(?![\\w.-])`).test(JSON.stringify(checks));
 
 /** The files of the right answer that a check names, and those that configure a host. */
 const listAnswerFiles = (task: DrillTask): HostPath[] =>
