@@ -61,7 +61,7 @@ function findMisplacedObject(task: DrillTask, write: WriteRequest, created: Kube
 }
 
 /** Whether the user has a file from which to create the object again. */
-export const hasManifest = (state: ClusterState, { kind, name }: WriteRequest): boolean =>
+const hasManifest = (state: ClusterState, { kind, name }: WriteRequest): boolean =>
   allMachines(state).some(({ files }) =>
     Object.entries(files).some(
       ([path, { text }]) =>

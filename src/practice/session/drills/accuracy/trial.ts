@@ -37,7 +37,7 @@ export const listFailedChecks = ({ lab, before }: DrillTask, cluster: Cluster): 
   );
 
 /** What the solution writes. */
-export interface RightAnswer {
+interface RightAnswer {
   state: ClusterState;
   lines: readonly CommandEffects[];
   writes: readonly WriteRequest[];
