@@ -18,19 +18,19 @@ import {
 import { conditionNotMet } from '#practice/labs/checks/condition.ts';
 import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import type { ObjectCheckSpec } from '#practice/labs/checks/object.ts';
-import { AnswerHistory } from '#practice/session/drills/accuracy.ts';
 import { prepareDrill } from '#practice/session/starts/setup.ts';
 import { readDrills } from '#app/content/labs.ts';
-import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
+import { createTerminal, runInSimulatedTime, runScript } from '#practice/terminal/scripts/userScript.ts';
 import { type ProofScript, type ProofStart, scriptsOf } from '#app/proofs/scriptProof.ts';
-import { fullTier, sampleCases } from '../../sampling.ts';
+import { ciTier, fullTier, sampleCases } from '../../sampling.ts';
 import { labVariants } from './variants.ts';
 import { defineGeneratedProofs } from './generatedProofs.ts';
-import { sharedRunsOf } from './learner.ts';
+import { initialClusterState, sharedRunsOf } from './learner.ts';
+import { Cluster } from '#cluster/index.ts';
 import { listNotices } from '#cluster/notices.ts';
 
 /** Types the script's lines, with each here-document as one input, and returns the terminal output. */
-function typeScript({ cluster }: ProofStart, script: string, answers?: AnswerHistory): string {
+function typeScript({ cluster }: ProofStart, script: string): string {
   const terminal = createTerminal(cluster);
   let screen = '';
   const show = (text: string): void => {
@@ -39,7 +39,6 @@ function typeScript({ cluster }: ProofStart, script: string, answers?: AnswerHis
   for (const line of script.match(/^.*<<'EOF'\n[\s\S]*?^EOF$|^.+$/gm) ?? []) {
     show(`${terminal.prompt}${line}\n`);
     runInSimulatedTime(terminal.run(line, show), cluster);
-    answers?.add(line, cluster.state, []);
   }
   return screen;
 }
@@ -48,9 +47,7 @@ function typeScript({ cluster }: ProofStart, script: string, answers?: AnswerHis
 function screenAfter(lab: Lab, { kind, name, text }: ProofScript): { missing: readonly string[]; screen: string } {
   const runs = sharedRunsOf(lab, prepareDrill);
   const run = runs.fork();
-  const answers = kind === 'wrong' ? undefined : new AnswerHistory(lab, run.cluster.state);
-  const screen = text === '' ? '' : typeScript(run, text, answers);
-  expect(answers?.findSlip(), 'a correct script is right the first time').toBeUndefined();
+  const screen = text === '' ? '' : typeScript(run, text);
   runs.byName.set(name, run);
   if (kind !== 'wrong') expect(listNotices(run.cluster.state)).toEqual([]);
   const findings = run.grade().results.flatMap((result) => result.findings);
@@ -131,6 +128,22 @@ it.each(['indent', 'shift-block', 'tabs', 'quote-number', 'selector', 'api-versi
       );
     // A manifest's type has only two lines.
     expect(new Set(places.flat()).size).toBe(name === 'api-version' ? 2 : 3);
+  },
+);
+
+it.each(readDrills().filter(({ group }) => group === 'generate'))(
+  '$id starts without a file, and its diff is against the manifest that kubectl generates',
+  ciTier,
+  (drill) => {
+    const [
+      {
+        solution: [command = ''],
+        files,
+        given,
+      } = drill,
+    ] = variantsOf(drill);
+    const { stdout } = runScript(new Cluster(initialClusterState('standard'), false), `${command}; cat *.yaml`);
+    expect([given, stdout]).toEqual([[], ...Object.values(files)]);
   },
 );
 

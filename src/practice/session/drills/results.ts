@@ -1,16 +1,17 @@
 // Builds the result of a drill, its saved run, and the summary of its round.
 import type { DrillRun } from '../../progress/index.ts';
 import { worksOffline } from '../../labs/index.ts';
-import { findSprintRecord, isMiss, listSprints, sprintRound } from '../../progress/study/index.ts';
+import { computeSpeed, findSprintRecord, isMiss, sprintRound } from '../../progress/study/index.ts';
 import { computeRoundTotals } from './rounds.ts';
 import type { RunningDrill, RunningRound } from './running.ts';
-import { compareWithSolution } from './solution.ts';
+import { buildCorrection, compareWithSolution } from './solution.ts';
 import type { DrillResult, DrillRound, SprintScore } from './types.ts';
 
 export function buildDrillResult(running: RunningDrill, done: boolean, time: number): DrillResult {
-  const { drill, keys, best, lines, answerLines } = running;
+  const { drill, keys, best, lines, answerLines, answers } = running;
   const inPar = done && time <= drill.par * 1000;
-  const slip = done ? (running.damage ?? running.answers.findSlip()) : undefined;
+  const slips = [...answers.slips];
+  const firstTry = slips.length === 0;
   return {
     drill: drill.id,
     title: drill.title,
@@ -19,10 +20,10 @@ export function buildDrillResult(running: RunningDrill, done: boolean, time: num
     par: drill.par,
     keys,
     inPar,
-    ...(slip && { slip }),
-    missed: isMiss({ done, time, firstTry: !slip }, drill.par) && (done || worksOffline(drill)),
+    ...(!firstTry && { slips, correction: buildCorrection(drill, slips, answers.findRightLine()) }),
+    missed: isMiss({ done, time, firstTry }, drill.par) && (done || worksOffline(drill)),
     isBest: done && best !== undefined && time < best,
-    ...compareWithSolution(drill, lines, slip ? lines.slice(-1) : answerLines, { done, inPar, keys }),
+    ...compareWithSolution(drill, lines, answerLines, { done, inPar, keys, slips }),
   };
 }
 
@@ -36,34 +37,32 @@ export function buildDrillRun(round: RunningRound, running: RunningDrill, time: 
     done,
     time,
     keys: running.keys,
-    ...(result && (done || worksOffline(drill)) && { firstTry: done && !result.slip }),
+    ...(result && (done || worksOffline(drill)) && { firstTry: done && !result.slips }),
     ...(round.name === sprintRound.name && { par: drill.par }),
     round: { name: round.name, at: round.startedAt, ...(round.seed !== undefined && { seed: round.seed }) },
     ...(running.isRepeat ? { repeat: true } : {}),
   };
 }
 
-function scoreSprint({ startedAt, seed }: RunningRound, runs: readonly DrillRun[]): SprintScore | undefined {
-  const all = listSprints(runs);
-  const own = all.find(({ at }) => at === startedAt);
-  if (!own) return undefined;
-  const earlier = all.filter((sprint) => sprint !== own);
-  const record = findSprintRecord(earlier);
-  const isRecord = own.canSetRecord && own.speed > (record ?? 0);
-  return { speed: own.speed, record, isRecord, seed, speeds: [...earlier, own].map(({ speed }) => speed) };
+function scoreSprint({ results, seed, sprints }: RunningRound): SprintScore {
+  const speed = results.every(({ done }) => done) ? computeSpeed(results) : undefined;
+  const finalSpeed = results.length === sprintRound.length ? speed : undefined;
+  const record = findSprintRecord(sprints);
+  const isRecord = finalSpeed !== undefined && seed === undefined && finalSpeed > (record ?? 0);
+  const speeds = [...sprints.map((sprint) => sprint.speed), finalSpeed].filter((each) => each !== undefined);
+  return { speed, record, isRecord, seed, speeds };
 }
 
-export function summarizeRound(round: RunningRound, readRuns: () => readonly DrillRun[]): DrillRound {
-  const { name, title, results, earlier } = round;
-  const missed = [...new Set(results.filter((result) => result.missed).map(({ drill }) => drill))];
-  const sprint = name === sprintRound.name && results.length === sprintRound.length && scoreSprint(round, readRuns());
+export function summarizeRound(round: RunningRound): DrillRound {
+  const { name, title, results, earlier, until, shown, queue } = round;
   return {
     name,
     title,
     results: [...results],
     totals: computeRoundTotals(results),
     earlier,
-    missed,
-    ...(sprint && { sprint }),
+    missed: [...new Set(results.filter((result) => result.missed).map(({ drill }) => drill))],
+    unplayed: until === undefined ? shown + queue.length - results.length : 0,
+    ...(name === sprintRound.name && { sprint: scoreSprint(round) }),
   };
 }
