@@ -200,7 +200,7 @@ progress:
   needs:
     all: Take one test in each domain, or the first exam, to get an estimate.
     domains: 'To get an estimate, take a test in: {domains}.'
-    level: Your earlier tasks were easier than the exam. Take tests to get an estimate.
+    level: Your earlier tasks were warm-ups. Take tests to get an estimate.
   expected: 'Estimate: {expected} of 100 (probably {low} to {high}). The pass mark is {pass}.'
   weakest: 'Weakest skill: {skill} ({strength}%).'
   speed: Speed costs you about {points} points, more than any skill. Drills build speed.
@@ -1517,9 +1517,9 @@ labs:
     test: Test
   incident: Repair a broken cluster
   level: Level {level}
-  level1: Easier than the exam
-  level2: As in the exam
-  level3: Harder than the exam
+  level1: A warm-up
+  level2: Exam level
+  level3: A challenge
   test: A new task, without help
   reserved: '{count} more are reserved for mock exams'
 

@@ -183,7 +183,7 @@ progress:
   needs:
     all: 예상 점수를 보려면 영역마다 테스트를 하나씩 치르거나 첫 시험을 치르세요.
     domains: '예상 점수를 보려면 다음 영역의 테스트를 치르세요: {domains}.'
-    level: 지금까지의 문제는 시험보다 쉬웠습니다. 예상 점수를 보려면 테스트를 치르세요.
+    level: 지금까지의 문제는 몸풀기 수준이었습니다. 예상 점수를 보려면 테스트를 치르세요.
   expected: '예상 점수: 100점 중 {expected}점 ({low}~{high}점 예상). 합격선은 {pass}점입니다.'
   weakest: '가장 부족한 역량: {skill}({strength}%).'
   speed: 속도 때문에 약 {points}점을 잃습니다. 어느 역량에서 잃는 점수보다도 많으니 드릴로 속도를 기르세요.
@@ -1445,9 +1445,9 @@ labs:
     test: 테스트
   incident: 고장 난 클러스터 복구
   level: 레벨 {level}
-  level1: 시험보다 쉬움
+  level1: 몸풀기
   level2: 실전 수준
-  level3: 시험보다 어려움
+  level3: 도전
   test: 도움 없이 푸는 새 문제
   reserved: '{count}개는 모의고사용으로 예약됨'
 

@@ -6,7 +6,7 @@ import type { Manifest } from './manifests.ts';
 import type { SkillId } from './skills.ts';
 import type { OptionalItems, TaskText } from './text.ts';
 
-/** 1 is a warm-up, 2 is exam level, and 3 is harder than the exam. */
+/** 1 is a warm-up, 2 is exam level, and 3 is a challenge. */
 export type TaskLevel = Lab['difficulty'];
 
 export const taskLevels: readonly TaskLevel[] = [1, 2, 3];
