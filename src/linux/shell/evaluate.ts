@@ -103,7 +103,8 @@ export class ShellEvaluator implements LoopEvaluator {
   private *lines(list: readonly Statement[], io: ShellIo, whole: string): ShellProgram<number> {
     const { shell } = this;
     let status = 0;
-    let read = 0;
+    // A command from standard input is preceded by padding (scriptInput.ts).
+    let read = shell.options.has('s') ? Math.max(0, whole.search(/[^\n]/)) : 0;
     let isAbandoned = false;
     for (const statement of list) {
       if (shell.options.has('noexec') && !shell.interactive) return status;

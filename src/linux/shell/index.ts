@@ -24,6 +24,7 @@ export { compareFileContents, type FileGrowth, type FileInfo, type ShellFileSyst
 export { compileGlob, resolveShellPath } from './patterns.ts';
 export { isPatternError, type CompiledRegex, compilePerlRegex } from './regexp/index.ts';
 export { firstShellPid, ShellInterpreter } from './shell.ts';
+export { runScriptFromInput } from './scriptInput.ts';
 export { signalName, signalNumber } from './signals.ts';
 export { isIncompleteCommand } from './syntax.ts';
 export {

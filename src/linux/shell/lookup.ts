@@ -105,7 +105,7 @@ interface RunScriptOptions {
 /** Runs a script in a new shell. */
 export function runScript(
   call: CommandCall,
-  text: string,
+  text: string | undefined,
   name: string,
   args: readonly string[],
   { program, options = [], file }: RunScriptOptions,

@@ -21,6 +21,7 @@ import { lineAt, handleScriptAbort } from './frames.ts';
 import { fnv32, spendWork, workCosts } from '#lib/sim/index.ts';
 import { type ShellCommand, type ShellMachine, formatBashError } from './machine.ts';
 import { resolveShellPath } from './patterns.ts';
+import { runScriptFromInput } from './scriptInput.ts';
 import { specialList, specialParameter } from './specialParameters.ts';
 import { initializeShell, defaultShellVariables } from './startup.ts';
 import { BrokenPipe, CallbackSink, type OutputSink, type InputSource, TextSource } from './streams.ts';
@@ -192,7 +193,7 @@ export class ShellInterpreter implements Shell {
   }
 
   *runScript(
-    text: string,
+    text: string | undefined,
     options: Pick<ShellOptions, 'environment' | 'name' | 'args' | 'errorFormatter' | 'options' | 'file'>,
     io: ShellIo,
   ): ShellProgram<number> {
@@ -201,7 +202,8 @@ export class ShellInterpreter implements Shell {
     child.scripts = this.scripts + 1;
     this.inner = child;
     try {
-      return yield* new ShellEvaluator(child).exitTrap(yield* child.guarded(text, io), io);
+      const status = yield* text === undefined ? runScriptFromInput(child, io) : child.guarded(text, io);
+      return yield* new ShellEvaluator(child).exitTrap(status, io);
     } finally {
       this.inner = undefined;
     }

@@ -112,7 +112,7 @@ export interface Shell {
   call(argv: readonly string[], io: ShellIo): ShellProgram<number>;
   /** Runs a script in a new shell that inherits only the environment. */
   runScript(
-    text: string,
+    text: string | undefined,
     options: Pick<ShellOptions, 'environment' | 'name' | 'args' | 'errorFormatter' | 'options' | 'file'>,
     io: ShellIo,
   ): ShellProgram<number>;

@@ -10,8 +10,8 @@ import {
   type ShellCommand,
   credentialsOf,
   findProgram,
-  readAll,
   readLine,
+  runScriptFromInput,
   ShellInterpreter,
   type ShellProgram,
   type OutputSink,
@@ -33,17 +33,22 @@ export interface TerminalLogins {
   enter(machine: HostMachine, cwd: string, isLogin: boolean, environment?: Readonly<Record<string, string>>): void;
 }
 
+/** Without `text`, the shell reads its commands from standard input. */
 function* runInNewShell(
   call: CommandCall,
   machine: HostMachine,
-  text: string,
+  text: string | undefined,
   cwd: string,
   environment = buildLoginEnvironment(machine),
   isLogin = false,
 ): ShellProgram<number> {
-  const child = new ShellInterpreter({ machine, environment, cwd, options: ['c'] }, undefined, call.shell.tasks);
-  const script = isLogin ? `${startupScript(machine, true)}\n${text}` : text;
-  return yield* child.guarded(script, { input: call.input, out: call.out, err: call.err, more: new Map() });
+  const options = [text === undefined ? 's' : 'c'];
+  const child = new ShellInterpreter({ machine, environment, cwd, options }, undefined, call.shell.tasks);
+  const io = { input: call.input, out: call.out, err: call.err, more: new Map() };
+  if (text !== undefined) return yield* child.guarded(isLogin ? `${startupScript(machine, true)}\n${text}` : text, io);
+  if (isLogin) yield* child.guarded(startupScript(machine, true), io);
+  child.status = 0;
+  return yield* runScriptFromInput(child, io);
 }
 
 const usage = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYy] [-B bind_interface]
@@ -162,12 +167,10 @@ function* runSsh(call: CommandCall, logins: TerminalLogins): ShellProgram<number
   if (!target) return 255;
   if (!isShell) {
     const hasTerminal = flags.includes('t') && input.terminal;
-    // Without a command or a TTY, the remote shell reads its commands from stdin.
-    const text = command.length > 0 ? command.join(' ') : yield* readAll(input);
     const status = yield* runInNewShell(
       hasTerminal ? call : withoutTerminal(call),
       target,
-      text,
+      command.length > 0 ? command.join(' ') : undefined,
       getUserAccount(user).home,
     );
     if (target.isGone) err.push(`Connection to ${name} closed by remote host.\n`);
@@ -263,7 +266,9 @@ function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<numbe
     (command.length === 0 && (isLogin || isShell))
   ) {
     const asLogin = isLogin || (command[0] === 'su' && command.some((word) => word === '-' || word === '-l'));
-    logins.enter(target, asLogin ? getUserAccount(user, machine.host).home : cwd, asLogin, environment);
+    const start = asLogin ? getUserAccount(user, machine.host).home : cwd;
+    if (!call.input.terminal) return yield* runInNewShell(call, target, undefined, start, environment, asLogin);
+    logins.enter(target, start, asLogin, environment);
     return 0;
   }
   if (command.length === 0) {
@@ -325,8 +330,9 @@ function* switchUser(call: CommandCall, logins: TerminalLogins): ShellProgram<nu
   }
   const target = machine.as(user);
   const cwd = isLogin ? getUserAccount(user, machine.host).home : shell.cwd;
-  if (at >= 0)
-    return yield* runInNewShell(call, target, args[at + 1] ?? '', cwd, buildLoginEnvironment(target), isLogin);
+  const command = at < 0 ? undefined : (args[at + 1] ?? '');
+  if (command !== undefined || !input.terminal)
+    return yield* runInNewShell(call, target, command, cwd, buildLoginEnvironment(target), isLogin);
   logins.enter(target, cwd, isLogin);
   return 0;
 }

@@ -239,6 +239,9 @@ export const bash = defineTool(
       return yield* execute(call.shell.readFile(path), path, args, path);
     }
     if (call.input.terminal) return yield* call.shell.machine.program('bash -i')?.(call) ?? exitSuccessfully();
+    // dash and BusyBox read ahead, so their commands do not get the rest of the script.
+    if (program === 'bash' && !options.has('n'))
+      return yield* runScript(call, undefined, call.name, words, { program, options: [...set, 's'] });
     return yield* execute(yield* readAll(call.input), call.name, words);
   },
   { inOrder: true },
