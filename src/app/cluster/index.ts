@@ -57,7 +57,7 @@ export function openLab(
     },
     pack: packCluster,
     unpack: unpackCluster,
-    adopt: upgradeCluster,
+    adopt: (state, by) => upgradeCluster(state, by, home),
     isGuest: () => hasSandboxBackup(home),
     markSandbox: (state, isSandbox) => {
       if (isSandbox) state.isSandbox = true;

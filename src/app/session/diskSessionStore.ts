@@ -76,7 +76,7 @@ function createSuspendedClusterStore(
       lease.transact((transaction) => transaction.writeSaveFile(file(name), packCluster(state))),
     loadSuspended: (name) => {
       const saved = lease.transact((transaction) => transaction.readSaveFile(file(name)));
-      return saved && decodeSavedCluster(saved);
+      return saved && decodeSavedCluster(saved, lease.directory);
     },
     clearSuspended: () => lease.transact((transaction) => transaction.remove(directory)),
   };

@@ -1,11 +1,14 @@
 // Migrates data saved by older versions. Each step upgrades one format to the next, with a pure function for each kind
 // of file that it changes.
+import { mapValues } from '#lib/json.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
+import { setLegacyBehaviors } from '#cluster/legacyBehaviors.ts';
 import { migrateLegacyHosts } from '#cluster/migrations.ts';
 import { upgradeLegacyProgress, type UserProgress, type RunningExam } from '#practice/progress/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { oldestSaveFormat, type SaveOrigin } from './format.ts';
+import { keepRulesOfTask, readRecordedTask } from './savedTask.ts';
 
 /**
  * The kinds of saved data, each stored in separate files. A cluster is stored as the active cluster, the sandbox
@@ -19,7 +22,7 @@ export interface SavedKinds {
   labs: Readonly<Record<string, Lab>>;
 }
 
-type MigrationStep = { readonly [Kind in keyof SavedKinds]?: (value: SavedKinds[Kind]) => SavedKinds[Kind] };
+type MigrationStep = { readonly [Kind in keyof SavedKinds]?: (value: SavedKinds[Kind], by: SaveOrigin) => SavedKinds[Kind] };
 
 /** The first step migrates format 1 to 2, and the last one produces the current format (format.ts). */
 export const migrationSteps = (): readonly MigrationStep[] => [
@@ -45,24 +48,31 @@ export const migrationSteps = (): readonly MigrationStep[] => [
   // More parts of a cluster moved to separate lines. pack.ts reads both layouts, so no conversion is needed.
   {},
   // Practice no longer counts as evidence. An open lab has no mode, so it continues as practice.
-  { progress: upgradeLegacyProgress },
+  { progress: (progress) => upgradeLegacyProgress(progress) },
+  // A saved task states the rules that it was opened with.
+  { labs: (labs, by) => mapValues(labs, (lab) => keepRulesOfTask(lab, by)) },
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(
   kind: Kind,
   value: SavedKinds[Kind],
-  { format }: SaveOrigin,
+  by: SaveOrigin,
 ): SavedKinds[Kind] =>
   migrationSteps()
-    .slice(format - oldestSaveFormat)
-    .reduce((older, step) => step[kind]?.(older) ?? older, value);
+    .slice(by.format - oldestSaveFormat)
+    .reduce((older, step) => step[kind]?.(older, by) ?? older, value);
+
+export const migrateLab = (lab: Lab, by: SaveOrigin): Lab => migrateSaved('labs', { lab }, by).lab ?? lab;
 
 /**
  * Upgrades a cluster saved by another version. As in a real upgrade, it receives the API server's current bootstrap
- * objects, such as roles.
+ * objects, such as roles. It keeps the behaviors that its task in the lab home `home` depends on.
  */
-export function upgradeCluster(state: ClusterState, by: SaveOrigin): ClusterState {
-  const cluster = new Cluster(migrateSaved('cluster', state, by), false);
+export function upgradeCluster(state: ClusterState, by: SaveOrigin, home: string): ClusterState {
+  const migrated = migrateSaved('cluster', state, by);
+  const task = migrated.attempt && readRecordedTask(home, migrated.attempt.id);
+  if (task) setLegacyBehaviors(migrated.hosts, migrateLab(task.lab, task.by).legacyBehaviors);
+  const cluster = new Cluster(migrated, false);
   reconcileBootstrapObjects(cluster);
   return cluster.state;
 }

@@ -6,7 +6,7 @@ import { upgradeCluster } from './migrations.ts';
 import { unpackCluster } from './pack.ts';
 import type { SaveFileContent } from './saveFile.ts';
 
-export function decodeSavedCluster({ lines, by }: SaveFileContent): ClusterState {
+export function decodeSavedCluster({ lines, by }: SaveFileContent, home: string): ClusterState {
   const state = unpackCluster(lines);
-  return isCurrentBuild(by) ? state : upgradeCluster(state, by);
+  return isCurrentBuild(by) ? state : upgradeCluster(state, by, home);
 }

@@ -197,3 +197,4 @@ export {
   kubeletVersionOf,
 } from './release.ts';
 export { programFilesByPackage } from './disk/packageFiles.ts';
+export type { LegacyBehavior } from './kubeletState.ts';

@@ -8,7 +8,11 @@ interface ResourcePressure {
   relieved?: Instant;
 }
 
+/** A behavior of an earlier release, without which the saved solution of a task that it opened would fail. */
+export type LegacyBehavior = 'uncachedImmutableSources';
+
 export interface HostKubeletState {
+  legacyBehaviors?: readonly LegacyBehavior[];
   /** In tests and exams, a new static Pod of the API server takes as long to start as a real one. */
   hasSlowApiServer?: true;
   /** Set while the kubelet reports the node condition. */

@@ -28,6 +28,7 @@ const listHolders = ({ immutableHolders = [], pods }: HostState): HostPod[] =>
   immutableHolders.flatMap((uid) => pods[uid] ?? []);
 
 function findCachedCopy(host: HostState, record: HostPod, reference: ConfigReference): ConfigContent | undefined {
+  if (host.legacyBehaviors?.includes('uncachedImmutableSources')) return undefined;
   const holders = [record, ...listHolders(host)];
   const key = keyOf(reference);
   return holders.find(({ namespace, immutable }) => namespace === record.namespace && immutable?.[key])?.immutable?.[

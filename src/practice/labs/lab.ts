@@ -1,5 +1,6 @@
 // The types of a loaded lab: its text, its cluster setup, and the checks on the final state.
 import type { ProfileName } from '#cluster/profiles/names.ts';
+import type { LegacyBehavior } from '#linux/host/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
 import type { ProofExemption } from './exemptions.ts';
 import type { IncidentPlan } from './incidents/types.ts';
@@ -73,6 +74,8 @@ export interface Lab extends VersionedContent {
   anywhere?: boolean;
   /** Whether finding a fault is the task. Read it with `hidesFault`, which has the default. */
   hidesFault?: boolean;
+  /** Set only on a saved lab, by a migration. Its clusters keep these behaviors. */
+  legacyBehaviors?: readonly LegacyBehavior[];
   /** Ordered from a nudge to nearly the answer. */
   hints: readonly string[];
   /** The setup steps that bring a new cluster into the lab's initial state. */

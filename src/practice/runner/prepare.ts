@@ -1,6 +1,7 @@
 // Brings a new cluster into a lab's starting state.
 import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { setLegacyBehaviors } from '#cluster/legacyBehaviors.ts';
 import { workHostOf } from '#cluster/state.ts';
 import {
   firstPageOf,
@@ -36,6 +37,7 @@ export const prepareLabCluster = (lab: Lab, initialState: ClusterState): Prepare
 /** The cluster of an incident must already run its application. */
 export function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {
   if (lab.incident) scheduleJobs(initialState);
+  setLegacyBehaviors(initialState.hosts, lab.legacyBehaviors);
   const cluster = new Cluster(initialState, false);
   const world = createLabWorld(cluster);
   if (lab.login !== undefined) cluster.state.login = { host: lab.login, user: 'root', changes: [] };

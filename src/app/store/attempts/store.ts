@@ -37,6 +37,7 @@ import {
 import { appendState, readStateLines, statesPath } from './states.ts';
 import { fileVersionPath, fileVersionsDirectory, recordWorkFiles, sizeOfFileVersions } from './workFiles.ts';
 import { removeTree } from '../../system/remove.ts';
+import { migrateLab } from '../migrations.ts';
 import { runTransaction } from '../transaction.ts';
 
 /** The format of a record. It is independent of the save format, which applies only to the states in a record. */
@@ -214,8 +215,9 @@ export class DiskAttemptStore implements AttemptStore {
 
   read(id: number): AttemptRecord {
     const { header, by } = this.readSavedHeader(id);
-    const setup = this.readValue<AttemptSetup>(this.pathOf(id, 'setup'));
-    if (!setup) throw damagedError(id, 'setup');
+    const saved = this.readValue<AttemptSetup>(this.pathOf(id, 'setup'));
+    if (!saved) throw damagedError(id, 'setup');
+    const setup = by.format < currentOrigin.format ? { ...saved, template: migrateLab(saved.template, by) } : saved;
     const journal = ignoreErrors(() => readFileSync(journalPath(this.pathOf(id))));
     const { events, hasGaps } = decodeJournal(journal?.toString() ?? '');
     if (!journal || events.length === 0) throw damagedError(id, 'journal');
@@ -230,7 +232,7 @@ export class DiskAttemptStore implements AttemptStore {
 
   readState(id: number, key: StateKey): ClusterState | undefined {
     return ignoreErrors(() =>
-      decodeSavedCluster({ lines: readStateLines(this.pathOf(id), key), by: this.readSavedHeader(id).by }),
+      decodeSavedCluster({ lines: readStateLines(this.pathOf(id), key), by: this.readSavedHeader(id).by }, this.home),
     );
   }
 
