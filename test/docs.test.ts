@@ -80,7 +80,14 @@ it('every link between documents leads to a file and a heading', () => {
         .replaceAll(/[^\w -]/g, '')
         .replaceAll(' ', '-'),
     );
-  const broken = [readme, 'CHANGELOG.md', 'CONTRIBUTING.md', 'labs/tutorials/README.md', ...pages].flatMap((page) =>
+  const broken = [
+    readme,
+    'CHANGELOG.md',
+    'CONTRIBUTING.md',
+    'labs/README.md',
+    'labs/tutorials/README.md',
+    ...pages,
+  ].flatMap((page) =>
     [...readText(page).matchAll(/\]\((?!https:)([^)#\s]*)(?:#([^)]+))?\)/g)].flatMap(([link, file, anchor]) => {
       const target = file ? join(dirname(page), file) : page;
       const isFound = existsSync(join(root, target)) && (!anchor || listAnchors(target).includes(anchor));

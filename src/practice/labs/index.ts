@@ -43,7 +43,7 @@ export {
   type LabOutline,
   domainWeights,
 } from './lab.ts';
-export { type LabFiles, loadLab, loadSharedLab, formatSetupError } from './load.ts';
+export { type LabFiles, loadLab, loadOwnLab, formatLabViolation, formatSetupError } from './load.ts';
 export { loadPage } from './pages/load.ts';
 export {
   type DocsPage,

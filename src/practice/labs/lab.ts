@@ -17,6 +17,17 @@ export const domains = {
 
 export type ExamDomain = keyof typeof domains;
 
+const idPrefixes: Readonly<Record<string, ExamDomain>> = {
+  ca: 'cluster-architecture',
+  wl: 'workloads-scheduling',
+  sn: 'services-networking',
+  st: 'storage',
+  ts: 'troubleshooting',
+};
+
+/** Returns the domain that the prefix of a lab's ID stands for, such as `wl-`. */
+export const domainOfId = (id: string): ExamDomain | undefined => idPrefixes[/^([a-z]{2})-/.exec(id)?.[1] ?? ''];
+
 /** Each domain's share of the exam, in percent. */
 export const domainWeights: Readonly<Record<ExamDomain, number>> = {
   troubleshooting: 30,

@@ -1,19 +1,20 @@
 // Loads a lab from the files of its directory. Every error is reported with its file, line and column.
 import { QuoteError } from '#lib/formats/shellWords.ts';
-import type { Json } from '#lib/json.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { maxPageBytes } from '#lib/limits.ts';
 import { checkCelType } from './cel.ts';
 import { checkKinds, getCheckKind } from './checks/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
+import { createTargetResolver } from './checkTargets.ts';
 import { expandDifference } from './difference.ts';
 import { canGradeOnRealCluster } from './grade.ts';
 import type { PlaceholderValues, Lab } from './lab.ts';
+import { defaultsForLab, findMissingKeys, validateNames } from './ownLab.ts';
 import { LabError, PositionedYaml } from './positionedYaml.ts';
 import { invalidSetupStepMessage, type PreparationError, isSetupStep } from './prepare.ts';
-import { checkSchema, checkKindNames, outerLabSchema, resolveCheckAliases } from './schema.ts';
+import { checkSchema, checkKindNames, difficultiesByName, outerLabSchema, resolveCheckAliases } from './schema.ts';
 import { type Skill, validateSkillIds } from './skills.ts';
 import {
-  defaultsForDirectory,
   listRawPages,
   validateReferences,
   validateTutorialSteps,
@@ -29,54 +30,82 @@ import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf,
 export type LabFiles = Readonly<Record<string, string>>;
 
 /**
- * `directory` is the lab's directory as shown in errors: `labs/<domain>/<lab>`. `pages` lists the IDs of the documentation
- * pages, and `skills` the skills, if available.
+ * Loads a built-in lab. `directory` is the lab's directory as shown in errors: `labs/<domain>/<lab>`. `pages` lists the IDs
+ * of the documentation pages, and `skills` the skills, if available.
  */
 export function loadLab(directory: string, texts: LabFiles, pages?: readonly string[], skills?: readonly Skill[]): Lab {
-  return parseLab(directory, texts, { pages, skills, checksNames: true });
+  return parseLab(directory, texts, { pages, skills, isBuiltIn: true }).lab;
 }
 
-/** Loads a lab that a user has received, whose directory and parent directory can have any name. */
-export const loadSharedLab = (directory: string, texts: LabFiles): Lab =>
-  parseLab(directory, texts, { checksNames: false });
+/** Loads a user's lab, which needs only what it takes to run. The other rules of `loadLab` become warnings. */
+export const loadOwnLab = (
+  directory: string,
+  texts: LabFiles,
+  pages?: readonly string[],
+  skills?: readonly Skill[],
+): LoadedLab => parseLab(directory, texts, { pages, skills, isBuiltIn: false });
+
+interface LoadedLab {
+  lab: Lab;
+  warnings: string[];
+}
 
 interface LabSurroundings {
-  pages?: readonly string[] | undefined;
-  skills?: readonly Skill[] | undefined;
-  checksNames: boolean;
+  pages: readonly string[] | undefined;
+  skills: readonly Skill[] | undefined;
+  isBuiltIn: boolean;
 }
 
-function parseLab(directory: string, texts: LabFiles, { pages, skills, checksNames }: LabSurroundings): Lab {
+const markAsWarning = (fault: string): string => fault.replace(/^(.*?(?::\d+:\d+)?): /, '$1: warning: ');
+
+function parseLab(directory: string, texts: LabFiles, { pages, skills, isBuiltIn }: LabSurroundings): LoadedLab {
   const text = texts['lab.yaml'];
   if (text === undefined) throw new LabError([`${directory}: lab.yaml is missing`]);
   const document = new PositionedYaml(`${directory}/lab.yaml`, text);
-  const own = [
-    ...validateLab(document.value, checksNames ? directory : undefined, texts),
-    ...validatePageIds(document.value, pages),
-    ...validateSkillIds(document.value, skills),
-  ].map((fault) => document.describeViolation(fault));
+  const { value } = document;
+  const describe = (faults: readonly SchemaViolation[]): string[] =>
+    faults.map((fault) => document.describeViolation(fault));
+  const own = describe(validateLab(value, texts, isBuiltIn));
+  const isSingleTask = isObject(value) && !hasSteps(value);
+  const editorial = [
+    ...describe([
+      ...(isSingleTask ? findMissingKeys(value, isBuiltIn) : []),
+      ...(own.length === 0 ? validateNames(value, directory, isBuiltIn) : []),
+      ...validatePageIds(value, pages),
+      ...validateSkillIds(value, skills),
+    ]),
+    ...(hasSteps(value) ? [] : validateLabFiles(directory, texts)),
+  ];
   const errors = [
-    ...(own.length > 0 ? own : validatePlaceholders(document.value, directory, texts, document)),
-    ...(hasSteps(document.value) ? [] : validateLabFiles(directory, texts)),
+    ...(own.length > 0 ? own : validatePlaceholders(value, directory, texts, document)),
+    ...(isBuiltIn ? editorial : []),
   ];
   if (errors.length > 0) throw new LabError(errors);
-  const value = resolveCheckAliases(document.value);
+  return { lab: buildLab(resolveCheckAliases(value), directory, texts), warnings: editorial.map(markAsWarning) };
+}
+
+function buildLab(value: Json, directory: string, texts: LabFiles): Lab {
+  const files = filesUnder(texts, 'files/');
+  const resolveTargets = createTargetResolver(Object.values(files), value.namespace);
+  const common = {
+    profile: 'standard',
+    ...defaultsForLab(directory, value),
+    ...value,
+    ...(typeof value.difficulty === 'string' && { difficulty: difficultiesByName[value.difficulty] }),
+    files,
+  };
   if (hasSteps(value))
     return {
-      profile: 'standard',
-      ...defaultsForDirectory(directory),
-      ...value,
+      ...common,
       ...(value.kind === 'tutorial' && value.profile !== undefined && { hasOwnCluster: true }),
-      steps: value.steps.map(withStepDefaults),
-      files: filesUnder(texts, 'files/'),
+      steps: value.steps
+        .map(withStepDefaults)
+        .map((step: Json) => ({ ...step, checks: step.checks.map(resolveTargets) })),
     };
   return {
-    profile: 'standard',
-    prepare: [],
-    given: [],
-    ...value,
-    files: filesUnder(texts, 'files/'),
-    solution: texts['solution.sh'] as string,
+    ...common,
+    checks: withCheckDefaults(value.checks).map(resolveTargets),
+    solution: texts['solution.sh'] ?? '',
     wrong: loadScripts(directory, texts, 'wrong/'),
     also: loadScripts(directory, texts, 'also/'),
   };
@@ -129,15 +158,14 @@ function validateLabFiles(directory: string, texts: LabFiles): string[] {
   return errors;
 }
 
-/** If `directory` is given, the lab's domain and ID must match it. */
-function validateLab(value: Json, directory: string | undefined, texts: LabFiles): SchemaViolation[] {
+function validateLab(value: Json, texts: LabFiles, isBuiltIn: boolean): SchemaViolation[] {
   const isTutorial = value?.kind === 'tutorial';
   const outside = validateAgainstSchema(outerLabSchema(hasSteps(value), isTutorial), value);
   if (outside.length > 0) return outside;
   const pages = listRawPages(value);
   const checkLists: [Json[], SchemaValuePath][] = hasSteps(value)
     ? pages.flatMap(([{ checks }, path]) => (checks ? [[withCheckDefaults(checks), [...path, 'checks']]] : []))
-    : [[value.checks, ['checks']]];
+    : [[isBuiltIn ? value.checks : withCheckDefaults(value.checks), ['checks']]];
   const checks = checkLists.flatMap(([list, path]) =>
     list.flatMap((check, i) => validateCheck(check, [...path, i], value)),
   );
@@ -146,7 +174,6 @@ function validateLab(value: Json, directory: string | undefined, texts: LabFiles
     : [
         ...validateAnywhere(value),
         ...checkLists.flatMap(([list, path]) => validateCheckList(list, path)),
-        ...(directory === undefined ? [] : validateNames(value, directory)),
         ...validatePageSize(value.task, ['task']),
         ...pages.flatMap(([page, path]) => validatePageSize(page.text, [...path, 'text'])),
         ...validateReferences(value, texts),
@@ -268,15 +295,6 @@ function formatPosition(text: string, at: number): string {
 const validatePageSize = (text: string | undefined, path: SchemaValuePath): SchemaViolation[] =>
   Buffer.byteLength(text ?? '') > maxPageBytes ? [{ path, message: `must be at most ${maxPageBytes / 1024} KiB` }] : [];
 
-function validateNames(value: Json, directory: string): SchemaViolation[] {
-  const errors: SchemaViolation[] = [];
-  const [domain, id] = directory.split('/').slice(-2);
-  if ((value.id ?? id) !== id) errors.push({ path: ['id'], message: `must match the directory name "${id}"` });
-  if ((value.domain ?? domain) !== domain)
-    errors.push({ path: ['domain'], message: `must match the parent directory name "${domain}"` });
-  return errors;
-}
-
 /** Validates setup steps: each must parse and start with a known command. */
 export const validateSetupSteps = (lines: readonly string[] = [], path: SchemaValuePath): SchemaViolation[] =>
   lines.flatMap((line, i): SchemaViolation[] => {
@@ -294,6 +312,10 @@ export function formatSetupError(
   directory: string,
   texts: LabFiles,
 ): string {
-  const document = new PositionedYaml(`${directory}/lab.yaml`, texts['lab.yaml'] as string);
-  return document.describeViolation({ path: [...owner, 'prepare', ...(index === undefined ? [] : [index])], message });
+  const path = [...owner, 'prepare', ...(index === undefined ? [] : [index])];
+  return formatLabViolation({ path, message }, directory, texts);
 }
+
+/** Prefixes a message with its position in lab.yaml. */
+export const formatLabViolation = (violation: SchemaViolation, directory: string, texts: LabFiles): string =>
+  new PositionedYaml(`${directory}/lab.yaml`, texts['lab.yaml'] as string).describeViolation(violation);

@@ -84,6 +84,8 @@ export function resolveCheckAliases<Owner extends CheckOwner>(owner: Owner): Own
 
 export const checkKindNames = (): string[] => checkKinds.map(({ kind }) => kind);
 
+export const difficultiesByName: Readonly<Record<string, number>> = { easy: 1, exam: 2, medium: 2, hard: 3 };
+
 /** All fields except the checks, whose schema depends on their kind. */
 const labFields: Readonly<Record<string, JsonSchema>> = {
   id: { type: 'string', pattern: '^[a-z0-9]+(-[a-z0-9]+)*$', description: "The name of the lab's directory" },
@@ -98,9 +100,11 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
   pages: stringListField("IDs of related pages of the built-in documentation; defaults to the competency's first page"),
   docs: docsField,
   difficulty: {
-    type: 'integer',
-    enum: [1, 2, 3],
-    description: '1 is a warm-up, 2 is exam level, 3 is harder than the exam',
+    anyOf: [
+      { type: 'integer', enum: [1, 2, 3] },
+      { type: 'string', enum: Object.keys(difficultiesByName) },
+    ],
+    description: '1 or easy is a warm-up, 2 or exam is exam level, 3 or hard is harder than that',
   },
   minutes: { type: 'integer', minimum: 1, maximum: 60, description: 'The target time for a prepared candidate' },
   profile: { type: 'string', enum: profileNames, description: 'The cluster profile; defaults to standard' },
@@ -118,7 +122,7 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
       'True if the lab also works on a real cluster: neither the setup nor the solution modifies existing objects',
   },
   task: stringField('The task, in Markdown'),
-  hints: stringListField('Hints, from a nudge to nearly the answer'),
+  hints: { ...stringListField('Hints, from a nudge to nearly the answer'), minItems: 0 },
   prepare: stringListField(
     'Setup steps for a new cluster: kubectl commands, `ssh HOST COMMAND` (runs as root), `sleep SECONDS`, `settle`',
   ),
@@ -130,18 +134,8 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
   explanation: stringField('Why the solution works, in Markdown; shown with the solution'),
 };
 
-const requiredLabFields = [
-  'id',
-  'title',
-  'domain',
-  'competency',
-  'difficulty',
-  'minutes',
-  'task',
-  'hints',
-  'checks',
-  'explanation',
-];
+/** A built-in lab needs more (ownLab.ts). */
+const requiredLabFields = ['task', 'checks'];
 
 /** `checks` is the schema of a step's list of checks. */
 const stepLabFields = (checks: JsonSchema): Readonly<Record<string, JsonSchema>> => ({
@@ -178,10 +172,10 @@ export function outerLabSchema(hasSteps: boolean, isTutorial: boolean): JsonSche
   };
 }
 
-/** A list of checks for editors. `required` names the fields that every check in it must have. */
-const checkListSchema = (description: string, required: readonly string[]): JsonSchema => {
+/** A list of checks for editors. */
+const checkListSchema = (description: string): JsonSchema => {
   const items = { $ref: '#/definitions/check' };
-  return { type: 'array', minItems: 1, description, items: { allOf: [items, { required }] } };
+  return { type: 'array', minItems: 1, description, items: { allOf: [items] } };
 };
 
 /** The complete schema as a document for editors. */
@@ -191,8 +185,8 @@ export const labSchema = (): Record<string, unknown> => ({
   type: 'object',
   properties: {
     ...labFields,
-    checks: checkListSchema('The checks that grade the final state', ['id', 'title', 'weight']),
-    ...stepLabFields(checkListSchema('The checks of the step; without weights, they count equally', ['kind'])),
+    checks: checkListSchema('The checks that grade the final state; without weights, they count equally'),
+    ...stepLabFields(checkListSchema('The checks of the step; without weights, they count equally')),
   },
   if: { required: ['steps'] },
   // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword

@@ -4,7 +4,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { checkKinds } from '#practice/labs/checks/index.ts';
-import { type LabFiles, loadLab, createLabTemplate, PreparationError, formatSetupError } from '#practice/labs/index.ts';
+import {
+  type LabFiles,
+  loadLab,
+  loadOwnLab,
+  createLabTemplate,
+  PreparationError,
+  formatSetupError,
+} from '#practice/labs/index.ts';
+import { findConventionWarnings } from '#app/cli/text/labConventions.ts';
+import { inspectLabTargets } from '#app/proofs/targets.ts';
 import { proveLab } from '#app/proofs/lab.ts';
 import type { LabProofResult } from '#app/proofs/scriptProof.ts';
 import { initialClusterState } from './learner.ts';
@@ -19,8 +28,20 @@ const excerpts: LabFiles = Object.fromEntries(
 );
 
 it('the example matches a newly generated lab', () => {
-  expect(Object.keys(excerpts)).toEqual(['solution.sh', 'wrong/pod-address.yaml', 'lab.yaml']);
-  for (const [path, text] of Object.entries(excerpts)) expect(folder[path]).toContain(text);
+  const parts = Object.entries(excerpts).filter(([path]) => !path.startsWith('wl-oven/'));
+  expect(parts.map(([path]) => path)).toEqual(['solution.sh', 'wrong/pod-address.yaml']);
+  for (const [path, text] of parts) expect(folder[path]).toContain(text);
+});
+
+it('the first lab of the guide is whole, and passes without a warning', { tags: 'long' }, () => {
+  const files = Object.entries(excerpts).flatMap(([path, text]) =>
+    path.startsWith('wl-oven/') ? [[path.slice(8), text]] : [],
+  );
+  const { lab, warnings } = loadOwnLab('home/wl-oven', Object.fromEntries(files));
+  expect([...warnings, ...findConventionWarnings(lab), ...inspectLabTargets(lab, initialClusterState)]).toEqual([]);
+  expect(
+    [...proveLab(lab, initialClusterState)].filter(({ passed, warnings = [] }) => !passed || warnings.length > 0),
+  ).toEqual([]);
 });
 
 it('the example passes verification', { tags: 'long' }, () => {

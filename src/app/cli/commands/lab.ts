@@ -7,6 +7,8 @@ import {
   type LabFiles,
   LabError,
   loadLab,
+  loadOwnLab,
+  formatLabViolation,
   PreparationError,
   formatSetupError,
   domains,
@@ -15,6 +17,7 @@ import {
   labSchema,
   createLabTemplate,
 } from '#practice/labs/index.ts';
+import { domainOfId } from '#practice/labs/lab.ts';
 import { ScenarioError } from '#practice/labs/scenarios/directory.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
@@ -23,6 +26,7 @@ import { substituteInvocation, formatUserMessage } from '../../system/invocation
 import { readPages, readSkills, readLabSources } from '../../content/labs.ts';
 import { findConventionWarnings } from '../text/labConventions.ts';
 import { proveLab } from '../../proofs/lab.ts';
+import { inspectLabTargets } from '../../proofs/targets.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
@@ -35,7 +39,11 @@ function write(path: string, text: string): void {
   writeFileSync(path, text);
 }
 
-function scaffoldLab(id: string, domain: string): void {
+function scaffoldLab(id: string, domain: string | undefined = domainOfId(id)): void {
+  if (domain === undefined)
+    throw new SessionError(
+      `Begin the ID with ca-, wl-, sn-, st-, or ts-, or add --domain with one of: ${Object.keys(domains).join(', ')}.`,
+    );
   if (!isDomain(domain))
     throw new SessionError(`Unknown domain "${domain}". Valid domains: ${Object.keys(domains).join(', ')}.`);
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(id))
@@ -66,27 +74,46 @@ function reportWarnings(subject: string, warnings: readonly string[]): void {
   for (const warning of warnings) writeError(`${printable(`${subject}: warning: ${warning}`)}\n`);
 }
 
-/**
- * Loads a lab from a directory whose last two path segments are its domain and ID. Prints its warnings or, if the
- * lab is invalid, prints the errors and omits `lab`.
- */
+/** Runs the setup, and prints its error or the problems of the checks' targets. Returns false if there is an error. */
+function inspectSetup(lab: Lab, directory: string, texts: LabFiles): boolean {
+  try {
+    const problems = inspectLabTargets(lab);
+    for (const { path, message, isError } of problems) {
+      const violation = { path, message: `${isError ? '' : 'warning: '}${message}` };
+      writeError(`${printable(formatLabViolation(violation, directory, texts))}\n`);
+    }
+    if (!problems.some(({ isError }) => isError)) return true;
+    process.exitCode = 1;
+  } catch (error) {
+    if (!(error instanceof PreparationError)) throw error;
+    reportErrors([formatSetupError(error, directory, texts)]);
+  }
+  return false;
+}
+
+/** Prints the lab's warnings or, if it is invalid, prints the errors and omits `lab`. */
 function readLabDirectory(directory: string): { texts: LabFiles; lab?: Lab } {
   const absolutePath = resolve(directory);
   if (!existsSync(join(absolutePath, 'lab.yaml')))
     throw new SessionError(`${directory} is not a lab directory: lab.yaml was not found.`);
   const name = absolutePath.split(/[\\/]/).slice(-2).join('/');
+  // Print the path as the user typed it, so that editors can open it.
+  const asTyped = (text: string): string => text.replace(name, () => directory.replace(/\/$/, ''));
   let texts: LabFiles = {};
   try {
     texts = readLabSources(absolutePath);
     const pageIds = readPages().map(({ id }) => id);
-    const lab = loadLab(name, texts, pageIds, readSkills());
+    const isBuiltIn = existsSync(join(absolutePath, '..', '..', 'skills.yaml'));
+    const { lab, warnings } = isBuiltIn
+      ? { lab: loadLab(name, texts, pageIds, readSkills()), warnings: [] }
+      : loadOwnLab(name, texts, pageIds, readSkills());
+    for (const warning of warnings) writeError(`${printable(asTyped(warning))}\n`);
     reportWarnings(directory, findConventionWarnings(lab));
-    return { texts, lab };
+    return inspectSetup(lab, asTyped(name), texts) ? { texts, lab } : { texts };
   } catch (error) {
     if (error instanceof ScenarioError) throw new SessionError(`Cannot read ${directory}: ${error.message}.`);
     if (!(error instanceof LabError)) throw error;
-    // Print the path as the user typed it, so that editors can open it.
-    reportErrors(error.faults.map((fault) => fault.replace(name, directory.replace(/\/$/, ''))));
+    reportErrors(error.faults.map(asTyped));
     return { texts };
   }
 }
@@ -158,12 +185,15 @@ export const lab: AddCommand = (program) => {
   command
     .command('new')
     .description('create a lab from a template in DOMAIN/ID, or labs/DOMAIN/ID in a clone')
-    .argument('<id>', 'ID of the new lab')
-    .requiredOption('--domain <name>', `exam domain: one of ${Object.keys(domains).join(', ')}`)
-    .action((id: string, { domain }: { domain: string }) => scaffoldLab(id, domain));
+    .argument('<id>', 'ID of the new lab, such as wl-my-lab')
+    .option(
+      '--domain <name>',
+      `exam domain: one of ${Object.keys(domains).join(', ')} (default: by the prefix of the ID)`,
+    )
+    .action((id: string, { domain }: { domain?: string }) => scaffoldLab(id, domain));
   command
     .command('validate')
-    .description("check a lab's files for errors")
+    .description("check a lab's files, its setup, and the targets of its checks")
     .argument('<directory>', 'lab directory')
     .action(validate);
   command

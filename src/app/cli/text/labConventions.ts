@@ -1,4 +1,5 @@
 // The conventions for the text of labs. Built-in labs must follow them, and other labs get warnings.
+import { hidesFault } from '#practice/diagnosis/hidden.ts';
 import { allLabVariants, type Lab, taskHosts } from '#practice/labs/index.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { createTheme } from '../../ui/text/theme.ts';
@@ -34,6 +35,12 @@ function* findTaskWarnings(template: Lab): Generator<string> {
     yield 'the task should have a **Task** heading, preceded only by an optional **Context** section';
   if (/working directory|`ssh /.test(template.task))
     yield 'the task should not mention ssh or the working directory, because its header names the host';
+  if (
+    /(^|\*\*Task\*\*\s+)(1\. |- )?Fix\b/.test(template.task) &&
+    template.hidesFault === undefined &&
+    !hidesFault(template)
+  )
+    yield 'the task begins with "Fix", so set hidesFault: true if finding the cause is part of it, and otherwise false';
   for (const { id, why = '' } of template.checks)
     if (why.length > maxWhyLength || !why.endsWith('.'))
       yield `check ${id} should have a "why" of at most ${maxWhyLength} characters that ends with a period`;

@@ -26,10 +26,14 @@ export interface CheckTarget {
 export const targetFields: Readonly<Record<string, JsonSchema>> = {
   resource: {
     type: 'string',
-    description: 'The full resource name: pods, deployments.apps',
-    pattern: '^[a-z]+(\\.[a-z0-9.-]+)?$',
+    description: 'A resource type, as kubectl accepts it: pods, deploy, deployments.apps',
+    pattern: '^[A-Za-z][A-Za-z0-9]*(\\.[a-z0-9.-]+)?$',
   },
-  namespace: { type: 'string', minLength: 1, description: 'The namespace; omit it for cluster-scoped objects' },
+  namespace: {
+    type: 'string',
+    minLength: 1,
+    description: "The namespace; defaults to the lab's for one named object, and to all namespaces for a list",
+  },
   name: {
     type: 'string',
     minLength: 1,

@@ -169,10 +169,11 @@ export const unchanged: CheckKind<UnchangedSpec> = {
     objects: selectionsField,
   },
   required: [],
-  validate: ({ resource, path, paths, objects }) =>
-    (resource ?? path ?? paths ?? objects)
-      ? validateSelections(objects ?? [])
-      : ['resource, path or objects is missing'],
+  validate({ resource, name, path, paths, objects, allowRecreate }) {
+    if (!(resource ?? path ?? paths ?? objects)) return ['resource, path or objects is missing'];
+    const isList = resource !== undefined && name === undefined && path === undefined && !allowRecreate;
+    return isList ? ['name is missing; to protect several objects, use objects'] : validateSelections(objects ?? []);
+  },
   baseline: ({ objects }, world) => objects && recordSelections(objects, world),
   expressions: ({ condition }) => (condition ? [condition.that] : []),
   variables: () => ['old', 'object'],

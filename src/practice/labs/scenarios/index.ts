@@ -1,7 +1,7 @@
 // Loads what `cka-lab play` opens: a Killercoda scenario or a lab in our own format, from an untrusted directory.
 import { printable } from '#lib/formats/printable.ts';
 import type { Json } from '#lib/json.ts';
-import { type Lab, LabError, loadSharedLab, playedLabPrefix } from '../index.ts';
+import { type Lab, LabError, loadOwnLab, playedLabPrefix } from '../index.ts';
 import { holdsFile } from './course.ts';
 import { readLabFiles, type ScenarioDirectory, ScenarioError } from './directory.ts';
 import { convertKillercodaScenario } from './killercoda.ts';
@@ -12,7 +12,7 @@ export const isScenario = (directory: ScenarioDirectory): boolean =>
 
 function loadOwnFormat(directory: ScenarioDirectory): Lab {
   try {
-    return loadSharedLab(directory.path.split(/[/\\]/).slice(-2).join('/'), readLabFiles(directory));
+    return loadOwnLab(directory.path.split(/[/\\]/).slice(-2).join('/'), readLabFiles(directory)).lab;
   } catch (error) {
     throw error instanceof LabError ? new ScenarioError(error.faults.join('\n')) : error;
   }

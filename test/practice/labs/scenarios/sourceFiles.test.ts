@@ -97,7 +97,7 @@ it('the fingerprint of the content changes with a source, but not with a stray f
   expect(fingerprintSources('labs', root)).toEqual(original.slice(1));
 });
 
-it('a shared lab plays from any directory, although its author must match the names', () => {
+it('a shared lab plays from any directory, although a built-in one must match the names', () => {
   const directory = writeDirectory(template);
   renameSync(directory, `${directory} (1)`);
   expect(loadPlayed(`${directory} (1)`)).toMatchObject({ domain: 'storage', solution: template['solution.sh'] });
