@@ -1,5 +1,5 @@
 id: mock-d
-title: 'Mock exam D: harder than the real exam'
+title: 'Mock exam D: the hardest tasks'
 minutes: 120
 kubernetes: current
 pass: 66

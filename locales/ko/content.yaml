@@ -39,7 +39,7 @@ exams:
   mock-a: '모의고사 A: 마이그레이션, 패키징, 네트워킹'
   mock-b: '모의고사 B: 클러스터 수명 주기와 플랫폼'
   mock-c: '모의고사 C: 심화 트러블슈팅'
-  mock-d: '모의고사 D: 실제 시험보다 어려움'
+  mock-d: '모의고사 D: 가장 어려운 문제'
   mock-e: '모의고사 E: 최종 리허설'
   generated: '{minutes}분 시험'
   random: 무작위 모의고사

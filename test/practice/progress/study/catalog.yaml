@@ -462,7 +462,7 @@ exams:
   - {id: mock-a, title: "Mock exam A: migration, packaging, networking"}
   - {id: mock-b, title: "Mock exam B: cluster lifecycle and platform"}
   - {id: mock-c, title: "Mock exam C: in-depth troubleshooting"}
-  - {id: mock-d, title: "Mock exam D: harder than the real exam"}
+  - {id: mock-d, title: "Mock exam D: the hardest tasks"}
   - {id: mock-e, title: "Mock exam E: final rehearsal"}
 applications:
   - {id: shop}
