@@ -13,6 +13,8 @@ const root = fileURLToPath(new URL('.', import.meta.url));
  */
 const ptyTests = [
   'test/app/cli/terminal.test.ts',
+  'test/app/cli/shells.test.ts',
+  'test/shipped/shells.test.ts',
   'test/app/editor/realEditors.test.ts',
   'test/app/ui/pty.test.ts',
   'test/app/ui/examTerminal.test.ts',

@@ -199,7 +199,7 @@ export const appChunks = {
   /** The grader of incidents. */
   health: ['src/practice/labs/incidents/health/examination.ts'],
   /** `cka-lab lab test`. */
-  proofs: ['src/app/proofs/lab.ts'],
+  proofs: ['src/app/proofs/lab.ts', 'src/app/proofs/targets.ts'],
   /** The importer of Killercoda scenarios. */
   scenarios: ['src/practice/labs/scenarios/index.ts', 'src/practice/labs/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */
@@ -214,6 +214,7 @@ export const appChunks = {
     'src/node/commands/index.ts',
     'src/app/shell/index.ts',
     'src/app/shell/userShell.ts',
+    'src/app/shell/networkRelay.ts',
     'src/app/shell/ssh.ts',
     'src/app/shell/editorShell.ts',
     'src/app/editor/mirror.ts',

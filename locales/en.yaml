@@ -661,6 +661,7 @@ check:
 # The review of an attempt.
 walkthrough:
   start: The steps begin at the starting state of the task.
+  ownShell: Type the lines after base$ in `cka-lab shell`, with or without --simulated. A line with "cka-lab ssh" needs the simulated host.
   docs: 'On {site}, search for "{search}", and open "{title}".'
   docsSection: 'On {site}, search for "{search}", open "{title}", and go to "{section}".'
   apiServerOutage: In a test, an exam or a real cluster, the API server is down for about 25 seconds after this edit.

@@ -62,7 +62,7 @@ async function resetFromSubdirectory(user: Installation): Promise<void> {
 /** On Windows, this is the simulated bash. */
 async function runKubectlInShell(user: Installation): Promise<void> {
   const status = await runInTerminal(user, ['shell'], async ({ see, type }) => {
-    await see(user.isWindows ? /candidate@base:~\$/ : new RegExp(`\\(${lab}\\)`));
+    await see(user.isWindows ? /candidate@base:~\$/ : /\(cka-lab\) \$/);
     type(`kubectl get nodes -o jsonpath='{range .items[*]}<{.metadata.name}>{end}'; echo\r`);
     await see(/<node01>.*\n.*\$$/m);
     type('cka-lab reset\r');

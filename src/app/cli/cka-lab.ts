@@ -1,21 +1,11 @@
-// Entry point of the cka-lab CLI. To add a command, create a file for it and add it to the `commands` list.
-import { Command } from 'commander';
+// Entry point of the cka-lab CLI.
 import { reportFailure } from '../system/report.ts';
-import { commands } from './commands/index.ts';
-import { briefHelp, formatHelpFooter } from './text/helpText.ts';
+import { setProgramFactory } from './inProcess.ts';
+import { createProgram } from './program.ts';
 
-const program = new Command('cka-lab')
-  .description(
-    'Practice for the Certified Kubernetes Administrator (CKA) exam.\nRun cka-lab without a command to open the interactive app.',
-  )
-  .version(__VERSION__, '-V, --version', 'show the version')
-  .helpOption('-h, --help', 'show the help')
-  .configureHelp(briefHelp)
-  .addHelpText('afterAll', formatHelpFooter)
-  .enablePositionalOptions();
-for (const add of commands) add(program);
+setProgramFactory(() => createProgram(true));
 
-program
+createProgram()
   .parseAsync()
   .catch((error: unknown) => {
     reportFailure('cka-lab', error);

@@ -114,7 +114,18 @@ function createUserEnvironment(lease: LabLease): KubectlEnvironment {
   };
 }
 
+let sharedLab: LabLease | undefined;
+
+/** Makes `openUserLab` return a lease whose cluster is already loaded, until the returned function is called. */
+export function shareUserLab(lease: LabLease): () => void {
+  sharedLab = lease;
+  return () => {
+    sharedLab = undefined;
+  };
+}
+
 export const openUserLab = (reconcilesPerWrite?: number): LabLease =>
+  sharedLab ??
   openLab(
     labHome(),
     process.env.CKA_LAB_PROFILE as LabProfile | undefined,

@@ -30,6 +30,9 @@ const programs: Readonly<Record<string, readonly string[]>> = {
   ssh: ['cka-lab.js', 'ssh'],
   scp: ['cka-lab.js', 'scp'],
 };
+/** A request of these programs for an address of the lab runs on the simulated base host. */
+const networkPrograms = ['curl', 'wget', 'nc'];
+
 export const wrapperNames = Object.keys(programs);
 
 /**
@@ -71,4 +74,7 @@ export function writeWrapperScripts(directory: string, platform = process.platfo
         `@"%CKA_LAB_NODE%" "%CKA_LAB_BIN%\\${script}" ${[...args, '%*'].join(' ')}\r\n`,
       );
   }
+  if (platform !== 'win32')
+    for (const name of networkPrograms)
+      writeShellScript(directory, name, ...buildWrapperLines(['cka-lab.js', 'relay', name]));
 }

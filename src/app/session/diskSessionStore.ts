@@ -41,6 +41,7 @@ import { localDayOf } from '../system/localTime.ts';
 import { findTransaction } from '../store/transaction.ts';
 import { removeTree } from '../system/remove.ts';
 import { createStartCache } from './startCache.ts';
+import { transactWithWorkspace } from './workspace.ts';
 import { readWorkFile, replaceWorkDirectory } from './workDirectory.ts';
 
 /**
@@ -120,7 +121,9 @@ export function createDiskSessionStore(
   const kept = new LabsFile(home);
   const suspendedDirectory = join(home, 'shelf');
   const directoryOf = (directory: string): string => join(resolve(home), 'work', directory);
+  const open = { readProgress: () => progress.read(), readExam: () => exam.read() };
   return {
+    ...open,
     labs: () => readOfferedLabs(home),
     findLab: readLab,
     labInUse: (id) =>
@@ -135,9 +138,7 @@ export function createDiskSessionStore(
     pages: () => readPages(),
     skills: () => readSkills(),
     translations: () => loadTranslations('en'),
-    readProgress: () => progress.read(),
     changeProgress: (change) => progress.change(change),
-    readExam: () => exam.read(),
     changeExam: (change) => exam.change(change),
     ...createSuspendedClusterStore(lease, suspendedDirectory),
     attempts: new DiskAttemptStore(home),
@@ -148,7 +149,7 @@ export function createDiskSessionStore(
     loadDeployedCluster,
     // When running from source, nothing identifies the program.
     starts: typeof __BUILD_ID__ === 'undefined' ? undefined : createStartCache(home, __BUILD_ID__),
-    transact: (action) => lease.transact(() => action()),
+    transact: (action) => transactWithWorkspace(lease, open, action),
     enter: (state, end) =>
       enterGuestCluster(lease, state, end && { wall: end.at, folder: join(suspendedDirectory, end.name) }),
     leave: () => leaveGuestCluster(lease, createSandboxLike),

@@ -105,7 +105,7 @@ export function* recordLine(
   recorded: RecordedLine,
   begin: (show: (text: string) => void) => DriverProgram<number>,
 ): DriverProgram<number> {
-  const isWork = !/^\s*(#.*|cka-lab\b[\w -]*)?$/.test(recorded.line);
+  const isWork = !/^\s*(#.*|cka-lab\b(?! +(?:kubectl|helm|ssh)\b)[\w -]*)?$/.test(recorded.line);
   const recorder = isWork ? recordStep(lease, () => originOf(terminal, recorded)) : undefined;
   if (recorder) recorded.onRecord?.(recorder);
   // A script on standard input can do anything, whatever the line says.

@@ -3,15 +3,16 @@ import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
 import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 import { parseSshArguments } from '#node/commands/index.ts';
-import type { ShellFileSystem } from '#linux/shell/index.ts';
 import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';
 import type { RecordedLine } from './lineRecorder.ts';
 import { openSession } from '../session/diskSessionStore.ts';
+import type { LabLease } from '../cluster/index.ts';
 import { openUserLab } from '../run/kubectl.ts';
 import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal, writeError, writeOut } from '../system/stdio.ts';
 import { stdioWindow, type TerminalWindow } from '../system/terminalWindow.ts';
 import { explainPowerShellChanges, restoreGitBashPaths } from '../system/windowsShells.ts';
-import type { LabCommandHandler } from './labCommand.ts';
+import type { CommandLineInterface } from './cliProgram.ts';
+import { FollowingShell } from './followingShell.ts';
 import { localFiles } from './localFiles.ts';
 import { createScriptReader, stdinChunks } from './pipedInput.ts';
 import { InteractiveShell } from './terminal.ts';
@@ -23,9 +24,6 @@ import { InteractiveShell } from './terminal.ts';
 const buildSshCommand = (args: readonly string[], { login }: InteractiveShell): string =>
   ['ssh', '-l', login?.user ?? 'candidate', ...(args.length > 0 ? args : ['base'])].map(singleQuoted).join(' ');
 
-const openShell = (state: TerminalState, files?: ShellFileSystem, labCommand?: LabCommandHandler): InteractiveShell =>
-  new InteractiveShell(openUserLab(), state, () => {}, process.env, files, { labCommand });
-
 const createBaseState = (user = 'root', cwd = '/root'): TerminalState => ({ shells: [{ host: 'base', user, cwd }] });
 
 /**
@@ -34,9 +32,9 @@ const createBaseState = (user = 'root', cwd = '/root'): TerminalState => ({ shel
  */
 function openLabTerminal(
   args: readonly string[],
-  { login }: InteractiveShell,
-  labCommand?: LabCommandHandler,
-): InteractiveShell | undefined {
+  { login, cli }: FollowingShell,
+  lease: LabLease,
+): FollowingShell | undefined {
   const {
     name = args.length === 0 ? login?.host : undefined,
     user = login?.user,
@@ -44,7 +42,7 @@ function openLabTerminal(
     fault,
   } = parseSshArguments(args);
   if (!login || name !== login.host || user !== login.user || (port ?? fault) !== undefined) return undefined;
-  return openShell(newTerminal(), undefined, labCommand);
+  return new FollowingShell(lease, newTerminal(), cli);
 }
 
 /** Whether the arguments request an interactive shell rather than a remote command. */
@@ -77,8 +75,8 @@ async function run(
   recorded: RecordedLine,
   command?: readonly string[],
 ): Promise<number> {
-  const restrict = (write: (text: string) => void, isTerminal: () => boolean) =>
-    shell.isUntrusted && isTerminal() ? (text: string) => write(restrictEscapes(text)) : write;
+  const restrict = (write: (text: string) => void, isTerminal: () => boolean) => (text: string) =>
+    write(shell.isUntrusted && isTerminal() ? restrictEscapes(text) : text);
   let errors = '';
   const collectError = (text: string): void => {
     errors = (errors + text).slice(-4096);
@@ -92,12 +90,12 @@ async function run(
 }
 
 /** Runs a remote command, or the script on standard input. */
-export function ssh(received: readonly string[]): Promise<number> {
+export function ssh(received: readonly string[], lease: LabLease, cli: CommandLineInterface): Promise<number> {
   const args = restoreGitBashPaths(received, 0);
   const { name, command } = parseSshArguments(args);
   openExamTaskOf(name);
-  const base = openShell(createBaseState());
-  const terminal = openLabTerminal(args, base);
+  const base = new FollowingShell(lease, createBaseState(), cli);
+  const terminal = openLabTerminal(args, base, lease);
   const line = terminal ? command.join(' ') || 'bash' : buildSshCommand(args, base);
   return run(terminal ?? base, line, { ...describeSsh(args), simulatedLine: line }, command);
 }
@@ -119,7 +117,10 @@ export function scp(args: readonly string[]): Promise<number> {
     return text;
   };
   const open = (user: string): InteractiveShell =>
-    openShell(createBaseState(user, process.cwd()), { ...localFiles, read });
+    new InteractiveShell(openUserLab(), createBaseState(user, process.cwd()), () => {}, process.env, {
+      ...localFiles,
+      read,
+    });
   // Only root can log in as root.
   const usual = open(args.some((arg) => /^root@[^/:]+:/.test(arg)) ? 'root' : 'candidate');
   const shell = usual.login ? open(usual.login.user) : usual;
@@ -130,11 +131,13 @@ export function scp(args: readonly string[]): Promise<number> {
 export async function sshLogin(
   args: readonly string[],
   window: TerminalWindow,
-  labCommand?: LabCommandHandler,
-): Promise<InteractiveShell | number> {
+  lease: LabLease,
+  cli: CommandLineInterface,
+): Promise<FollowingShell | number> {
+  if (args.length === 0) return new FollowingShell(lease, newTerminal(), cli).attach();
   openExamTaskOf(parseSshArguments(args).name);
-  const shell = openShell(createBaseState(), undefined, labCommand);
-  const terminal = openLabTerminal(args, shell, labCommand);
+  const shell = new FollowingShell(lease, createBaseState(), cli);
+  const terminal = openLabTerminal(args, shell, lease);
   if (terminal) return terminal.attach();
   shell.attach();
   shell.outermost = 1;

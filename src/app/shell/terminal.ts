@@ -51,7 +51,7 @@ interface AppTerminalOptions {
   /** Installs the `cka-lab` program. */
   labCommand?: LabCommandHandler | undefined;
   /** Replaces how the shells reach their cluster. */
-  access?: Pick<TerminalDeps, 'cluster' | 'connect' | 'beforeSsh'>;
+  access?: Partial<Omit<TerminalDeps, 'window' | 'files'>>;
 }
 
 /** The delay before the terminal state and history are saved, in milliseconds. */
@@ -75,9 +75,9 @@ export class InteractiveShell {
   protected attachedTo: string | undefined;
   private recoveryMessages = '';
   /** Whether the output may come from a third party's scripts. */
-  readonly isUntrusted: boolean;
+  isUntrusted = false;
   /** Where a lab has the user start, if that is not the base host. */
-  readonly login: { host: string; user: string } | undefined;
+  login: { host: string; user: string } | undefined;
   prompt = '';
   innerPrompt = '';
 
@@ -118,16 +118,24 @@ export class InteractiveShell {
       onStart: () => this.scheduleSave(),
       onResume: (line) => {
         this.window = line.window;
+        this.onLine(line);
       },
       onEnd: () => this.note(),
     });
-    const { isUntrusted = false, login } = this.held(() => {
+    this.held(() => {
       this.notePrompts();
-      return lease.cluster.state;
+      this.readClusterRules();
     });
+  }
+
+  protected readClusterRules(): void {
+    const { isUntrusted = false, login } = this.lease.cluster.state;
     this.isUntrusted = isUntrusted;
     this.login = login?.user === 'root' ? login : undefined;
   }
+
+  /** Called before a command line starts or resumes. */
+  protected onLine(_line: CommandLineContext): void {}
 
   /** Call after a lab's foreground script has run. */
   applyLoginChanges(): void {
@@ -318,6 +326,7 @@ export class InteractiveShell {
     writeError: (text: string) => void,
     begin: (emit: BufferedOutput['append']) => DriverProgram<number>,
   ): Promise<number> {
+    this.onLine(line);
     return this.driver.drive(
       (emit) =>
         this.terminal.thenReportSettings(
@@ -344,6 +353,7 @@ export class InteractiveShell {
       isBackground: true,
       isInteractive: false,
     };
+    this.onLine(line);
     const ended = this.driver
       .drive(() => recordBackgroundJobs(this.lease, this.terminal), line)
       .catch((error) => window.write(`${errorMessage(error)}\n`));

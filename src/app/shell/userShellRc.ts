@@ -2,16 +2,22 @@
 // programs from reaching the user's real clusters.
 import { completionScriptFor } from '#clients/kubectl/verbs/completion/scripts.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import {
+  fishFollowLines,
+  type FollowConfig,
+  posixFollowLines,
+  powershellFollowLines,
+  quoteFish,
+  quotePowershell,
+} from './followHooks.ts';
 
-export interface LabShellConfig {
+export interface LabShellConfig extends FollowConfig {
   /** The directory that contains the lab's programs. */
   programs: string;
   /** The names of those programs. */
   names: readonly string[];
   /** The path of the lab's kubeconfig, exported as KUBECONFIG. */
   kubeconfig: string;
-  /** The label shown in the prompt. */
-  label: string;
 }
 
 /**
@@ -46,6 +52,7 @@ const guardLines = ({ programs, kubeconfig }: LabShellConfig): string[] => [
   `  case "\${KUBECONFIG-}" in ''|"$HOME/.kube/config"|"\${CKA_LAB_NOT-}") export KUBECONFIG=${singleQuoted(kubeconfig)};; esac`,
   `  case "$PATH" in ${singleQuoted(programs)}:*) ;; *) PATH=${singleQuoted(programs)}:"$PATH";; esac`,
   '  unalias ssh scp 2>/dev/null; unset -f ssh scp 2>/dev/null',
+  '  _cka_lab_follow',
   '  return $code',
   '}',
 ];
@@ -57,11 +64,12 @@ const completionScriptsFor = (shell: string): string[] =>
 export const bashLines = (config: LabShellConfig): string[] => [
   '[ -f ~/.bashrc ] && . ~/.bashrc',
   ...posixLines(config),
+  ...posixFollowLines(config),
   ...guardLines(config),
   // Export the guard so that a nested bash runs it too.
-  'export -f _cka_lab_guard',
+  'export -f _cka_lab_guard _cka_lab_follow',
   'export PROMPT_COMMAND="_cka_lab_guard${PROMPT_COMMAND:+;$PROMPT_COMMAND}"',
-  `PS1=${singleQuoted(`(${config.label}) `)}"$PS1"`,
+  `PS1='($CKA_LAB_SHELL) '"$PS1"`,
   ...completionScriptsFor('bash'),
   'complete -o default -F __start_kubectl k',
 ];
@@ -71,9 +79,13 @@ export const zshLines = (config: LabShellConfig): string[] => [
   'ZDOTDIR=${CKA_LAB_ZDOTDIR:-$HOME}',
   '[ -f "$ZDOTDIR/.zshrc" ] && . "$ZDOTDIR/.zshrc"',
   ...posixLines(config),
+  ...posixFollowLines(config),
   ...guardLines(config),
-  'precmd_functions+=(_cka_lab_guard)',
-  `PROMPT=${singleQuoted(`(${config.label}) `)}"$PROMPT"`,
+  // Without PROMPT_SUBST, a prompt can show only the variable psvar. Themes use its first elements.
+  '_cka_lab_label() { local code=$?; psvar[42]=$CKA_LAB_SHELL; return $code; }',
+  // A theme reads the directory in its own hook, so the guard runs first.
+  'precmd_functions=(_cka_lab_guard $precmd_functions _cka_lab_label)',
+  `PROMPT='(%42v) '"$PROMPT"`,
   // zsh has no completion system unless the user's configuration loads it.
   '(( $+functions[compdef] )) || { autoload -Uz compinit && compinit -i -d "$_cka_lab_folder/.zcompdump"; }',
   ...completionScriptsFor('zsh'),
@@ -82,29 +94,46 @@ export const zshLines = (config: LabShellConfig): string[] => [
   'export ZDOTDIR=$_cka_lab_folder',
 ];
 
-/** For sh, dash and ksh, which read the file named by ENV. */
+/** For a bash that reads a pipe. The scripts that it starts get the user's own BASH_ENV. */
+export const bashScriptLines = (config: LabShellConfig): string[] => [
+  'if [ -n "${CKA_LAB_ENV-}" ]; then BASH_ENV=$CKA_LAB_ENV; . "$BASH_ENV"; else unset BASH_ENV; fi',
+  ...posixLines(config),
+  ...posixFollowLines(config),
+];
+
+/** For a zsh that reads a pipe. */
+export const zshScriptLines = (config: LabShellConfig): string[] => [
+  'ZDOTDIR=${CKA_LAB_ZDOTDIR:-$HOME}',
+  '[ -f "$ZDOTDIR/.zshenv" ] && . "$ZDOTDIR/.zshenv"',
+  ...posixLines(config),
+  ...posixFollowLines(config),
+];
+
+/** For sh, dash and ksh, which read the file named by ENV. They have no hook, so their label names no lab. */
 export const shLines = (config: LabShellConfig): string[] => [
   '[ -f "${CKA_LAB_ENV:-}" ] && . "$CKA_LAB_ENV"',
   ...posixLines(config),
-  `PS1=${singleQuoted(`(${config.label}) \\$ `)}`,
+  `PS1='(cka-lab) \\$ '`,
 ];
 
-const quoteFish = (text: string): string => `'${text.replace(/[\\']/g, '\\$&')}'`;
-
-export const fishLines = ({ programs, names, kubeconfig, label }: LabShellConfig): string[] => [
+export const fishScriptLines = ({ programs, names, kubeconfig, ...config }: LabShellConfig): string[] => [
   `functions -e ${names.join(' ')}`,
   `for name in (set -nx | string match -r ${quoteFish(`${clusterVariablePattern}.*`)} | string match -rv ${quoteFish(exemptVariablePattern)}); set -e $name; end`,
   `set -gx PATH ${quoteFish(programs)} $PATH; set -gx KUBECONFIG ${quoteFish(kubeconfig)}`,
-  `function _cka_lab_kubeconfig --on-event fish_prompt; contains -- "$KUBECONFIG" '' ~/.kube/config; and set -gx KUBECONFIG ${quoteFish(kubeconfig)}; end`,
+  ...fishFollowLines(config),
+];
+
+export const fishLines = (config: LabShellConfig): string[] => [
+  ...fishScriptLines(config),
+  `function _cka_lab_kubeconfig --on-event fish_prompt; contains -- "$KUBECONFIG" '' ~/.kube/config; and set -gx KUBECONFIG ${quoteFish(config.kubeconfig)}; end`,
   'functions -c fish_prompt _cka_lab_prompt',
-  `function fish_prompt; printf '%s ' ${quoteFish(`(${label})`)}; _cka_lab_prompt; end`,
+  "function fish_prompt; printf '(%s) ' $CKA_LAB_SHELL; _cka_lab_prompt; end",
   ...completionScriptsFor('fish'),
   "complete -c k -e; complete -c k -f -a '(__kubectl_complete)'",
 ];
 
-const quotePowershell = (text: string): string => `'${text.replaceAll("'", "''")}'`;
-
-export const powershellLines = ({ kubeconfig, label }: LabShellConfig): string[] => [
-  `$env:KUBECONFIG = ${quotePowershell(kubeconfig)}`,
-  `function prompt { ${quotePowershell(`(${label}) PS `)} + (Get-Location) + '> ' }`,
+export const powershellLines = (config: LabShellConfig): string[] => [
+  `$env:KUBECONFIG = ${quotePowershell(config.kubeconfig)}`,
+  ...powershellFollowLines(config),
+  "function prompt { Sync-CkaLab; '(' + $env:CKA_LAB_SHELL + ') PS ' + (Get-Location) + '> ' }",
 ];

@@ -22,7 +22,9 @@ export interface SavedKinds {
   labs: Readonly<Record<string, Lab>>;
 }
 
-type MigrationStep = { readonly [Kind in keyof SavedKinds]?: (value: SavedKinds[Kind], by: SaveOrigin) => SavedKinds[Kind] };
+type MigrationStep = {
+  readonly [Kind in keyof SavedKinds]?: (value: SavedKinds[Kind], by: SaveOrigin) => SavedKinds[Kind];
+};
 
 /** The first step migrates format 1 to 2, and the last one produces the current format (format.ts). */
 export const migrationSteps = (): readonly MigrationStep[] => [

@@ -36,7 +36,10 @@ export function loadSandboxBackup(home: string): SandboxBackup | undefined {
   const saved = readBackupFile(home);
   if (!saved) return undefined;
   const [kubeconfig, ...packed] = saved.lines;
-  return { state: decodeSavedCluster({ lines: packed, by: saved.by }, home), kubeconfig: JSON.parse(kubeconfig as string) };
+  return {
+    state: decodeSavedCluster({ lines: packed, by: saved.by }, home),
+    kubeconfig: JSON.parse(kubeconfig as string),
+  };
 }
 
 function readBackupFile(home: string): SaveFileContent | undefined {

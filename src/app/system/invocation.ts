@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join, relative, resolve } from 'node:path';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { outputColumns } from './stdio.ts';
 
 interface InvocationContext {
   env: Readonly<Record<string, string | undefined>>;
@@ -71,7 +72,7 @@ export const substituteInvocation = (text: string): string =>
 const unbreakableTokens = /`[^`]*`\S*|\S+/g;
 
 /** Applies `substituteInvocation` and wraps lines between words, since a terminal would break them mid-word. */
-export function formatUserMessage(text: string, columns = process.stdout.columns): string {
+export function formatUserMessage(text: string, columns = outputColumns() || Number.POSITIVE_INFINITY): string {
   const wrapLine = (line: string): string =>
     (line.match(unbreakableTokens) ?? []).reduce(
       (wrapped, piece) =>

@@ -39,11 +39,42 @@ function write(descriptor: number, text: string): void {
   }
 }
 
-export function writeOut(text: string): void {
-  if (!isStdoutBroken) write(1, text);
+/** Stops a command at a question that has not been answered yet. The message is the prompt. */
+export class QuestionPending extends Error {}
+
+/** The streams of a command that runs inside the simulated shell. */
+export interface StreamRedirect {
+  out(text: string): void;
+  err(text: string): void;
+  isOutTerminal: boolean;
+  isErrorTerminal: boolean;
+  columns: number;
+  /** Returns the answer to a prompt, or throws `QuestionPending`. Undefined if the user is not at a terminal. */
+  ask?(prompt: string): string;
 }
 
-export const writeError = (text: string): void => write(2, text);
+let redirect: StreamRedirect | undefined;
+
+export const currentRedirect = (): StreamRedirect | undefined => redirect;
+
+/** Returns a function that restores the streams of the process. */
+export function redirectStreams(streams: StreamRedirect): () => void {
+  redirect = streams;
+  return () => {
+    redirect = undefined;
+  };
+}
+
+export function writeOut(text: string): void {
+  if (redirect) redirect.out(text);
+  else if (!isStdoutBroken) write(1, text);
+}
+
+export const writeError = (text: string): void => (redirect ? redirect.err(text) : write(2, text));
+
+/** The width of the terminal. Undefined if standard output is not one. */
+export const outputColumns = (): number | undefined =>
+  redirect ? (redirect.isOutTerminal ? redirect.columns : undefined) : process.stdout.columns;
 
 /** Reads some bytes from standard input. Returns 0 at end of input. */
 function readSome(into: Buffer): number {
@@ -118,13 +149,15 @@ function takeLine(end: number, next: number): string {
 }
 
 /** Whether stderr is a terminal. */
-export const isStderrTerminal = (): boolean => fstatSync(2).isCharacterDevice() && isatty(2);
+export const isStderrTerminal = (): boolean =>
+  redirect?.isErrorTerminal ?? (fstatSync(2).isCharacterDevice() && isatty(2));
 
 /**
  * Whether stdout is a terminal. Files, pipes and /dev/null are ruled out first, because Node's tty module is slow to
  * load.
  */
 export function isStdoutTerminal(): boolean {
+  if (redirect) return redirect.isOutTerminal;
   const output = fstatSync(1);
   if (!output.isCharacterDevice()) return false;
   const isNull = process.platform !== 'win32' && output.rdev === statSync(devNull, { throwIfNoEntry: false })?.rdev;

@@ -37,6 +37,8 @@ export interface AppShell {
   readonly isReplaced?: boolean;
   /** Whether the output may come from a third party's scripts. */
   readonly isUntrusted?: boolean;
+  /** Receives a function that runs a slow action so that Ctrl-C cancels it. */
+  setActionRunner?(run: <Result>(action: () => Result) => Result): void;
   /** Applies what a lab's foreground script has changed, such as the directory. */
   applyLoginChanges?(): void;
   /** The command history, oldest first. */

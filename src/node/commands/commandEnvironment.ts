@@ -36,6 +36,8 @@ export interface HostContainerRuntime extends ContainerRuntimeServices {
 
 /** The dependencies of host commands outside the shell. */
 export interface CommandEnvironment {
+  /** Set for shells that outlive their cluster. Another cluster's boot ID does not mean that a host has rebooted. */
+  readonly clusterId?: (() => string) | undefined;
   /**
    * The hosts in order: the user's starting host, the workstation if it is a different one, then the cluster's hosts.
    */

@@ -54,6 +54,7 @@ const packagesByProgram = new Map<string, readonly string[]>([
 export class SimulatedHostMachine implements HostMachine {
   readonly hostname: string;
   private readonly bootID: string;
+  private readonly clusterId: string | undefined;
   private parentArgv: readonly string[] = ['-bash'];
   private seen: { host: HostState; proc: ProcFilesystem } | undefined;
 
@@ -71,10 +72,13 @@ export class SimulatedHostMachine implements HostMachine {
   ) {
     this.hostname = host.name;
     this.bootID = host.facts.bootID;
+    this.clusterId = environment.clusterId?.();
   }
 
   get isGone(): boolean {
-    return this.host.awayUntil !== undefined || this.host.facts.bootID !== this.bootID;
+    const { awayUntil, facts } = this.host;
+    const isSameCluster = this.environment.clusterId?.() === this.clusterId;
+    return awayUntil !== undefined || (isSameCluster && facts.bootID !== this.bootID);
   }
 
   get host(): HostState {

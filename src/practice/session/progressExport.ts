@@ -36,6 +36,10 @@ export function formatProgressExport(saved: UserProgress): string {
   return `${JSON.stringify(file, undefined, 1)}\n`;
 }
 
+/** Also true for an export that is damaged or has another format. */
+export const isProgressExport = (text: string): boolean =>
+  /"cka-lab"\s*:\s*"progress"/.test(text) && /^\s*\{/.test(text);
+
 export function parseProgressExport(text: string, name: string): UserProgress {
   let file: unknown;
   try {

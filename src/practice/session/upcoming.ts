@@ -19,6 +19,8 @@ export type UpcomingItem =
   /** The first task of an exam that has not started. */
   | { kind: 'exam'; id: string; options: ExamOptions }
   | { kind: 'examTask'; n: number }
+  /** The lab that `cka-lab start` opens. */
+  | { kind: 'recommended' }
   /** The item at this 0-based position among those of today's list that are still to be started, without pages. */
   | { kind: 'today'; position: number; drawnAt: number };
 
@@ -61,6 +63,10 @@ export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): nu
   if (item.kind === 'exam') {
     const exam = createRunningExam(store, item.id, item.options);
     return prepareUpcomingItem({ ...store, readExam: () => exam }, { kind: 'examTask', n: exam.tasks[0]?.n ?? 1 });
+  }
+  if (item.kind === 'recommended') {
+    const { next } = new ProgressTracker(store).plan();
+    return prepareRequest(store, next && requests.ofLab(next.lab.id));
   }
   if (item.kind === 'today') {
     const open = store.readProgress().opened?.lab;

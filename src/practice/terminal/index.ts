@@ -37,43 +37,14 @@ import { expandPrompt } from './prompt.ts';
 import { createCommandEnvironment, withHostPrograms } from './commandEnvironment.ts';
 import { withFileWatch, runWithFileWatch } from './hostFileWatcher.ts';
 import { LineObserver } from './lineObserver.ts';
-import { applyShellChanges, loginOf } from './login.ts';
+import { applyShellChanges, loginOf, returnHome } from './login.ts';
+import { newTerminal, type SavedShell, type TerminalState } from './savedState.ts';
 import { runInstantly } from './scripts/unattended.ts';
 import { readHistoryFile, HistoryTracker } from './shellHistory.ts';
-import { diffShellState, restoreShellState, type ShellStateDiff, snapshotShell } from './shellState.ts';
+import { diffShellState, restoreShellState, snapshotShell } from './shellState.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
 
-/** The saved state of one shell. */
-export interface SavedShell {
-  host: string;
-  user: string;
-  cwd: string;
-  /** The host's boot ID. If it has changed, the host was rebooted and the shell is gone. */
-  boot?: string;
-  /** The user's changes to variables, aliases, functions and options. */
-  memory?: ShellStateDiff;
-  /** The command history. `typed` counts the lines not yet written to the history file. */
-  history?: string[];
-  typed?: number;
-}
-
-/** The terminal state that persists between runs of the program. */
-export interface TerminalState {
-  /** The shells, the outermost first. */
-  shells: SavedShell[];
-  /** Older versions had one history for all shells. */
-  history?: string[];
-  /** The most recent screen output. */
-  screen?: string;
-  /** How many of the changes in the cluster's `login` the first shell has applied. */
-  appliedChanges?: number;
-  /** The app's second and later tabs. */
-  otherTabs?: TerminalState[];
-  /** Identifies the tab among those of all windows. */
-  tabId?: string;
-}
-
-export const newTerminal = (): TerminalState => ({ shells: [] });
+export { newTerminal, type SavedShell, type TerminalState };
 
 /** The terminal's dependencies. `cluster` may return a different object for each command line. */
 export interface TerminalDeps {
@@ -81,6 +52,7 @@ export interface TerminalDeps {
   connect(server: string): Transport | undefined;
   window(): ShellWindowSize;
   readonly beforeSsh?: CommandEnvironment['beforeSsh'];
+  readonly clusterId?: CommandEnvironment['clusterId'];
   /** Programs that exist only in this terminal, on every host. */
   readonly programs?: Readonly<Record<string, ShellCommand>> | undefined;
   /** The file system to use when the first shell runs on the user's own computer. */
@@ -142,6 +114,32 @@ export class UserTerminal {
       this.state.appliedChanges = changes.length;
     }
     this.saveState();
+  }
+
+  /** Call after the cluster was replaced. Returns false if a shell is not where the user starts in the new one. */
+  returnHome(): boolean {
+    const { host, user, changes } = loginOf(this.cluster().state);
+    const isAtLogin = this.machine.user === user && this.shells.every(({ machine }) => machine.hostname === host);
+    if (isAtLogin) returnHome(this.shell);
+    return isAtLogin && changes.length === 0;
+  }
+
+  /**
+   * Call after the cluster was replaced. Replaces all shells with a login, which gets the history of the shell at
+   * `index` and, if `keepsMemory` is set, its variables, aliases and functions.
+   */
+  reopenAtLogin(index: number, keepsMemory: boolean): void {
+    const { history, memory } = this.state.shells[index] ?? {};
+    const { host, user } = loginOf(this.cluster().state);
+    const machine = this.machine as HostMachine;
+    this.shells.length = 0;
+    const found = machine.environment.hosts().find(({ name }) => name === host);
+    this.push(machine.as(user, found), getUserAccount(user).home);
+    if (memory && keepsMemory) restoreShellState(this.shell, memory);
+    this.shell.history.splice(0, Number.POSITIVE_INFINITY, ...(history ?? []));
+    returnHome(this.shell);
+    delete this.state.appliedChanges;
+    this.applyLoginChanges();
   }
 
   private get shell(): Shell {
@@ -292,6 +290,7 @@ export class UserTerminal {
       ...createCommandEnvironment(cluster),
       hosts,
       beforeSsh: surroundings.beforeSsh,
+      clusterId: surroundings.clusterId,
       taskOf: (host) => getOwn(cluster().state.examTask?.otherTasks ?? cluster().state.bastion?.tasks ?? {}, host),
       connect(server) {
         withHostPrograms(cluster());

@@ -6,6 +6,17 @@ import { restoreShellState } from './shellState.ts';
 export const loginOf = ({ login, bastion, base }: ClusterState): TerminalLogin =>
   login ?? { host: (bastion?.host ?? base).name, user: 'candidate', changes: [] };
 
+/** These variables point a client to one cluster, or to its files. */
+const clusterVariable = /^(?:KUBECONFIG$|HELM_KUBE|HELM_NAMESPACE$|ETCDCTL_)/;
+
+/** Prepares a shell for the next lab, in which its directory and its settings for the last cluster would mislead. */
+export function returnHome(shell: Shell): void {
+  const { variables, machine } = shell;
+  for (const name of variables.names())
+    if (clusterVariable.test(name) && !variables.find(name)?.readonly) variables.unset(name);
+  applyShellChanges(shell, [{ cwd: machine.homeOf(machine.user) ?? '/' }]);
+}
+
 export function applyShellChanges(shell: Shell, changes: readonly ShellChange[]): void {
   for (const { cwd, memory } of changes) {
     if (memory) restoreShellState(shell, memory);

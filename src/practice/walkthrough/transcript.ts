@@ -1,12 +1,14 @@
 // The terminal of the user who follows the walkthrough. It runs what the user would type, and records it in steps.
 import { isReadOnly } from './readOnly.ts';
 import type { Cluster } from '#cluster/index.ts';
+import { EffectLog } from '#lib/effects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { createTerminal } from '../terminal/scripts/userScript.ts';
 import type { UserTerminal } from '../terminal/index.ts';
 import { candidateHome } from '../runner/userFiles.ts';
 import { diffEdit } from './editDiff.ts';
 import { selectOutput } from './output.ts';
+import { findBaseDependency } from './ownShell.ts';
 import type { ScriptShell } from './shell.ts';
 import { formatCopiedValue, type TypedLine, type WalkthroughStep } from './types.ts';
 import { lastLineOf, promptOf, startingTerminalOf, typeLine } from './typing.ts';
@@ -45,7 +47,10 @@ export class Transcript {
     const prompt = promptOf(this.terminal);
     const line: TypedLine = { kind: 'command', prompt, command: this.withPlaceholders(command), output: [] };
     actions.push(line);
-    const { status, output } = typeLine(this.cluster, this.terminal, command, change);
+    const log = new EffectLog();
+    const { status, output } = typeLine(this.cluster, this.terminal, command, change, log);
+    const needsBase = findBaseDependency(log.summarize(status));
+    if (needsBase) line.needsBase = needsBase;
     this.outputs.set(line, output);
     return [line, status];
   }

@@ -11,6 +11,8 @@ export interface TypedLine {
   output: string[];
   /** Names the last line of the output, if it differs in every run and a later command needs it. */
   copied?: string;
+  /** The line works only on the base host. With `files`, other lines can depend on its files there. */
+  needsBase?: 'line' | 'files';
 }
 
 export type WalkthroughAction = TypedLine | { kind: 'wait'; seconds: number };

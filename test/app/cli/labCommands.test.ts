@@ -68,7 +68,8 @@ Cluster Architecture, Installation & Configuration · 4 minutes · namespace shi
 ${renderPlainMarkdown(lab.task)}${['', ...docsLinkLines(lab.docs, inEnglish({ width: 110, theme: plainTheme }))].join('\n')}
 
 Working directory: ~/work/ca-rbac-sa-deployer
-Run \`cka-lab shell\` to open a shell in this directory with the simulated kubectl, k, helm, ssh, and scp.
+Run \`cka-lab shell --simulated\` to open a shell in which the task, its solution, and cka-lab all work.
+For your own shell in this directory, with the simulated kubectl, helm, and ssh, run \`cka-lab shell\`.
 Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
 `);
 
@@ -301,38 +302,6 @@ describe.skipIf(process.platform === 'win32')('shell', { tags: 'long' }, () => {
     });
     expect(screen).toContain('sn-clusterip-endpoints-file in ~/work/sn-clusterip-endpoints-file\nnamespace/gallery\n');
     expect(screen).toMatch(/=> 7\n$/);
-  });
-
-  /** A wide terminal keeps bash from wrapping echoed input, regardless of the hostname length. */
-  const wide = { TERM: 'xterm', COLUMNS: '500' };
-
-  it("hides the user's real clusters from all programs, regardless of the user's settings", () => {
-    const settings = 'export KUBECONFIG=~/.kube/prod HELM_KUBECONTEXT=prod\nalias ssh="kitten ssh" kubectl=kubecolor\n';
-    for (const [name, text] of Object.entries({
-      '.bashrc': settings,
-      helm: '#!/bin/sh\necho "helm: $KUBECONFIG $HELM_KUBECONTEXT"\n',
-    }))
-      writeFileSync(join(home, name), text, { mode: 0o755 });
-    const input =
-      './helm\nunset KUBECONFIG\n./helm\n. ~/.bashrc\nHELM_KUBECONTEXT= ./helm\nssh node01 hostname\necho sent > sent; scp sent node02:; ssh node02 cat sent; type kubectl\n';
-    const screen = type('cka-lab shell', {
-      input: `cd\n${input}`,
-      env: { ...wide, SHELL: '/bin/bash', KUBECONFIG: '/prod', HELM_KUBEAPISERVER: 'https://prod' },
-    });
-    rmSync(join(home, '.bashrc'));
-    expect(screen.split('\n').filter((line) => !line.startsWith('2> '))).toEqual([
-      ...Array(3).fill('helm: ~/kubeconfig '),
-      'node01',
-      'sent',
-      "kubectl is aliased to `kubecolor'",
-      '',
-    ]);
-  });
-
-  it('sets up bash completion and shows the lab in the prompt', () => {
-    const screen = type('cka-lab shell', { input: 'complete -p k\n', env: { SHELL: '/bin/bash' } });
-    expect(screen).toContain('complete -o default -F __start_kubectl k\n');
-    expect(screen).toContain('(sn-clusterip-endpoints-file) ');
   });
 
   it('reports a missing shell', () => {

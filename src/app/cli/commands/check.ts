@@ -1,4 +1,5 @@
 // cka-lab check: grades the current lab. Exits with 0 only for a full score.
+import { joinLines } from '#lib/strings.ts';
 import type { LabScore } from '#practice/labs/index.ts';
 import type { Session } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
@@ -13,6 +14,7 @@ import { formatUserMessage } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
 import { scoreJson } from '../text/json.ts';
+import { describeStrayFiles } from '../text/localPaths.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { describeCheckResult } from '../text/resultText.ts';
 import { formatLabScore } from '../text/scoreText.ts';
@@ -75,5 +77,6 @@ export const check: AddCommand = (program) => {
       const session = openSession();
       if (session.opened().steps) checkStep(session, options);
       else printScore(session, session.check(), options);
+      (options.json ? writeError : writeOut)(joinLines(describeStrayFiles(session.opened())));
     });
 };

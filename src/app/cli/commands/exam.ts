@@ -5,12 +5,17 @@ import {
   type ExamOptions,
   type WorkedSolution,
   type ExamReport,
+  type ExamView,
   type Session,
 } from '#practice/session/index.ts';
 import { completeStagedResult } from '#practice/session/review/index.ts';
+import { detectLabShell } from '../../system/callingShell.ts';
+import { canAsk, confirm } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
+import { formatClockDuration } from '../../ui/text/duration.ts';
+import { formatCount } from '../../ui/text/inlineText.ts';
 import { describeVerdict } from '../../ui/text/report.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatExamClock, formatExamStatus, formatExamTask, formatExamList } from '../text/examText.ts';
@@ -53,9 +58,20 @@ function revealSolutions({ tasks, startedAt }: ExamReport): TaskSolutions {
   return revealed;
 }
 
+/** Asks only in a terminal, and only if the user could still open a task that they have not seen. */
+function confirmFinish(view: ExamView | undefined): boolean {
+  const count = view?.tasks.filter(({ state }) => state === 'new').length ?? 0;
+  if (!view || view.state === 'over' || count === 0 || !canAsk()) return true;
+  const left = formatClockDuration(view.remaining);
+  return confirm(
+    `You have ${left} left, and have not opened ${count} of ${formatCount(view.tasks.length, 'task')}. Finish the exam?`,
+  );
+}
+
 /** Does not wait for the diagnoses. Repeats the score at the end, because the report is longer than a screen. */
 function finishExam(style: TextStyle): void {
   const { exam, reviews } = openSession();
+  if (!confirmFinish(exam.view())) return;
   const report = exam.finish();
   writeOut(formatExamReport(report, style));
   if (reviews.openExamDiagnoses(report).nextJob())
@@ -71,6 +87,12 @@ function printExamClock({ exam }: Session): void {
   writeOut(`${formatExamClock(exam.running(), detectOutputStyle())}\n`);
   exam.warningSeen();
 }
+
+const shellMessage =
+  'Run `cka-lab shell --simulated` to open a shell for the exam, or `cka-lab shell` for your own shell.\n';
+const startMessage =
+  'Run `cka-lab exam task N` to open a task, and connect to its host with `ssh HOST`.\n' +
+  'Run `cka-lab exam finish` when you are done.\n';
 
 function addStart(command: Command): void {
   command
@@ -104,12 +126,7 @@ function addStart(command: Command): void {
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));
-      writeOut(
-        formatUserMessage(
-          'Run `cka-lab exam task N` to open a task. Then run `cka-lab shell`, and connect to the host of the task with `ssh HOST`.\n' +
-            'Run `cka-lab exam finish` when you are done.\n',
-        ),
-      );
+      writeOut(formatUserMessage((detectLabShell() ? '' : shellMessage) + startMessage));
     });
 }
 

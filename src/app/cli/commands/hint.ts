@@ -1,10 +1,10 @@
 // cka-lab hint: prints the next hint for the current lab.
-import { withLocalPaths } from '#practice/labs/index.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { renderRepairStep } from '../../ui/text/diagnosis.ts';
 import { formatHintTitle } from '../../ui/text/task.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
+import { withShellPaths } from '../text/localPaths.ts';
 import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
 
@@ -20,7 +20,7 @@ export const hint: AddCommand = (program) => {
       const { theme, width, translations } = style;
       const lines = [
         theme.title(formatHintTitle(number, of, translations, topic)),
-        ...(text ? renderMarkdown(withLocalPaths(text, session.opened().lab), width, theme) : []),
+        ...(text ? renderMarkdown(withShellPaths(text, session.opened().lab), width, theme) : []),
         ...repair.flatMap((step) => renderRepairStep(step, style)),
       ];
       writeOut(`${lines.join('\n')}\n`);

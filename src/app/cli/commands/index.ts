@@ -25,6 +25,7 @@ import { plan } from './plan.ts';
 import { play } from './play.ts';
 import { progress } from './progress.ts';
 import { readiness } from './readiness.ts';
+import { relay } from './relay.ts';
 import { reset } from './reset.ts';
 import { review } from './review.ts';
 import { scp } from './scp.ts';
@@ -96,6 +97,7 @@ export const commands: readonly AddCommand[] = [
   version,
   help,
   inside,
+  relay,
   background,
   // Must be last: it allows excess arguments, and commands added after it would inherit that setting.
   app,

@@ -18,12 +18,14 @@ import { detectOutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
 
 interface LabsOptions extends Omit<LabFilter, 'query'> {
+  level?: string;
   anywhere?: boolean;
   generated?: boolean;
   json?: boolean;
 }
 
-function listLabs(words: string[], { anywhere, json, difficulty, state }: LabsOptions): void {
+function listLabs(words: string[], { anywhere, json, level, state, ...options }: LabsOptions): void {
+  const difficulty = difficultyNames.find((name, i) => level === name || level === `${i + 1}`) ?? options.difficulty;
   const query = words.join(' ').trim();
   const all = openSession()
     .labs()
@@ -61,11 +63,17 @@ export const labs: AddCommand = (program) => {
     .description('list or search the labs, with your best scores')
     .argument('[words...]', 'a domain, or what a lab is about: a kind, a short name, a program, or any other word')
     .addOption(new Option('--difficulty <level>', 'list only the labs of this difficulty').choices(difficultyNames))
+    .addOption(
+      new Option('--level <level>', 'the same, by its name or by its number from 1 to 3')
+        .choices([...difficultyNames, '1', '2', '3'])
+        .conflicts('difficulty'),
+    )
     .addOption(new Option('--state <state>', 'list only the labs in this state').choices(labStates))
     .option('--anywhere', 'list only the labs that also run on a real cluster')
     .addOption(
       new Option('--generated', 'list the families of generated tasks instead').conflicts([
         'difficulty',
+        'level',
         'state',
         'anywhere',
       ]),

@@ -1,8 +1,12 @@
 // cka-lab progress: shows, exports and imports the user's progress.
+import { statSync } from 'node:fs';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/index.ts';
+import { isProgressExport } from '#practice/session/progressExport.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
-import { writeOut } from '../../system/stdio.ts';
+import { ignoreErrors } from '../../store/attempts/journal.ts';
+import { canAsk, confirm } from '../../system/confirm.ts';
+import { readAllStdin, writeOut } from '../../system/stdio.ts';
 import { readUserFile } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectTextStyle } from '../text/outputStyle.ts';
@@ -31,6 +35,13 @@ function withFileErrors<Result>(verb: string, file: string, action: () => Result
   }
 }
 
+/** Whether writing to the path would destroy something other than an earlier export. */
+function isOtherFile(file: string): boolean {
+  const info = ignoreErrors(() => statSync(file));
+  if (!info?.isFile() || info.size === 0) return false;
+  return !ignoreErrors(() => isProgressExport(decodeText(readUserFile(file, 'the file'))));
+}
+
 export const progress: AddCommand = (program) => {
   const command = program
     .command('progress')
@@ -45,18 +56,24 @@ export const progress: AddCommand = (program) => {
   command
     .command('export')
     .description('export your progress to a file')
-    .argument('<file>')
+    .argument('<file>', 'the file, or - for standard output')
     .action((file: string) => {
       const text = openSession().progress.exported();
+      if (file === '-') return writeOut(text);
+      if (canAsk() && isOtherFile(file) && !confirm(`${file} exists and is not an export of cka-lab. Overwrite it?`)) {
+        process.exitCode = 1;
+        return;
+      }
       withFileErrors('write', file, () => overwriteFile(file, text));
       writeOut(`Exported your progress to ${file}.\n`);
     });
   command
     .command('import')
     .description('merge an exported file into your existing progress')
-    .argument('<file>')
+    .argument('<file>', 'the file, or - for standard input')
     .action((file: string) => {
-      const text = withFileErrors('read', file, () => decodeText(readUserFile(file, 'the file')));
+      const read = (): string => (file === '-' ? readAllStdin() : decodeText(readUserFile(file, 'the file')));
+      const text = withFileErrors('read', file, read);
       const { attempts, drills, exams } = openSession().progress.imported(text, file);
       writeOut(
         `Imported ${formatCount(attempts, 'lab attempt')}, ${formatCount(drills, 'drill')}, and ${formatCount(exams, 'exam')} from ${file}.\n`,

@@ -1,37 +1,40 @@
-// cka-lab shell: starts the user's shell with the simulated kubectl available.
-import type { Session } from '#practice/session/index.ts';
+// cka-lab shell: opens the simulated bash, or starts the user's shell with the simulated kubectl available.
+import { Option } from 'commander';
 import { labHome } from '../../system/home.ts';
-import { openSession } from '../../session/diskSessionStore.ts';
+import { closeOrphanedCluster, createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { openUserLab } from '../../run/kubectl.ts';
-import { runSimulatedShell } from '../../shell/simulatedShell.ts';
 import { runUserShell } from '../../shell/userShell.ts';
+import { runSimulatedShell } from '../simulatedShell.ts';
 import type { AddCommand } from './types.ts';
 
-/** Returns the label and working directory of the connected exam task or the open lab. */
-function currentWorkspace(session: Session): { lab: string; directory: string } | undefined {
-  const exam = session.exam.view();
-  const task = exam?.tasks.find(({ n }) => n === exam.connected);
-  // The prompt does not change, so it must not name the task.
-  if (task) return { lab: 'exam', directory: task.directory };
-  const open = session.current();
-  return open && { lab: open.lab.id, directory: open.directory };
+interface ShellOptions {
+  simulated?: boolean;
+  native?: boolean;
 }
 
-async function runShell(isNative: boolean): Promise<number> {
-  if (process.platform === 'win32' && !isNative && process.stdin.isTTY && process.stdout.isTTY) {
-    const { plainOutlet, runInline } = await import('../../ui/inline/index.ts');
-    return runSimulatedShell(plainOutlet, runInline);
-  }
+const greeting = 'This is the simulated bash. The commands of cka-lab work here, and `exit` leaves it.\n';
+
+function runShell({ simulated, native }: ShellOptions): Promise<number> {
+  closeOrphanedCluster();
+  if (simulated) return runSimulatedShell([], greeting);
+  // Tasks and solutions need the syntax of bash.
+  if (process.platform === 'win32' && !native && process.stdin.isTTY && process.stdout.isTTY)
+    return runSimulatedShell([], `${greeting}For your own shell, run \`cka-lab shell --native\`.\n`);
   const lease = openUserLab();
-  return runUserShell(labHome(), currentWorkspace(openSession()), () => lease.visit());
+  return runUserShell(labHome(), createDiskSessionStore(undefined, lease), () => lease.visit());
 }
 
 export const shell: AddCommand = (program) => {
   program
     .command('shell')
-    .description('open your shell with the simulated kubectl, helm, and ssh')
+    .description('open the simulated bash (--simulated), or your own shell with the simulated kubectl, helm, and ssh')
+    .addOption(
+      new Option('--simulated', 'open the simulated bash, in which every task and solution works as written').conflicts(
+        'native',
+      ),
+    )
     .option('--native', 'on Windows, open your own shell instead of the simulated bash')
-    .action(async ({ native = false }: { native?: boolean }) => {
-      process.exitCode = await runShell(native);
+    .action(async (options: ShellOptions) => {
+      process.exitCode = await runShell(options);
     });
 };

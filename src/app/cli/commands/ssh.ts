@@ -1,16 +1,7 @@
 // cka-lab ssh [USER@]HOST [LINE...]: connects to a simulated host from the user's shell.
-import { sshLogin, ssh as runLine, isInteractiveSsh } from '../../shell/ssh.ts';
+import { runSimulatedShell } from '../simulatedShell.ts';
 import { showHelpIfRequested } from './help.ts';
 import type { AddCommand } from './types.ts';
-
-async function run(words: string[]): Promise<number> {
-  if (!isInteractiveSsh(words) || !process.stdin.isTTY || !process.stdout.isTTY) return runLine(words);
-  const { plainOutlet, runInline } = await import('../../ui/inline/index.ts');
-  const shell = await sshLogin(words, plainOutlet);
-  if (typeof shell === 'number') return shell;
-  await runInline(shell);
-  return shell.status;
-}
 
 export const ssh: AddCommand = (program) =>
   program
@@ -23,5 +14,5 @@ export const ssh: AddCommand = (program) =>
     .helpOption(false)
     .action(async (words: string[], _, command) => {
       showHelpIfRequested(command, words);
-      process.exitCode = await run(words);
+      process.exitCode = await runSimulatedShell(words);
     });

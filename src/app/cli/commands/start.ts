@@ -1,9 +1,12 @@
 // cka-lab start [LAB]: starts a lab, by default the recommended one, and prints its task. With --kubeconfig, it runs the lab on a real cluster after
 // confirmation.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
 import { faultLayerNames, formatIncidentId, type IncidentOptions, maxIncidentSeed } from '#practice/labs/index.ts';
 import {
   type OpenLab,
+  printable,
   type RealLabPlan,
   type RealServer,
   type Session,
@@ -12,10 +15,13 @@ import {
 import type { TaskLevel } from '#practice/families/family.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { finalCheckItem } from '#practice/progress/study/index.ts';
-import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
+import { readLab } from '../../content/labs.ts';
+import { quoteShellArgument, substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';
-import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
+import { detectLabShell } from '../../system/callingShell.ts';
+import { canAsk, confirm } from '../../system/confirm.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatRealClusterPlan, formatRealClusterInstructions } from '../text/realClusterText.ts';
 import { describeReplacedLab, nameOpenLab } from '../text/resultText.ts';
@@ -26,28 +32,24 @@ import type { AddCommand } from './types.ts';
 
 /** Printed outside a lab shell, where kubectl and ssh are the user's real tools. */
 const shellMessage =
-  'Run `cka-lab shell` to open a shell in this directory with the simulated kubectl, k, helm, ssh, and scp.\n';
+  'Run `cka-lab shell --simulated` to open a shell in which the task, its solution, and cka-lab all work.\n' +
+  'For your own shell in this directory, with the simulated kubectl, helm, and ssh, run `cka-lab shell`.\n';
 const practiceMessage = 'Run `cka-lab check` to check your work, or `cka-lab hint` for a hint.\n';
 const describeTest = (open: OpenLab): string =>
   `This is a ${nameOpenLab(open)}, with no checks or hints. Run \`cka-lab submit\` when you are done.\nIf you stop it or open something else, it is graded as it is.\n`;
 
-const isInteractive = (): boolean => process.stdin.isTTY === true && isStdoutTerminal();
-
 /** False if the user leaves the choice to cka-lab. */
 const isLabId = (id: string | undefined): id is string => id !== undefined && id !== 'next';
-
-const readConfirmation = (): boolean => /^y/i.test(readStdinLine() ?? '');
 
 /** Prompts only in an interactive terminal, and only if work would be lost. Scripts proceed without confirmation. */
 export function confirmDiscard(open: OpenLab): boolean {
   const { lab, mode } = open;
-  if (!isInteractive() || openSession().isUntouched()) return true;
-  writeOut(
+  if (!canAsk() || openSession().isUntouched()) return true;
+  return confirm(
     mode === 'test'
-      ? `The current ${nameOpenLab(open)}, "${lab.title}", will be graded as it is. Continue? [y/N] `
-      : `Your work in the current lab, "${lab.title}", will be lost. Continue? [y/N] `,
+      ? `The current ${nameOpenLab(open)}, "${lab.title}", will be graded as it is. Continue?`
+      : `Your work in the current lab, "${lab.title}", will be lost. Continue?`,
   );
-  return readConfirmation();
 }
 
 interface StartOptions {
@@ -63,10 +65,9 @@ interface StartOptions {
 function confirmPlan(plan: RealLabPlan, server: RealServer, yes: boolean): boolean {
   writeOut(substituteInvocation(formatRealClusterPlan(plan, server, detectOutputStyle())));
   if (yes) return true;
-  if (!isInteractive())
+  if (!canAsk())
     throw new SessionError('No resources were created. Use --yes to confirm when not running interactively.');
-  writeOut('Prepare the lab on this cluster? [y/N] ');
-  return readConfirmation();
+  return confirm('Prepare the lab on this cluster?');
 }
 
 function startOnRealCluster(id: string | undefined, kubeconfig: string, { context, yes = false }: StartOptions): void {
@@ -96,7 +97,7 @@ export function printStartedLab(session: Session, before: OpenLab | undefined): 
   const open = session.opened();
   writeOut((open.steps ? formatOpenedPage : formatLabTask)(open, detectOutputStyle()));
   writeOut(describeReplacedLab(session, before));
-  const isOutsideShell = !open.steps && !process.env.CKA_LAB_SHELL;
+  const isOutsideShell = !open.steps && !detectLabShell();
   if (isOutsideShell) writeOut(formatUserMessage(shellMessage));
   if (open.mode === 'test') writeOut(formatUserMessage(describeTest(open)));
   else if (isOutsideShell) writeOut(formatUserMessage(practiceMessage));
@@ -106,7 +107,7 @@ export function printStartedLab(session: Session, before: OpenLab | undefined): 
 function startOnSimulatedCluster(id: string | undefined): boolean {
   const session = openSession();
   const before = session.current();
-  if (before && !before.solved && id === undefined && !isInteractive())
+  if (before && !before.solved && id === undefined && !canAsk())
     throw new SessionError(
       `The ${nameOpenLab(before)} ${before.lab.id} is in progress. Run \`cka-lab task\` to show its task, or \`cka-lab start next\` to ${before.mode === 'test' ? 'have it graded' : 'discard your work'} and start the recommended lab.`,
     );
@@ -162,7 +163,18 @@ function resolveTitle(text: string): string {
   return found?.id ?? text;
 }
 
+/** The ID of a built-in lab takes precedence over a directory of that name. */
+function refuseLabDirectory(name: string): void {
+  const hasLab = ['lab.yaml', 'index.json', 'structure.json'].some((file) => existsSync(join(name, file)));
+  const isPath = /[/\\]|^\.+$/.test(name) && existsSync(name);
+  if (isPath || (hasLab && !readLab(name)))
+    throw new SessionError(
+      `${printable(name)} is a directory. To open the lab or the scenario in it, run \`cka-lab play ${printable(quoteShellArgument(name))}\`.`,
+    );
+}
+
 function startLab(name: string | undefined, options: StartOptions): void {
+  if (name) refuseLabDirectory(name);
   const id = name && resolveTitle(name);
   const isIncident = id === 'incident';
   if (options.layer && !isIncident) throw new SessionError('--layer applies only to `cka-lab start incident`.');

@@ -1,8 +1,12 @@
 // cka-lab test and submit: start a task that is new to the user, without help, and grade it once.
+import { joinLines } from '#lib/strings.ts';
+import type { OpenLab } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
+import { canAsk, confirm } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
-import { writeOut } from '../../system/stdio.ts';
+import { writeError, writeOut } from '../../system/stdio.ts';
 import { finalCheckJson, formatFinalCheck } from '../text/finalCheckText.ts';
+import { describeStrayFiles } from '../text/localPaths.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { describeTestResult } from '../text/resultText.ts';
 import { printScore } from './check.ts';
@@ -41,6 +45,13 @@ export const test: AddCommand = (program) => {
     .action(startTest);
 };
 
+/** A test is graded only once, so a file in the wrong directory is reported first. */
+function confirmStrayFiles(open: OpenLab, json = false): boolean {
+  const lines = describeStrayFiles(open);
+  (json ? writeError : writeOut)(joinLines(lines));
+  return lines.length === 0 || !canAsk() || confirm('Submit anyway?');
+}
+
 export const submit: AddCommand = (program) => {
   program
     .command('submit')
@@ -48,7 +59,12 @@ export const submit: AddCommand = (program) => {
     .option('--json', 'print the result as JSON')
     .action((options: { json?: boolean }) => {
       const session = openSession();
-      if (session.current()?.isFinalCheck) {
+      const current = session.current();
+      if (current?.mode === 'test' && !confirmStrayFiles(current, options.json)) {
+        process.exitCode = 1;
+        return;
+      }
+      if (current?.isFinalCheck) {
         const report = session.finalChecks.submit();
         process.exitCode = report.score.passed ? 0 : 1;
         return writeOut(options.json ? finalCheckJson(report) : formatFinalCheck(report, detectOutputStyle()));

@@ -8,6 +8,7 @@ import { createWhyCaller } from '../../shell/whyCaller.ts';
 import { labHome } from '../../system/home.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { runWhy } from '../../ui/text/why.ts';
+import { getSimulatedCaller } from '../inProcess.ts';
 import { detectTextStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
 
@@ -32,10 +33,11 @@ export const why: AddCommand = (program) => {
       const lease = openUserLab();
       const store = createDiskSessionStore(labHome(), lease);
       // The app's prompt has no Commander, so both use a parser of their own, which also needs to see the `--`.
-      const args = process.argv.slice(process.argv.indexOf('why', 2) + 1);
+      const caller = getSimulatedCaller();
+      const args = caller?.args.slice(1) ?? process.argv.slice(process.argv.indexOf('why', 2) + 1);
       const render = runWhy(
         args,
-        (target, all) => explainForUser(store, target, createWhyCaller(lease), all),
+        (target, all) => explainForUser(store, target, createWhyCaller(lease, caller?.shell), all),
         style.translations,
       );
       writeOut(`${render(style).join('\n')}\n`);

@@ -2,11 +2,11 @@
 import { nameExam } from '#practice/progress/study/index.ts';
 import Table from 'cli-table3';
 import type { ExamSummary, ExamTask, ExamView } from '#practice/session/index.ts';
-import { withLocalPaths } from '#practice/labs/index.ts';
-import { substituteInvocation, quoteShellArgument } from '../../system/invocation.ts';
+import { substituteInvocation } from '../../system/invocation.ts';
 import { formatTaskHeading, formatTaskTable, renderExamTask } from '../../ui/screens/exam/taskText.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { trimLineEnds } from './labList.ts';
+import { renderWorkDirectory, withShellPaths } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';
 
@@ -53,14 +53,14 @@ export function formatExamTask(task: ExamTask, view: ExamView, style: OutputStyl
   const { theme } = style;
   // The files of a task with a host are in the home directory there.
   const isLocal = task.hosts.length === 0;
-  const text = isLocal ? withLocalPaths(task.lab.task, task.lab) : task.lab.task;
+  const text = isLocal ? withShellPaths(task.lab.task, task.lab) : task.lab.task;
   const body = renderExamTask({ ...task, lab: { ...task.lab, task: text } }, inEnglish(style));
   return [
     theme.title(formatTaskHeading(task, view.tasks, inEnglish(style).translations)),
     formatExamClock(view, style),
     '',
     ...body,
-    ...(isLocal ? ['', theme.quiet(`Working directory: ${quoteShellArgument(task.directory)}`)] : []),
+    ...(isLocal ? renderWorkDirectory(task.directory, style) : []),
     '',
   ].join('\n');
 }

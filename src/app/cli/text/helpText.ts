@@ -11,7 +11,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab': 'Open the app',
     'cka-lab start': 'Start the recommended lab',
     'cka-lab labs networkpolicy': 'Find the labs about a topic',
-    'cka-lab shell': 'Work on the lab in your own shell',
+    'cka-lab shell --simulated': 'Work on the lab in the simulated bash',
     'cka-lab check': 'Grade your work',
     'cka-lab exam start a': 'Take mock exam A',
   },
@@ -70,6 +70,10 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'exam report': { 'cka-lab exam report --markdown > report.md': 'Save the most recent report' },
   progress: { 'cka-lab progress export progress.json': 'Save your progress to a file' },
+  shell: {
+    'cka-lab shell --simulated': 'Open the simulated bash (recommended)',
+    'cka-lab shell': 'Open your own shell in the directory of the lab',
+  },
   ssh: {
     'cka-lab ssh controlplane': 'Open a shell on a node',
     'cka-lab ssh node01 sudo crictl ps': 'Run one command',
@@ -82,7 +86,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   helm: { 'cka-lab helm list -A': 'List all releases', 'cka-lab helm --help': 'Show the help of helm' },
   clock: { 'cka-lab clock advance 5m': 'Skip five minutes' },
   cluster: { 'cka-lab cluster new --profile ha --kubernetes current': 'Create a highly available cluster' },
-  lab: { 'cka-lab lab new st-my-lab --domain storage': 'Create a lab from a template' },
+  lab: { 'cka-lab lab new st-my-lab': 'Create a lab from a template' },
   completion: {
     'eval "$(cka-lab completion bash)"': 'Add to ~/.bashrc',
     'source <(cka-lab completion zsh)': 'Add to ~/.zshrc, after compinit',
@@ -107,7 +111,7 @@ const formatCommandTerm = (command: Command): string =>
 /** The commands that `cka-lab --help` describes. */
 const mainCommands = new Set([
   ...['labs', 'start', 'check', 'hint', 'solution', 'why', 'reset', 'test', 'submit', 'drill', 'exam'],
-  ...['tutorial', 'sandbox', 'plan', 'progress', 'docs', 'shell', 'kubectl'],
+  ...['tutorial', 'sandbox', 'plan', 'progress', 'docs', 'shell', 'kubectl', 'ssh'],
 ]);
 
 /** Earlier names of commands. They keep their flags and output, and only a closing line of `help --all` names them. */

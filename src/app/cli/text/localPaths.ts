@@ -1,18 +1,69 @@
-// Check results for the user's own shell, where answer files are in the working directory.
+// Where the files of a task are for the shell in which a command was typed: in `~` in the simulated bash, and otherwise in
+// the working directory.
+import { realpathSync, statSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { type CheckResult, type Lab, withLocalPaths } from '#practice/labs/index.ts';
+import { type OpenLab, printable } from '#practice/session/index.ts';
+import { listMissingFiles, type RequiredFile } from '#practice/session/labs/missingFiles.ts';
+import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
+import { ignoreErrors } from '../../store/attempts/journal.ts';
+import { detectLabShell } from '../../system/callingShell.ts';
+import { quoteShellArgument } from '../../system/invocation.ts';
+import { getSimulatedCaller } from '../inProcess.ts';
+import type { OutputStyle } from './outputStyle.ts';
+
+export const withShellPaths = (text: string, lab: Lab): string =>
+  detectLabShell() === 'simulated' ? text : withLocalPaths(text, lab);
 
 export const withLocalFindings = (result: CheckResult, lab: Lab): CheckResult => ({
   ...result,
-  title: withLocalPaths(result.title, lab),
-  findings: result.findings.map((finding) => ({ ...finding, expected: withLocalPaths(finding.expected, lab) })),
+  title: withShellPaths(result.title, lab),
+  findings: result.findings.map((finding) => ({ ...finding, expected: withShellPaths(finding.expected, lab) })),
 });
+
+const isCurrentDirectory = (directory: string): boolean =>
+  ignoreErrors(() => realpathSync(directory) === realpathSync('.')) === true;
+
+/** The closing lines of a task. */
+export function renderWorkDirectory(directory: string, { theme }: Pick<OutputStyle, 'theme'>): string[] {
+  const shell = detectLabShell();
+  if (shell === 'simulated') return [];
+  const quoted = quoteShellArgument(directory);
+  const isElsewhere = shell === 'fixed' && !isCurrentDirectory(directory);
+  return [
+    '',
+    theme.quiet(`Working directory: ${quoted}`),
+    ...(isElsewhere ? [`This shell cannot follow the task to its directory. Run \`cd ${quoted}\`.`] : []),
+  ];
+}
 
 /** Names the working directory if an answer file is missing from it, and the user is somewhere else. */
 export function describeWorkDirectory(results: readonly CheckResult[], lab: Lab, directory: string): string[] {
   const lacksFile = results
     .flatMap(({ findings }) => findings)
-    .some(({ slip, expected }) => slip === 'unwritten' && withLocalPaths(expected, lab) !== expected);
-  return lacksFile && process.env.PWD !== directory
+    .some(({ slip, expected }) => slip === 'unwritten' && withShellPaths(expected, lab) !== expected);
+  return lacksFile && !isCurrentDirectory(directory)
     ? ["Answer files belong in the lab's directory:", `  ${directory}`]
     : [];
+}
+
+function hasLocalFile(name: string): boolean {
+  const info = ignoreErrors(() => statSync(name));
+  return info?.isFile() === true && info.size > 0;
+}
+
+function formatRequiredPlace({ path, host }: RequiredFile, directory: string): string {
+  if (host !== undefined || path.startsWith('/')) return `${path} on ${host ?? 'base'}`;
+  return getSimulatedCaller() ? posix.join('~', path) : join(directory, path);
+}
+
+/** One line for each required file that is missing, although the user's directory has a file of that name. */
+export function describeStrayFiles({ lab, directory }: OpenLab): string[] {
+  const caller = getSimulatedCaller();
+  const hasName = caller ? (name: string) => caller.files.includes(name) : hasLocalFile;
+  return listMissingFiles(createDiskSessionStore(), lab, hasName).map((file) => {
+    const here = caller ? `${caller.shell.cwd} on ${caller.shell.host}` : process.cwd();
+    const place = formatRequiredPlace(file, directory);
+    return printable(`${posix.basename(file.path)} is in ${here}, where it is not graded. It belongs at ${place}.`);
+  });
 }

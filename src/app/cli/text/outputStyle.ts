@@ -1,6 +1,7 @@
 // The colors and width of CLI output. Redirected output defaults to plain text at a fixed width.
 import { defaultLanguage } from '#practice/i18n/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
+import { currentRedirect, outputColumns } from '../../system/stdio.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { type Theme, themeFromEnv } from '../../ui/text/theme.ts';
 
@@ -41,11 +42,11 @@ export const inEnglish = (style: OutputStyle): TextStyle => ({
 });
 
 export function detectOutputStyle(): OutputStyle {
-  const { stdout, env } = process;
-  const theme = themeFromEnv(env);
+  const theme = themeFromEnv(process.env);
+  const isStyled = currentRedirect()?.isOutTerminal ?? (process.stdout.isTTY || theme.hasColor);
   return {
-    theme: stdout.isTTY || theme.hasColor ? theme : plainTheme,
-    width: Math.min(stdout.columns || maxWidth, maxWidth),
+    theme: isStyled ? theme : plainTheme,
+    width: Math.min(outputColumns() || maxWidth, maxWidth),
   };
 }
 

@@ -37,16 +37,17 @@ import { renderWorkedSolution } from './solutionText.ts';
 /** The solutions that the user has asked for, by task number. */
 export type TaskSolutions = ReadonlyMap<number, WorkedSolution>;
 
+/** A task that was never opened has no results, so it usually takes one line. */
 function renderTask(task: TaskReport, solution: WorkedSolution | undefined, style: TextStyle): string[] {
   const { theme, translations, width } = style;
   const title = translations.format('report.task.title', { n: task.n, title: task.title });
   const inner = { ...style, width: width - 4 };
   const indent = (lines: string[]): string[] => lines.map((line) => (line === '' ? '' : `    ${line}`));
+  const heading = `${theme.strong(title)}  ${describeTaskResult(task, translations)}`;
   return [
-    '',
-    `${theme.strong(title)}  ${describeTaskResult(task, translations)}`,
+    heading,
     ...indent(task.wrongHost ? [...wrapText(describeWrongHost(task, translations), inner.width), ''] : []),
-    ...indent(renderTaskChecks(task, inner)),
+    ...indent(task.opened ? renderTaskChecks(task, inner) : []),
     ...indent(renderTaskCause(task, inner)),
     ...indent(
       renderSection(
@@ -75,12 +76,13 @@ function renderSuggestions({ next }: ExamReport, { translations, width }: TextSt
 
 export function formatExamReport(report: ExamReport, style: TextStyle, solutions?: TaskSolutions): string {
   const { theme, translations } = style;
+  const blocks = report.tasks.map((task) => renderTask(task, solutions?.get(task.n), style));
   const lines = [
     theme.title(formatReportTitle(report, translations)),
     ...renderVerdict(report, style),
     '',
     ...renderDomainPoints(report, style),
-    ...report.tasks.flatMap((task) => renderTask(task, solutions?.get(task.n), style)),
+    ...blocks.flatMap((block, i) => (block.length === 1 && blocks[i - 1]?.length === 1 ? block : ['', ...block])),
     ...renderSection(translations.format('report.notes'), report.notepad ? [report.notepad.trimEnd()] : [], style),
     ...renderAnalysis(report, style),
     ...renderSection(translations.format('report.next'), renderSuggestions(report, style), style),

@@ -1,15 +1,25 @@
 // A whole worked solution, as `cka-lab solution`, a review and an exam report print it.
-import { withLocalPaths } from '#practice/labs/index.ts';
 import type { WorkedSolution } from '#practice/session/index.ts';
+import { adaptToOwnShell } from '#practice/walkthrough/ownShell.ts';
+import { listTypedLines } from '#practice/walkthrough/types.ts';
+import { detectLabShell } from '../../system/callingShell.ts';
+import { substituteInvocation } from '../../system/invocation.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { type TextStyle, wrapText } from '../../ui/text/textStyle.ts';
 import { renderWalkthrough } from '../../ui/text/walkthrough.ts';
+import { withShellPaths } from './localPaths.ts';
 
-export const renderWorkedSolution = ({ lab, steps, explanation }: WorkedSolution, style: TextStyle): string[] => [
-  ...(lab.steps
-    ? []
-    : [...wrapText(style.translations.format('walkthrough.start'), style.width).map(style.theme.quiet), '']),
-  ...renderWalkthrough(steps, style),
-  '',
-  ...renderMarkdown(withLocalPaths(explanation, lab), style.width, style.theme),
-];
+export function renderWorkedSolution({ lab, steps, explanation }: WorkedSolution, style: TextStyle): string[] {
+  const { translations, theme, width } = style;
+  const isOutside = detectLabShell() !== 'simulated' && listTypedLines(steps).some(({ prompt }) => prompt === 'base$');
+  const lead = [
+    translations.format('walkthrough.start'),
+    ...(isOutside ? [substituteInvocation(translations.format('walkthrough.ownShell'))] : []),
+  ];
+  return [
+    ...(lab.steps ? [] : [...wrapText(lead.join(' '), width).map(theme.quiet), '']),
+    ...renderWalkthrough(isOutside ? adaptToOwnShell(steps) : steps, style),
+    '',
+    ...renderMarkdown(withShellPaths(explanation, lab), width, theme),
+  ];
+}

@@ -1,9 +1,9 @@
 // A lab's task, as `cka-lab start` and `cka-lab task` print it.
-import { domains, taskHosts, withLocalPaths } from '#practice/labs/index.ts';
+import { domains, taskHosts } from '#practice/labs/index.ts';
 import type { OpenLab } from '#practice/session/index.ts';
-import { quoteShellArgument } from '../../system/invocation.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { connectionNote, docsLinkLines } from '../../ui/text/task.ts';
+import { renderWorkDirectory, withShellPaths } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 
 export function formatLabTask({ lab, directory, mode, isFinalCheck }: OpenLab, { theme, width }: OutputStyle): string {
@@ -19,10 +19,9 @@ export function formatLabTask({ lab, directory, mode, isFinalCheck }: OpenLab, {
     ...(isFinalCheck && mode === 'test' ? renderMarkdown(translations.format('finalCheck.lead'), width, theme) : []),
     ...renderMarkdown(connectionNote(taskHosts(lab), translations) ?? '', width, theme),
     '',
-    ...renderMarkdown(withLocalPaths(lab.task, lab), width, theme),
+    ...renderMarkdown(withShellPaths(lab.task, lab), width, theme),
     ...docsLinkLines(lab.docs, inEnglish({ theme, width })),
-    '',
-    theme.quiet(`Working directory: ${quoteShellArgument(directory)}`),
+    ...renderWorkDirectory(directory, { theme }),
     '',
   ].join('\n');
 }

@@ -83,6 +83,7 @@ class InlineSession {
       this.display,
     );
     this.terminal.subscribe(this.changed);
+    shell.setActionRunner?.((action) => this.actions.run(action));
   }
 
   open(): void {
@@ -113,6 +114,7 @@ class InlineSession {
     this.waiting = undefined;
     this.display.erase();
     this.window.release();
+    this.actions.releaseTerminal();
     process.off('SIGINT', this.ignore).off('SIGHUP', this.terminate).off('SIGTERM', this.terminate);
     process.stdout.off('resize', this.changed);
     this.terminal.close();

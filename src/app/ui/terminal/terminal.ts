@@ -227,8 +227,7 @@ export class Terminal {
       this.enter();
     },
     'alt-#': () => {
-      const { reader } = this;
-      reader.line = insertText({ ...reader.line, cursor: 0 }, '#');
+      this.reader.line = insertText({ ...this.reader.line, cursor: 0 }, '#');
       this.enter();
     },
     tab: () => this.complete(),
@@ -358,6 +357,7 @@ export class Terminal {
   }
 
   private print(text: string): void {
+    this.display.printed.isRestricted = this.options.shell.isUntrusted === true;
     this.display.printed.write(text);
     this.options.changed();
   }

@@ -1,0 +1,63 @@
+// Runs the simulated bash in the user's terminal, and prepares the next item while the user reads.
+import type { UpcomingItem } from '#practice/session/upcoming.ts';
+import type { SessionStore } from '#practice/session/index.ts';
+import { BackgroundRunner } from '../background/runner.ts';
+import { runInBackground } from '../cluster/background.ts';
+import { openUserLab } from '../run/kubectl.ts';
+import { createDiskSessionStore } from '../session/diskSessionStore.ts';
+import type { FollowingShell } from '../shell/followingShell.ts';
+import { isInteractiveSsh, ssh, sshLogin } from '../shell/ssh.ts';
+import { monotonicNow } from '../system/sleep.ts';
+import { createInProcessCli } from './inProcess.ts';
+
+/** As in the app, the rest of a larger change runs between commands. */
+const reconcilesPerWrite = 100;
+/** How often the shell looks for something to prepare, in milliseconds. */
+const preparationInterval = 250;
+/** After this many milliseconds without a command, nothing is prepared or renewed until the next one. */
+const maxIdleTime = 110_000;
+
+function listUpcomingItems(store: SessionStore, drawnAt: number): UpcomingItem[] {
+  const exam = store.readExam();
+  if (exam) return [1, 2].map((step) => ({ kind: 'examTask', n: (exam.current ?? 0) + step }));
+  return [{ kind: 'recommended' }, { kind: 'today', position: 0, drawnAt }];
+}
+
+/** Returns a function that stops it. */
+function prepareAhead(store: SessionStore, shell: FollowingShell): () => void {
+  const runner = new BackgroundRunner(store);
+  const drawnAt = Date.now();
+  const timer = setInterval(() => {
+    try {
+      if (monotonicNow() - shell.lastUsedAt < maxIdleTime) runner.prepare(listUpcomingItems(store, drawnAt));
+    } catch {
+      // This is not a user request, so the next command reports the error.
+    }
+  }, preparationInterval).unref();
+  return () => {
+    clearInterval(timer);
+    runner.stop();
+  };
+}
+
+/** `args` are those of ssh. Without a terminal, the shell runs its standard input. Resolves to the exit status. */
+export async function runSimulatedShell(args: readonly string[], greeting = ''): Promise<number> {
+  if (!isInteractiveSsh(args) || !process.stdin.isTTY || !process.stdout.isTTY) {
+    const lease = openUserLab();
+    return ssh(args, lease, createInProcessCli(lease));
+  }
+  const { plainOutlet, runInline } = await import('../ui/inline/index.ts');
+  const lease = openUserLab(reconcilesPerWrite);
+  const shell = await sshLogin(args, plainOutlet, lease, createInProcessCli(lease));
+  if (typeof shell === 'number') return shell;
+  plainOutlet.write(greeting);
+  const setPaused = runInBackground(lease);
+  const stopPreparing = prepareAhead(createDiskSessionStore(undefined, lease), shell);
+  try {
+    await runInline(shell);
+  } finally {
+    stopPreparing();
+    setPaused(true);
+  }
+  return shell.status;
+}

@@ -1,0 +1,153 @@
+// The `cka-lab` program of `cka-lab shell --simulated` and `cka-lab ssh`. It runs the commands of the command line, in
+// this process if it can, because loading the code takes longer than most of them.
+import { spawn } from 'node:child_process';
+import { constants } from 'node:os';
+import { join } from 'node:path';
+import { type CommandCall, readLine, runProgram, type ShellCommand, type ShellProgram } from '#linux/shell/index.ts';
+import type { SavedShell } from '#practice/terminal/index.ts';
+import { packageDirectory } from '../content/packageFolder.ts';
+import { simulatedShellVariables } from '../system/callingShell.ts';
+import { QuestionPending, type StreamRedirect } from '../system/stdio.ts';
+import type { CommandLineContext } from './waits.ts';
+
+/** The simulated shell in which a command was typed. */
+export interface SimulatedCaller {
+  args: readonly string[];
+  shell: SavedShell;
+  /** The names of the files in its directory that are not empty. */
+  files: readonly string[];
+}
+
+/** The command line, which is in a higher layer than the shell. */
+export interface CommandLineInterface {
+  canRunInProcess(args: readonly string[]): boolean;
+  /** Resolves to the exit status. Rejects only with a `QuestionPending` from `streams.ask`. */
+  run(caller: SimulatedCaller, streams: StreamRedirect): Promise<number>;
+}
+
+interface OutputChunk {
+  stream: 'out' | 'err';
+  text: string;
+}
+
+/** `chunks` is the output that did not go to the terminal. */
+export interface CliResult {
+  status: number;
+  question?: string;
+  chunks: readonly OutputChunk[];
+}
+
+export interface CliProgramHost {
+  readonly cli: CommandLineInterface;
+  readonly line: CommandLineContext;
+  readonly isUntrusted: boolean;
+  describeShell(call: CommandCall): SavedShell;
+  /** Runs a command that may replace the cluster. The lease is not held. */
+  runCommand(call: CommandCall, run: () => Promise<CliResult>): Promise<CliResult>;
+  /** Called after each command, while the lease is held. */
+  afterCommand(call: CommandCall): void;
+}
+
+/** These run the host's own program, so that their files and their input are those of the shell. */
+const hostPrograms = ['kubectl', 'helm', 'ssh'];
+
+/** A scenario can type any command for the user, so it gets only those that use no real files or programs. */
+const scenarioCommands = 'check hint why solution task skip reset stop start status labs next help --help'.split(' ');
+
+const refusal =
+  'cka-lab: this command is not available on the hosts of a lab that "cka-lab play" has opened.\n' +
+  'Run it outside this shell, or run "cka-lab stop" first.\n';
+
+function listFiles({ shell: { machine, cwd } }: CommandCall): string[] {
+  const { files } = machine;
+  if (!files.allows(cwd, 'r') || !files.allows(cwd, 'x')) return [];
+  return (files.names(cwd) ?? []).filter((name) => {
+    const info = files.stat(`${cwd}/${name}`, false);
+    return info && !info.directory && info.size > 0;
+  });
+}
+
+/** Output for the terminal is written at once, because a slow command prints its first part early. */
+function createOutput(call: CommandCall, { window }: CommandLineContext) {
+  const chunks: OutputChunk[] = [];
+  const write = (stream: OutputChunk['stream'], text: string): void =>
+    call[stream].terminal ? window.write(text) : void chunks.push({ stream, text });
+  return { chunks, write };
+}
+
+async function runInProcess(
+  { cli, line }: CliProgramHost,
+  call: CommandCall,
+  caller: SimulatedCaller,
+  answers: readonly string[],
+): Promise<CliResult> {
+  const { chunks, write } = createOutput(call, line);
+  // The output before the last answered question was shown by an earlier run.
+  const unused = [...answers];
+  const ask = (question: string): string => {
+    const answer = unused.shift();
+    if (answer === undefined) throw new QuestionPending(question);
+    return answer;
+  };
+  const streams: StreamRedirect = {
+    out: (text) => void (unused.length === 0 && write('out', text)),
+    err: (text) => write('err', text),
+    isOutTerminal: call.out.terminal === true,
+    isErrorTerminal: call.err.terminal === true,
+    columns: line.window.columns,
+    ...(call.input.terminal && call.out.terminal && !line.isBackground && { ask }),
+  };
+  try {
+    return { status: await cli.run(caller, streams), chunks };
+  } catch (error) {
+    if (error instanceof QuestionPending) return { status: 1, question: error.message, chunks };
+    throw error;
+  }
+}
+
+/** For the commands that open a screen, wait for something, or use real files. */
+async function runInChildProcess({ line }: CliProgramHost, call: CommandCall): Promise<CliResult> {
+  const { chunks, write } = createOutput(call, line);
+  const hasTerminal = line.isInteractive && call.input.terminal && call.out.terminal && call.err.terminal;
+  const run = (): Promise<number> =>
+    new Promise((resolve, reject) => {
+      const child = spawn(process.execPath, [join(packageDirectory(), 'bin', 'cka-lab.js'), ...call.args], {
+        stdio: hasTerminal ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+        env: { ...process.env, ...simulatedShellVariables },
+      });
+      child.stdout?.setEncoding('utf8').on('data', (text: string) => write('out', text));
+      child.stderr?.setEncoding('utf8').on('data', (text: string) => write('err', text));
+      line.control.signal.addEventListener('abort', () => child.kill('SIGINT'));
+      child.once('error', reject);
+      child.once('close', (status, signal) => resolve(status ?? 128 + (signal ? constants.signals[signal] : 0)));
+    });
+  return { status: await (hasTerminal ? line.window.handOver(run) : run()), chunks };
+}
+
+function* runCli(host: CliProgramHost, call: CommandCall): ShellProgram<number> {
+  const { args } = call;
+  const [name = ''] = args;
+  if (hostPrograms.includes(name)) return yield* runProgram(call, args.join() === 'ssh' ? ['ssh', 'base'] : args);
+  const isInProcess = host.cli.canRunInProcess(args);
+  if (host.isUntrusted && !(isInProcess && scenarioCommands.includes(name))) {
+    call.err.push(refusal);
+    return 1;
+  }
+  const caller = { args, shell: host.describeShell(call), files: listFiles(call) };
+  const answers: string[] = [];
+  const run = (): Promise<CliResult> =>
+    isInProcess ? runInProcess(host, call, caller, answers) : runInChildProcess(host, call);
+  for (;;) {
+    const { status, question, chunks }: CliResult = yield { for: 'callback', run: () => host.runCommand(call, run) };
+    host.afterCommand(call);
+    for (const { stream, text } of chunks) call[stream].push(text);
+    if (question === undefined) return status;
+    call.out.push(question);
+    answers.push((yield* readLine(call.input))?.line ?? '');
+  }
+}
+
+export const createCliProgram =
+  (host: () => CliProgramHost): ShellCommand =>
+  (call) =>
+    runCli(host(), call);

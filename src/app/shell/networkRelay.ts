@@ -1,0 +1,73 @@
+// curl, wget and nc in the user's own shell. A request for an address of the lab must not reach the real network, so it
+// runs on the simulated base host. Any other one runs the user's program.
+import { spawnSync } from 'node:child_process';
+import { constants } from 'node:os';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { allMachines, type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
+import { resolveProfile } from '#cluster/profiles/names.ts';
+import { inNetwork, parseIpAddress } from '#lib/formats/ip.ts';
+import { parseHostsFile, readFile } from '#linux/host/index.ts';
+import type { LabLease } from '../cluster/index.ts';
+import { withLease } from '../cluster/lease.ts';
+import { findOnPath } from '../editor/userEditor.ts';
+import { writeError } from '../system/stdio.ts';
+
+/** The values of these options are not destinations. */
+const valueOption = /^(?:-[a-zA-Z]*[oOHdTuAe]|--(?:output|output-document|header|data[\w-]*|user|referer))$/;
+
+/** The hosts of the arguments that can be a URL or a destination, and the addresses in `--resolve` and `--connect-to`. */
+function listDestinations(args: readonly string[]): string[] {
+  return args.flatMap((arg, i) => {
+    const previous = args[i - 1] ?? '';
+    if (/^--(?:resolve|connect-to)\b/.test(previous) || /^--(?:resolve|connect-to)=/.test(arg))
+      return arg.split(/[=:,]/);
+    const value = arg.replace(/^--(?:url|proxy)=/, '');
+    // `wget -O-` takes a value, but `curl -O` does not, so a URL always counts.
+    if (value.startsWith('-') || (valueOption.test(previous) && !value.includes('://'))) return [];
+    return /^(?:\w+:\/\/)?(?:[^@/]*@)?([^:/?#]+)/.exec(value)?.[1]?.toLowerCase().replace(/\.$/, '') ?? [];
+  });
+}
+
+/** Load balancers get their addresses from the network of the nodes. */
+function isLabDestination(name: string, state: ClusterState): boolean {
+  const hosts = allMachines(state);
+  if (name.includes('.') && parseIpAddress(name)) {
+    const { podCIDR, serviceCIDR } = resolveProfile(state.profile, selectedReleaseOf(state));
+    const networks = [podCIDR, serviceCIDR, ...hosts.map(({ facts }) => `${facts.address}/24`)];
+    return networks.some((cidr) => inNetwork(name, cidr));
+  }
+  const entries = parseHostsFile(readFile(state.base, '/etc/hosts') ?? '');
+  return (
+    /\.(?:svc|cluster\.local|lab)$/.test(name) ||
+    hosts.some((host) => host.name === name) ||
+    entries.some(({ address, names }) => /^(?!127\.)\d+\./.test(address) && names.includes(name))
+  );
+}
+
+export function isRequestForLab(args: readonly string[], lease: LabLease): boolean {
+  const destinations = listDestinations(args);
+  return (
+    destinations.length > 0 &&
+    withLease(lease, () => destinations.some((name) => isLabDestination(name, lease.cluster.state)))
+  );
+}
+
+/** Runs the program that the wrapper in the lab home hides, and returns its exit status. */
+export function runRealProgram(name: string, args: readonly string[]): number {
+  // A shell that was started from a shell of another lab home has that one's wrappers too.
+  const isWrapperDirectory = (directory: string): boolean =>
+    resolve(directory) === join(dirname(dirname(resolve(directory))), 'shell', 'bin');
+  const PATH = (process.env.PATH ?? '')
+    .split(delimiter)
+    .filter((directory) => !isWrapperDirectory(directory))
+    .join(delimiter);
+  const program = findOnPath(name, { ...process.env, PATH });
+  if (program === undefined) {
+    writeError(`${name}: command not found\n`);
+    return 127;
+  }
+  // Ctrl-C is meant for the program.
+  process.on('SIGINT', () => {});
+  const { status, signal } = spawnSync(program, args, { stdio: 'inherit', argv0: name });
+  return status ?? 128 + (signal ? constants.signals[signal] : 0);
+}
