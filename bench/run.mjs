@@ -22,6 +22,7 @@ import {
 import { firstStart } from './firstStart.mjs';
 import { idle, progress } from './idle.mjs';
 import { realKubectl, serve } from './serve.mjs';
+import { shell, shellMemory } from './shell.mjs';
 import { nextDrill, nextExamTask, nextItem, nextSprintDrill, review } from './waits.mjs';
 
 /** A scenario of inside.ts, which runs the source code in one process. */
@@ -46,6 +47,8 @@ const scenarios = {
   startup,
   resume,
   app,
+  shell,
+  'shell-memory': shellMemory,
   'next-item': nextItem,
   'next-drill': nextDrill,
   'next-sprint-drill': nextSprintDrill,

@@ -32,7 +32,8 @@ class AppTerminal {
 
   get screen() {
     const { active } = this.emulator.buffer;
-    return Array.from({ length: size.rows }, (_, y) => active.getLine(y)?.translateToString(true) ?? '').join('\n');
+    const readRow = (_, y) => active.getLine(active.baseY + y)?.translateToString(true) ?? '';
+    return Array.from({ length: size.rows }, readRow).join('\n');
   }
 
   /** The CPU time of all threads of the app so far, in milliseconds. Only Linux reports it. */
