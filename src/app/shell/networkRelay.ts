@@ -12,8 +12,11 @@ import { withLease } from '../cluster/lease.ts';
 import { findOnPath } from '../editor/userEditor.ts';
 import { writeError } from '../system/stdio.ts';
 
-/** The values of these options are not destinations. */
-const valueOption = /^(?:-[a-zA-Z]*[oOHdTuAe]|--(?:output|output-document|header|data[\w-]*|user|referer))$/;
+/** Its value is the name of an output file, which can be that of a host. */
+const outputOption = /^(?:-[a-zA-Z]*o|--output(?:-document)?)$/;
+
+/** Also matches the hosts of other profiles and of other exam tasks. */
+const labName = /^(?:controlplane\d?|node0\d|cka\d{4}(?:-\w+)?)$|\.(?:svc|cluster\.local|lab)$/;
 
 /** The hosts of the arguments that can be a URL or a destination, and the addresses in `--resolve` and `--connect-to`. */
 function listDestinations(args: readonly string[]): string[] {
@@ -22,8 +25,7 @@ function listDestinations(args: readonly string[]): string[] {
     if (/^--(?:resolve|connect-to)\b/.test(previous) || /^--(?:resolve|connect-to)=/.test(arg))
       return arg.split(/[=:,]/);
     const value = arg.replace(/^--(?:url|proxy)=/, '');
-    // `wget -O-` takes a value, but `curl -O` does not, so a URL always counts.
-    if (value.startsWith('-') || (valueOption.test(previous) && !value.includes('://'))) return [];
+    if (value.startsWith('-') || outputOption.test(previous)) return [];
     return /^(?:\w+:\/\/)?(?:[^@/]*@)?([^:/?#]+)/.exec(value)?.[1]?.toLowerCase().replace(/\.$/, '') ?? [];
   });
 }
@@ -38,7 +40,7 @@ function isLabDestination(name: string, state: ClusterState): boolean {
   }
   const entries = parseHostsFile(readFile(state.base, '/etc/hosts') ?? '');
   return (
-    /\.(?:svc|cluster\.local|lab)$/.test(name) ||
+    labName.test(name) ||
     hosts.some((host) => host.name === name) ||
     entries.some(({ address, names }) => /^(?!127\.)\d+\./.test(address) && names.includes(name))
   );

@@ -81,11 +81,10 @@ export const zshLines = (config: LabShellConfig): string[] => [
   ...posixLines(config),
   ...posixFollowLines(config),
   ...guardLines(config),
-  // Without PROMPT_SUBST, a prompt can show only the variable psvar. Themes use its first elements.
-  '_cka_lab_label() { local code=$?; psvar[42]=$CKA_LAB_SHELL; return $code; }',
+  // Unless PROMPT_SUBST is set, zsh expands no variable in a prompt, so the label is replaced.
+  '_cka_lab_label() { PROMPT="($CKA_LAB_SHELL) ${PROMPT#"(${_cka_lab_shown-}) "}"; _cka_lab_shown=$CKA_LAB_SHELL; }',
   // A theme reads the directory in its own hook, so the guard runs first.
   'precmd_functions=(_cka_lab_guard $precmd_functions _cka_lab_label)',
-  `PROMPT='(%42v) '"$PROMPT"`,
   // zsh has no completion system unless the user's configuration loads it.
   '(( $+functions[compdef] )) || { autoload -Uz compinit && compinit -i -d "$_cka_lab_folder/.zcompdump"; }',
   ...completionScriptsFor('zsh'),
