@@ -1,4 +1,5 @@
-// Tests the shells that read their commands from a pipe. The expected outputs are those of bash 5.2.
+// Tests the shells that read their commands from a pipe.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
@@ -17,6 +18,10 @@ it.each([
     "a\nbash: line 2: syntax error near unexpected token `fi'\nbash: line 2: `fi'\n2\n",
   ],
   ['printf \'set -e\\ntrap "echo end" EXIT\\nfalse\\necho b\' | bash', 'end\n'],
+  [
+    "printf 'echo a\\nchroot /host\\nsystemctl is-active kubelet\\n' | kubectl debug node/node01 -qi --image=ubuntu --profile=sysadmin -- bash",
+    'a\nactive\n',
+  ],
 ])('%s', async (line, output) => {
   const screen = await new TerminalDriver(initialClusterState('standard')).type(line);
   expect(screen.slice(screen.indexOf('\n') + 1)).toBe(output);

@@ -62,7 +62,9 @@ export class ReplayingTerminal implements ContainerTerminal {
   private *request(wanted: InteractiveProgram | 'read'): ShellProgram<TerminalReply['value']> {
     const { world } = this;
     const reply = this.replies[this.requests++];
-    if (reply || (this.isAttached && this.requests === 1))
+    // A pipe delivers its text and its end in one run, so the output between them has not been shown.
+    const isPiped = this.isAttached && !this.isInteractive;
+    if ((reply && !isPiped) || (this.isAttached && this.requests === 1))
       this.replayed = {
         chunks: world.chunks.length,
         changes: world.files.written.length,
