@@ -32,6 +32,12 @@ export function findBaseDependency({ programs, filesRead, filesWritten }: Comman
 
 const unquotedText = (command: string): string => command.replace(/'[^']*'|"(?:\\.|[^"\\])*"|\n.*/gs, '');
 
+/** Chooses the form that is easiest to type. */
+function quoteRemoteCommand(command: string): string {
+  if (/^[\w@%+=:,./ -]+$/.test(command)) return command;
+  return command.includes("'") && !/["$`\\!]/.test(command) ? `"${command}"` : singleQuoted(command);
+}
+
 const mapBaseLines = (steps: readonly WalkthroughStep[], change: (line: TypedLine) => string): WalkthroughStep[] =>
   steps.map((step) => ({
     ...step,
@@ -51,7 +57,7 @@ export function adaptToOwnShell(steps: readonly WalkthroughStep[]): WalkthroughS
     return steps.map((step, i) => (i === 0 ? { ...step, actions: [login, ...step.actions] } : step));
   }
   return mapBaseLines(steps, ({ command, needsBase }) => {
-    if (needsBase) return `cka-lab ssh base ${/^[\w@%+=:,./ -]+$/.test(command) ? command : singleQuoted(command)}`;
+    if (needsBase) return `cka-lab ssh base ${quoteRemoteCommand(command)}`;
     return command.replace(/('[^']*'|"(?:\\.|[^"\\])*"|\n.*)|(?<=\s)~\//gs, (_, quoted?: string) => quoted ?? './');
   });
 }

@@ -164,6 +164,10 @@ function testGeneratedTask(lab: Lab): void {
 function testDirectory(directory: string): void {
   const { texts, lab } = readLabDirectory(directory);
   if (!lab) return;
+  if (!lab.steps && lab.solution.trim() === '')
+    throw new SessionError(
+      `Write the commands that solve the lab to ${join(directory, 'solution.sh')}, so that it can be tested.`,
+    );
   try {
     runLabTests(lab);
   } catch (error) {
