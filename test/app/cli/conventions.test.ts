@@ -47,11 +47,11 @@ describe('help', () => {
 
   const aliases = 'readiness next report open drills incident components parts dashboard'.split(' ');
 
-  it('describes 18 commands, and names the aliases only in the last line of the full help', () => {
+  it('describes 19 commands, and names the aliases only in the last line of the full help', () => {
     const brief = run('--help');
     expect(run('help')).toBe(brief);
     expect(listDescribed(brief).join(' ')).toBe(
-      'labs start check why hint solution reset test submit drill exam progress plan docs sandbox tutorial shell kubectl',
+      'labs start check why hint solution reset test submit drill exam progress plan docs sandbox tutorial shell kubectl ssh',
     );
     expect(listLongLines(brief)).toEqual([]);
     expect(overview.trimEnd().split('\n').at(-1)).toBe(`Aliases: ${aliases.join(' ')}`);
