@@ -240,7 +240,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'app/serve',
       'kubernetes/client',
       'clients',
-      'linux/shell',
+      'linux',
       'node/commands',
       'cluster',
       ...session,
