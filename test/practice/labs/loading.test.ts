@@ -118,8 +118,8 @@ describe('errors', () => {
     [
       'a name that does not fit',
       'resource: pods',
-      'resource: Pod',
-      'labs/storage/demo/lab.yaml:18:15: must match ^[a-z]+(\\.[a-z0-9.-]+)?$ (The full resource name: pods, deployments.apps)',
+      'resource: apps/v1',
+      'labs/storage/demo/lab.yaml:18:15: must match ^[A-Za-z][A-Za-z0-9]*(\\.[a-z0-9.-]+)?$ (A resource type, as kubectl accepts it: pods, deploy, deployments.apps)',
     ],
     [
       'a name without a list',
