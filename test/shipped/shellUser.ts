@@ -64,6 +64,8 @@ export class ShellUser {
       const path = findOnTestPath(name);
       if (path) symlinkSync(path, join(this.root, 'bin', name));
     }
+    // kubectl's default editor.
+    symlinkSync('vim', join(this.root, 'bin', 'vi'));
   }
 
   private envFor(shell: string): Record<string, string> {
