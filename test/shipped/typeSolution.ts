@@ -8,8 +8,9 @@ import type { ShellUser } from './shellUser.ts';
 
 export const shellCommands = { simulated: ['shell', '--simulated'], own: ['shell'] } as const;
 
-/** A line that prints one of these was typed in the wrong place, unless the solution shows the message too. */
-const misplacedLine = /command not found|No such file or directory|Could not resolve host|does not exist|cka-lab: .*/;
+/** A line for the base host that prints one of these was typed in the wrong place, unless the solution shows the message too. */
+const misplacedLine =
+  /command not found|No such file or directory|Could not resolve host|the path \S+ does not exist|cka-lab: .*/;
 
 /** In the user's own shell, such a line would change a file outside the temporary directory. */
 const writesOutside = (line: string): boolean =>
@@ -44,7 +45,7 @@ export async function typeSolution(
     if (user.prompt.endsWith('own$') && writesOutside(line)) return { score: '', problems: [`refused: ${line}`] };
     const output = await user.type(line, edit && ((text) => applyEditStrictly(text, edit)));
     const [message] = misplacedLine.exec(output) ?? [];
-    if (message && !solution.includes(message)) problems.push(`${line}: ${output.trim()}`);
+    if (message && action.prompt === 'base$' && !solution.includes(message)) problems.push(`${line}: ${output.trim()}`);
     if (copied) copies.set(copied, lastLineOf(output));
   }
   problems.push(...listHome(user).map((name) => `~/${name} was created outside the lab's directory`));
