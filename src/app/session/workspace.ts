@@ -9,7 +9,7 @@ import { findTransaction } from '../store/transaction.ts';
 
 type WorkspaceSource = Pick<SessionStore, 'readExam' | 'readProgress'>;
 
-export interface Workspace {
+interface Workspace {
   label: string;
   /** The name of the working directory, for `directoryOf`. Empty if no task is open. */
   place: string;

@@ -1,7 +1,7 @@
 // The kind of lab shell in which a command of cka-lab was typed. The shell declares it in the environment.
 
 /** `following` and `fixed` are the user's own shell, which does or does not change to the directory of the open lab. */
-export type LabShellKind = 'simulated' | 'following' | 'fixed';
+type LabShellKind = 'simulated' | 'following' | 'fixed';
 
 export const shellKindVariable = 'CKA_LAB_SHELL_KIND';
 

@@ -4,7 +4,7 @@ import { builtInResources, formatGroupResource } from '#kubernetes/apis/resource
 import type { Json } from '#lib/json.ts';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 
-export interface NamedResource {
+interface NamedResource {
   group: string;
   resource: string;
   kind: string;
