@@ -455,7 +455,7 @@ report:
   change: '{change} compared with your previous exam'
   started: started {at}, seed {seed}
   allSeen: You had seen every task before, so this exam does not affect your estimate.
-  someSeen: You had seen {seen} of the {total} tasks before. On the rest, you scored {score} of 100 points.
+  someSeen: You had seen {seen} of the {total} tasks before. You earned {score}% of the other tasks' points.
   pointsOf: '{earned} of {weight}'
   task:
     title: 'Task {n}: {title}'

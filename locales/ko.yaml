@@ -419,7 +419,7 @@ report:
   change: 이전 시험 대비 {change}점
   started: '{at} 시작, 시드 {seed}'
   allSeen: 모든 문제를 이미 본 적이 있어 이 시험은 예상 점수에 반영되지 않습니다.
-  someSeen: 문제 {total}개 중 {seen}개는 전에 본 문제입니다. 나머지 문제의 점수는 100점 중 {score}점입니다.
+  someSeen: 문제 {total}개 중 {seen}개는 전에 본 문제입니다. 나머지 문제에서는 배점의 {score}%를 받았습니다.
   pointsOf: '{earned}/{weight}'
   task:
     title: '문제 {n}: {title}'
