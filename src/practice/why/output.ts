@@ -23,6 +23,7 @@ const usageErrors =
 
 const gatewayType = /^(gateway(class)?|(http|grpc)route|referencegrant|gtw|gc)(e?s)?$|gateway\.networking\.k8s\.io/i;
 const maxErrorLength = 2_000;
+const maxTailLines = 5;
 
 function explainClientError(trace: CommandTrace, { cluster }: WhyContext): Answer | undefined {
   for (const [pattern, key, list] of clientErrors) {
@@ -43,11 +44,14 @@ function explainClientError(trace: CommandTrace, { cluster }: WhyContext): Answe
   return undefined;
 }
 
-/** Returns the lines from the first error up to the usage text, or else the last line. */
+/** Returns the lines from the first error up to the usage text, or else the end of the output. */
 function listErrorLines({ output, effects }: CommandTrace): string[] {
   const lines = output.split('\n').filter((line) => line.trim() && !line.startsWith('command terminated'));
   const marked = lines.findIndex((line) => /^(error\b|\s*\[ERROR )/i.test(line));
-  const rest = lines.slice(marked >= 0 ? marked : lines.findIndex((line) => line.trim() === effects?.error?.text));
+  const reported = marked >= 0 ? marked : lines.findIndex((line) => line.trim() === effects?.error?.text);
+  // kubectl only reports that a container has failed. The reason is in what the container printed before.
+  const isRelayed = marked < 0 && effects?.kubectl.some(({ verb, status }) => verb === 'run' && status !== 0);
+  const rest = lines.slice(reported < 0 || isRelayed ? -maxTailLines : reported);
   // What follows a usage error only repeats it, unless the line introduces it with a colon.
   if (usageErrors.test(rest[0] ?? '') && !/:\s*$/.test(rest[0] ?? '')) return rest.slice(0, 1);
   const end = rest.findIndex((line) => /^(Usage:|To see the stack trace|(See|Run) '.*' for )/.test(line));

@@ -124,7 +124,8 @@ function renderWhy(report: WhyReport, style: TextStyle): string[] {
       : paragraph(describeVerdict(report, style));
   const end = shownLinks === undefined ? conclusion : say('again').map(theme.quiet);
   const chain = [...heading, ...links, ...end, ...renderWhyNotes(report, style)];
-  return [...renderDiagnosis(diagnosis, style), ...(diagnosis && chain.length > 0 ? [''] : []), ...chain];
+  const parts = [renderDiagnosis(diagnosis, style), chain].filter(({ length }) => length > 0);
+  return (origin === 'failure' ? parts.reverse() : parts).flatMap((lines, i) => (i > 0 ? ['', ...lines] : lines));
 }
 
 /** Renders how far the explanation has looked ahead, the failing check, the other unhealthy objects, and the way back. */

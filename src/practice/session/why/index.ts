@@ -64,11 +64,10 @@ export interface WhyReport extends Explanation {
 }
 
 /** A mistake in an earlier command is history, but a failure of the cluster that it has shown is not. */
-function isStillRelevant(failed: Explanation, isLatest: boolean, symptoms: Explanation): boolean {
+function isStillRelevant(failed: Explanation, isLatest: boolean): boolean {
   const { state, cause, steps } = failed;
   if (state === 'healthy') return false;
-  if (!isLatest) return cause !== undefined && !isInInput(failed) && steps.length > 0;
-  return cause !== undefined || steps.length > 1 || state === 'starting' || symptoms.state === 'healthy';
+  return isLatest || (cause !== undefined && !isInInput(failed) && steps.length > 0);
 }
 
 /** Whether `chain` has the cause of `other`, or all of its links if it has no cause. */
@@ -124,7 +123,7 @@ function explainWithoutTarget(
   const isIntended = step?.output && matchesStepOutput(step, failure?.command.recordedOutput ?? '');
   const isOutdated = failure?.isLatest === false && changesConfiguration(state, failure.command);
   const failed = failure && !isIntended && !isOutdated && explainCommand(state, failure.command);
-  if (failed && isStillRelevant(failed, failure.isLatest, symptoms))
+  if (failed && isStillRelevant(failed, failure.isLatest))
     return { ...verifyChain(state, failed, failure), others: listOthers(failed, symptoms), origin: 'failure' };
   return addOpenTask(store, cluster, symptoms, step !== undefined || store.readProgress().opened !== undefined);
 }
@@ -201,7 +200,7 @@ export function explainForUser(
   });
   if ('key' in chosen) return chosen;
   // The error of the last command is what the user asks about, so the diagnosis only adds to it.
-  const isAboutCommand = chosen.origin === 'failure' && chosen.cause !== undefined;
+  const isAboutCommand = chosen.origin === 'failure';
   const diagnosis = target || (isAboutCommand && isInInput(chosen)) ? undefined : findOpenDiagnosis(store);
   const report = isAboutCommand ? { ...chosen, diagnosis } : addDiagnosis(store, chosen, diagnosis);
   const shown = showsAll ? report : limitLinks(store, report);

@@ -1,4 +1,5 @@
 // Explains a name that does not resolve: the client's DNS server, the way to it, CoreDNS, and the name itself.
+import { isDNS1123Label } from '#kubernetes/apimachinery/names.ts';
 import { isSimilarName } from '#lib/formats/editDistance.ts';
 import type { Pod, Service } from '#kubernetes/apis/types.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
@@ -179,6 +180,8 @@ function explainWrongName(
   const where = locateName(lookup, context);
   const params = { name, label, namespace, pod: pod.metadata.name };
   const list = (text: Step['text'], evidence: string): Step[] => [step(text, 'kubectl get services -A', evidence)];
+  // No Service can have such a name, which often comes from an empty variable.
+  if (!meant && isDNS1123Label(label.toLowerCase()).length > 0) return { steps: [] };
   if (!meant)
     return {
       steps: list(

@@ -120,6 +120,14 @@ function findIntendedPod(service: Service, pods: readonly Pod[], context: WhyCon
   return first && candidates.every((pod) => deepEqual(ownerOf(pod), ownerOf(first))) ? first : undefined;
 }
 
+/** A stalled rollout keeps Pods whose template the user has already replaced. */
+function findPodOfNewestTemplate(pods: readonly Pod[]): Pod | undefined {
+  const templateOf = (pod: Pod | undefined): string | undefined => pod?.metadata.labels?.['pod-template-hash'];
+  const createdAt = ({ metadata }: Pod): number => Date.parse(metadata.creationTimestamp ?? '');
+  const [newest] = pods.toSorted((a, b) => createdAt(b) - createdAt(a));
+  return pods.find((pod) => templateOf(pod) === templateOf(newest));
+}
+
 /** Finds the workload whose Pods the Service would select, if there were any. */
 function findSelectedWorkload(service: Service, { client }: WhyContext): KubeObject | undefined {
   const scope = { namespace: service.metadata.namespace ?? '' };
@@ -240,7 +248,7 @@ export function explainService({ service }: Question<'service'>, context: WhyCon
   const pods = podsOfService(service, context.client.list('pods', { namespace })).filter(
     (pod) => !isPodTerminal(pod) && !pod.metadata.deletionTimestamp,
   );
-  const [first] = pods;
+  const first = findPodOfNewestTemplate(pods);
   if (!first) return withSteps(none, explainSelector(service, context));
   const ready = pods.find(isReady);
   if (!ready) {

@@ -69,7 +69,10 @@ export function whyAction(app: App, panes: Panes, priority?: number, target?: Wh
     if ('key' in report) throw new Error(printable(formatSentence(report, app.deps.translations)));
     panes.showHelp({
       title: app.translate('actions.lab.hint.label'),
-      render: (style) => [{ lines: renderDiagnosis(report.diagnosis, style) }, ...renderChain(report, style)],
+      render(style) {
+        const [diagnosis, chain] = [{ lines: renderDiagnosis(report.diagnosis, style) }, renderChain(report, style)];
+        return report.origin === 'failure' ? [...chain, diagnosis] : [diagnosis, ...chain];
+      },
     });
   };
   return { name: 'why', key: 'hint', priority, run: () => app.busy(app.translate('lab.findingCause'), show) };
