@@ -7,23 +7,30 @@ interface SavedTab {
   save(state: TerminalState): void;
   /** Removes the tab, so that it is not restored. */
   discard(): void;
+  /** Whether this tab was in use when the tabs were saved. */
+  readonly wasSelected: boolean;
+  select(): void;
 }
 
 type IdentifiedTab = TerminalState & { tabId: string };
 
 /** A tab that has no ID yet is identified by its position, on which all windows agree. */
 function splitTabs(saved: TerminalState | undefined): IdentifiedTab[] {
-  const { otherTabs = [], ...first } = saved ?? newTerminal();
+  const { otherTabs = [], selectedTabId: _, ...first } = saved ?? newTerminal();
   return [first, ...otherTabs].map((tab, index) => ({ ...tab, tabId: tab.tabId ?? String(index) }));
 }
 
-function joinTabs([first = newTerminal(), ...otherTabs]: readonly TerminalState[]): TerminalState {
-  return otherTabs.length > 0 ? { ...first, otherTabs } : first;
+function joinTabs(
+  [first = newTerminal(), ...otherTabs]: readonly TerminalState[],
+  selectedTabId?: string,
+): TerminalState {
+  return otherTabs.length > 0 ? { ...first, otherTabs, ...(selectedTabId !== undefined && { selectedTabId }) } : first;
 }
 
 export class SavedTabs {
   /** The saved tabs that have not been opened yet. */
   private readonly unopened: IdentifiedTab[];
+  private readonly selectedTabId: string | undefined;
 
   constructor(
     saved: TerminalState | undefined,
@@ -31,6 +38,7 @@ export class SavedTabs {
     private readonly update: (change: (saved: TerminalState | undefined) => TerminalState) => void,
   ) {
     this.unopened = splitTabs(saved);
+    this.selectedTabId = saved?.selectedTabId;
   }
 
   get hasUnopened(): boolean {
@@ -48,9 +56,17 @@ export class SavedTabs {
       save: (changed) =>
         this.update((saved) => {
           const tabs = new Map(splitTabs(saved).map((tab) => [tab.tabId, tab]));
-          return joinTabs([...tabs.set(tabId, { ...changed, tabId }).values()]);
+          return joinTabs([...tabs.set(tabId, { ...changed, tabId }).values()], saved?.selectedTabId);
         }),
-      discard: () => this.update((saved) => joinTabs(splitTabs(saved).filter((tab) => tab.tabId !== tabId))),
+      discard: () =>
+        this.update((saved) =>
+          joinTabs(
+            splitTabs(saved).filter((tab) => tab.tabId !== tabId),
+            saved?.selectedTabId,
+          ),
+        ),
+      wasSelected: tabId === this.selectedTabId,
+      select: () => this.update((saved) => joinTabs(splitTabs(saved), tabId)),
     };
   }
 }

@@ -81,9 +81,9 @@ interface TabShells {
   hasUnopened(): boolean;
   /**
    * Opens the next saved tab, or else a new one on the base host. After `discard`, the tab is not restored again. An
-   * exam's tabs need `connectTask`.
+   * exam's tabs need `connectTask`. After `select`, the tab is the one that is selected when they are restored.
    */
-  open(connectTask?: ExamTabHandler): { shell: AppShell; discard(): void };
+  open(connectTask?: ExamTabHandler): { shell: AppShell; discard(): void; wasSelected?: boolean; select?(): void };
 }
 
 /** Watches a cluster while it is in use. */

@@ -29,6 +29,8 @@ export interface TerminalState {
   otherTabs?: TerminalState[];
   /** Identifies the tab among those of all windows. */
   tabId?: string;
+  /** The ID of the tab that the user selected last. Only the first tab has this. */
+  selectedTabId?: string;
 }
 
 export const newTerminal = (): TerminalState => ({ shells: [] });

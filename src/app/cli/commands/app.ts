@@ -43,13 +43,13 @@ function createTabsOpener(lease: LabLease, session: Session): AppDeps['openTabs'
     return {
       hasUnopened: () => saved.hasUnopened,
       open: (connectTask) => {
-        const { state, save, discard } = saved.open();
+        const { state, save, ...tab } = saved.open();
         const sharedLease = first?.lease;
         const shell = connectTask
           ? openExamShell({ lease, sharedLease, exam: session.exam.terminal, state, save, connectTask })
           : new InteractiveShell(lease, state, save, process.env, undefined, { labCommand, sharedLease }).attach();
         first ??= shell;
-        return { shell, discard };
+        return { shell, ...tab };
       },
     };
   };

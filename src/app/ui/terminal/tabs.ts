@@ -15,6 +15,10 @@ interface Tab {
   terminal: Terminal;
   /** Called when the user closes the tab, but not when the user leaves the screen. */
   discard(): void;
+  /** Whether the tab was in use when the user last left the screen. */
+  wasSelected?: boolean | undefined;
+  /** Called when the user leaves the screen while this tab is in use. */
+  select?: (() => void) | undefined;
 }
 
 export class TerminalTabs {
@@ -45,7 +49,7 @@ export class TerminalTabs {
   }
 
   open(): void {
-    const { terminal, discard }: Tab = this.create({
+    const { terminal, ...tab }: Tab = this.create({
       isFirst: this.tabs.length === 0,
       whenSelected: async () => {
         if (terminal !== this.current) await new Promise<void>((resolve) => this.waiting.push({ terminal, resolve }));
@@ -53,7 +57,7 @@ export class TerminalTabs {
       close: () => this.closeTab(terminal),
     });
     terminal.reference = () => this.reference();
-    this.tabs.push({ terminal, discard });
+    this.tabs.push({ terminal, ...tab });
     this.select(this.tabs.length - 1);
   }
 
@@ -62,6 +66,16 @@ export class TerminalTabs {
     const ready = this.waiting.filter(({ terminal }) => terminal === this.current);
     this.waiting = this.waiting.filter((entry) => !ready.includes(entry));
     for (const { resolve } of ready) resolve();
+  }
+
+  /** Selects the tab that was in use when the user last left the screen, or else the first one. */
+  restoreSelection(): void {
+    this.select(
+      Math.max(
+        0,
+        this.tabs.findIndex(({ wasSelected }) => wasSelected),
+      ),
+    );
   }
 
   /** Selects the next or previous tab, wrapping around at the ends. */
@@ -83,5 +97,6 @@ export class TerminalTabs {
 
   close(): void {
     for (const terminal of this.all) terminal.close();
+    if (this.tabs.length > 1) this.tabs[this.index]?.select?.();
   }
 }

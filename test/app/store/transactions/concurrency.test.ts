@@ -77,6 +77,18 @@ it.each(['the sandbox', 'an exam task'])('two windows keep the terminal tabs of 
   expect(screens).toEqual(['first, changed', 'of the left window', 'of the right window']);
 });
 
+it('restores the tab that was in use, also after another tab has been saved', () => {
+  const { session } = one;
+  const openTabs = () => new SavedTabs(session.terminal(), (change) => session.updateTerminal(change));
+  const saved = openTabs();
+  const tabs = [saved.open(), saved.open(), saved.open()];
+  for (const tab of tabs) tab.save({ shells: [] });
+  tabs[1]?.select();
+  tabs[0]?.save({ shells: [], screen: 'changed' });
+  const restored = openTabs();
+  expect(tabs.map(() => restored.open().wasSelected)).toEqual([false, true, false]);
+});
+
 it('a file that cannot be deleted causes a warning, and does not block later commands', () => {
   one.session.start('wl-first');
   const blocked = join(one.store.directoryOf('wl-first'), 'open.txt');

@@ -36,7 +36,7 @@ export function openTerminals(app: App, connectTask?: (request: TaskRequest) => 
     createLabCommandHandler(app, terminals.handlers.commands ?? sandboxCommands(app))(...args);
   const shells = app.deps.openTabs(connectTask ? {} : { labCommand });
   const tabs: TerminalTabs = new TerminalTabs((tab) => {
-    const { shell, discard } = shells.open(
+    const { shell, ...saved } = shells.open(
       connectTask && ((task, isLogin) => connectTask({ task, isLogin, terminal, tab })),
     );
     if (tab.isFirst) app.workShell = shell;
@@ -65,7 +65,7 @@ export function openTerminals(app: App, connectTask?: (request: TaskRequest) => 
         app.sessionChanged();
       },
     });
-    return { terminal, discard };
+    return { terminal, ...saved };
   });
   const terminals: WorkTerminals = {
     tabs,
@@ -73,6 +73,6 @@ export function openTerminals(app: App, connectTask?: (request: TaskRequest) => 
     requests: connectTask ? undefined : new RequestFollower(app.deps),
   };
   while (shells.hasUnopened() && tabs.canOpen) tabs.open();
-  tabs.select(0);
+  tabs.restoreSelection();
   return terminals;
 }
