@@ -46,6 +46,11 @@ function createExpansionChecks({
     why: 'A volume is expanded by raising the request of its PVC, not by editing the PersistentVolume.',
     within: 0,
   };
+  const expanded = {
+    ...grown,
+    that: `quantity(object.spec.resources.requests.storage).isGreaterThan(quantity("${claim.size}Gi"))`,
+    expect: `a PVC that was first expanded beyond ${claim.size}Gi`,
+  };
   const setting = {
     that: 'storageClass != null && !storageClass.?allowVolumeExpansion.orValue(false)',
     expect: 'a class that no longer allows expansion',
@@ -60,7 +65,8 @@ function createExpansionChecks({
       why: 'While a class allows expansion, any user who can edit a PVC can make it larger.',
       weight: 20,
       with: { storageClass: { resource, name: className } },
-      conditions: [grown, setting],
+      // The class refuses expansion from the start, so this counts only after an expansion, even one to a wrong size.
+      conditions: [expanded, setting],
     },
     protectStorage(
       'The PVC is not recreated, and the other storage objects are unchanged',
