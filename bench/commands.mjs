@@ -232,33 +232,31 @@ const mistakes = {
   'st-static-pv-pod': [/(mountPath"?: ?"?\/)/, '$1x'],
   'ts-error-lines-to-file': [/ -c \S+/g, ''],
   'ca-helm-upgrade-rollback': [/ --reuse-values/, ''],
+  'ts-three-tier-chain': [/STORE_HOST=store\./, 'STORE_HOST=shop.'],
 };
 
-/** The second check of a state reads the saved diagnosis, so the difference is the cost of the experiments. */
+/** Measures the first check after a mistake as a whole: loading, grading, the diagnosis and the output. */
 export function diagnosis(build) {
-  const [added, passing] = [[], []];
+  const [failed, passing] = [[], []];
   for (const [id, [from, to]] of Object.entries(mistakes)) {
     build.run(`cka-lab start ${id}`);
     const script = build.run('cka-lab solution --script').stdout;
+    // The check of a lab whose solution was shown keeps no secret, which would be less work.
+    build.run('cka-lab reset');
     build.run('cka-lab ssh base bash -s', { input: `${script.replace(/^#.*\n/gm, '').replace(from, to)}\ntrue\n` });
-    const first = build.run('cka-lab check --json', { status: 1 });
-    if (!JSON.parse(first.stdout).diagnosis) throw new Error(`The mistake in ${id} has no diagnosis.`);
-    const second = build.run('cka-lab check --json', { status: 1 });
-    added.push({ value: first.wall - second.wall, cpu: first.cpu - second.cpu });
+    // A second check would read the saved diagnosis, so each run gets a copy of the lab home.
+    const checks = repeat(3, () => build.measure('cka-lab check --json', { status: 1, onCopy: true }));
+    if (!JSON.parse(checks[0].stdout).diagnosis) throw new Error(`The mistake in ${id} has no diagnosis.`);
+    failed.push(ratioRow(`  ${id}`, checks));
     build.run('cka-lab reset');
     build.run('cka-lab ssh base bash -s', { input: script });
     passing.push(build.measure('cka-lab check'));
   }
-  const row = (label, select, aim) => ({
-    label,
-    value: select(added.map(({ value }) => value)),
-    unit: 'ms',
-    cpu: select(added.map(({ cpu }) => cpu)),
-    aim,
-  });
+  const results = failed.map((row) => ({ ...row, ratio: row.value }));
   return [
-    row(`a diagnosis adds, median of ${added.length}`, median, 300),
-    row('a diagnosis adds at most', (values) => Math.max(...values), 1000),
+    ratioRow(`a failed check and diagnosis, median of ${failed.length}`, results),
+    ...failed,
+    ratioRow(`all ${failed.length} together`, [combine(...results)]),
     ratioRow(`a passing check, median of ${passing.length}`, passing),
   ];
 }
