@@ -187,6 +187,7 @@ export const appChunks = {
   /** The experiments of a diagnosis. */
   diagnosis: [
     'src/practice/diagnosis/index.ts',
+    'src/practice/diagnosis/readChanges.ts',
     'src/practice/diagnosis/scripts.ts',
     'src/practice/diagnosis/trial.ts',
   ],

@@ -642,6 +642,12 @@ check:
   output: 'Output:'
   more: 'and {count} more'
   deferred: 'This condition is met. It is scored once another check passes.'
+  concealed:
+    one: '{count} more requirement, which would reveal the cause'
+    other: '{count} more requirements, which would reveal the cause'
+  concealedInReview:
+    one: '{count} check has never passed. `cka-lab check` shows the symptoms.'
+    other: '{count} checks have never passed. `cka-lab check` shows the symptoms.'
   sameAsAbove: 'It fails for the same reason as a check above.'
   deferredTitle: '{title} (scored once another check passes)'
   total: '{points} of 100 points'

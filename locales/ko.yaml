@@ -599,6 +599,10 @@ check:
   output: '출력:'
   more: '외 {count}개'
   deferred: '조건을 충족했습니다. 다른 검사를 통과하면 점수에 반영됩니다.'
+  concealed:
+    other: '원인이 드러나므로 숨긴 요구 사항 {count}개'
+  concealedInReview:
+    other: '검사 {count}개는 아직 통과한 적이 없습니다. 증상은 `cka-lab check`로 확인하세요.'
   sameAsAbove: '위의 검사와 같은 이유로 실패합니다.'
   deferredTitle: '{title} (다른 항목을 통과하면 반영)'
   total: '100점 중 {points}점'

@@ -25,6 +25,7 @@ state:
   missingFile: '{subject} lacks a file for this setting'
   notEnabled: '{subject} is not enabled'
   exists: '{subject} exists'
+  orphaned: '{subject} no longer belongs to its controller'
   remains: '{subject} still exists'
   field: '{subject} has {setting}'
   noField: '{subject} has no {setting}'
@@ -37,6 +38,7 @@ state:
   split: '{subject} has two separate entries in {field} instead of one combined entry'
   secret: The key {key} of {subject} decodes to {value}
   cordoned: '{name} is still cordoned'
+  nowCordoned: '{name} is cordoned'
   notCordoned: '{name} is not cordoned'
   line: '{subject} has the line {line}'
   noLine: '{subject} lacks a line'
@@ -54,6 +56,7 @@ state:
   running: '{subject} is still running'
   stopped: '{subject} is not running'
   staleUnit: '{subject} needs a restart'
+  staleUnitFile: '{subject} needs `systemctl daemon-reload`, and then a restart'
   stalePods: The Pods of {subject} need a restart
   staleObject: '{subject} needs to be recreated'
   worker: '{host} joined as a worker node, without `--control-plane`'
@@ -71,9 +74,12 @@ answer:
 verdict:
   none: '{state}.'
   change: '{state}, which has to change.'
+  remove: '{state}, and has to be removed.'
   stated: '{state}, but the task asks for {value}.'
   typo: '{state}, and {word} is misspelled.'
   fails: '{state}, which fails the check "{title}".'
+  swapped: '{subject} has {first} and {second}, and these two values are swapped.'
+  partial: '{step} changed {subject}, but that is only a part of the repair, so the check "{title}" still fails.'
   undo: Undoing this makes the check "{title}" pass.
   traced: '{state}, and the present failure leads back to this value.'
   namespace: '{subject} is in namespace {found}, but it belongs in {wanted}.'
@@ -97,6 +103,8 @@ origin:
   deleted: You deleted it {action}.
   createdInstead: You created {actual} instead, {action}.
   setInstead: You set {actual} instead, {action}.
+  drainedInstead: You drained {name} instead, {action}.
+  cordonedInstead: You cordoned {name} instead, {action}.
   reconfigured: You changed {subject} {action}.
   error: '{step} failed: {error}'
   failed: '{step} failed.'
@@ -132,6 +140,7 @@ lesson:
   namespace: Without `-n` or `metadata.namespace`, a command uses the namespace of the current context.
   daemonReload: A restart uses a changed unit file only after `systemctl daemon-reload`.
   environment: A container gets its environment variables when it starts, and most programs read their files only then.
+  manifestCopy: The kubelet reads every file in this directory whose name does not start with a dot, so keep backups elsewhere.
   standardError: '`crictl logs` prints a container''s errors to standard error, which a pipe or `>` captures only with `2>&1`.'
 repair:
   immutable: The field cannot be changed, so recreate the object.
@@ -143,14 +152,27 @@ repair:
   remaining:
     one: After this, one check still fails.
     other: After this, {count} checks still fail.
+# What a check adds to its diagnosis.
+check:
+  others:
+    one: There is another mistake, which the next check names once you have corrected this one.
+    other: There are {count} more mistakes. Each check names one.
+  unexplained:
+    one: There is more to do. After you correct this, one check still fails.
+    other: There is more to do. After you correct this, {count} checks still fail.
+  stopped: The search for a mistake in your changes stopped early.
+  stoppedForHint: The search for a mistake in your changes stopped early. `cka-lab hint` searches further.
+  stoppedAfterOne: The search stopped early, so it may have missed something else.
 hint:
   where: where to look
   what: what differs
   repair: the repair
   look: Look at {place}.
   find: Find what is wrong there, with a command of your own.
+  programs: You can do this with {programs}.
   failing: Something still fails.
-  findCause: Find out why, with a command of your own.
+  findCause: Follow the failure from there, with a command of your own.
   found: 'You found it:'
   compare: Compare this line with the task.
+  sideEffects: The evidence of the original causes is gone, so look for a side effect of your own changes. `cka-lab review` lists your commands, and can retry from any of them.
   noRepair: No small repair was found. Run `cka-lab reset` to start again, or compare your work with the solution.

@@ -24,6 +24,7 @@ state:
   missingFile: '{subject} 디렉터리에 이 설정을 담은 파일이 없습니다'
   notEnabled: '{subject} 유닛이 활성화(enable)되어 있지 않습니다'
   exists: '{subject}이(가) 있습니다'
+  orphaned: '{subject}이(가) 더 이상 컨트롤러에 속하지 않습니다'
   remains: '{subject}이(가) 아직 있습니다'
   field: '{subject}에 {setting} 설정이 있습니다'
   noField: '{subject}에 {setting} 설정이 없습니다'
@@ -36,6 +37,7 @@ state:
   split: '{subject}의 {field}에서 한 항목이 둘로 나뉘어 있습니다'
   secret: '{subject}의 {key} 키를 디코딩한 값은 {value}입니다'
   cordoned: '{name} 노드가 아직 cordon 상태입니다'
+  nowCordoned: '{name} 노드가 cordon 상태입니다'
   notCordoned: '{name} 노드가 cordon 상태가 아닙니다'
   line: '{subject}에 {line} 줄이 있습니다'
   noLine: '{subject}에 빠진 줄이 있습니다'
@@ -53,6 +55,7 @@ state:
   running: '{subject} 서비스가 아직 실행 중입니다'
   stopped: '{subject} 서비스가 실행 중이 아닙니다'
   staleUnit: '{subject} 서비스를 재시작해야 합니다'
+  staleUnitFile: '{subject} 서비스는 `systemctl daemon-reload`를 실행한 뒤 재시작해야 합니다'
   stalePods: '{subject}의 파드를 재시작해야 합니다'
   staleObject: '{subject}을(를) 다시 생성해야 합니다'
   worker: '{host} 노드가 `--control-plane` 없이 워커 노드로 조인되었습니다'
@@ -70,9 +73,12 @@ answer:
 verdict:
   none: '{state}.'
   change: '{state}. 이 부분을 바꿔야 합니다.'
+  remove: '{state}. 이를 삭제해야 합니다.'
   stated: '{state}. 문제가 요구하는 값은 {value}입니다.'
   typo: '{state}. {word} 부분의 철자가 틀렸습니다.'
   fails: '{state}. 이 상태로는 "{title}" 검사를 통과하지 못합니다.'
+  swapped: '{subject}에 {first} 설정과 {second} 설정이 있는데, 두 값이 서로 바뀌었습니다.'
+  partial: '{step}(으)로 {subject}을(를) 변경했지만, 필요한 수정의 일부일 뿐이어서 "{title}" 검사가 아직 실패합니다.'
   undo: 이 변경을 되돌리면 "{title}" 검사를 통과합니다.
   traced: '{state}. 현재 장애를 추적하면 이 값에 이릅니다.'
   namespace: '{subject}이(가) {wanted} 네임스페이스가 아닌 {found} 네임스페이스에 있습니다.'
@@ -95,6 +101,8 @@ origin:
   deleted: '{action} 삭제했습니다.'
   createdInstead: 대신 {action} {actual}을(를) 생성했습니다.
   setInstead: 대신 {action} {actual} 값을 설정했습니다.
+  drainedInstead: 대신 {action} {name} 노드를 drain했습니다.
+  cordonedInstead: 대신 {action} {name} 노드를 cordon했습니다.
   reconfigured: '{action} {subject}을(를) 변경했습니다.'
   error: '{step}이 실패했습니다: {error}'
   failed: '{step}이 실패했습니다.'
@@ -129,6 +137,7 @@ lesson:
   namespace: '`-n`이나 `metadata.namespace`가 없으면 현재 컨텍스트의 네임스페이스가 사용됩니다.'
   daemonReload: 변경한 유닛 파일은 `systemctl daemon-reload`를 실행한 뒤에 재시작해야 적용됩니다.
   environment: 컨테이너의 환경 변수는 시작할 때 정해지며, 대부분의 프로그램은 파일도 그때만 읽습니다.
+  manifestCopy: kubelet은 이 디렉터리에서 이름이 점으로 시작하지 않는 파일을 모두 읽으므로, 백업은 다른 곳에 두세요.
   standardError: '`crictl logs`는 컨테이너의 오류를 표준 오류로 출력하므로, 파이프나 `>`로 받으려면 `2>&1`이 필요합니다.'
 repair:
   immutable: 이 필드는 변경할 수 없으므로 오브젝트를 다시 생성하세요.
@@ -138,14 +147,22 @@ repair:
   retry: '{step} 이전의 상태에서 계속하세요. 그 상태에서는 문제를 해결할 수 있습니다.'
   reset: 이 상태를 수정할 방법을 찾지 못했으므로 문제를 다시 시작하세요.
   remaining: 이렇게 한 뒤에도 검사 {count}개는 실패합니다.
+check:
+  others: 다른 실수가 {count}개 더 있습니다. 채점할 때마다 하나씩 알려 줍니다.
+  unexplained: 이것만 고쳐서는 부족합니다. 고친 뒤에도 검사 {count}개는 실패합니다.
+  stopped: 변경 사항에서 실수를 찾는 작업이 도중에 멈췄습니다.
+  stoppedForHint: 변경 사항에서 실수를 찾는 작업이 도중에 멈췄습니다. `cka-lab hint`는 더 오래 찾습니다.
+  stoppedAfterOne: 찾는 작업이 도중에 멈췄으므로 놓친 부분이 있을 수 있습니다.
 hint:
   where: 살펴볼 곳
   what: 다른 점
   repair: 수정 방법
   look: '{place} 부분을 살펴보세요.'
   find: 직접 명령을 실행하여 무엇이 잘못되었는지 찾아보세요.
+  programs: '{programs} 명령으로 할 수 있습니다.'
   failing: 아직 실패하는 부분이 있습니다.
-  findCause: 직접 명령을 실행하여 이유를 찾아보세요.
+  findCause: 여기서부터 직접 명령을 실행하여 장애를 추적해 보세요.
   found: '찾았습니다:'
   compare: 이 줄을 문제와 비교해 보세요.
+  sideEffects: 원래 원인의 증거는 사라졌으므로, 직접 변경한 내용의 부작용을 찾아보세요. `cka-lab review`에서 실행한 명령을 보고 원하는 명령부터 다시 시도할 수 있습니다.
   noRepair: 간단한 수정 방법을 찾지 못했습니다. `cka-lab reset`으로 다시 시작하거나 풀이와 비교해 보세요.

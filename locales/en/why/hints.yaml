@@ -3,3 +3,4 @@ link: '{text} See for yourself:'
 linkOnHost: '{text} See for yourself on `{host}`:'
 cause: '{text} Look at {where}.'
 requirement: 'The first requirement that is not met is "{title}". Expected: {expected}. Found: {found}.'
+onlyNewPods: The running Pods work, but the Pods that would replace them do not.

@@ -14,6 +14,8 @@ import type { DiagnosedTask } from './types.ts';
 
 export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
+export const directoryOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
+
 export const findHost = (state: ClusterState, name: string | undefined): HostState | undefined =>
   allMachines(state).find((host) => host.name === name);
 
@@ -95,7 +97,23 @@ export function addUserFiles(
   const read = createAnswerFileReader(givenFilesOf(lab), (path) => directory[path.replace(/^\.\//, '')], base, hosts);
   for (const path of [...Object.keys(directory), ...lab.checks.filter(isOwnFileCheck).map((spec) => spec.path)]) {
     const text = read(path);
-    if (text !== undefined) writeFilesToBase(base, { [path]: text });
+    const present = fileAt(base, `${candidateHome}/${path.replace(/^\.\//, '')}`)?.text;
+    if (text !== undefined && text !== present) writeFilesToBase(base, { [path]: text });
   }
   return state;
+}
+
+/** If `addUserFiles` has copied a file from a task's host, returns the place in which the user wrote it. */
+export function findOriginalFile(state: ClusterState, copy: Place): Place | undefined {
+  const file =
+    copy.host === workHostOf(state).name && copy.subject.startsWith(`${candidateHome}/`) && findFile(state, copy);
+  // A file that a user has written has a modification time.
+  if (!file || file.at !== undefined) return undefined;
+  return state.hosts
+    .flatMap(({ name: host }) =>
+      [copy.subject, copy.subject.replace(candidateHome, '/root')].map((subject) => ({ host, subject })),
+    )
+    .find(
+      (place) => place.host !== copy.host && findFile(state, place)?.at && findFile(state, place)?.text === file.text,
+    );
 }

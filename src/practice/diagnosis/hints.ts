@@ -4,7 +4,7 @@ import type { Translations } from '../i18n/index.ts';
 import type { CheckResult } from '../labs/index.ts';
 import { formatSentence, formatWhere } from '../why/format.ts';
 import type { Chain, Step } from '../why/types.ts';
-import { formatPhrase, formatPhrases, phrase } from './phrases.ts';
+import { asCode, formatPhrase, formatPhrases, phrase } from './phrases.ts';
 import type { Diagnosis, Evidence, RepairStep } from './types.ts';
 
 const hintTopics = ['where', 'what', 'repair'] as const;
@@ -24,8 +24,8 @@ export interface Hint {
 export interface HintSeries {
   key: string;
   hints: readonly Hint[];
-  /** Set if a check or `why` has already shown what differs. */
-  isKnown?: boolean;
+  /** Set if the hints are about the user's own mistake, and so say nothing about a hidden fault. */
+  isOwn?: boolean;
 }
 
 /** Hints are Markdown, and names and messages from the cluster must stay text. */
@@ -58,10 +58,9 @@ const withTopics = (key: string, hints: readonly Hint[]): HintSeries => ({
   hints: hintTopics.map((topic, i) => ({ text: '', ...hints[i], topic })),
 });
 
-/** `isKnown` is set if a check or `why` has already shown what differs. */
-export function listDiagnosisHints(diagnosis: Diagnosis, isKnown: boolean, words: Translations): HintSeries {
+export function listDiagnosisHints(diagnosis: Diagnosis, words: Translations): HintSeries {
   const { key, where, what, concept, repair, evidence } = diagnosis;
-  const asks = evidence !== undefined && !isKnown;
+  const asks = evidence !== undefined;
   const [next, differs] = [what.filter((each) => each.key === 'next'), what.filter((each) => each.key !== 'next')];
   const look = [...next, phrase('hint.look', { place: where }), ...(asks ? [phrase('hint.find')] : [])];
   const series = withTopics(key, [
@@ -69,7 +68,21 @@ export function listDiagnosisHints(diagnosis: Diagnosis, isKnown: boolean, words
     { text: joinParagraphs([escapeText(formatPhrases(differs, words)), concept && escapeText(concept)]) },
     { text: repair.length > 0 ? '' : words.format('diagnosis.hint.noRepair'), repair },
   ]);
-  return { ...series, isKnown };
+  return { ...series, isOwn: true };
+}
+
+/**
+ * Leaves out what a check or `why` has shown. The repair of unfinished work is a part of the solution, so a hint that
+ * only names its `programs` comes first.
+ */
+export function omitKnownHints(series: HintSeries, programs: readonly string[], words: Translations): HintSeries {
+  const repair = series.hints.filter(({ topic }) => topic === 'repair');
+  const text = words.format('diagnosis.hint.programs', { programs: programs.map((name) => asCode(name)).join(', ') });
+  return {
+    ...series,
+    key: `${series.key} known`,
+    hints: programs.length > 0 ? [{ text, topic: 'where' }, ...repair] : repair,
+  };
 }
 
 /** A saved chain has no evidence. */

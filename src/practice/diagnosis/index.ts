@@ -7,19 +7,20 @@ import type { BlameContext } from './blame/index.ts';
 import { isRestart } from './compare/difference.ts';
 import { listStateDifferences } from './compare/index.ts';
 import { listStoredObjects } from './compare/objects.ts';
-import { describeFinding, explainLoss, observe } from './explain/observed.ts';
+import { describeFinding, explainLoss, observe, observeHarm } from './explain/observed.ts';
 import { explainOwnChanges } from './explain/ownChanges.ts';
 import { explainRepair, typeProvenRepair } from './explain/proven.ts';
 import { nameRequirement, type Statement } from './explain/statement.ts';
 import { phrase } from './phrases.ts';
-import { adviseRetry } from './repair/index.ts';
+import { createTypist, listRepairSteps } from './repair/index.ts';
+import { adviseRetry } from './repair/retry.ts';
 import { recordReference, type ScriptRun } from './scripts.ts';
 import { compareWith } from './search/comparison.ts';
 import { RepairSearch } from './search/index.ts';
 import { findLostCheck } from './search/losses.ts';
-import type { DiagnosedTask, Diagnosis, DiagnosisResult, RepairStep, Work } from './types.ts';
+import type { DiagnosedTask, Diagnosis, DiagnosisResult, Work } from './types.ts';
 import { waitFor } from './typing.ts';
-import { tryWithinBudget, Verifier, waits } from './verifier.ts';
+import { tryWithinBudget, type TypedRepair, Verifier, waits } from './verifier.ts';
 
 export interface DiagnosisOptions {
   /** In the units of `spendWork`. */
@@ -44,7 +45,7 @@ function explainFailures(
   if (lost) return explainLoss(context, lost, results);
   const search = new RepairSearch(verifier, context, results);
   const repair = tryWithinBudget(() => search.find());
-  if (isQuick && verifier.budget.isSpent && !repair?.proof.necessary.length) return undefined;
+  if (isQuick && !repair?.proof.necessary.length && !verifier.mayContinue()) return observeHarm(context, results);
   if (!repair) return observe(context, results);
   if (repair.proof.edits.length + repair.commands.length === 0) {
     const where = nameRequirement(results[0].title);
@@ -53,12 +54,12 @@ function explainFailures(
       key: 'wait',
       where,
       what: [phrase('waiting')],
-      typeRepair: () => [waitFor(waits.long)],
+      typeRepair: () => createTypist(verifier).proveTyped([waitFor(waits.long)]),
     };
   }
   const statement = explainRepair(verifier, { ...context, comparison: repair.comparison }, repair);
   // A user cannot type every edit, such as that of a certificate.
-  const typeCommands = (): RepairStep[] | undefined => {
+  const typeCommands = (): TypedRepair | undefined => {
     const other = repair.commands.length === 0 ? tryWithinBudget(() => search.withCommands()) : undefined;
     return other && typeProvenRepair(verifier, context, other);
   };
@@ -108,27 +109,22 @@ export function diagnose(
   if (!first) return { diagnosis: undefined, hasStarted: true, isComplete: true };
   const failures: Failures = [first, ...rest];
   const checks = failures.map(({ id }) => id);
-  const budget = new WorkBudget(options.maxWork);
-  const verifier = new Verifier(
-    task,
-    work.state,
-    budget,
-    lab.checks.filter(({ id }) => checks.includes(id)),
-  );
+  const verifier = Verifier.of(task, work.state, new WorkBudget(options.maxWork), failures);
   return runCancelable(() => {
     const statement =
       lab.incident || lab.steps || lab.solution.trim() === ''
         ? explainOwnChanges(verifier, work, failures, options.isQuick)
         : explainWithSolution(verifier, work, failures, options);
-    const isComplete = !budget.isSpent;
+    const isComplete = !verifier.hasStoppedEarly;
     const hasStarted = options.includesStart || statement?.step !== undefined || hasChanges(task, work);
     if (!statement || !hasStarted) return { diagnosis: undefined, hasStarted, isComplete };
     const { kind, key, where, what, step, isHidden = false, subjects = [], others = 0, concept, evidence } = statement;
     const diagnosis: Diagnosis = {
       ...{ kind, checks, where, what, isHidden, subjects, others, concept, evidence },
+      ...(statement.unexplained && { unexplained: statement.unexplained }),
       key: String(fnv32(key)),
       command: step && work.steps.indexOf(step) + 1,
-      repair: (!options.isQuick && statement.typeRepair?.()) || [],
+      repair: options.isQuick ? [] : listRepairSteps(statement.typeRepair?.()),
     };
     return { diagnosis, hasStarted, isComplete };
   });

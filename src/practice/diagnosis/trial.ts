@@ -193,7 +193,8 @@ function changeObjects(cluster: Cluster, edits: readonly Difference[]): string[]
   }
   for (const { subject, method } of edits.filter((each) => each.type === 'restart')) {
     const stored = indexObjects(cluster.state).get(subject);
-    if (stored) (method === 'rescale' ? rescale : renewPods)(cluster, stored);
+    if (stored && method === 'recreate') recreate(cluster, stored, toManifest(toWritten(stored)));
+    else if (stored) (method === 'rescale' ? rescale : renewPods)(cluster, stored);
   }
   return recreated;
 }

@@ -77,6 +77,8 @@ export interface Diagnosis {
   command: number | undefined;
   /** The number of further proved mistakes. */
   others: number;
+  /** The number of checks that still fail after the repair, for a reason that has not been searched for. */
+  unexplained?: number;
   /** The author's sentence for this mistake. */
   concept: string | undefined;
   /** These steps have been typed on a copy. Empty if the caller did not ask for them. */
@@ -93,7 +95,12 @@ export interface DiagnosisResult {
   isComplete: boolean;
 }
 
-export interface DiagnosedScore extends LabScore {
+/** What a check may say about the user's mistake. */
+export interface CheckDiagnosis {
   /** Has no repair, and is absent if it would reveal a hidden fault. */
   diagnosis?: Diagnosis | undefined;
+  /** The search ran out of work, so there may be a mistake that it has not found. */
+  hasStoppedEarly?: true;
 }
+
+export interface DiagnosedScore extends LabScore, CheckDiagnosis {}

@@ -1,12 +1,15 @@
 // Types the steps of a repair on a copy of the cluster, exactly as they are displayed.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
 import { type CommandEffects, EffectLog } from '#lib/effects.ts';
+import { removeFile } from '#linux/host/index.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import { createTerminal } from '../terminal/scripts/userScript.ts';
 import type { UserTerminal } from '../terminal/index.ts';
 import { applyEditStrictly, diffEdit, EditMismatch } from '../walkthrough/editDiff.ts';
 import { formatCopiedValue } from '../walkthrough/types.ts';
 import { lastLineOf, startingTerminalOf, typeLine } from '../walkthrough/typing.ts';
+import { findOriginalFile } from './files.ts';
 import { phrase } from './phrases.ts';
 import { forkCluster } from './scripts.ts';
 import type { RepairStep } from './types.ts';
@@ -29,6 +32,8 @@ interface TypedStep {
 
 export class RepairTerminal {
   readonly cluster: Cluster;
+  /** Those of the commands that `typeDraft` has typed. */
+  readonly effects: CommandEffects[] = [];
   private readonly terminal: UserTerminal;
   private readonly copies = new Map<string, string>();
 
@@ -38,6 +43,10 @@ export class RepairTerminal {
     private readonly pause: number,
   ) {
     this.cluster = forkCluster(state);
+    // The user does not have these copies, and the grader would prefer them to what a step writes on the task's host.
+    const base = workHostOf(this.cluster.state);
+    for (const subject of Object.keys(base.files))
+      if (findOriginalFile(state, { host: base.name, subject })) removeFile(base, subject);
     this.terminal = createTerminal(this.cluster, startingTerminalOf(state));
   }
 
@@ -69,8 +78,9 @@ export class RepairTerminal {
       const steps = typeof part === 'function' ? part(this.cluster.state) : [part];
       if (!steps) return undefined;
       for (const each of steps) {
-        const { step, outcome } = this.type(each);
+        const { step, outcome, effects } = this.type(each);
         if (outcome !== 'succeeded') return undefined;
+        if (effects) this.effects.push(effects);
         if (step.edit?.length !== 0) typed.push(step);
       }
     }

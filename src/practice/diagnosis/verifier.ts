@@ -1,12 +1,14 @@
 // Tests every claim of a diagnosis on a copy of the cluster. The searches only propose. A sentence that calls something
 // wrong takes a `Necessary`, and a displayed repair is a `TypedRepair`, and only this file can create either.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
+import type { CommandEffects } from '#lib/effects.ts';
 import { deepEqual } from '#lib/json.ts';
-import type { WorkBudget } from '#lib/sim/index.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
 import type { CheckSpec } from '../labs/checks/kind.ts';
-import { isQuickCheck } from '../labs/index.ts';
-import { type Difference, isRestart, isSameSubject } from './compare/difference.ts';
+import { type CheckResult, isQuickCheck } from '../labs/index.ts';
+import { type Difference, isExtra, isRestart, isSameSubject, type Restart } from './compare/difference.ts';
 import { subtract } from './compare/values.ts';
+import { addsFinding, corruptsFile } from './damage.ts';
 import { forkCluster, openShell } from './scripts.ts';
 import { listImpliedRestarts } from './search/restarts.ts';
 import { applyEdits, listFailures, type Trial } from './trial.ts';
@@ -22,7 +24,7 @@ export interface Necessary {
   readonly check: CheckSpec;
 }
 
-/** After the edits and then the lines, the verifier's checks pass and no other one breaks. */
+/** After the edits and then the lines, the verifier's checks pass, no other one gets worse, and no file is corrupted. */
 export interface ProvenRepair {
   readonly [proof]: true;
   readonly edits: readonly Difference[];
@@ -30,14 +32,19 @@ export interface ProvenRepair {
   /** Lacks some of the edits if the budget ran out. */
   readonly necessary: readonly Necessary[];
   readonly trial: Trial;
+  /** The number of checks that still fail. */
+  readonly remaining: number;
 }
 
-/** Every step has succeeded, a failed check has passed, and none has broken. */
+/** Every step has succeeded, a failed check has passed, and none has got worse. */
 export interface TypedRepair {
   readonly [proof]: true;
   readonly steps: readonly RepairStep[];
   /** The number of checks that still fail. */
   readonly remaining: number;
+  readonly state: ClusterState;
+  /** What each command did. */
+  readonly effects: readonly CommandEffects[];
 }
 
 class BudgetSpent extends Error {
@@ -57,6 +64,8 @@ export function tryWithinBudget<Result>(search: () => Result): Result | undefine
 /** In seconds: the time for a repair to take effect, a wait that is worth a step, and the limit for one command. */
 export const waits = { short: 10, long: 60, command: 200 };
 
+const maxIncidentProofWork = 300_000;
+
 /** How long a hurried check polls, in seconds. */
 const hurriedWaits: Readonly<Record<string, number>> = { probe: 0, dns: 5, converge: 15 };
 
@@ -66,7 +75,7 @@ function hurry(spec: CheckSpec): CheckSpec {
 }
 
 /** A trial's cluster no longer changes once it is graded, and several searches grade the same one. */
-const verdicts = new WeakMap<Cluster, Map<CheckSpec, boolean>>();
+const verdicts = new WeakMap<Cluster, Map<CheckSpec, CheckResult | undefined>>();
 
 /** Such as a name and its references, or the same request in two containers. Neither may pass without the other. */
 export const isSameChange = (a: Difference, b: Difference): boolean =>
@@ -76,22 +85,60 @@ export const isSameChange = (a: Difference, b: Difference): boolean =>
     a.mine !== undefined &&
     deepEqual([a.mine, a.reference], [b.mine, b.reference]));
 
+/** What the verifiers of one state share. */
+interface Experiments {
+  /** Those of the user's state. */
+  results: readonly CheckResult[];
+  /** The checks that must not break. */
+  passing: readonly CheckSpec[];
+  trials: Map<string, Trial>;
+  /** The budgets that have cut a search short. */
+  exhausted: Set<WorkBudget>;
+}
+
 export class Verifier {
   private hurriedCopy: Verifier | undefined;
 
-  /** `failed` are the checks to repair, and `passing` those that must not break. */
-  constructor(
+  /** `results` are those of the failed checks. Without them, all checks are to be repaired. */
+  static of(
+    task: DiagnosedTask,
+    state: ClusterState,
+    budget: WorkBudget,
+    results: readonly CheckResult[] = [],
+  ): Verifier {
+    const { checks } = task.lab;
+    const failed = checks.filter(({ id }) => results.length === 0 || results.some((result) => result.id === id));
+    const shared = { results, passing: subtract(checks, failed), trials: new Map(), exhausted: new Set<WorkBudget>() };
+    return new Verifier(task, state, budget, failed, shared);
+  }
+
+  /** `failed` are the checks to repair. */
+  private constructor(
     readonly task: DiagnosedTask,
     readonly state: ClusterState,
     readonly budget: WorkBudget,
     readonly failed: readonly CheckSpec[],
-    private readonly passing = subtract(task.lab.checks, failed),
-    private readonly trials = new Map<string, Trial>(),
+    private readonly shared: Experiments,
   ) {}
+
+  private get passing(): readonly CheckSpec[] {
+    return this.shared.passing;
+  }
+
+  /** Whether a search has left something untried for lack of budget. */
+  get hasStoppedEarly(): boolean {
+    return this.shared.exhausted.has(this.budget);
+  }
+
+  /** Call before a further search. If it returns false, the caller must leave that search out. */
+  mayContinue(): boolean {
+    if (this.budget.isSpent) this.shared.exhausted.add(this.budget);
+    return !this.budget.isSpent;
+  }
 
   /** Returns a verifier that has to repair only these checks. */
   narrow(failed: readonly CheckSpec[], budget = this.budget): Verifier {
-    return new Verifier(this.task, this.state, budget, failed, this.passing, this.trials);
+    return new Verifier(this.task, this.state, budget, failed, this.shared);
   }
 
   /** A trial that fails waits as long as its checks allow, although most repairs take effect within seconds. */
@@ -101,14 +148,25 @@ export class Verifier {
   }
 
   private checkBudget(): void {
-    if (this.budget.isSpent) throw new BudgetSpent();
+    if (!this.mayContinue()) throw new BudgetSpent();
+  }
+
+  /** The grader of an incident waits for minutes by itself, so the user's results are those of a trial that waits. */
+  private adoptResults(key: string): Trial {
+    const { results, trials } = this.shared;
+    const trial = { cluster: forkCluster(this.state), recreated: [] };
+    const entries = this.task.lab.checks.map((spec) => [spec, results.find(({ id }) => id === spec.id)] as const);
+    verdicts.set(trial.cluster, new Map(entries));
+    trials.set(key, trial);
+    return trial;
   }
 
   /** Without edits and lines, the trial only waits. */
   private run(edits: readonly Difference[], lines: readonly string[] = []): Trial {
     const key = JSON.stringify([edits.map((each) => JSON.stringify(each)).sort(), lines]);
-    const known = this.trials.get(key);
+    const known = this.shared.trials.get(key);
     if (known) return known;
+    if (this.task.lab.incident && edits.length + lines.length === 0) return this.adoptResults(key);
     this.checkBudget();
     const edited = lines.length > 0 && edits.length > 0 && this.run(edits);
     const trial = edited ? { ...edited, cluster: forkCluster(edited.cluster.state) } : applyEdits(this.state, edits);
@@ -121,17 +179,38 @@ export class Verifier {
       }
       cluster.advance(cluster.now + waits.short * 1000);
     } else if (edits.length === 0) cluster.advance(cluster.now + waits.long * 1000);
-    this.trials.set(key, trial);
+    this.shared.trials.set(key, trial);
     return trial;
   }
 
   private listFailed(cluster: Cluster, checks: readonly CheckSpec[]): CheckSpec[] {
-    const known = verdicts.get(cluster) ?? new Map<CheckSpec, boolean>();
+    const known = verdicts.get(cluster) ?? new Map<CheckSpec, CheckResult | undefined>();
     verdicts.set(cluster, known);
     const open = checks.filter((spec) => !known.has(spec));
     const failures = open.length > 0 ? listFailures(this.task, cluster, open) : [];
-    for (const spec of open) known.set(spec, !failures.some(({ id }) => id === spec.id));
-    return checks.filter((spec) => !known.get(spec));
+    for (const spec of open)
+      known.set(
+        spec,
+        failures.find(({ id }) => id === spec.id),
+      );
+    return checks.filter((spec) => known.get(spec));
+  }
+
+  /** Returns the checks that the user's state and this cluster both fail, or undefined if one of them has got worse. */
+  private listRemaining(cluster: Cluster): CheckSpec[] | undefined {
+    const { results, passing } = this.shared;
+    const remaining = this.listFailed(cluster, subtract(this.task.lab.checks, passing));
+    const isWorse = remaining.some((spec) => {
+      const after = verdicts.get(cluster)?.get(spec);
+      return (
+        after &&
+        addsFinding(
+          results.find(({ id }) => id === spec.id),
+          after,
+        )
+      );
+    });
+    return isWorse ? undefined : remaining;
   }
 
   /** Grades the quick checks first, and stops at the first failure. Checks that are likely to pass share their copies. */
@@ -155,11 +234,11 @@ export class Verifier {
   }
 
   solves(edits: readonly Difference[], lines: readonly string[] = []): boolean {
-    return !this.findObjection(this.run(edits, lines));
+    return !corruptsFile(this.state, edits) && !this.findObjection(this.run(edits, lines));
   }
 
   /** Returns the repairs that leave the user's value in this place. */
-  private listAlternatives(edits: readonly Difference[], edit: Difference): Difference[][] {
+  private listAlternatives(edits: readonly Difference[], edit: Difference, lines: readonly string[]): Difference[][] {
     const rests = [
       edits.filter((other) => !isSameSubject(edit, other)),
       edits.filter((other) => !isSameChange(edit, other)),
@@ -168,7 +247,13 @@ export class Verifier {
     const restarts = listImpliedRestarts(edit);
     const isRestarted = (rest: Difference[]): boolean =>
       rest.some((other) => isSameSubject(other, edit) && (isRestart(other) || listImpliedRestarts(other).length > 0));
-    return rests.flatMap((rest) => (isRestarted(rest) ? [rest] : [rest, [...rest, ...restarts]]));
+    // Removing an immutable field recreates its object, which may be all that it achieves.
+    const mayOnlyRecreate = isExtra(edit) && this.run(edits, lines).recreated.includes(edit.subject);
+    const recreation: Restart = { type: 'restart', method: 'recreate', subject: edit.subject };
+    return [
+      ...rests.flatMap((rest) => (isRestarted(rest) ? [rest] : [rest, [...rest, ...restarts]])),
+      ...(mayOnlyRecreate ? [[...subtract(edits, [edit]), recreation]] : []),
+    ];
   }
 
   /** Drops every edit that the repair does not need. Returns undefined if the proposal is no repair. */
@@ -176,30 +261,33 @@ export class Verifier {
     if (!this.solves(proposed, lines)) return undefined;
     let edits = proposed;
     const necessary: Necessary[] = [];
-    const findUntested = (): Difference | undefined =>
-      edits.find((edit) => !necessary.some((each) => each.edit === edit));
+    const tested: Difference[] = [];
+    const findUntested = (): Difference | undefined => subtract(edits, tested)[0];
     tryWithinBudget(() => {
       for (let edit = findUntested(); edit; edit = findUntested()) {
-        const smaller = this.listAlternatives(edits, edit).find((rest) => this.solves(rest, lines));
+        const smaller = this.listAlternatives(edits, edit, lines).find((rest) => this.solves(rest, lines));
+        // An edit may have been necessary only because of one that is now gone.
+        if (smaller) [edits, necessary.length, tested.length] = [smaller, 0, 0];
+        else tested.push(edit);
         const check = !smaller && this.findObjection(this.run(subtract(edits, [edit]), lines));
         if (check) necessary.push({ [proof]: true, edit, check });
-        // An edit may have been necessary only because of one that is now gone.
-        else [edits, necessary.length] = [smaller ?? [], 0];
       }
     });
-    return { [proof]: true, edits, lines, necessary, trial: this.run(edits, lines) };
+    return { [proof]: true, edits, lines, necessary, trial: this.run(edits, lines), remaining: 0 };
   }
 
   /** Like `prove`, for the checks that these edits repair and that waiting does not. */
   proveGain(edits: readonly Difference[]): ProvenRepair | undefined {
-    const passed = subtract(this.failed, this.listFailed(this.run(edits).cluster, this.failed));
-    if (passed.length === 0) return undefined;
-    const { cluster } = this.run([]);
-    // Each failing check of an incident waits for minutes, and one is proof enough.
-    const gained = this.task.lab.incident
-      ? [this.findFailed(cluster, passed) ?? []].flat()
-      : this.listFailed(cluster, passed);
-    return gained.length > 0 ? this.narrow(gained).prove(edits) : undefined;
+    const remaining = corruptsFile(this.state, edits) ? undefined : this.listRemaining(this.run(edits).cluster);
+    const passed = subtract(this.failed, remaining ?? this.failed);
+    if (!remaining || passed.length === 0) return undefined;
+    const gained = this.listFailed(this.run([]).cluster, passed);
+    // Each failing check of an incident waits for minutes, and one is proof enough. Its first trial can spend the budget.
+    const prover = this.task.lab.incident
+      ? this.narrow(gained.slice(0, 1), new WorkBudget(maxIncidentProofWork))
+      : this.narrow(gained);
+    const proven = gained.length > 0 ? prover.prove(edits) : undefined;
+    return proven && { ...proven, remaining: remaining.length };
   }
 
   /** For a place that the lines of a repair have changed. `undo` puts the user's value back afterward. */
@@ -214,14 +302,15 @@ export class Verifier {
     const terminal = new RepairTerminal(this.state, 2);
     const steps = terminal.typeDraft(draft);
     if (!steps) return undefined;
-    const { cluster } = terminal;
+    const { cluster, effects } = terminal;
     let best: TypedRepair | undefined;
     for (const seconds of [waits.short, waits.long]) {
       cluster.advance(cluster.now + seconds * 1000);
       verdicts.delete(cluster);
-      const remaining = this.listFailed(cluster, this.failed).length;
+      const remaining = this.listRemaining(cluster)?.length ?? this.failed.length;
+      const shown = seconds === waits.long ? [...steps, waitFor(seconds)] : steps;
       if (remaining < (best?.remaining ?? this.failed.length) && !this.findFailed(cluster, this.passing))
-        best = { [proof]: true, remaining, steps: seconds === waits.long ? [...steps, waitFor(seconds)] : steps };
+        best = { [proof]: true, remaining, steps: shown, state: cluster.state, effects };
       if (best?.remaining === 0) break;
     }
     return best;

@@ -136,6 +136,8 @@ function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolea
   const notScored = findings.length === 0 && protects(spec) && !reached;
   const passed = findings.length === 0 && !notScored;
   const awaited = findings.flatMap((finding) => finding.awaited ?? []);
+  const symptoms = findings.filter((finding) => getCheckKind(kind).isSymptom?.(spec, finding));
+  const symptom = symptoms.find((finding) => finding.awaited) ?? symptoms[0];
   return {
     id,
     kind,
@@ -147,6 +149,7 @@ function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolea
     points: passed ? weight : 0,
     findings: findings.map(completeFinding),
     ...(awaited.length > 0 ? { awaited } : {}),
+    ...(symptom && { symptom: { expected: symptom.expected, found: shortenText(symptom.found, maxFoundLength) } }),
   };
 }
 

@@ -19,6 +19,8 @@ export interface CheckResult {
   findings: readonly Finding[];
   /** What has to work for the check to pass. Not set if only values are wrong. */
   awaited?: readonly AwaitedState[];
+  /** The first finding that a user of the cluster would see, without the objects or the rules that are responsible. */
+  symptom?: Pick<Finding, 'expected' | 'found'>;
   /** What the check's script printed, without control characters. */
   output?: string;
 }
@@ -33,6 +35,9 @@ export function checkStatusOf({ passed, notScored, findings }: CheckResult): Che
   return notScored || findings[0]?.found === legacyNotScored ? 'not scored' : 'failed';
 }
 
+/** How much of a failed check may be displayed: its title and its symptom, only its title, or only that it exists. */
+export type Concealment = 'symptom' | 'title' | 'count';
+
 export interface LabScore {
   /** Out of 100, or out of the points that could be graded. */
   points: number;
@@ -40,6 +45,8 @@ export interface LabScore {
   results: readonly CheckResult[];
   /** Set if the task hides a fault, so that a failed check does not show its cause. */
   suggestsWhy?: true;
+  /** By ID: the failed checks whose details would reveal the fault. Set for as long as the task keeps it secret. */
+  concealed?: Readonly<Record<string, Concealment>>;
   /** The checks that could not be graded on this cluster. Undefined if all were graded. */
   left?: readonly Pick<CheckResult, 'title' | 'weight'>[];
 }

@@ -108,6 +108,8 @@ export interface Opened {
   diagnosisShown?: string;
   /** Where the task hides a fault, how many links of each chain `why` has shown. */
   whyShown?: Record<string, number>;
+  /** The last hint about the task's hidden fault has been shown. */
+  isFaultShown?: true;
   /** The solution has been shown in this attempt. */
   helped?: true;
   /** When full points were first reached, on the clock that `shownAt` was read from. */

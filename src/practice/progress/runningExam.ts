@@ -26,6 +26,8 @@ export interface RunningTask extends PlannedTask {
   pages?: string[];
   /** The milliseconds spent on this task before the exam's `since`. */
   time: number;
+  /** When that time was spent, on the exam's clock. Earlier releases did not save this. */
+  spans?: readonly (readonly [from: number, to: number])[];
   /** The snapshot that `unchanged` checks compare with. Set once the task's cluster exists. */
   before?: LabSnapshot;
   /** An earlier version created the task's cluster in advance, and the task has not been opened yet. */

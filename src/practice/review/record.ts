@@ -31,6 +31,9 @@ export interface AttemptSetup {
   before: LabSnapshot;
 }
 
+/** The times between which an exam has displayed a task. */
+export type TimeSpan = readonly [from: Instant, to: Instant];
+
 /** Identifies a saved cluster state within its attempt. */
 export type StateKey = number;
 
@@ -88,13 +91,15 @@ export type AttemptEventBody =
   /** `isSettled` is false at the start of a command, when its redirections may already have emptied a file. */
   | { type: 'files'; files: FileVersions; isSettled: boolean }
   /** If `isDeadline` is set, the event has the time of the exam's deadline, and later events do not count. */
-  | { type: 'close'; state?: StateKey | undefined; isDeadline?: boolean };
+  | { type: 'close'; state?: StateKey | undefined; isDeadline?: boolean; displayed?: readonly TimeSpan[] | undefined };
 
 export type AttemptEvent = AttemptEventBody & { at: Instant };
 
 export interface AttemptRecord {
   header: AttemptHeader;
   setup: AttemptSetup;
+  /** The state in which the task was opened. Earlier releases saved only the one before the first change. */
+  start?: StateKey | undefined;
   events: readonly AttemptEvent[];
   /** Some events were cut or damaged, and are missing. */
   hasGaps: boolean;
@@ -141,14 +146,19 @@ export interface SavedDiagnosis extends DiagnosisResult {
  */
 export interface AttemptStore {
   /** Returns undefined if the record cannot be written. `place` names the attempt's working directory. */
-  create(header: Omit<AttemptHeader, 'id'>, setup: AttemptSetup, place: string): number | undefined;
+  create(
+    header: Omit<AttemptHeader, 'id'>,
+    setup: AttemptSetup,
+    place: string,
+    start?: ClusterState,
+  ): number | undefined;
   append(id: number, event: AttemptEventBody): void;
   /** Like `append`, but the event is saved only with the transaction in progress. */
   appendAtCommit(id: number, event: AttemptEventBody): void;
   /** Records the current files of the working directory. */
   recordFiles(id: number, place: string): void;
   /** Ends the record with its final state. Events and files from after `deadline` do not count. */
-  close(state: ClusterState, deadline?: Instant): void;
+  close(state: ClusterState, deadline?: Instant, displayed?: readonly TimeSpan[]): void;
   /** Oldest first. */
   ids(): number[];
   readHeader(id: number): AttemptHeader;

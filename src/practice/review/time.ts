@@ -17,10 +17,16 @@ function mergeIntervals(intervals: readonly Interval[]): Interval[] {
   return merged;
 }
 
+const lengthUntil = (intervals: readonly Interval[], at: Instant): number =>
+  intervals.reduce((sum, [from, to]) => sum + Math.max(0, Math.min(at, to) - from), 0);
+
 /** Converts a wall-clock time to the time spent in the attempt, without other exam tasks or, in a lab, absences. */
 export type AttemptClock = (at: Instant) => number;
 
-export function createAttemptClock({ events }: Timeline, isExamTask: boolean): AttemptClock {
+export function createAttemptClock({ events, close }: Timeline, isExamTask: boolean): AttemptClock {
+  // An exam's report counts the time for which a task was displayed, and not that on its host.
+  const { displayed } = close ?? {};
+  if (displayed) return (at) => Math.round(lengthUntil(displayed, at));
   const visits: [Instant, Instant][] = [];
   for (const { type, at } of events) {
     const last = visits.at(-1);
@@ -30,8 +36,6 @@ export function createAttemptClock({ events }: Timeline, isExamTask: boolean): A
   }
   const start = visits[0]?.[0] ?? 0;
   const absences = isExamTask ? [] : listAbsences(events, start, start).map(({ from, to }): Interval => [from, to]);
-  const lengthUntil = (intervals: readonly Interval[], at: Instant): number =>
-    intervals.reduce((sum, [from, to]) => sum + Math.max(0, Math.min(at, to) - from), 0);
   return (at) => Math.round(Math.max(0, lengthUntil(visits, at) - lengthUntil(absences, at)));
 }
 

@@ -4,7 +4,7 @@ import type { CommandEffects } from '#lib/effects.ts';
 import { deepEqual, getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type ClockReading, nextReading, steadyTime } from '#lib/steadyClock.ts';
-import type { AttemptEvent, FileVersions, StateKey, StepEvent, StepOrigin } from './record.ts';
+import type { AttemptEvent, FileVersions, StateKey, StepEvent, StepOrigin, TimeSpan } from './record.ts';
 
 export interface TimelineStep extends Omit<StepOrigin, 'kind'> {
   /** `files` is a change to the working directory by a program that is not recorded. */
@@ -28,7 +28,7 @@ export interface Timeline {
   steps: readonly TimelineStep[];
   /** The working directory after the last step. */
   files: FileVersions;
-  close?: { at: Instant; state: StateKey | undefined };
+  close?: { at: Instant; state: StateKey | undefined; displayed?: readonly TimeSpan[] };
   /** The events up to the end of the attempt. */
   events: readonly AttemptEvent[];
 }
@@ -136,7 +136,9 @@ export function buildTimeline(saved: readonly AttemptEvent[], isGraded: (name: s
     steps: builder.steps,
     files: builder.files ?? {},
     events,
-    ...(close && { close: { at: close.at, state: close.state } }),
+    ...(close && {
+      close: { at: close.at, state: close.state, ...(close.displayed && { displayed: close.displayed }) },
+    }),
   };
 }
 

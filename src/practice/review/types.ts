@@ -83,6 +83,8 @@ export interface AttemptReview extends AttemptHeader, LabAlternatives {
   points: number | null;
   commands: readonly ReviewedCommand[];
   checks: readonly ReviewedCheck[];
+  /** Set while the checks that have never passed could reveal the fault of the open lab. */
+  isSecret?: true;
   /** The checks and the help that the user requested, each after `command`, which is 0 before the first one. */
   requests: readonly { kind: 'check' | 'hint' | 'why' | 'solution'; at: number; command: number; text?: string }[];
   /** Of the last state. While the solution is hidden, it has no repair and reveals no hidden fault. */

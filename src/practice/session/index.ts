@@ -20,7 +20,7 @@ export type { ExamSummary, ExamOptions } from './exams/start.ts';
 export { type ExamTask, type ExamView, examWarnings } from './exams/view.ts';
 export type { PracticeSuggestion } from './exams/suggestions.ts';
 export { addDiagnoses, type ExamReport, type TaskReport } from './exams/report.ts';
-export type { DiagnosedScore, Diagnosis } from '../diagnosis/types.ts';
+export type { CheckDiagnosis, DiagnosedScore, Diagnosis } from '../diagnosis/types.ts';
 export type { RevealedHint, RevealedSolution } from './labs/help.ts';
 export { printable } from '#lib/formats/printable.ts';
 export {

@@ -41,6 +41,7 @@ import { TutorialRunner } from './labs/tutorials.ts';
 import { addCauses } from './why/causes.ts';
 import { Solutions } from './labs/solution.ts';
 import type { TerminalState } from '../terminal/index.ts';
+import { keepsSecret } from './labs/secret.ts';
 
 export class Session {
   /** Labs are unavailable while `exam.isRunning` is true. */
@@ -123,6 +124,7 @@ export class Session {
       isFinalCheck: opened.finalCheck !== undefined,
       record: progress.labs[lab.id] ?? ensureLabRecord(createEmptyProgress(), lab.id),
       retry: opened.retry,
+      ...(keepsSecret(lab, opened) && { keepsSecret: true }),
       steps,
     };
   }
@@ -181,7 +183,8 @@ export class Session {
     // This is read first, so that the score is discarded if another window changes the step in between.
     const opened = store.readProgress().opened as Opened;
     const { lab, steps } = this.opened();
-    const score = grade?.(lab, opened) ?? addCauses(store, lab, gradeOpenLab(store, lab, opened));
+    const graded = grade?.(lab, opened) ?? addCauses(store, lab, gradeOpenLab(store, lab, opened));
+    const score = keepsSecret(lab, opened) ? this.reviews.conceal(lab, graded) : graded;
     recordCheck(store, opened, score);
     if (steps?.isFinished) return score;
     const record = (): void => {

@@ -72,6 +72,30 @@ it('shows one more link per call in troubleshooting, where a check only points t
   expect(check).not.toContain('Cause:');
 });
 
+it('answers about the latest failure before an unhealthy object, and shows the end of its output', () => {
+  const { type } = openHome();
+  type('kubectl run broken --image=nginx:nope');
+  const ask = (command: string): string => {
+    type(`cka-lab ssh controlplane kubectl run t --rm -it --restart=Never --image=busybox -- ${command}`);
+    return type('cka-lab why').replace(/\s+/g, ' ');
+  };
+  expect(ask('sh wget')).toMatch(
+    /^This command failed: .*can't open 'wget'.* Other unhealthy objects: cka-lab why pod\/broken -n default $/,
+  );
+  const answer = ask('wget -T 2 -O- :80');
+  expect(answer).toContain("bad address ':80'");
+  expect(answer).not.toMatch(/service/i);
+});
+
+it('shows the same solution after a rollout has passed its deadline', () => {
+  const { type } = openHome();
+  type('cka-lab start gen-cluster-2-7709');
+  const first = type('cka-lab solution');
+  type('cka-lab clock advance 15m');
+  type('kubectl create configmap notes');
+  expect(type('cka-lab solution')).toBe(first);
+});
+
 it('gives the cause in a failed check, and hints for the mistake that was made', () => {
   const { type } = openHome();
   type('cka-lab start ca-rbac-sa-deployer');
@@ -85,12 +109,11 @@ it('gives the cause in a failed check, and hints for the mistake that was made',
   expect(cause.where).toMatch(/^rolebinding\/\S+ -n \S+, subjects\[0\]\.namespace$/);
   expect(why).toEqual(expect.any(String));
   expect(type('cka-lab check')).toMatch(/^ +Cause: +The subject of RoleBinding/m);
-  expect(type('cka-lab hint')).toMatch(/^Hint 1 of 3: where to look\nLook at `?subjects`? of RoleBinding /);
-  expect(type('cka-lab hint')).toMatch(/^Hint 2 of 3: what differs\nRoleBinding .*namespace: default`? /s);
+  // The check has said what differs.
   const last = type('cka-lab hint');
-  expect(last).toMatch(/^Hint 3 of 3: the repair\n.*kubectl edit rolebinding .*- +namespace: default\n/s);
+  expect(last).toMatch(/^Hint 1 of 1: the repair\n.*kubectl edit rolebinding .*- +namespace: default\n/s);
   expect(type('cka-lab hint')).toBe(last);
-  expect(JSON.parse(type('cka-lab status --json')).lab.hintsShown).toBe(4);
+  expect(JSON.parse(type('cka-lab status --json')).lab.hintsShown).toBe(2);
 });
 
 it('is not available in a test or an exam', () => {

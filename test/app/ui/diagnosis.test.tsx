@@ -21,7 +21,7 @@ it('shows the verdict first, and accepts keys until the diagnosis arrives', asyn
       finish = resolve;
     });
   vi.spyOn(deps.session.reviews, 'openDiagnosis').mockReturnValue({
-    read: () => (isDone ? sampleDiagnosis : undefined),
+    read: () => ({ diagnosis: isDone ? sampleDiagnosis : undefined }),
     nextJob: () => (isDone ? undefined : ({ target: 'diagnosis' } as ReviewJob)),
     run: () => expect.unreachable('the job must run in the background'),
     accept() {
@@ -38,7 +38,7 @@ it('shows the verdict first, and accepts keys until the diagnosis arrives', asyn
 it("marks the line of the user's output that a hint has asked for", async () => {
   const { deps, frame, type } = await openLab();
   const evidence = { name: 'data', patterns: ['slow'] };
-  const { hints } = listDiagnosisHints({ ...sampleDiagnosis, evidence }, false, deps.translations);
+  const { hints } = listDiagnosisHints({ ...sampleDiagnosis, evidence }, deps.translations);
   let number = 0;
   vi.spyOn(deps.session, 'hint').mockImplementation(() => ({ text: '', ...hints[number], number: ++number, of: 3 }));
   await type(keys.f3, 'cat other slow\r');

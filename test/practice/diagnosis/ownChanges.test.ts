@@ -1,8 +1,9 @@
 // In an incident, the diagnosis names the user's own harmful change, and never a fault that they have not touched.
 // @module-tag long
 import { expect, it } from 'vitest';
+import { splitScript } from '#practice/diagnosis/scripts.ts';
 import { expectMasked } from '../../masks.ts';
-import { createIncidentWith, prepareIncident } from '../labs/incidents/proof.ts';
+import { createIncident, createIncidentWith, prepareIncident } from '../labs/incidents/proof.ts';
 import { formatDiagnosis, ScriptedTask } from './scripts.ts';
 
 function diagnoseIncident(fault: string, script: string): string {
@@ -26,8 +27,32 @@ it.each([
   ],
   ['a harmful change elsewhere', 'service-target-port', 'kubectl scale deployment coredns -n kube-system --replicas=0'],
   ['another wrong value', 'apiserver-etcd-port', editApiServer("-E '/etcd-servers/s/[0-9]+$/4001/'")],
+  [
+    'a copy that the repair has left behind',
+    'apiserver-etcd-port',
+    `ssh controlplane sudo sed -i.bak -E '/etcd-servers/s/[0-9]+$/2379/' ${manifest}`,
+  ],
 ])('names %s', (_, fault, script) => {
   expectMasked(diagnoseIncident(fault, script)).toMatchSnapshot();
+});
+
+function diagnoseSeed(seed: number, script: string): string {
+  const lab = createIncident({ level: 1, seed });
+  return formatDiagnosis(new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(`${script}\nsleep 60`).diagnosis);
+}
+
+it('names a second wrong value that only new Pods show', () => {
+  const patch = '[{"op": "replace", "path": "/spec/limits/0/default/cpu", "value": "30m"}]';
+  expectMasked(
+    diagnoseSeed(622755, `kubectl patch limitrange cpu -n bookshop --type=json -p '${patch}'`),
+  ).toMatchSnapshot();
+});
+
+it('says that a repair is only partial', () => {
+  const lab = createIncidentWith('max-pods');
+  const [first = ''] = splitScript(lab.incident.faults[0]?.repair ?? '');
+  const { diagnosis } = new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(`${first}\nsleep 60`);
+  expectMasked(formatDiagnosis(diagnosis)).toMatchSnapshot();
 });
 
 it('says nothing about a harmless change of the faulty object', () => {

@@ -1,14 +1,15 @@
-// Pins the diagnosis of every `wrong` script in one line, and proves that no prefix of a solution is accused.
+// Pins the sentences and the repair of every `wrong` script, and proves that no prefix of a solution is accused.
 import { expect, it } from 'vitest';
 import { forkCluster, recordScript } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
+import { expectMasked } from '../../masks.ts';
 import { ciTier, fullTier } from '../../sampling.ts';
-import { ScriptedTask, summarizeWrongScripts } from './scripts.ts';
+import { describeWrongScripts, ScriptedTask } from './scripts.ts';
 import { provedTasks } from './tasks.ts';
 
 for (const [i, { name, load }] of provedTasks.entries())
   it(`${name}: wrong scripts`, i % 60 === 30 ? ciTier : fullTier(name), () => {
-    expect(summarizeWrongScripts(load())).toMatchSnapshot();
+    expectMasked(describeWrongScripts(load())).toMatchSnapshot();
   });
 
 /** The solution of ca-csr-new-admin builds its answer file with several commands, which no other test in CI covers. */

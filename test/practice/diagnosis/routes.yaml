@@ -361,3 +361,24 @@ a backup that resembles the export of the solution:
   script: |
     kubectl get configmap gate-conf -n keep -o yaml > backup.yaml
     kubectl rollout restart deployment drawbridge -n keep
+
+a backup among the static Pod manifests:
+  lab: ts-etcd-cert-path
+  script: |
+    ssh controlplane "sudo sed -i.bak -E 's#( --key-file=).*#\1/etc/kubernetes/pki/etcd/server.key#; s#( --trusted-ca-file=).*#\1/etc/kubernetes/pki/etcd/ca.crt#' /etc/kubernetes/manifests/etcd.yaml"
+
+lost values of a Helm release:
+  lab: gen-packaging-2-33426
+  script: |
+    helm repo add lab http://charts.lab:8080
+    helm upgrade search lab/kiosk -n juniper --version 0.9.1 --set podLabels.team=security
+
+repeated names with an accepted prefix:
+  lab: gen-queries-2-27242
+  script: |
+    echo "kubectl get events -n cobalt --field-selector type=Warning" > events.sh
+    { kubectl -n cobalt get ev --field-selector reason=FailedScheduling --no-headers | awk '{print $4}'; echo pod/portal; } > pods.txt
+
+a wrong line in an answer on the task's host:
+  lab: ca-cluster-facts
+  script: header-counted.sh

@@ -1,10 +1,10 @@
 // Diagnoses the work of a script, as if a user had typed its commands.
-import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { loadTranslations } from '#app/content/translations.ts';
+import { listCheckNotes } from '#app/ui/text/diagnosis.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
-import { formatPhrases } from '#practice/diagnosis/phrases.ts';
+import { formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
 import {
   forkCluster,
   recordLines,
@@ -14,7 +14,7 @@ import {
   splitScript,
 } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
-import type { DiagnosedTask, Diagnosis, Phrase, Work } from '#practice/diagnosis/types.ts';
+import type { DiagnosedTask, Diagnosis, Phrase, RepairStep, Work } from '#practice/diagnosis/types.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { prepareLabCached } from '../labs/learner.ts';
 
@@ -78,17 +78,35 @@ export class ScriptedTask {
   }
 }
 
-/** Returns a line for each script: the kind of its diagnosis, the command that is named, and the keys of the sentences. */
-export function summarizeWrongScripts(lab: Lab): string {
+const maxDiffLines = 16;
+
+/** Leaves out the context lines of a diff, and the end of a whole manifest. */
+function formatStep({ text, command, edit = [] }: RepairStep): string[] {
+  const changed = edit.filter((line) => /^[-+@]/.test(line));
+  return [
+    ...(text ? [formatPhrase(text, loadTranslations('en'))] : []),
+    ...(command ? `$ ${command}`.split('\n') : []),
+    ...changed.slice(0, maxDiffLines).map((line) => `  ${line}`),
+    ...(changed.length > maxDiffLines ? [`  (${changed.length - maxDiffLines} more lines)`] : []),
+  ];
+}
+
+/** Returns what a user reads for each script: the sentences of the diagnosis, and the repair. */
+export function describeWrongScripts(lab: Lab, prepared = prepareLabCached(lab)): string {
   // The search for the author's sentence would only run each script a second time.
-  const scripted = new ScriptedTask({ ...lab, wrong: {} });
-  const lines = Object.entries(lab.wrong).map(([name, script]) => {
-    const work = recordScript(scripted.task, script);
-    const { kind = 'none', command = 0, what = [] } = scripted.diagnoseWork(work, false).diagnosis ?? {};
-    // Only changes are counted, so that the number does not depend on how a solution investigates.
-    const number = work.steps.slice(0, command).filter(({ line }) => !isReadOnly(line)).length;
-    const keys = what.flatMap(listKeys).filter((key) => !/^(subject|step)\./.test(key));
-    return [`${name}:`, kind, number || '-', ...keys].join(' ');
+  const scripted = new ScriptedTask({ ...lab, wrong: {} }, prepared);
+  const lines = Object.entries(lab.wrong).flatMap(([name, script]) => {
+    const { diagnosis, text } = scripted.diagnoseWork(recordScript(scripted.task, script));
+    if (!diagnosis) return `${name}: none`;
+    const { isHidden, kind, repair } = diagnosis;
+    const notes = listCheckNotes({ diagnosis }, loadTranslations('en'));
+    const steps = [...notes, ...repair.flatMap(formatStep)].map((line) => `  ${line}`.trimEnd());
+    return [`${name}: ${isHidden ? 'hidden ' : ''}${kind}: ${text}`, ...steps];
   });
-  return lines.join('\n');
+  // Times and numbers of commands would change with each line that a script gains. Keys are random.
+  return lines
+    .join('\n')
+    .replace(/\bat \d+(:\d\d)+\b/g, 'at <time>')
+    .replace(/--retry \d+/g, '--retry <n>')
+    .replace(/[\w+/]{43,}=*/g, (word) => (/[A-Z]/.test(word) && /\d/.test(word) ? '<encoded>' : word));
 }

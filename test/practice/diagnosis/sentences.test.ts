@@ -78,6 +78,20 @@ it('names a failed command in a record without effects', ciTier, () => {
   expect(formatDiagnosis(scripted.diagnoseWork({ steps: old, state }).diagnosis)).toMatchSnapshot();
 });
 
+it('traces a failure to a value for which no repair is known', ciTier, () => {
+  const conditions = [{ that: 'object.status.phase == "Running"', expect: 'a running Pod' }];
+  const target = { resource: 'pods', namespace: 'default', name: 'web', conditions };
+  const scripted = new ScriptedTask({
+    ...(reviewLabs[0] as Lab),
+    profile: 'standard',
+    solution: '',
+    prepare: ['kubectl run web --image=nginx:1.999'],
+    checks: [{ id: 'runs', kind: 'object', title: 'It runs', weight: 100, ...target }],
+  });
+  const { diagnosis } = scripted.diagnoseScript('kubectl set image pod web web=nginx:nope\nsleep 30');
+  expect(formatDiagnosis(diagnosis)).toMatchSnapshot();
+});
+
 it('has a case for every sentence', () => {
   const snapshots = ['sentences', 'routes', 'ownChanges'].map((name) => readFile(`__snapshots__/${name}.test.ts.snap`));
   const produced = new Set(
@@ -87,7 +101,9 @@ it('has a case for every sentence', () => {
       ?.flatMap((line) => line.split(/[ "]/)),
   );
   const keys = Object.keys(parseMessageCatalog(readFile('../../../locales/en/diagnosis.yaml')));
-  // The tests of the screens cover labels and the frames of hints.
-  const sentences = keys.filter((key) => !/^(label|hint)\./.test(key)).map((key) => key.replace(/\.(one|other)$/, ''));
+  // The tests of the screens cover labels, the frames of hints, and the notes of a check.
+  const sentences = keys
+    .filter((key) => !/^(label|hint|check)\./.test(key))
+    .map((key) => key.replace(/\.(one|other)$/, ''));
   expect(sentences.filter((key) => !produced.has(key))).toEqual([]);
 });

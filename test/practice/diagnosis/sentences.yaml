@@ -10,6 +10,7 @@ Service:
   mistakes:
     a stated value: ['port: 80,', 'port: 81,']
     a default value: [', targetPort: 8080', '']
+    two swapped values: ['port: 80, targetPort: 8080', 'port: 8080, targetPort: 80']
     a misspelled selector: [shop, shpo]
     a dry run: [apply, apply --dry-run=server]
     a manifest that is not applied: [kubectl apply -f, cat]
@@ -133,6 +134,36 @@ Node:
   mistakes:
     no cordon: [cordon, get node]
     two nodes: [cordon node01, cordon node01 controlplane]
+    another node: [cordon node01, cordon controlplane]
+    a drain of another node: [cordon node01, drain controlplane --ignore-daemonsets --pod-selector=app=none]
+
+leftovers:
+  prepare:
+    - kubectl create deployment web --image=nginx:1.29
+    - sleep 20
+  solution: kubectl scale deployment web --replicas=0; kubectl create job once --image=busybox:1.37 -- true; kubectl delete job once; sleep 40
+  read: kubectl get pods,jobs -o name
+  mistakes:
+    a Pod that left its ReplicaSet: [kubectl scale, "kubectl label pods -l app=web app=old --overwrite\nkubectl scale"]
+
+maintenance:
+  prepare:
+    - kubectl cordon node01
+  solution: |
+    kubectl create configmap web
+    kubectl uncordon node01
+  read: kubectl get nodes -o jsonpath='{range .items[*]}{.spec.unschedulable},{end}'
+  mistakes:
+    a node that stays cordoned: [uncordon, get node]
+
+temporary object:
+  solution: |
+    kubectl create configmap web
+    kubectl create configmap draft
+    kubectl delete configmap draft
+  read: kubectl get configmaps -o name
+  mistakes:
+    no cleanup: [kubectl delete, kubectl get]
 
 answer:
   solution: printf 'ash tree\nelm\n' > answer.txt
@@ -142,6 +173,8 @@ answer:
     a repetition: ['elm\n', 'elm\nelm\n']
     other spaces: [ash tree, ash   tree]
     many lines: seq 25000 > answer.txt
+    one wrong line: [elm, oak]
+    a long pipeline after clear: "clear; grep -i -e localhost -e loopback -e allnodes -e allrouters /etc/hosts | sort -r | head -1 | tr -s ' ' | cut -d' ' -f1 | cut -c1-3 > answer.txt"
     no match: grep elm /etc/hosts > answer.txt
 
 file:
@@ -185,6 +218,7 @@ unit:
     ssh node01 'sudo systemctl daemon-reload; sudo systemctl restart kubelet'
   read: ssh node01 'ps aux' | grep -c 'kubelet/[/]config'
   mistakes:
+    no restart: [sudo systemctl restart kubelet, 'true']
     no reload: [sudo systemctl daemon-reload;, '']
     no file: ssh node01 sudo mkdir -p /etc/systemd/system/kubelet.service.d
 

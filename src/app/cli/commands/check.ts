@@ -42,7 +42,7 @@ export function printScore(
   }
   const note = describe(session, open, score.passed);
   writeOut(formatLabScore(score, open, style) + (note && `${formatUserMessage(note, style.width)}\n`));
-  if (!score.passed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
+  if (!score.passed && !score.concealed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
 }
 
 function checkStep(session: Session, { json }: CheckOptions): void {

@@ -59,6 +59,7 @@ export function scoreFields(score: DiagnosedScore, open: OpenLab, after = open):
     time: timeUsed,
     checks,
     ...diagnosisFields(score.diagnosis, loadTranslations('en')),
+    ...(score.hasStoppedEarly && { diagnosisStoppedEarly: true }),
     notGraded: score.left ?? [],
     ...stepFields(open),
     finished: after.steps?.isFinished,

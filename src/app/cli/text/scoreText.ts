@@ -1,8 +1,8 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
 import type { DiagnosedScore, OpenLab } from '#practice/session/index.ts';
 import { maxPointsOf, type LabScore } from '#practice/labs/index.ts';
-import { mergeRepeatedFindings, renderCheckResult } from '../../ui/screens/pager/checks.ts';
-import { renderDiagnosis } from '../../ui/text/diagnosis.ts';
+import { listShownResults, mergeRepeatedFindings, renderCheckResult } from '../../ui/screens/pager/checks.ts';
+import { renderCheckDiagnosis } from '../../ui/text/diagnosis.ts';
 import { wrapText } from '../../ui/text/textStyle.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { describeWorkDirectory, withLocalFindings } from './localPaths.ts';
@@ -20,8 +20,8 @@ export function formatLabScore(
   { theme, width }: OutputStyle,
 ): string {
   const style = inEnglish({ theme, width });
-  const diagnosis = renderDiagnosis(score.diagnosis, style);
-  const checks = mergeRepeatedFindings(score.results)
+  const diagnosis = renderCheckDiagnosis(score, style);
+  const checks = mergeRepeatedFindings(listShownResults(score, style.translations))
     .flatMap((result) => renderCheckResult(withLocalFindings(result, lab), style))
     .filter((line) => line !== '');
   const total = `${score.points} of ${maxPointsOf(score)} points`;

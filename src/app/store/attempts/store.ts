@@ -15,6 +15,7 @@ import type {
   SavedDiagnosis,
   StateGrade,
   StateKey,
+  TimeSpan,
 } from '#practice/review/record.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
 import { replaceFile, writeWholeFile, writeFileAtomically } from '../atomicWrite.ts';
@@ -51,6 +52,7 @@ interface SavedHeader {
   /** The program that created the record. A later one may have added states to it. */
   by: SaveOrigin;
   header: AttemptHeader;
+  start?: StateKey | undefined;
 }
 
 /** A grade is valid only for the build that computed it, because an update may change the grader or the simulator. */
@@ -102,7 +104,12 @@ export class DiskAttemptStore implements AttemptStore {
     return ignoreErrors(() => decodeLine<Value>(readFileSync(path, 'utf8')));
   }
 
-  create(about: Omit<AttemptHeader, 'id'>, setup: AttemptSetup, place: string): number | undefined {
+  create(
+    about: Omit<AttemptHeader, 'id'>,
+    setup: AttemptSetup,
+    place: string,
+    state?: ClusterState,
+  ): number | undefined {
     const root = attemptsDirectory(this.home);
     const ids = ignoreUnlessDiskIsFull(root, () => {
       ensureDirectory(root);
@@ -119,7 +126,8 @@ export class DiskAttemptStore implements AttemptStore {
       transaction.replaceDirectory(this.pathOf(id), (staged) => {
         chmodSync(staged, 0o700);
         mkdirSync(fileVersionsDirectory(staged));
-        writeWholeFile(join(staged, 'header'), [encodeValue(saved)], unflushed);
+        const start = state && appendState(staged, packCluster(state));
+        writeWholeFile(join(staged, 'header'), [encodeValue({ ...saved, start })], unflushed);
         writeWholeFile(join(staged, 'setup'), [encodeValue(setup)], unflushed);
         const events = captureFiles(staged, transaction.locate(this.workDirectoryOf(place)));
         writeWholeFile(journalPath(staged), events.map(encodeValue), unflushed);
@@ -162,7 +170,7 @@ export class DiskAttemptStore implements AttemptStore {
     });
   }
 
-  close(state: ClusterState, deadline?: number): void {
+  close(state: ClusterState, deadline?: number, displayed?: readonly TimeSpan[]): void {
     if (!state.attempt) return;
     const { id, place } = state.attempt;
     const directory = this.pathOf(id);
@@ -173,6 +181,7 @@ export class DiskAttemptStore implements AttemptStore {
         type: 'close',
         state: ignoreUnlessDiskIsFull(directory, () => appendState(directory, packCluster(state), true)),
         isDeadline: deadline !== undefined,
+        displayed,
         at: deadline ?? Date.now(),
       },
     ]);
@@ -214,7 +223,7 @@ export class DiskAttemptStore implements AttemptStore {
   }
 
   read(id: number): AttemptRecord {
-    const { header, by } = this.readSavedHeader(id);
+    const { header, by, start } = this.readSavedHeader(id);
     const saved = this.readValue<AttemptSetup>(this.pathOf(id, 'setup'));
     if (!saved) throw damagedError(id, 'setup');
     const setup = by.format < currentOrigin.format ? { ...saved, template: migrateLab(saved.template, by) } : saved;
@@ -222,7 +231,7 @@ export class DiskAttemptStore implements AttemptStore {
     const { events, hasGaps } = decodeJournal(journal?.toString() ?? '');
     if (!journal || events.length === 0) throw damagedError(id, 'journal');
     const isTruncated = journal.length >= maxJournalSize;
-    return { header, setup, events, hasGaps, isTruncated, isRestorable: isSupportedFormat(by.format) };
+    return { header, setup, start, events, hasGaps, isTruncated, isRestorable: isSupportedFormat(by.format) };
   }
 
   readEvents(id: number): readonly AttemptEvent[] | undefined {

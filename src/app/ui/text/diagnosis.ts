@@ -1,7 +1,7 @@
 // Renders a diagnosis: what differs, for a check or `why`, and with its repair, for the last hint and for reports.
 import type { Translations } from '#practice/i18n/index.ts';
 import { formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
-import type { Diagnosis, RepairStep } from '#practice/diagnosis/types.ts';
+import type { CheckDiagnosis, Diagnosis, RepairStep } from '#practice/diagnosis/types.ts';
 import { printable } from '#practice/session/index.ts';
 import { renderCommand } from './commands.ts';
 import { renderEditDiff } from './editDiff.ts';
@@ -30,6 +30,25 @@ export const renderDiagnosis = (diagnosis: Diagnosis | undefined, style: TextSty
         ...(diagnosis.concept === undefined ? [] : renderText(diagnosis.concept, style)),
       ]
     : [];
+
+/** What a check adds to the first mistake. In the app, a hint searches no further than a check. */
+export function listCheckNotes(
+  { diagnosis, hasStoppedEarly }: CheckDiagnosis,
+  translations: Translations,
+  canSearchFurther = false,
+): string[] {
+  const { others = 0, unexplained = 0 } = diagnosis ?? {};
+  if (others > 0) return [translations.format('diagnosis.check.others', { count: others })];
+  if (unexplained > 0) return [translations.format('diagnosis.check.unexplained', { count: unexplained })];
+  if (!hasStoppedEarly) return [];
+  if (diagnosis) return [translations.format('diagnosis.check.stoppedAfterOne')];
+  return [translations.format(canSearchFurther ? 'diagnosis.check.stoppedForHint' : 'diagnosis.check.stopped')];
+}
+
+export const renderCheckDiagnosis = (found: CheckDiagnosis, style: TextStyle): string[] => [
+  ...renderDiagnosis(found.diagnosis, style),
+  ...listCheckNotes(found, style.translations, true).flatMap((note) => renderText(note, style)),
+];
 
 export const renderRepairStep = ({ text, command, edit = [] }: RepairStep, style: TextStyle): string[] => [
   ...(text ? renderText(formatPhrase(text, style.translations), style) : []),

@@ -205,6 +205,16 @@ function renderCheck({ title, outcome, command, findings }: ReviewedCheck, style
   ];
 }
 
+function renderChecks({ checks, isSecret }: AttemptReview, style: TextStyle): string[] {
+  const shown = checks.filter(({ outcome }) => !isSecret || outcome !== 'never reached');
+  const count = checks.length - shown.length;
+  const note = style.translations.format('check.concealedInReview', { count });
+  return [
+    ...shown.flatMap((check) => renderCheck(check, style)),
+    ...(count > 0 ? renderNote(style.theme.failure('×'), note, style.width) : []),
+  ];
+}
+
 function describeTime({ time }: AttemptReview, translations: Translations): string[] {
   const { longestPause: pause, ...durations } = time;
   const shares = Object.entries(durations).map(([name, duration]) => [name, formatClockDuration(duration)]);
@@ -259,7 +269,7 @@ export function renderSummary(review: AttemptReview, style: TextStyle): string[]
   const list = (texts: readonly string[]): string[] => texts.flatMap((text) => renderNote('•', text, width));
   const failed = review.commands.filter(({ status }) => isFailureStatus(status));
   const sections = {
-    checks: review.grading ? [] : review.checks.flatMap((check) => renderCheck(check, style)),
+    checks: review.grading ? [] : renderChecks(review, style),
     requests: review.requests.flatMap((request) => [
       ...list([
         format(request.command > 0 ? 'request.after' : 'request.first', {

@@ -2,7 +2,7 @@
 import type { LabScore } from '#practice/labs/index.ts';
 import type { OpenLab } from '#practice/session/index.ts';
 import { checkScriptsOf } from '#practice/session/labs/steps.ts';
-import { renderCheckResult } from '../screens/pager/checks.ts';
+import { listShownResults, renderCheckResult } from '../screens/pager/checks.ts';
 import { formatCheckLimits } from './setup.ts';
 import type { TextStyle } from './textStyle.ts';
 
@@ -15,7 +15,9 @@ export function renderStepScore(score: LabScore, { lab, steps }: OpenLab, style:
   const isSingleScript = score.results.length === 1 && first?.kind === 'script';
   const details = isSingleScript
     ? (first.output?.split('\n') ?? [])
-    : score.results.flatMap((result) => renderCheckResult(result, style)).filter((line) => line !== '');
+    : listShownResults(score, translations)
+        .flatMap((result) => renderCheckResult(result, style))
+        .filter((line) => line !== '');
   if (score.passed)
     return [
       ...details,

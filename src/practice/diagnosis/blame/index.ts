@@ -33,11 +33,11 @@ import {
 } from './writers.ts';
 
 /** `step` is the first command to name. */
-export type Origin =
+type OriginFacts =
   /** The place changed during the step, and has stayed. With `via`, the step wrote the value to a file first. */
   | { kind: 'wrote'; step: WorkStep; via?: { file: Place; reader: WorkStep } }
-  /** The step made the change, but in the place `actual`. */
-  | { kind: 'misplaced'; step: WorkStep; actual: Difference }
+  /** The step made the change, but in the place `actual`, which `writer` explains. */
+  | { kind: 'misplaced'; step: WorkStep; actual: Difference; writer: Origin }
   /** An `ineffective` step succeeded, and left the place as it was. */
   | { kind: 'failed' | 'dryRun' | 'ineffective'; step: WorkStep }
   /** The step changed `configuration`, which a process reads only when it starts. */
@@ -45,6 +45,16 @@ export type Origin =
   /** The file has the change, and no command has applied it since. */
   | { kind: 'unapplied'; step?: undefined; file: Place }
   | { kind: 'untouched'; step?: undefined };
+
+const recorded = Symbol('recorded');
+
+/** Only this file can create one, and it does so only from the record. */
+export type Origin = OriginFacts & { readonly [recorded]: true };
+
+const toOrigin = (facts: OriginFacts): Origin => ({ ...facts, [recorded]: true });
+
+/** Names no command, so it needs no proof. */
+export const untouched = (): Origin => toOrigin({ kind: 'untouched' });
 
 /** Whether the user did something wrong, rather than not having done something yet. */
 export const isMistake = ({ kind }: Origin): boolean => ['wrote', 'misplaced', 'failed', 'dryRun'].includes(kind);
@@ -60,18 +70,18 @@ export interface BlameContext {
 export function traceAttempts({ steps }: Work, attempts: readonly WorkStep[]): Origin | undefined {
   const sorted = steps.filter((step) => attempts.includes(step));
   const step = sorted.find((each) => hasError(each) || isPlainDryRun(each)) ?? sorted[0];
-  return step && { kind: hasError(step) ? 'failed' : isPlainDryRun(step) ? 'dryRun' : 'ineffective', step };
+  return step && toOrigin({ kind: hasError(step) ? 'failed' : isPlainDryRun(step) ? 'dryRun' : 'ineffective', step });
 }
 
 export function traceWriter(work: Work, edit: Difference): Origin | undefined {
   const writer = findWriter(work, edit);
   if (!writer) return undefined;
   const source = findSource(work, writer, edit);
-  if (source) return { kind: 'wrote', step: source.step, via: { file: source.file, reader: writer } };
+  if (source) return toOrigin({ kind: 'wrote', step: source.step, via: { file: source.file, reader: writer } });
   // A redirection creates its file even if the command fails.
   const producers = [...listSources(work, writer).map(({ step }) => step), writer];
   const failed = edit.type === 'file' && producers.find(({ effects }) => effects?.error);
-  return failed ? { kind: 'failed', step: failed } : { kind: 'wrote', step: writer };
+  return toOrigin(failed ? { kind: 'failed', step: failed } : { kind: 'wrote', step: writer });
 }
 
 function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | undefined {
@@ -80,7 +90,7 @@ function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | 
     if (configuration.type === 'file' && configuration.mine?.directory) continue;
     const isRead = listReaders(work.state, configuration).some((reader) => isSameSubject(reader, restart));
     const step = isRead && findWriter(work, configuration);
-    if (step) return { kind: 'reconfigured', step, configuration };
+    if (step) return toOrigin({ kind: 'reconfigured', step, configuration });
   }
   return undefined;
 }
@@ -91,9 +101,9 @@ function traceMisplaced({ work, comparison }: BlameContext, edit: Difference): O
     (own) => (isPending(edit) || (isMissing(edit) && isExtra(own))) && isMisplaced(edit, own) && !isPending(own),
   );
   const origin = actual && traceWriter(work, actual);
-  return actual && origin?.kind === 'wrote'
-    ? { kind: 'misplaced', step: origin.via?.reader ?? origin.step, actual }
-    : origin;
+  if (!actual || origin?.kind !== 'wrote') return origin;
+  const step = origin.via?.reader ?? origin.step;
+  return toOrigin({ kind: 'misplaced', step, actual, writer: toOrigin({ kind: 'wrote', step }) });
 }
 
 /** Whether a manifest already has what an edit would write. The cluster adds defaults, which it may lack. */
@@ -118,7 +128,7 @@ function traceUnapplied({ work }: BlameContext, edit: Difference, writer: WorkSt
       !!effects?.writes.length && effects.filesRead.some((each) => isSameSubject(toPlace(work.state, each), file));
     // A file from before the user's change is a backup.
     if (!work.steps.slice(work.steps.indexOf(saved)).some((step) => step === writer || applies(step)))
-      return { kind: 'unapplied', file };
+      return toOrigin({ kind: 'unapplied', file });
   }
   return undefined;
 }
@@ -136,7 +146,7 @@ export function traceOrigin(context: BlameContext, edit: Difference): Origin {
   ];
   const attempt = traceAttempts(work, [...attempts.listAimedAt(edit), ...versions]);
   const failure = attempt && isMistake(attempt) ? attempt : undefined;
-  if (isRestart(edit)) return failure ?? traceRestart(context, edit) ?? { kind: 'untouched' };
+  if (isRestart(edit)) return failure ?? traceRestart(context, edit) ?? untouched();
   const written = isPending(edit) ? undefined : traceWriter(work, edit);
   // A default value is not the user's mistake if the command that was to replace it has failed.
   const isTyped = written?.kind === 'wrote' && (written.via || hasValue(written.step.line, findOwnValue(edit) ?? ''));
@@ -147,6 +157,7 @@ export function traceOrigin(context: BlameContext, edit: Difference): Origin {
     (isTyped || isOutdated ? undefined : failure) ??
     traceUnapplied(context, edit, findWriter(work, edit)) ??
     written ??
-    attempt ?? { kind: 'untouched' }
+    attempt ??
+    untouched()
   );
 }

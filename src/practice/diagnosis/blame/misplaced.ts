@@ -31,7 +31,9 @@ function isSameCreation(needed: Difference, own: Difference): boolean {
   }
   const [wanted, found] = [parseObjectId(needed.subject), parseObjectId(own.subject)];
   if (wanted.name === found.name) return wanted.kind.replace('Cluster', '') === found.kind.replace('Cluster', '');
+  // With another name and in another namespace, it is rather a scratch object.
   const hasSameContent =
+    wanted.namespace === found.namespace &&
     needed.type === 'object' &&
     own.type === 'object' &&
     measureSimilarity({ ...needed.reference, metadata: 0 }, { ...own.mine, metadata: 0 }) > 0.9;

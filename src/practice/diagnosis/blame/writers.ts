@@ -80,7 +80,10 @@ function mayHaveWritten({ effects }: WorkStep, place: Place, state: ClusterState
   const isUnrecorded = programs.some(({ host, argv }) => host === undefined || argv.includes('exec'));
   return (
     isUnrecorded ||
-    filesWritten.some((file) => file.path.startsWith('/proc/') || isSameSubject(toPlace(state, file), place))
+    filesWritten.some((file) => file.path.startsWith('/proc/') || isSameSubject(toPlace(state, file), place)) ||
+    // An answer in the home directory of the task's host is compared as if it were on the work host.
+    (place.subject.startsWith(`${candidateHome}/`) &&
+      filesWritten.some(({ path }) => path.replace(/^\/root/, candidateHome) === place.subject))
   );
 }
 
@@ -150,7 +153,8 @@ export function listSources({ steps }: Work, reader: WorkStep, value?: string): 
       const text = findFile(each, file)?.text;
       return value === undefined ? text : hasValue(text ?? '', value);
     };
-    const step = !file.subject.includes('/.kube/') && read(state) !== false && findLastChange(earlier, read);
+    const step =
+      !/\/\.(kube|cache|config)\//.test(file.subject) && read(state) !== false && findLastChange(earlier, read);
     return step ? [{ file, step }] : [];
   });
 }

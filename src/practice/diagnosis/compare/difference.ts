@@ -47,7 +47,7 @@ export type ReleaseDifference = Place & Change<'release', ReleaseSummary | undef
 export type BootstrapDifference = Place & { type: 'bootstrap'; mistake: 'worker' | 'separate' | `--${string}` };
 
 /** Changes no value. `rescale` scales a workload to zero and back, if its old Pods must be gone first. */
-export type Restart = Place & { type: 'restart'; method: 'unit' | 'pods' | 'rescale' };
+export type Restart = Place & { type: 'restart'; method: 'unit' | 'pods' | 'rescale' | 'recreate' };
 
 export type Difference =
   | PartDifference
@@ -91,6 +91,15 @@ export function sectionOf(difference: Difference): FieldPath {
   const isTopLevel = path.length <= 2 || typeof path.at(-2) === 'number' || path.at(-2) === 'spec';
   return difference.type === 'lines' || isTopLevel ? path : path.slice(0, -1);
 }
+
+/** Whether each of two fields of an object has the value that belongs in the other. */
+export const isSwap = (a: Difference, b: Difference): boolean =>
+  a.type === 'field' &&
+  b.type === 'field' &&
+  isSameSubject(a, b) &&
+  [a.mine, b.mine].every((value) => value !== undefined && typeof value !== 'object') &&
+  a.mine === b.reference &&
+  a.reference === b.mine;
 
 export const isSameSection = (a: Difference, b: Difference): boolean =>
   isSameSubject(a, b) && sectionOf(a).join() === sectionOf(b).join();

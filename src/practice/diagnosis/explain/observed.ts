@@ -15,10 +15,17 @@ import { describeState } from '../text/states.ts';
 import { listFailures } from '../trial.ts';
 import type { Phrase, Work, WorkStep } from '../types.ts';
 import { nameRequirement, type Statement } from './statement.ts';
+import { protects } from '../../labs/grade.ts';
 
 interface Observation {
   step: WorkStep;
   what: Phrase[];
+}
+
+/** A check that has failed since this step. */
+interface Violation {
+  result: CheckResult;
+  step: WorkStep;
 }
 
 const maxObservations = 3;
@@ -50,18 +57,43 @@ function observeChanges({ task, work, comparison }: BlameContext, results: reado
 }
 
 /** Finds a failed check that passes at the start and after each command of the solution. */
-function observeViolation({ task, work, comparison }: BlameContext, results: readonly CheckResult[]): Observation[] {
+function findViolation(
+  { task, work, comparison }: BlameContext,
+  results: readonly CheckResult[],
+): Violation | undefined {
   const states = [...new Set([task.start, ...comparison.reference.steps.map(({ after }) => after)])];
   const check = task.lab.checks
-    .filter((spec) => isQuickCheck(spec) && results.some(({ id }) => id === spec.id))
+    .filter(
+      (spec) =>
+        (isQuickCheck(spec) || (spec.kind === 'host' && protects(spec))) && results.some(({ id }) => id === spec.id),
+    )
     .find((spec) => states.every((state) => listFailures(task, forkCluster(state), [spec]).length === 0));
   const step = check && findBreakingStep(task, work, check);
-  if (!check || !step) return [];
-  const key = check.id === results[0]?.id ? 'observed.sameSince' : 'observed.since';
-  return [{ step, what: [phrase(key, { title: printable(check.title), step: nameStep(step) })] }];
+  const result = results.find(({ id }) => id === check?.id);
+  return step && result && { result, step };
+}
+
+const describeViolation = ({ result, step }: Violation, key = 'observed.since'): Phrase =>
+  phrase(key, { title: printable(result.title), step: nameStep(step) });
+
+/** States only what the user has broken, which needs no search and reveals no hidden fault. */
+export function observeHarm(context: BlameContext, results: readonly CheckResult[]): Statement | undefined {
+  const violation = findViolation(context, results);
+  if (!violation) return undefined;
+  const { result, step } = violation;
+  const what = [describeViolation(violation), describeFinding(result)];
+  return { kind: 'probable', key: `observed ${result.id}`, step, where: nameRequirement(result.title), what };
+}
+
+function observeViolation(context: BlameContext, results: readonly CheckResult[]): Observation[] {
+  const violation = findViolation(context, results);
+  const key = violation?.result === results[0] ? 'observed.sameSince' : 'observed.since';
+  return violation ? [{ step: violation.step, what: [describeViolation(violation, key)] }] : [];
 }
 
 export function observe(context: BlameContext, results: readonly [CheckResult, ...CheckResult[]]): Statement {
+  const harm = hidesFault(context.task.lab) && observeHarm(context, results);
+  if (harm) return harm;
   const [first] = results;
   const observations = sortObservations(context.work, [
     ...observeFailures(context),

@@ -1,5 +1,5 @@
 // Diagnoses an incident or a step without a solution, by testing the user's own changes. It quotes only what the user
-// wrote, so a fault that they have not touched stays hidden.
+// wrote, and repairs a fault only once they have touched it, so that the others stay hidden.
 import { groupBy } from '#lib/groupBy.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import type { Cause } from '../../why/types.ts';
@@ -8,26 +8,31 @@ import { traceWriter } from '../blame/index.ts';
 import { findOwnValue, findWriter, isTarget } from '../blame/writers.ts';
 import {
   type Difference,
+  isExtra,
   isPart,
   isRestart,
   isSameSubject,
   keyOf,
+  pathOf,
   sectionOf,
   signatureOf,
 } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { listScalars, subtract } from '../compare/values.ts';
-import { isScratchFile } from '../files.ts';
+import { directoryOf, isScratchFile } from '../files.ts';
 import { phrase } from '../phrases.ts';
 import { typeRepair } from '../repair/index.ts';
 import { listSlipCorrections, tryCorrections } from '../search/corrections.ts';
+import { listTouchedFaults, type TouchedFault } from '../search/faults.ts';
+import { listReaders } from '../search/restarts.ts';
+import { findLesson } from '../text/lessons.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { findEvidence } from '../text/patterns.ts';
 import { namePlace } from '../text/places.ts';
 import { describeState } from '../text/states.ts';
-import { describeNecessary, describeUndoing } from '../text/verdicts.ts';
+import { describeNecessary, describePartialRepair, describeUndoing } from '../text/verdicts.ts';
 import type { Phrase, Work } from '../types.ts';
-import { type Necessary, type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
+import { type Necessary, type ProvenRepair, tryWithinBudget, type TypedRepair, type Verifier } from '../verifier.ts';
 import { splitWords } from '../words.ts';
 import type { Statement } from './statement.ts';
 
@@ -59,13 +64,19 @@ function explainChange(
   [verdict, ...conclusion]: Sentences,
 ): Statement {
   const origin = traceWriter(work, edit);
+  const lesson = origin && findLesson(edit, origin);
   return {
     kind: 'mistake',
     key: signatureOf(edit),
     step: origin?.step,
     subjects: [edit.subject],
     where: namePlace(verifier, edit, sectionOf(edit), true),
-    what: [verdict, ...(origin ? describeOrigin(verifier, origin, edit) : []), ...conclusion],
+    what: [
+      verdict,
+      ...(origin ? describeOrigin(verifier, origin, edit) : []),
+      ...conclusion,
+      ...(lesson ? [lesson] : []),
+    ],
     evidence: findEvidence(verifier.state, edit),
   };
 }
@@ -81,9 +92,53 @@ function explainProof(
   const context = { task: verifier.task, work, script: undefined, recreated: proof.trial.recreated };
   return {
     ...explainChange(verifier, work, necessary.edit, describe(necessary)),
-    typeRepair: () => typeRepair(verifier, context, [proof.edits]),
+    typeRepair: () => typeRepair(verifier, context, { groups: [proof.edits] }),
   };
 }
+
+/** The user's value is wrong if the repair needs to replace it. Otherwise, their change has only begun the repair. */
+function explainTouchedFault(
+  verifier: Verifier,
+  work: Work,
+  fault: TouchedFault,
+  changes: readonly Difference[],
+): Statement | undefined {
+  const { task, state } = verifier;
+  const { change, edits, script } = fault;
+  const readers = edits.flatMap((edit) => (isPart(edit) ? listReaders(state, edit) : []));
+  const unlisted = readers.filter(
+    (reader, i) => ![...edits, ...readers.slice(0, i)].some((each) => isSameSubject(each, reader)),
+  );
+  const proof = tryWithinBudget(() => verifier.proveGain([...edits, ...unlisted]));
+  const [first] = proof?.necessary ?? [];
+  if (!proof || !first) return undefined;
+  const context = { task, work, script, recreated: proof.trial.recreated };
+  const type = (): TypedRepair | undefined => typeRepair(verifier, context, { groups: [proof.edits] });
+  const own = proof.necessary.find(({ edit }) => !isRestart(edit) && changes.some((each) => isOwnValue(edit, each)));
+  if (own) {
+    const verdict = describeNecessary(verifier, own, own.edit, true);
+    return { ...explainChange(verifier, work, own.edit, [verdict]), typeRepair: type };
+  }
+  const origin = traceWriter(work, change);
+  if (!origin?.step) return undefined;
+  const rest = proof.edits.every(isRestart) ? [describeNecessary(verifier, first, first.edit, false)] : [];
+  return {
+    kind: 'unfinished',
+    key: signatureOf(first.edit),
+    step: origin.step,
+    subjects: [first.edit.subject],
+    where: namePlace(verifier, first.edit, sectionOf(first.edit), true),
+    what: [describePartialRepair(verifier, first, change, origin), ...rest],
+    typeRepair: type,
+  };
+}
+
+/** Whether an edit replaces something that the user's change has written. */
+const isOwnValue = (edit: Difference, change: Difference): boolean =>
+  isSameSubject(edit, change) &&
+  (edit.type === 'lines' && change.type === 'lines'
+    ? edit.mine.some((line) => change.mine.includes(line))
+    : (isPart(edit) || !isPart(change)) && pathOf(change).every((key, i) => key === pathOf(edit)[i]));
 
 /** Whether a cause is in this place, and quotes a word that the user put there. */
 function endsAt({ text, where }: Cause, change: Difference): boolean {
@@ -98,6 +153,15 @@ function endsAt({ text, where }: Cause, change: Difference): boolean {
   return isThere && added.length > 0 && added.every((word) => quoted.includes(word));
 }
 
+/** A backup among the static Pod manifests is the best known case, but some other programs read whole directories too. */
+const isCopyOfEditedFile = (file: Difference, changes: readonly Difference[]): boolean =>
+  file.type === 'file' &&
+  isExtra(file) &&
+  /\/(manifests|[\w.-]+\.d)\/[^/]+$/.test(file.subject) &&
+  changes.some(
+    (each) => isPart(each) && each.host === file.host && directoryOf(each.subject) === directoryOf(file.subject),
+  );
+
 export function explainOwnChanges(
   verifier: Verifier,
   work: Work,
@@ -107,18 +171,31 @@ export function explainOwnChanges(
   const changes = listChanges(verifier, work);
   if (changes.length === 0) return undefined;
   const test = (alternatives: Difference[][]): ProvenRepair | undefined =>
-    tryWithinBudget(() => tryCorrections(verifier, alternatives));
-  const corrections = listSlipCorrections(verifier, changes);
-  const corrected = explainProof(verifier, work, test(corrections), (necessary) => [
-    describeNecessary(verifier, necessary, necessary.edit, true),
-  ]);
-  const proven =
-    corrected ??
-    explainProof(verifier, work, test(groupChanges(work, changes).slice(0, maxReverts)), (necessary) => [
+    tryWithinBudget(() => tryCorrections(verifier, alternatives, changes));
+  const correct = (): Statement | undefined =>
+    explainProof(verifier, work, test(listSlipCorrections(verifier, changes)), (necessary) => [
+      describeNecessary(verifier, necessary, necessary.edit, true),
+    ]);
+  const undo = (alternatives: Difference[][]): Statement | undefined =>
+    explainProof(verifier, work, test(alternatives), (necessary) => [
       phrase('verdict.none', { state: describeState(verifier, necessary.edit) }),
       describeUndoing(necessary),
     ]);
-  if (proven || !changes.some(isPart) || (isQuick && verifier.budget.isSpent)) return proven;
+  const completeRepair = (): Statement | undefined => {
+    for (const fault of verifier.mayContinue() ? listTouchedFaults(verifier.task, verifier.state, changes) : []) {
+      const statement = explainTouchedFault(verifier, work, fault, changes);
+      if (statement) return statement;
+    }
+    return undefined;
+  };
+  // The command that has left a copy behind may also have made the right change.
+  const copies = changes.filter((each) => isCopyOfEditedFile(each, changes));
+  const proven =
+    undo(copies.length > 0 ? [copies] : []) ??
+    correct() ??
+    completeRepair() ??
+    undo(groupChanges(work, changes).slice(0, maxReverts));
+  if (proven || !changes.some(isPart) || (isQuick && !verifier.mayContinue())) return proven;
   const { cause } = findFailureChain(verifier.state, verifier.task.lab, results) ?? {};
   const change = cause && changes.find((each) => endsAt(cause, each));
   return (

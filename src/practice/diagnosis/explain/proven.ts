@@ -1,7 +1,15 @@
 // States the first mistake that a proven repair corrects, or else the next piece of work.
 import { printable } from '#lib/formats/printable.ts';
 import { groupBy } from '#lib/groupBy.ts';
-import { type BlameContext, isMistake, type Origin, traceAttempts, traceOrigin } from '../blame/index.ts';
+import {
+  type BlameContext,
+  isMistake,
+  type Origin,
+  traceAttempts,
+  traceOrigin,
+  traceWriter,
+  untouched,
+} from '../blame/index.ts';
 import {
   type Difference,
   isExtra,
@@ -10,14 +18,16 @@ import {
   isRestart,
   isSameSection,
   isSameSubject,
+  isSwap,
   sectionOf,
   signatureOf,
 } from '../compare/difference.ts';
-import { isAnswerFile } from '../files.ts';
+import { subtract } from '../compare/values.ts';
+import { isAnswerFile, isKubeconfig } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import { phrase } from '../phrases.ts';
 import { typeRepair } from '../repair/index.ts';
-import { listNecessaryChanges, type Repair } from '../search/commands.ts';
+import { isWrittenByTool, listNecessaryChanges, type Repair } from '../search/commands.ts';
 import { addTypes } from '../search/edits.ts';
 import { addPreparation } from '../search/preparation.ts';
 import { narrowAnswer } from '../text/answers.ts';
@@ -26,10 +36,11 @@ import { findLesson } from '../text/lessons.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { findEvidence } from '../text/patterns.ts';
 import { type DescribedState, hasFreeName, namePlace } from '../text/places.ts';
-import { describeNecessary, describeRecreation, describeWrongNamespace } from '../text/verdicts.ts';
+import { describeNecessary, describeRecreation, describeSwap, describeWrongNamespace } from '../text/verdicts.ts';
 import { creationOrderOf } from '../trial.ts';
-import type { Phrase, RepairStep } from '../types.ts';
-import type { Necessary, Verifier } from '../verifier.ts';
+import type { Phrase } from '../types.ts';
+import type { Necessary, TypedRepair, Verifier } from '../verifier.ts';
+import { countOtherMistakes } from './otherMistakes.ts';
 import { nameRequirement, type Statement } from './statement.ts';
 
 interface TracedEdit {
@@ -54,6 +65,16 @@ function rankOf({ task, work }: BlameContext, { necessary, edit, origin, isRecre
   ];
 }
 
+/** Several commands build a kubeconfig, so the last one need not have written the line that is quoted. */
+function traceKubeconfigLine({ work }: BlameContext, edit: Difference): Origin | undefined {
+  if (edit.type !== 'file' || !edit.mine || !edit.reference || !isKubeconfig(edit.mine.text)) return undefined;
+  const [own = [], wanted = []] = [edit.mine, edit.reference].map(({ text }) => text.split('\n'));
+  const mine = subtract(own, wanted).slice(0, 1);
+  return mine.length > 0
+    ? traceWriter(work, { ...edit, type: 'lines', path: [], line: 0, mine, reference: [] })
+    : undefined;
+}
+
 function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): TracedEdit[] {
   const { proof, commands } = repair;
   const changed = commands.length > 0 ? listNecessaryChanges(verifier, context, repair) : [];
@@ -63,8 +84,16 @@ function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): 
       commands.length > 0 && proof.edits.includes(edit) && !context.comparison.differences.includes(edit);
     // Only the whole file can be recognized as a stage of the solution.
     const place = context.comparison.isPending(necessary.edit) ? necessary.edit : edit;
-    const origin: Origin = isRecreation ? { kind: 'untouched' } : traceOrigin(context, place);
-    return { necessary, edit, isRecreation, origin };
+    // One of two swapped values can also be the default, which looks like work that remains.
+    const partner = proof.edits.find((other) => isSwap(edit, other));
+    const swapper = partner && (traceWriter(context.work, edit) ?? traceWriter(context.work, partner));
+    const origin = swapper ?? (isRecreation ? untouched() : traceOrigin(context, place));
+    return {
+      necessary,
+      edit,
+      isRecreation,
+      origin: (origin.kind === 'wrote' && traceKubeconfigLine(context, edit)) || origin,
+    };
   });
   return traced.sort((a, b) => {
     const other = rankOf(context, b);
@@ -88,10 +117,14 @@ function traceCommands(
   return attempt && isMistake(attempt) && (isEarlier || !isMistake(known)) ? attempt : undefined;
 }
 
-function describeEdit(view: DescribedState, { necessary, edit, isRecreation }: TracedEdit, origin: Origin): Phrase[] {
+function describeEdit(view: DescribedState, [first, ...others]: readonly TracedEdit[], origin: Origin): Phrase[] {
+  if (!first) return [];
+  const { necessary, edit, isRecreation } = first;
+  const partner = others.find((other) => isSwap(edit, other.edit));
+  if (partner) return [describeSwap(view, necessary, partner.necessary), ...describeOrigin(view, origin, edit)];
   if (origin.kind === 'misplaced') {
     const moved = describeWrongNamespace(necessary, origin.actual);
-    if (moved) return [moved, ...describeOrigin(view, { kind: 'wrote', step: origin.step }, origin.actual)];
+    if (moved) return [moved, ...describeOrigin(view, origin.writer, origin.actual)];
   }
   const verdict = isRecreation
     ? describeRecreation(view, necessary)
@@ -124,24 +157,25 @@ export function typeProvenRepair(
   context: BlameContext,
   { proof, commands }: Repair,
   traced: readonly TracedEdit[] = [],
-): RepairStep[] | undefined {
+): TypedRepair | undefined {
   const { comparison } = context;
   const groups = groupEdits(traced, addTypes(proof.edits, comparison));
   const unapplied = new Map(
     traced.flatMap(({ edit, origin }) => (origin.kind === 'unapplied' ? [[edit.subject, origin.file]] : [])),
   );
+  const narrowed = new Map(traced.map(({ necessary, edit }) => [necessary.edit, edit]));
+  const isComplete = proof.remaining === 0 && !proof.edits.some((edit) => isWrittenByTool(context, edit));
   return typeRepair(
     verifier,
-    { ...context, unapplied, script: comparison.reference, recreated: proof.trial.recreated },
-    groups,
-    commands,
+    { ...context, unapplied, narrowed, script: comparison.reference, recreated: proof.trial.recreated },
+    { groups, commands, isComplete },
   );
 }
 
 export function explainRepair(verifier: Verifier, context: BlameContext, repair: Repair): Statement {
   const traced = traceEdits(verifier, context, repair);
   const [first] = traced;
-  const linked = traceCommands(context, repair, first?.origin) ?? first?.origin ?? { kind: 'untouched' };
+  const linked = traceCommands(context, repair, first?.origin) ?? first?.origin ?? untouched();
   const isWrong = isMistake(linked);
   // A failure that is not linked to the repair is worth knowing, but it is not called the mistake.
   const failures = context.attempts.listRelevantFailures().filter(({ at }) => at > (linked.step?.at ?? -1));
@@ -151,19 +185,14 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   // The check that an edit protects may still pass.
   const { title = '' } = verifier.failed.find(({ id }) => id === first?.necessary.check.id) ?? verifier.failed[0] ?? {};
   const next = phrase('next', { title: printable(title) });
-  const mistakes = new Set(
-    traced
-      .filter((each) => ['wrote', 'misplaced'].includes(each.origin.kind) && !isAnswerFile(context.task, each.edit))
-      .map((each) => each.origin.step),
-  );
-  mistakes.delete(origin.step);
   const statement: Statement = {
     kind: isWrong ? 'mistake' : 'unfinished',
     key: `${first ? signatureOf(first.edit) : repair.proof.lines.join()} ${isWrong}`,
     isHidden,
     step: origin.step,
     subjects: traced.map(({ edit }) => edit.subject),
-    others: mistakes.size,
+    others: countOtherMistakes(context, traced, origin),
+    unexplained: isWrong ? repair.proof.remaining : 0,
     where: nameRequirement(title),
     what: [next, ...describeOrigin(verifier, origin, undefined)],
     typeRepair: () => typeProvenRepair(verifier, context, repair, traced),
@@ -180,7 +209,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     ...(!hasFreeName(verifier, edit) && { where: namePlace(verifier, edit, sectionOf(edit), true) }),
     what: [
       ...(linked.kind === 'untouched' && !isHidden ? [next] : []),
-      ...describeEdit(verifier, first, origin),
+      ...describeEdit(verifier, traced, origin),
       ...(lesson ? [lesson] : []),
     ],
     concept,

@@ -12,7 +12,19 @@ import {
   type Place,
 } from '../compare/difference.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
-import { findFile, findHost, hadFile, isAnswerFile, isEditable, maxComparedLength, parseDocuments } from '../files.ts';
+import { normalizeLines } from '../../labs/checks/file.ts';
+import { applyLines, subtract } from '../compare/values.ts';
+import {
+  findFile,
+  findHost,
+  findOriginalFile,
+  hadFile,
+  isAnswerFile,
+  isEditable,
+  isKubeconfig,
+  maxComparedLength,
+  parseDocuments,
+} from '../files.ts';
 import { phrase } from '../phrases.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import { creationOrderOf, formatUninstall } from '../trial.ts';
@@ -30,6 +42,8 @@ import { formatVerb } from './verbs.ts';
  */
 export const draftStyles = ['natural', 'editor', 'literal'] as const;
 
+const maxRemovedLines = 2;
+
 export interface DraftContext {
   task: DiagnosedTask;
   work: Work;
@@ -39,6 +53,8 @@ export interface DraftContext {
   recreated: readonly string[];
   /** By the ID of an object: the user's manifest that already has its edits. */
   unapplied?: ReadonlyMap<string, Place>;
+  /** By the edit of an answer file: the part of it that the checks need. */
+  narrowed?: ReadonlyMap<Difference, Difference>;
 }
 
 export class RepairDraft {
@@ -95,6 +111,8 @@ export class RepairDraft {
     }
     const stored = objectsOf(work.state).get(first.subject);
     if (!stored) return [];
+    if (isRestart(first) && first.method === 'recreate' && stored.status?.phase === 'Bound')
+      return recreateObject(work.state, stored, [], true);
     if (isRestart(first)) return restartPods(stored, first);
     if (recreated.includes(first.subject)) return recreateObject(work.state, stored, edits, this.style === 'literal');
     const verbs = edits.flatMap((edit) => formatVerb(stored, edit) ?? []);
@@ -103,7 +121,7 @@ export class RepairDraft {
       : editObject(stored, edits);
   }
 
-  /** Uses the user's own copy of a file, if there is one. An answer is never dictated. */
+  /** Uses the user's own copy of a file, if there is one. A whole answer is never dictated. */
   private restoreFile(edit: FileDifference): Draft {
     const {
       task,
@@ -122,8 +140,30 @@ export class RepairDraft {
       : [];
   }
 
+  /** A few wrong lines are edited. Otherwise the solution's command comes first, because it shows how to get the answer. */
+  private editAnswer(edit: Difference): Draft {
+    const { task, work, narrowed } = this.context;
+    if (edit.type !== 'file' || !edit.mine?.text.trim() || !isAnswerFile(task, edit)) return [];
+    const part = narrowed?.get(edit) ?? edit;
+    const file = findOriginalFile(work.state, edit) ?? edit;
+    // A kubeconfig has encoded values, which only its commands can write.
+    if (isKubeconfig(edit.mine.text)) return [];
+    if (part.type === 'lines' && this.style !== 'literal')
+      return [openEditor(work.state, file, (text) => applyLines(text, [part]))];
+    const { text: answer } = (part.type === 'file' && part.reference) || {};
+    if (answer === undefined || !isEditable(edit.subject, answer + edit.mine.text)) return [];
+    const [own, wanted] = [normalizeLines(edit.mine.text), normalizeLines(answer)];
+    const removed = own.length - wanted.length;
+    const isSmall = subtract(wanted, own).length === 0 && removed > 0 && removed <= maxRemovedLines;
+    return this.style === 'editor' || (isSmall && this.style === 'natural')
+      ? [openEditor(work.state, file, () => answer)]
+      : [];
+  }
+
   private change(first: Difference, edits: readonly Difference[]): Draft {
     const { work, script } = this.context;
+    const answer = this.editAnswer(first);
+    if (answer.length > 0) return answer;
     const own = first.host ? changeHost(work.state, first, edits) : this.changeObject(first, edits.filter(isPart));
     if (own.length > 0) return own;
     const writers = script ? edits.flatMap((edit) => listScriptWriters(script, edit)) : [];

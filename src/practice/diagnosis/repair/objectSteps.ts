@@ -113,8 +113,9 @@ export function restartPods(stored: KubeObject, { method, subject }: Restart): D
         scale(stored, indexObjects(state).get(subject)?.spec.replicas),
       ],
     ];
-  if (kind === 'Deployment') return [{ command: kubectlCommand('rollout restart', stored) }];
   if (kind === 'Job') return sendManifest(toWritten(stored), 'replace --force');
-  if (kind === 'Pod') return [{ command: kubectlCommand('get', stored, '-o yaml | kubectl replace --force -f -') }];
+  if (kind === 'Pod' || method === 'recreate')
+    return [{ command: kubectlCommand('get', stored, '-o yaml | kubectl replace --force -f -') }];
+  if (kind === 'Deployment') return [{ command: kubectlCommand('rollout restart', stored) }];
   return [{ command: `kubectl delete pods${namespaceFlag(metadata.namespace)} -l ${formatPodSelector(stored)}` }];
 }

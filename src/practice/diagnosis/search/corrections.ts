@@ -7,15 +7,18 @@ import {
   type Difference,
   type FieldDifference,
   type FieldPath,
+  isExtra,
   isPart,
+  isSameSubject,
+  isSwap,
   type PartDifference,
 } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { objectsOf, toWritten } from '../compare/objects.ts';
 import { subtract, valueAt } from '../compare/values.ts';
-import { findFile, findHost, isEditable } from '../files.ts';
+import { directoryOf, findFile, findHost, isEditable } from '../files.ts';
 import type { DiagnosedTask } from '../types.ts';
-import type { ProvenRepair, Verifier } from '../verifier.ts';
+import { type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { replaceWord, splitWords } from '../words.ts';
 import { listReaders } from './restarts.ts';
 
@@ -67,6 +70,13 @@ function listOwnWords({ type, mine, path }: PartDifference): string[] {
     : [];
 }
 
+/** A new file is often a copy of one next to it, whose words are not the user's. */
+function listSiblingTexts(start: ClusterState, { host, subject }: Difference): string[] {
+  return Object.entries(findHost(start, host)?.files ?? {}).flatMap(([path, { text }]) =>
+    directoryOf(path) === directoryOf(subject) && isEditable(path, text) ? text : [],
+  );
+}
+
 /** A word that is new in its place is replaced with a similar one from that place, the task or the cluster. */
 function correctTypos({ lab, start }: DiagnosedTask, values: readonly PartDifference[]): PartDifference[] {
   if (values.length === 0) return [];
@@ -79,7 +89,9 @@ function correctTypos({ lab, start }: DiagnosedTask, values: readonly PartDiffer
     ),
   );
   return values.flatMap((value) => {
-    const old = splitWords(findFile(start, value)?.text ?? readDocument(start, value));
+    const old = splitWords(
+      findFile(start, value)?.text ?? readDocument(start, value) ?? listSiblingTexts(start, value),
+    );
     const words = subtract(listOwnWords(value), old).filter((word) => !intended.has(word) && !inCluster.has(word));
     if (words.length === 0) return [];
     const paths = splitWords(Object.keys(findHost(start, value.host)?.files ?? {}));
@@ -148,6 +160,10 @@ export function listSlipCorrections({ task, state }: Verifier, written: readonly
   ]);
 }
 
+/** Neither of two swapped values passes alone, so a search that adds one edit at a time finds them late. */
+export const listSwaps = (written: readonly Difference[]): Difference[][] =>
+  written.flatMap((a, i) => written.slice(i + 1).flatMap((b) => (isSwap(a, b) ? [[a, b]] : []))).slice(0, 1);
+
 /** Puts in the values of the task that the user's work has nowhere. These are guesses, so they come later. */
 export function listTaskCorrections({ task, state }: Verifier, written: readonly Difference[]): PartDifference[][] {
   const { lab, start } = task;
@@ -170,17 +186,27 @@ export function listTaskCorrections({ task, state }: Verifier, written: readonly
   return toAlternatives(corrections);
 }
 
+/** An object or a file that the user has added is removed instead of edited, if that gains as much. */
+function preferRemoval(verifier: Verifier, found: ProvenRepair, written: readonly Difference[]): ProvenRepair {
+  const added = written.filter(
+    (each) => !isPart(each) && isExtra(each) && found.edits.some((edit) => isPart(edit) && isSameSubject(edit, each)),
+  );
+  const removal = added.length > 0 ? tryWithinBudget(() => verifier.proveGain(added)) : undefined;
+  return removal?.necessary.length && removal.remaining <= found.remaining ? removal : found;
+}
+
 /** Returns the first of these alternative repairs that gains a check. Whatever reads an edited place is restarted. */
 export function tryCorrections(
   verifier: Verifier,
   alternatives: readonly (readonly Difference[])[],
+  written: readonly Difference[] = [],
 ): ProvenRepair | undefined {
   for (const edits of alternatives) {
     const readers = edits
       .slice(0, 1)
       .flatMap((edit) => (isPart(edit) || edit.type === 'file' ? listReaders(verifier.state, edit) : []));
     const found = verifier.proveGain([...edits, ...readers]);
-    if (found?.necessary.some(({ edit }) => edits.includes(edit))) return found;
+    if (found?.necessary.some(({ edit }) => edits.includes(edit))) return preferRemoval(verifier, found, written);
   }
   return undefined;
 }

@@ -7,7 +7,7 @@ import { recordReference } from '../scripts.ts';
 import { type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { isWrittenByTool, listUndoings, type Repair, searchCommands } from './commands.ts';
 import { type Comparison, compareWith } from './comparison.ts';
-import { listSlipCorrections, listTaskCorrections, tryCorrections } from './corrections.ts';
+import { listSlipCorrections, listSwaps, listTaskCorrections, tryCorrections } from './corrections.ts';
 import { searchEdits } from './edits.ts';
 import { listStaleReaders } from './restarts.ts';
 
@@ -54,7 +54,7 @@ export class RepairSearch {
             deepEqual([each.mine, each.reference], [edit.mine, edit.reference]),
         ),
     );
-    return this.withEdits(tryCorrections(verifier, corrections));
+    return this.withEdits(tryCorrections(verifier, corrections, written));
   }
 
   /** Tries the other correct scripts that are closer to the user's work than the solution is. */
@@ -62,7 +62,7 @@ export class RepairSearch {
     const { task, work, comparison } = this.context;
     const scripts = Object.values(task.lab.also).filter((text) => !text.includes('# Proof only:'));
     for (const script of scripts.slice(0, maxOtherRoutes)) {
-      if (this.verifier.budget.isSpent) break;
+      if (!this.verifier.mayContinue()) break;
       const other = compareWith(task, work.state, this.results, recordReference(task, script));
       const proof = other.differences.length < comparison.differences.length && searchEdits(this.verifier, other);
       if (proof && proof.edits.length <= maxEdits) return this.withEdits(proof, other);
@@ -96,7 +96,8 @@ export class RepairSearch {
   private repairPartly(): FoundRepair | undefined {
     const { verifier, context } = this;
     if (verifier.failed.length < 2) return undefined;
-    return this.withEdits(searchEdits(verifier.narrow(verifier.failed.slice(0, 1)), context.comparison));
+    const found = searchEdits(verifier.narrow(verifier.failed.slice(0, 1)), context.comparison);
+    return this.withEdits(found && verifier.proveGain(found.edits));
   }
 
   /** The repair has no edits and no commands if waiting is enough. */
@@ -111,6 +112,7 @@ export class RepairSearch {
     );
     return (
       (isToolWork ? this.withCommands() : undefined) ??
+      this.withEdits(tryCorrections(this.verifier, listSwaps(this.written))) ??
       this.correct(listSlipCorrections) ??
       this.withSolutionValues() ??
       this.correct(listTaskCorrections) ??

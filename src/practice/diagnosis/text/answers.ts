@@ -30,6 +30,23 @@ export function describeAnswer(text: string, expected: string, subject: Phrase):
 const maxGradedLines = 60;
 const workOfGrading = 200;
 
+/** Returns the reference's answer in the user's spelling wherever the checks accept that, such as `pod/web` for `web`. */
+function adoptSpelling(own: readonly string[], reference: string, passes: (text: string) => boolean): string {
+  let lines = normalizeLines(reference);
+  const extra = subtract(own, lines).slice(0, maxGradedLines);
+  const toText = (each: readonly string[]): string => `${each.join('\n')}\n`;
+  let text = reference;
+  for (const [i, line] of lines.slice(0, maxGradedLines).entries()) {
+    const other = !own.includes(line) && extra.find((each) => hasWord(each, line) || hasWord(line, each));
+    if (!other || !passes(toText(lines.with(i, other)))) continue;
+    lines = lines.with(i, other);
+    text = toText(lines);
+  }
+  return text;
+}
+
+const hasWord = (line: string, word: string): boolean => line.split(/[\s/]+/).includes(word);
+
 /** Keeps only the changes of an answer that its checks need, because ages, names and the order can differ harmlessly. */
 export function narrowAnswer({ task, state }: DescribedState, difference: Difference): Difference {
   if (difference.type !== 'file' || !isAnswerFile(task, difference)) return difference;
@@ -41,12 +58,16 @@ export function narrowAnswer({ task, state }: DescribedState, difference: Differ
   if (checks.length === 0 || lines.length < 2 || subtract(lines, normalizeLines(reference.text)).length === 0)
     return difference;
   const world = createLabWorld(forkCluster(state));
-  const passes = (changes: readonly Hunk[]): boolean => {
+  const accepts = (text: string): boolean => {
     spendWork(workOfGrading + lines.length);
-    const context = { world, before, files: lab.files, readFile: () => applyLines(mine.text, changes) };
+    const context = { world, before, files: lab.files, readFile: () => text };
     return checks.every((spec) => catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context)).length === 0);
   };
-  const hunks = compareLines(mine.text, reference.text);
+  const passes = (changes: readonly Hunk[]): boolean => accepts(applyLines(mine.text, changes));
+  const adopted = adoptSpelling(lines, reference.text, accepts);
+  if (subtract(lines, normalizeLines(adopted)).length === 0)
+    return { ...difference, reference: { ...reference, text: adopted } };
+  const hunks = compareLines(mine.text, adopted);
   const single = hunks.slice(0, maxGradedLines).find((hunk) => passes([hunk]));
   if (single?.mine.length === 1) return { ...difference, type: 'lines', path: [], ...single };
   // The first lines of each hunk are tested one by one, and the others together.

@@ -1,6 +1,6 @@
 // The table of common traps. Each row selects, by field and by value, a sentence that explains the rule behind a mistake.
 import type { Origin } from '../blame/index.ts';
-import { type Difference, isMissing, pathOf } from '../compare/difference.ts';
+import { type Difference, isExtra, isMissing, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { phrase } from '../phrases.ts';
 import type { Phrase } from '../types.ts';
@@ -77,6 +77,7 @@ const traps: Readonly<Record<string, Trap>> = {
   namespace: [/^(object|release) /, isInDefault],
   daemonReload: [/^restart /, followsChangeOf(/\/systemd\//)],
   environment: [/^restart /, followsChangeOf(/^(ConfigMap|Secret)\//)],
+  manifestCopy: [/^file \/etc\/kubernetes\/manifests\//, ({ edit }) => isExtra(edit)],
   standardError: [
     /^file /,
     ({ edit, origin }) =>

@@ -8,16 +8,16 @@ import { shortenText } from '../../labs/checks/differences.ts';
 import { hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
 import { findOwnValue } from '../blame/writers.ts';
-import { type Difference, isExtra, isMissing, isPart, isSameSubject, pathOf } from '../compare/difference.ts';
+import { type Difference, isExtra, isMissing, isPart, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
-import { parseObjectId } from '../compare/objects.ts';
+import { hasOwnedObject, parseObjectId } from '../compare/objects.ts';
 import { baseNameOf, isAnswerFile, shortenPath } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase, WorkStep } from '../types.ts';
 import { hasValue } from '../words.ts';
 import { type DescribedState, formatPath, namePlace, nameSubject } from './places.ts';
 
-const maxLengths = { line: 50, query: 120, argument: 45, message: 240 };
+const maxLengths = { line: 50, pipeline: 70, query: 120, argument: 45, message: 240 };
 
 /** Returns the command that `ssh HOST` runs. */
 function unwrapSsh(line: string): string {
@@ -27,10 +27,17 @@ function unwrapSsh(line: string): string {
 }
 
 const listRuns = ({ effects }: WorkStep): ProgramRun[] =>
-  effects?.programs.filter(({ argv }) => !/^(ssh|sudo|sleep|sh|bash)$/.test(argv[0] ?? '')) ?? [];
+  effects?.programs.filter(({ argv }) => !/^(ssh|sudo|sleep|sh|bash|clear)$/.test(argv[0] ?? '')) ?? [];
+
+/** A line starts with its program, and often ends with the flag or the file that matters. */
+function shortenMiddle(line: string, maxLength: number): string {
+  if (line.length <= maxLength) return line;
+  const half = Math.floor(maxLength / 2) - 1;
+  return `${line.slice(0, half).replace(/ \S*$/, '')} … ${line.slice(-half).replace(/^\S* /, '')}`;
+}
 
 /** Returns the main program of a line with its subcommand, such as `kubectl create cronjob`. */
-function nameProgram(step: WorkStep, line: string, value: string): string {
+function nameProgram(step: WorkStep, line: string, value: string, maxLength: number): string {
   const { kubectl = [] } = step.effects ?? {};
   const [runs, error] = [listRuns(step), hasError(step) ? step.effects?.error : undefined];
   const write = kubectl.findLast(({ isWrite }) => isWrite);
@@ -41,21 +48,22 @@ function nameProgram(step: WorkStep, line: string, value: string): string {
     : (write ?? kubectl[0]);
   if (invocation && (main?.argv[0] ?? 'kubectl') === 'kubectl') return `kubectl ${invocation.verb}`;
   // The record does not say which program of a pipeline matters.
-  if (!known && runs.length > 1) return shortenText(line.split('\n')[0] ?? '', maxLengths.line);
+  if (!known && runs.length > 1)
+    return shortenMiddle(line.split('\n')[0] ?? '', Math.max(maxLength, maxLengths.pipeline));
   const words = main && runs.includes(main) ? main.argv.join(' ') : line;
   return /^\S+( [a-z][a-z-]*(?= |$)){0,2}/.exec(words)?.[0] ?? words;
 }
 
 /** A long line is reduced to its program, and the argument that has `value`. */
 function quoteLine(step: WorkStep, value = '', maxLength = maxLengths.line): string {
-  const line = unwrapSsh(step.line.trim());
+  const line = unwrapSsh(step.line.trim()).replace(/^((clear|sleep \d+) *(;|&&) *)+(?=\S)/, '');
   if (line.length <= maxLength && !/\n|^ssh \S+$/.test(line)) return asCode(line, maxLength);
-  const program = nameProgram(step, line, value);
+  const program = nameProgram(step, line, value, maxLength);
   const words = splitShellWords(line.replace(/<<.*/s, ''));
   const index = words.findLastIndex((word) => hasValue(word, value) && word.length <= maxLengths.argument);
-  if (index < 0 || hasValue(program, value)) return asCode(program);
+  if (index < 0 || hasValue(program, value)) return asCode(program, maxLengths.query);
   const hasFlag = /^(-[\w-]+|>>?)$/.test(words[index - 1] ?? '') && !words[index]?.startsWith('-');
-  return asCode(`${program.replace(/\.{3}$/, '')} … ${words.slice(index - Number(hasFlag), index + 1).join(' ')}`, 100);
+  return asCode(`${program.replace(/ … .*/, '')} … ${words.slice(index - Number(hasFlag), index + 1).join(' ')}`, 100);
 }
 
 function paramsOf(step: WorkStep, value?: string, maxLength?: number): Phrase['params'] {
@@ -94,7 +102,7 @@ export function describeFailure(step: WorkStep): Phrase {
 
 /** Correct commands print these too. */
 const routineWarning =
-  /last-applied|stable CLI|Permanently added|DaemonSet-managed|Immediate deletion|deprecated|^W\d{4} /;
+  /last-applied|stable CLI|Permanently added|DaemonSet-managed|Immediate deletion|deprecated|short name|^W\d{4} /;
 
 function describeWarning(step: WorkStep): Phrase[] {
   const { text } = step.effects?.warning ?? {};
@@ -124,6 +132,8 @@ function describeWriter(view: DescribedState, origin: Extract<Origin, { kind: 'w
       file: asCode(shortenPath(view.state, via.file)),
       step: nameStep(via.reader),
     });
+  const before = edit.type === 'object' && origin.step.loadBefore();
+  if (before && hasOwnedObject(before, edit.subject)) return phrase('origin.result', { step: nameStep(step) });
   if (['object', 'release', 'file'].includes(edit.type) && isExtra(edit))
     return phrase('origin.created', { action: nameAction(step, edit.host && baseNameOf(edit.subject)) });
   if (['object', 'release'].includes(edit.type) && isMissing(edit)) return phrase('origin.deleted', { action });
@@ -139,6 +149,11 @@ function describeMisplaced(view: DescribedState, step: WorkStep, actual: Differe
       actual: nameSubject(view, actual),
       action: nameAction(step, actual.host && baseNameOf(actual.subject)),
     });
+  if (actual.subject.startsWith('Node/') && keyOf(actual) === 'unschedulable') {
+    const isDrained = step.effects?.kubectl.some(({ verb }) => verb === 'drain');
+    const params = { name: parseObjectId(actual.subject).name, action: nameAction(step) };
+    return phrase(isDrained ? 'origin.drainedInstead' : 'origin.cordonedInstead', params);
+  }
   const place = isSameSubject(actual, edit)
     ? asCode(formatPath(readDocument(view.state, actual), pathOf(actual)), 120)
     : namePlace(view, actual);
@@ -158,7 +173,12 @@ function describeNamespace({ effects }: WorkStep, edit: Difference | undefined):
 export function describeOrigin(view: DescribedState, origin: Origin, edit: Difference | undefined): Phrase[] {
   switch (origin.kind) {
     case 'wrote':
-      return edit ? [describeWriter(view, origin, edit), ...describeWarning(origin.via?.reader ?? origin.step)] : [];
+      if (!edit) return [];
+      // A warning goes to the terminal, and not into an answer.
+      return [
+        describeWriter(view, origin, edit),
+        ...(isAnswerFile(view.task, edit) ? [] : describeWarning(origin.via?.reader ?? origin.step)),
+      ];
     case 'misplaced':
       return edit ? [describeMisplaced(view, origin.step, origin.actual, edit)] : [];
     case 'failed':

@@ -1,14 +1,17 @@
 // Names the place of a difference: an object and its field, or a file, a unit or a setting on a host.
 import type { ClusterState } from '#cluster/index.ts';
+import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { type Difference, type FieldPath, isPart, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { isNamedInTask } from '../compare/objectDifferences.ts';
-import { objectsOf, parseObjectId, provisionedPrefix } from '../compare/objects.ts';
+import { type ObjectName, objectsOf, parseObjectId, provisionedPrefix } from '../compare/objects.ts';
 import { valueAt } from '../compare/values.ts';
 import { baseNameOf, findFile, shortenPath } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { DiagnosedTask, Phrase } from '../types.ts';
+import { escapePattern } from '../words.ts';
+import { kindOfResource } from '../../labs/checks/target.ts';
 
 /** The task, and the state that a sentence describes. */
 export interface DescribedState {
@@ -76,6 +79,19 @@ export function namePlace(
   return field ? phrase('subject.field', { field: asCode(field, 120), subject }) : subject;
 }
 
+/** A solution often names an object after another one, such as a RoleBinding after its ServiceAccount. */
+function prescribesName({ lab }: DiagnosedTask, { kind, name }: ObjectName): boolean {
+  const isTarget = (spec: object): boolean =>
+    valueAt(spec, ['name']) === name &&
+    kindOfResource(String(valueAt(spec, ['resource']))).toLowerCase() === kind.toLowerCase();
+  const isOtherKind = (word: string): boolean =>
+    word.toLowerCase() !== kind.toLowerCase() &&
+    (/^(namespace|user|group|container)$/.test(word) || builtInResources.some((each) => each.kind === word));
+  const mentions = [...lab.task.matchAll(new RegExp(`(\\w*)\\W*\`${escapePattern(name)}\``, 'g'))];
+  const isStated = mentions.some(([, before = '']) => !isOtherKind(before));
+  return isStated || lab.checks.some((spec) => [spec, ...Object.values(valueAt(spec, ['with']) ?? {})].some(isTarget));
+}
+
 /** Whether a missing object or drop-in file has a name that only the solution has chosen. */
 export function hasFreeName({ task, state }: DescribedState, difference: Difference): boolean {
   if (difference.type === 'file' && !difference.mine && !findFile(task.start, difference))
@@ -85,5 +101,9 @@ export function hasFreeName({ task, state }: DescribedState, difference: Differe
   const isReferenced = [...objectsOf(state).values()].some(({ spec }) =>
     JSON.stringify(spec ?? {}).includes(`Name":"${name}"`),
   );
-  return !isReferenced && !isNamedInTask(task, name) && !JSON.stringify(task.lab.files).includes(`name: ${name}\\n`);
+  return (
+    !isReferenced &&
+    !prescribesName(task, parseObjectId(difference.subject)) &&
+    !JSON.stringify(task.lab.files).includes(`name: ${name}\\n`)
+  );
 }

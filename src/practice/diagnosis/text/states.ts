@@ -1,5 +1,7 @@
 // Describes what the user has in a place, as kubectl or the file shows it. These clauses judge nothing.
 import { deepEqual, isObject } from '#lib/json.ts';
+import type { HostState } from '#linux/host/state.ts';
+import { hasChangedOnDisk, readUnitDefinition } from '#linux/host/unitFiles.ts';
 import { diffEdit } from '../../walkthrough/editDiff.ts';
 import {
   type Difference,
@@ -13,9 +15,9 @@ import {
   type Restart,
 } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
-import { objectsOf, parseObjectId } from '../compare/objects.ts';
+import { hasOwnedObject, objectsOf, parseObjectId } from '../compare/objects.ts';
 import { applyLines, compareValues, listScalars, subtract, valueAt } from '../compare/values.ts';
-import { baseNameOf, findFile, isAnswerFile } from '../files.ts';
+import { baseNameOf, findFile, findHost, isAnswerFile } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { DiagnosedTask, Phrase } from '../types.ts';
 import { hasValue } from '../words.ts';
@@ -106,8 +108,10 @@ function describeField(view: DescribedState, difference: FieldDifference): Phras
   // The comparison leaves out what the cluster has allocated, but kubectl shows it.
   const stored = valueAt(objectsOf(state).get(difference.subject), path);
   const mine = difference.mine ?? (typeof stored === 'object' ? undefined : stored);
-  if (kind === 'Node' && path[1] === 'unschedulable')
-    return phrase(mine ? 'state.cordoned' : 'state.notCordoned', { name });
+  if (kind === 'Node' && path[1] === 'unschedulable') {
+    const key = valueAt(readDocument(task.start, difference), path) ? 'state.cordoned' : 'state.nowCordoned';
+    return phrase(mine ? key : 'state.notCordoned', { name });
+  }
   if (kind === 'Secret' && path[0] === 'data' && mine !== undefined)
     return phrase('state.secret', { subject, key: asCode(keyOf(difference)), value: quoteValue(mine) });
   const wasGiven = reference !== undefined && deepEqual(valueAt(readDocument(task.start, difference), path), reference);
@@ -141,6 +145,7 @@ function describeLines(view: DescribedState, difference: LinesDifference): Phras
 function describePresence(view: DescribedState, difference: Difference, subject: Phrase): Phrase {
   const { start } = view.task;
   const { host, subject: id } = difference;
+  if (!isMissing(difference) && hasOwnedObject(start, id)) return phrase('state.orphaned', { subject });
   if (!isMissing(difference))
     return phrase(objectsOf(start).has(id) || findFile(start, difference) ? 'state.remains' : 'state.exists', {
       subject,
@@ -176,9 +181,18 @@ function describeRelease(view: DescribedState, difference: ReleaseDifference, su
   return describeValue(view.task, difference.mine, change, subject);
 }
 
-function describeRestart({ method, subject: id }: Restart, subject: Phrase): Phrase {
-  if (method === 'unit') return phrase('state.staleUnit', { subject });
-  return phrase(/^(Pod|Job)\//.test(id) ? 'state.staleObject' : 'state.stalePods', { subject });
+/** systemd does not notice a drop-in in a directory that it has not read yet. */
+const needsReload = (host: HostState, unit: string): boolean =>
+  hasChangedOnDisk(host, unit) ||
+  !deepEqual(readUnitDefinition(host, unit), readUnitDefinition(host, unit, host.dropInFolders));
+
+function describeRestart({ state }: DescribedState, { method, host, subject: id }: Restart, subject: Phrase): Phrase {
+  const machine = findHost(state, host);
+  if (method === 'unit')
+    return phrase(machine && needsReload(machine, id) ? 'state.staleUnitFile' : 'state.staleUnit', { subject });
+  return phrase(method === 'recreate' || /^(Pod|Job)\//.test(id) ? 'state.staleObject' : 'state.stalePods', {
+    subject,
+  });
 }
 
 export function describeState(view: DescribedState, difference: Difference): Phrase {
@@ -194,7 +208,7 @@ export function describeState(view: DescribedState, difference: Difference): Phr
     case 'release':
       return describeRelease(view, difference, subject);
     case 'restart':
-      return describeRestart(difference, subject);
+      return describeRestart(view, difference, subject);
     case 'object':
       return describePresence(view, difference, subject);
     case 'unit':

@@ -7,11 +7,13 @@ import { parseObjectId } from '../compare/objects.ts';
 import { subtract, valueAt } from '../compare/values.ts';
 import { findFile } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
-import type { DiagnosedTask, Phrase } from '../types.ts';
+import type { DiagnosedTask, Phrase, WorkStep } from '../types.ts';
 import type { Necessary } from '../verifier.ts';
 import { splitWords } from '../words.ts';
-import { type DescribedState, nameSubject } from './places.ts';
+import { type DescribedState, formatPath, nameSubject } from './places.ts';
 import { describeState, findReleaseChange, isStated } from './states.ts';
+import type { Origin } from '../blame/index.ts';
+import { nameStep } from './origins.ts';
 
 const splitSettings = (lines: readonly unknown[]): string[] => lines.join(' ').split(/[\s=,;"']+/);
 
@@ -46,7 +48,8 @@ function findTypo(edit: Difference): string | undefined {
 }
 
 /** These clauses do not show by themselves that something is left to do. */
-const neutralStates = /^state\.(field|entry|secret|line|version|chartVersion|permissions)$/;
+const neutralStates =
+  /^(state\.(field|entry|secret|line|version|chartVersion|permissions|nowCordoned)|answer\.(value|lines))$/;
 
 /** `shown` is the edit, or the part of it that matters. */
 export function describeNecessary(
@@ -61,7 +64,29 @@ export function describeNecessary(
     return phrase('verdict.stated', { state, value });
   if (typo) return phrase('verdict.typo', { state, word: asCode(typo) });
   if (isOwn) return phrase('verdict.fails', { state, title: printable(check.title) });
+  if (state.key === 'state.exists') return phrase('verdict.remove', { state });
   return phrase(neutralStates.test(state.key) ? 'verdict.change' : 'verdict.none', { state });
+}
+
+/** Each of the two edits is necessary, and gives its field the other one's value. */
+export function describeSwap(view: DescribedState, { edit }: Necessary, { edit: other }: Necessary): Phrase {
+  const document = readDocument(view.state, edit);
+  const isSibling = pathOf(edit).slice(0, -1).join() === pathOf(other).slice(0, -1).join();
+  const [first = '', second = ''] = [edit, other].map((each) =>
+    asCode(`${isSibling ? keyOf(each) : formatPath(document, pathOf(each))}: ${valueAt(document, pathOf(each))}`, 120),
+  );
+  return phrase('verdict.swapped', { subject: nameSubject(view, edit), first, second });
+}
+
+/** A further edit is necessary after the user's `change` of a faulty place. Only the hints name it. */
+export function describePartialRepair(
+  view: DescribedState,
+  { check }: Necessary,
+  change: Difference,
+  { step }: Origin & { step: WorkStep },
+): Phrase {
+  const params = { subject: nameSubject(view, change), title: printable(check.title) };
+  return phrase('verdict.partial', { ...params, step: nameStep(step) });
 }
 
 /** For an edit that only undoes the user's change. */

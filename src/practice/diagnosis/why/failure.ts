@@ -10,13 +10,32 @@ import { mayHaveCause } from './awaited.ts';
 import { createCheckContext, explainCheck } from './checks.ts';
 import { verifySteps } from './evidence.ts';
 import { followSymptom } from './symptom.ts';
+import { commandOnHost, copyCluster, traceCommand } from './context.ts';
+import { namespaceFlag, sentence, step } from '../../why/steps.ts';
+
+/** The grader replaces the application's Pods, so it also finds a fault that the running ones do not show. */
+function explainTrialRestart(state: ClusterState, { namespace }: Lab): Chain | undefined {
+  const command = `kubectl rollout restart deployment,statefulset${namespaceFlag(namespace)}`;
+  const cluster = copyCluster(state);
+  if (traceCommand(cluster, commandOnHost('base', command)).status !== 0) return undefined;
+  const { cause } = followSymptom(cluster.state, undefined);
+  const steps = [step(sentence('hints.onlyNewPods'), command, '')];
+  return (
+    cause && {
+      steps,
+      cause: { ...cause, text: sentence('checks.afterRestart', { cause: cause.text }) },
+      state: 'failing',
+    }
+  );
+}
 
 function explainFailure(state: ClusterState, lab: Lab, results: readonly CheckResult[]): Chain | undefined {
   if (lab.incident) {
     const fault = findOpenFault(new Cluster(state, false), lab.incident, workHostOf(state).name);
     const chain = followSymptom(state, fault?.symptom);
     // A hint does not tell the user to wait, so its evidence must be visible now.
-    return chain.cause && { ...chain, steps: verifySteps(state, chain.steps) };
+    if (chain.cause) return { ...chain, steps: verifySteps(state, chain.steps) };
+    return fault || results.length === 0 ? undefined : explainTrialRestart(state, lab);
   }
   const result = results.find((each) => checkStatusOf(each) === 'failed');
   const spec = lab.checks.find(({ id }) => id === result?.id);
@@ -30,5 +49,5 @@ export function findFailureChain(state: ClusterState, lab: Lab, results: readonl
   const chain = runCancelable(() => explainFailure(state, lab, results));
   if (!chain?.cause) return undefined;
   const base = workHostOf(state).name;
-  return { ...chain, steps: chain.steps.map((step) => ({ ...step, host: step.host === 'base' ? base : step.host })) };
+  return { ...chain, steps: chain.steps.map((link) => ({ ...link, host: link.host === 'base' ? base : link.host })) };
 }

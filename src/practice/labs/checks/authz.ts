@@ -85,6 +85,7 @@ export const authz: CheckKind<AuthzSpec> = {
   kind: 'authz',
   description: 'The permissions of a user, group member or ServiceAccount',
   protects: ({ allow, role, kept }) => kept ?? (allow ?? role?.grants) === undefined,
+  isSymptom: (_, { awaited }) => awaited !== undefined,
   fields: { ...permissionFields, kept: keptField },
   required: [],
   validate: validatePermissionSpec,

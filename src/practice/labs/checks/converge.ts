@@ -111,6 +111,8 @@ export const converge: CheckKind<ConvergeSpec> = {
   description:
     'Like object, but evaluated on a copy of the cluster while time passes: the conditions must become true and stay true',
   protects: ({ kept }) => kept === true,
+  isSymptom: ({ first, conditions }, { awaited, expected }) =>
+    awaited !== undefined || first !== undefined || !conditions.some(({ expect }) => expect === expected),
   fields: {
     ...objectFields,
     first: firstField,

@@ -69,6 +69,7 @@ export const dns: CheckKind<DnsSpec> = {
   kind: 'dns',
   description: 'DNS lookups from Pods, on a copy of the cluster',
   protects: ({ kept }) => kept === true,
+  isSymptom: () => true,
   fields: {
     lookups: {
       type: 'array',

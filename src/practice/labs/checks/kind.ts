@@ -116,6 +116,8 @@ export interface CheckKind<Spec extends CheckSpec = CheckSpec> {
    * check passes too.
    */
   protects?(spec: Spec): boolean;
+  /** Whether a finding reports how the cluster behaves, which its users would see, and not how it is configured. */
+  isSymptom?(spec: Spec, finding: Finding): boolean;
   /** The fields in addition to those common to all checks. */
   fields: Readonly<Record<string, JsonSchema>>;
   required: readonly string[];

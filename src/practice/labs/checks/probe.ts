@@ -260,6 +260,7 @@ export const probe: CheckKind<ProbeSpec> = {
   description:
     'Connections between Pods, Services, nodes and external hosts that must succeed or fail, tested on a copy of the cluster',
   protects: ({ kept }) => kept === true,
+  isSymptom: () => true,
   fields: {
     tries: {
       type: 'array',

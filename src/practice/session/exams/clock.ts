@@ -1,7 +1,8 @@
 // The exam clock. It keeps running while the program is closed and stops during a pause.
 import { steadyTime } from '#lib/steadyClock.ts';
-import type { RunningExam } from '../../progress/index.ts';
+import type { RunningExam, RunningTask } from '../../progress/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
+import type { TimeSpan } from '../../review/record.ts';
 
 export const minute = 60_000;
 
@@ -35,10 +36,16 @@ export const sinceOpened = (exam: RunningExam, now: number): number =>
 export const displayedTaskOf = ({ displays, current }: RunningExam): number | undefined =>
   displays?.at(-1)?.task ?? current;
 
+/** Returns the times at which a task has been displayed, up to now. */
+export function listTaskSpans(exam: RunningExam, { n, spans = [] }: RunningTask, now: number): readonly TimeSpan[] {
+  const [{ since = 0 }, length] = [exam, displayedTaskOf(exam) === n ? sinceOpened(exam, now) : 0];
+  return length > 0 ? [...spans, [since, since + length]] : spans;
+}
+
 /** Adds the time elapsed since the last update to the displayed task. */
 export function accrueTaskTime(exam: RunningExam, now: number): void {
   const task = exam.tasks.find(({ n }) => n === displayedTaskOf(exam));
-  if (task) task.time += sinceOpened(exam, now);
+  if (task) Object.assign(task, { time: task.time + sinceOpened(exam, now), spans: listTaskSpans(exam, task, now) });
   if (exam.since !== undefined) exam.since = Math.max(exam.since, now);
 }
 

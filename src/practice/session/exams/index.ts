@@ -231,7 +231,7 @@ export class ExamRunner {
       if (latest?.startedAt !== exam.startedAt) return true;
       if (latest.current !== exam.current || latest.pausedAt !== exam.pausedAt) return false;
       if (graded) {
-        for (const state of graded.finalStates) store.attempts?.close(state, graded.deadline);
+        for (const { state, displayed } of graded.finalStates) store.attempts?.close(state, graded.deadline, displayed);
         store.changeProgress((draft) => {
           draft.exams.push(graded.record);
         });

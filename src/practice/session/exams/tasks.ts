@@ -12,6 +12,7 @@ import { describeSavedTask } from '../generatedLabs.ts';
 import { labForTask, sshHostsOfTask, withExamBastion } from './hosts.ts';
 import {
   displayedTaskOf,
+  listTaskSpans,
   examEndTime,
   isOver,
   minute,
@@ -32,6 +33,7 @@ import { RecordedAttempt } from '../review/grading.ts';
 import { startRecording } from '../review/start.ts';
 import { scoreLab } from '../../runner/score.ts';
 import { copyClusterState } from '#cluster/copy.ts';
+import type { TimeSpan } from '../../review/record.ts';
 
 /** The key under which a task's cluster and files are stored. */
 export const taskStorageKey = (n: number): string => `exam/${String(n).padStart(2, '0')}`;
@@ -41,11 +43,16 @@ interface PreparedTask extends PreparedLabCluster {
   startedAt: number;
 }
 
+interface FinalState {
+  state: ClusterState;
+  displayed: readonly TimeSpan[] | undefined;
+}
+
 /** The result of an exam, of which nothing has been saved yet. */
 interface GradedExam {
   record: ExamRecord;
   /** The graded state of each task that was opened. */
-  finalStates: ClusterState[];
+  finalStates: FinalState[];
   /** Set if time is up. */
   deadline: number | undefined;
 }
@@ -158,7 +165,7 @@ export class ExamTasks {
     const duration = exam.minutes * minute;
     const available = exam.tasks.filter(({ lab }) => store.labInUse(lab));
     const tasks: TaskRecord[] = [];
-    const finalStates: ClusterState[] = [];
+    const finalStates: FinalState[] = [];
     const misplaced: Map<number, WrongHostWrite[]>[] = [];
     const deadline = isOver(exam, now) ? examDeadline(exam) : undefined;
     for (const task of available) {
@@ -166,7 +173,9 @@ export class ExamTasks {
       const state = wasConnected(task) ? this.stateAtEnd(exam, task, now) : undefined;
       // The cluster in use keeps running until the result is saved.
       if (state) {
-        finalStates.push(copyClusterState(state));
+        // In an exam that an earlier release started, the first spans are missing.
+        const displayed = task.spans || task.time === 0 ? listTaskSpans(exam, task, now) : undefined;
+        finalStates.push({ state: copyClusterState(state), displayed });
         misplaced.push(this.findWrongHostWrites(exam, task.n, state));
       }
       const changed = state !== undefined && hasChanges(store, state);
@@ -222,7 +231,7 @@ export class ExamTasks {
       ...(this.store.readProgress().labs[lab.id] && { seen: true }),
       ...(pages && { pages }),
       points: score.points,
-      results: score.results,
+      results: score.results.map(({ symptom: _, ...result }) => result),
     };
   }
 

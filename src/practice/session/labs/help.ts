@@ -18,8 +18,6 @@ export interface RevealedHint extends Hint {
 export interface HintOptions {
   /** The lowest number to reveal. */
   atLeast?: number;
-  /** Whether to omit where to look if the user already knows what differs. */
-  skipsKnown?: boolean;
 }
 
 export interface RevealedSolution extends WorkedSolution {
@@ -49,14 +47,14 @@ function revealStepHint(store: SessionStore, lab: Lab, { hints: shown }: Opened)
 function revealFromSeries(
   store: SessionStore,
   lab: Lab,
-  { key, hints, isKnown }: HintSeries,
+  { key, hints, isOwn }: HintSeries,
   words: Translations | undefined,
-  { atLeast = 1, skipsKnown }: HintOptions,
+  { atLeast = 1 }: HintOptions,
 ): RevealedHint {
   const opened = store.readProgress().opened as Opened;
   // An earlier release saved one count, which continues.
   const shown = opened.hintCounts || lab.steps ? (opened.hintCounts?.[key] ?? 0) : opened.hints;
-  const number = Math.min(Math.max(shown + 1, atLeast, skipsKnown && isKnown ? 2 : 1), hints.length);
+  const number = Math.min(Math.max(shown + 1, atLeast), hints.length);
   const hint = hints[number - 1];
   if (!hint) throw new SessionError(`The lab ${lab.id} has no hints.`);
   const texts = hints.slice(0, number).map((each) => (words ? formatHint(each, words) : each.text));
@@ -64,6 +62,7 @@ function revealFromSeries(
   store.changeProgress(({ opened: draft }) => {
     if (!draft) return;
     draft.hintCounts = { ...draft.hintCounts, [key]: number };
+    if (number === hints.length && !isOwn) draft.isFaultShown = true;
     // In a lab with steps, `hints` is the position in the step's own hints.
     if (draft.position)
       draft.position = { ...draft.position, earlierHints: draft.position.earlierHints + Number(isNew) };

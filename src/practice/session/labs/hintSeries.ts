@@ -10,6 +10,7 @@ import {
   listDiagnosisHints,
   listHiddenHints,
   listRequirementHints,
+  omitKnownHints,
 } from '../../diagnosis/hints.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import { findOpenFault } from '../../diagnosis/incidentHints.ts';
@@ -17,12 +18,9 @@ import type { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import { gradeOpenLab } from './grading.ts';
+import { commandNameOf } from './stepHint.ts';
 
-const noEvidenceHints = [
-  'The evidence of the original causes is gone. Check your work.',
-  'If something still fails, look for Pods that need to be restarted.',
-  'Look for side effects of your own changes. `cka-lab review` lists your commands.',
-];
+const noEvidenceHint = 'The evidence of the original causes is gone. Check your work.';
 
 const toSeries = (key: string, texts: readonly string[]): HintSeries => ({
   key,
@@ -42,11 +40,11 @@ function findChainHints(
 }
 
 /** For an incident whose chain reaches no cause. */
-function listFaultHints(store: SessionStore, plan: IncidentPlan): HintSeries {
+function listFaultHints(store: SessionStore, plan: IncidentPlan): HintSeries | undefined {
   const fault = store.withCluster((cluster) =>
     runCancelable(() => findOpenFault(cluster, plan, workHostOf(cluster.state).name)),
   );
-  return toSeries(`fault ${fault?.id}`, fault?.hints ?? noEvidenceHints);
+  return fault && toSeries(`fault ${fault.id}`, fault.hints);
 }
 
 /** An observation has no cause of its own, and a mistake may have no typed repair. The chain of `why` adds to either. */
@@ -64,6 +62,14 @@ function addChain(
   return { ...series, hints: series.hints.map((hint) => (hint.topic === 'repair' ? { ...hint, text } : hint)) };
 }
 
+/** Returns the commands of unfinished work without their arguments. */
+function listPrograms({ kind, repair }: Diagnosis): string[] {
+  const commands = repair.flatMap(
+    ({ command, retry }) => (retry === undefined && command?.replace(/^ssh -t /, 'ssh ')) || [],
+  );
+  return kind === 'unfinished' ? [...new Set(commands.map(commandNameOf))].filter((name) => name !== 'exit') : [];
+}
+
 /** They are the lab's own hints until the user has changed something. Returns undefined for those of a step. */
 export function chooseHints(
   store: SessionStore,
@@ -77,14 +83,21 @@ export function chooseHints(
   const failed = results.find((result) => checkStatusOf(result) === 'failed');
   const { diagnosis, hasStarted } = (failed && reviews.diagnoseOpenLab(results)) ?? {};
   const findChain = (): HintSeries | undefined => words && findChainHints(store, words, lab, results);
-  if (words && diagnosis && !diagnosis.isHidden)
-    return addChain(
-      listDiagnosisHints(diagnosis, opened.diagnosisShown === diagnosis.key, words),
-      diagnosis,
-      findChain,
-    );
+  if (words && diagnosis && !diagnosis.isHidden) {
+    const series = addChain(listDiagnosisHints(diagnosis, words), diagnosis, findChain);
+    const hasSeenRepair = opened.hintCounts?.[series.key] === series.hints.length;
+    const isKnown = opened.diagnosisShown === diagnosis.key && !hasSeenRepair;
+    return isKnown ? omitKnownHints(series, listPrograms(diagnosis), words) : series;
+  }
   if (lab.steps) return undefined;
-  if (lab.incident) return findChain() ?? listFaultHints(store, lab.incident);
+  if (lab.incident)
+    return (
+      findChain() ??
+      listFaultHints(store, lab.incident) ??
+      (words && failed
+        ? listRequirementHints(failed, words.format('diagnosis.hint.sideEffects'), words)
+        : toSeries('repaired', [noEvidenceHint]))
+    );
   const own = toSeries('lab', lab.hints);
   if (!words || !failed || !hasStarted) return own;
   const [chain, requirement] = [findChain(), listRequirementHints(failed, lab.hints.at(-1), words)];

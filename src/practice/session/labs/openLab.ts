@@ -25,6 +25,8 @@ export interface OpenLab {
   isAfterTest?: boolean;
   /** The task started with an answer. Stays set after the submission. */
   isFinalCheck?: boolean;
+  /** The fault is still hidden, and naming the lab's related pages could give it away. */
+  keepsSecret?: true;
   record: LabRecord;
   retry?: Opened['retry'];
   steps?: StepView | undefined;

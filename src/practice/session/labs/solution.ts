@@ -108,7 +108,8 @@ export class Solutions {
     const { checkpoints, record } = attempt;
     if (record.header.retryOf)
       return this.loadRecordedStart(this.openRecord(record.header.retryOf.attempt, savedSnapshot));
-    const state = checkpoints[0] && attempt.loadState(checkpoints[0]);
+    // Time changes a cluster too: a rollout that has passed its deadline makes `rollout status` fail.
+    const state = attempt.loadState({ cluster: record.start ?? checkpoints[0]?.cluster, files: {} });
     return state && { state, before: record.setup.before };
   }
 

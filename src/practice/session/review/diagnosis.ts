@@ -10,7 +10,7 @@ import { addUserFiles } from '../../diagnosis/files.ts';
 import { diagnose, type DiagnosisOptions } from '../../diagnosis/index.ts';
 import { forkCluster } from '../../diagnosis/scripts.ts';
 import { listFailures } from '../../diagnosis/trial.ts';
-import type { DiagnosisResult, WorkStep } from '../../diagnosis/types.ts';
+import type { DiagnosedTask, DiagnosisResult, WorkStep } from '../../diagnosis/types.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
@@ -18,6 +18,8 @@ import { RecordedAttempt } from './grading.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { isFailureStatus } from '../../review/slips.ts';
 import { createAttemptClock } from '../../review/time.ts';
+import { noChanges, type UserChanges } from '../../diagnosis/concealment.ts';
+import { findUserChanges } from '../../diagnosis/readChanges.ts';
 
 /** About one second and five seconds. A command that also has a verdict to print is quick. */
 export const maxDiagnosisWork = { quick: 120_000, patient: 600_000 };
@@ -67,6 +69,35 @@ function loadStart(store: SessionStore, attempt: RecordedAttempt): ClusterState 
     store,
     new RecordedAttempt(store, attempts, original, { eventCount: Number.MAX_SAFE_INTEGER, live: undefined }),
   );
+}
+
+interface LoadedWork {
+  task: DiagnosedTask;
+  state: ClusterState;
+}
+
+/** A check needs these states twice, and what is derived from them is cached by their identity. */
+const loadedWork = new WeakMap<RecordedAttempt, LoadedWork | undefined>();
+
+function loadWork(store: SessionStore, attempt: RecordedAttempt): LoadedWork | undefined {
+  if (!loadedWork.has(attempt)) {
+    const [start, state] = [loadStart(store, attempt), loadWithFiles(attempt, -1)];
+    const task = start && { lab: attempt.lab, before: attempt.record.setup.before, start };
+    loadedWork.set(attempt, task && state && { task, state });
+  }
+  return loadedWork.get(attempt);
+}
+
+/** Without a record, anything may have changed, but no check is known to read it. */
+export function loadUserChanges(store: SessionStore, attempt: RecordedAttempt | undefined): UserChanges {
+  if (attempt && !mayHaveStarted(attempt)) return noChanges;
+  let changes: UserChanges | undefined;
+  const load = (): UserChanges => {
+    const work = attempt && loadWork(store, attempt);
+    changes ??= work ? findUserChanges(work.task, work.state) : { ...noChanges, hasAny: () => true };
+    return changes;
+  };
+  return { hasAny: () => load().hasAny(), affects: (result) => load().affects(result) };
 }
 
 const countWorkSteps = ({ timeline }: RecordedAttempt): number =>
@@ -127,9 +158,8 @@ export function diagnoseAttempt(
   const known = readDiagnosis(store, attempt, results, options.isQuick);
   if (known) return known;
   const found = guardDiagnosis(() => {
-    const [start, state] = [loadStart(store, attempt), loadWithFiles(attempt, -1)];
-    const task = start && { lab: attempt.lab, before: attempt.record.setup.before, start };
-    return task && state && diagnose(task, { steps: listWorkSteps(attempt), state }, results, options);
+    const work = loadWork(store, attempt);
+    return work && diagnose(work.task, { steps: listWorkSteps(attempt), state: work.state }, results, options);
   });
   const result = {
     ...found,

@@ -1,5 +1,5 @@
 // The user's actions on recorded attempts: list, review, retry and delete them.
-import type { Instant } from '#lib/sim/index.ts';
+import { type Instant, runCancelable } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import type { CheckResult, Lab, LabScore } from '../../labs/index.ts';
 import { type ExamRecord, findReservingExam } from '../../progress/index.ts';
@@ -8,9 +8,15 @@ import { diagnoseOpenStep } from '../labs/stepDiagnosis.ts';
 import { listAlternatives, noAlternatives } from './alternatives.ts';
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
-import { diagnoseAttempt, diagnoseGradedAttempt, maxDiagnosisWork, mayHaveStarted } from './diagnosis.ts';
+import {
+  diagnoseAttempt,
+  diagnoseGradedAttempt,
+  loadUserChanges,
+  maxDiagnosisWork,
+  mayHaveStarted,
+} from './diagnosis.ts';
 import { withoutAnswer } from '../../diagnosis/phrases.ts';
-import type { DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
+import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
 import type { AttemptHeader, AttemptStore, SavedDiagnosis } from '../../review/record.ts';
 import { retryFrom } from './retry.ts';
 import {
@@ -32,6 +38,8 @@ export {
   runReviewJob,
   type StagedResult,
 } from './staged.ts';
+import { concealChecks } from '../../diagnosis/concealment.ts';
+import { keepsSecret } from '../labs/secret.ts';
 export type { AttemptReview, LabAlternatives, ReviewedCheck, ReviewedCommand } from '../../review/types.ts';
 
 /** `header` is undefined if the record cannot be read. */
@@ -42,6 +50,8 @@ export interface AttemptListing {
 
 export class AttemptReviews {
   readonly disputes: Disputes;
+  /** The record that was read for a score, so that its diagnosis does not read it again. */
+  private readonly checked = new WeakMap<LabScore, RecordedAttempt>();
 
   constructor(private readonly store: SessionStore) {
     const listHeaders = (): AttemptHeader[] =>
@@ -108,7 +118,8 @@ export class AttemptReviews {
     const isUnaided = opened?.lab === attempt.lab.id && !opened.helped && !opened.retry;
     // Work that already earns full points was done without the solution, although it has not been checked yet.
     const isAwaitingCheck = isUnaided && opened.solvedAt === undefined;
-    return new StagedReview(store, attempt, { isAwaitingCheck, isReserved: this.isReserved(attempt.lab) });
+    const isSecret = opened?.lab === attempt.lab.id && attempt.isInProgress && keepsSecret(attempt.lab, opened);
+    return new StagedReview(store, attempt, { isAwaitingCheck, isSecret, isReserved: this.isReserved(attempt.lab) });
   }
 
   private isReserved({ id }: Lab): boolean {
@@ -141,29 +152,39 @@ export class AttemptReviews {
     return ofStep ?? { diagnosis: undefined, hasStarted: false, isComplete: true };
   }
 
-  /** Call when the user is shown what differs. The first hint then no longer asks for it. */
+  /** Call when the user is shown what differs. The hints then do not repeat it. */
   recordDiagnosisShown({ key }: Diagnosis): void {
     this.store.changeProgress(({ opened }) => opened && Object.assign(opened, { diagnosisShown: key }));
   }
 
   private recordDiagnosisOfCheck(result: DiagnosisResult): void {
-    const diagnosis = selectForCheck(result);
+    const { diagnosis } = selectForCheck(result);
     if (diagnosis) this.recordDiagnosisShown(diagnosis);
+  }
+
+  /** Marks the failed checks of the open lab that would reveal its fault. */
+  conceal(lab: Lab, score: LabScore): LabScore {
+    if (score.passed) return score;
+    const attempt = this.openCurrent();
+    const concealed = runCancelable(() => concealChecks(lab, score.results, loadUserChanges(this.store, attempt)));
+    const marked = { ...score, ...(concealed && { concealed }) };
+    if (attempt) this.checked.set(marked, attempt);
+    return marked;
   }
 
   addDiagnosis(score: LabScore): DiagnosedScore {
     if (score.passed) return score;
-    const attempt = this.openCurrent();
+    const attempt = this.checked.get(score) ?? this.openCurrent();
     const result = attempt
       ? diagnoseGradedAttempt(this.store, attempt, score.results, maxDiagnosisWork.quick)
       : diagnoseOpenStep(this.store, score.results, maxDiagnosisWork.quick);
     if (!result) return score;
     this.recordDiagnosisOfCheck(result);
-    return { ...score, diagnosis: selectForCheck(result) };
+    return { ...score, ...selectForCheck(result) };
   }
 
   /** Like `addDiagnosis`, but runs no experiment yet. */
-  openDiagnosis(score: LabScore): StagedResult<Diagnosis | undefined> {
+  openDiagnosis(score: LabScore): StagedResult<CheckDiagnosis> {
     const attempt = score.passed ? undefined : this.openCurrent();
     const staged = stageDiagnosis(this.store, attempt, score.results, (found) => this.recordDiagnosisOfCheck(found));
     return { ...staged, read: () => selectForCheck(staged.read()) };
@@ -232,7 +253,10 @@ export class AttemptReviews {
   }
 }
 
-const selectForCheck = (result: DiagnosisResult | undefined): Diagnosis | undefined => withoutAnswer(result?.diagnosis);
+const selectForCheck = (result: DiagnosisResult | undefined): CheckDiagnosis => ({
+  diagnosis: withoutAnswer(result?.diagnosis),
+  ...(result?.hasStarted && !result.isComplete && { hasStoppedEarly: true }),
+});
 
 function listAttempts(store: AttemptStore): AttemptListing[] {
   return store.ids().map((id) => {

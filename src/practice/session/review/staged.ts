@@ -155,6 +155,8 @@ export function stageExamDiagnoses(
 interface ReviewVisibility {
   /** The lab is open and unsolved, so its solution is shown only if the work already earns full points. */
   isAwaitingCheck: boolean;
+  /** The lab is open, and keeps its fault secret. */
+  isSecret: boolean;
   /** An exam reserves the lab. */
   isReserved: boolean;
 }
@@ -191,6 +193,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
     const review = buildReview(attempt, { hidesSolution: this.hidesSolution, shorter: this.shorter ?? [], grading });
     this.review = {
       ...review,
+      ...(this.visibility.isSecret && { isSecret: true }),
       diagnosis: this.hidesSolution ? withoutAnswer(this.diagnosis?.diagnosis) : this.diagnosis?.diagnosis,
       chain: (!this.hidesSolution && this.diagnosis?.chain) || null,
       faults: review.faults.map((fault, i) => ({ ...fault, chain: this.chains?.[i] ?? null })),

@@ -18,7 +18,9 @@ export function startRecording(
   delete state.attempt;
   if (!store.attempts) return undefined;
   const { id: lab, title, incident } = labForTask(setup.template, setup);
-  const id = store.attempts.create({ lab, title, startedAt: store.now(), ...about }, setup, place);
+  // A retry and a final check do not begin at the task's start.
+  const start = about.retryOf || setup.template.answerFiles ? undefined : state;
+  const id = store.attempts.create({ lab, title, startedAt: store.now(), ...about }, setup, place, start);
   if (id === undefined) return undefined;
   state.attempt = {
     id,

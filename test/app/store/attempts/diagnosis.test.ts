@@ -7,7 +7,7 @@ import { formatLabScore } from '#app/cli/text/scoreText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { describeDiagnosis } from '#app/ui/text/diagnosis.ts';
-import type { Lab } from '#practice/labs/index.ts';
+import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import { formatHint } from '#practice/diagnosis/hints.ts';
 import type { Diagnosis } from '#practice/diagnosis/types.ts';
 import { explainForUser } from '#practice/session/why/index.ts';
@@ -85,6 +85,78 @@ it("diagnoses a lab that is played from the user's own directory", async () => {
 
 it('does not show the fault that a task hides', async () => {
   expect(readDiagnosis(await attempt([answer], { hidesFault: true }))).toBe('');
+});
+
+/** The symptom stays until the ConfigMap `offers` exists. Two requirements read different keys of `prices`. */
+const secretLab: Partial<Lab> = {
+  hidesFault: true,
+  task: 'Restore `offers`.',
+  hints: ['Look at the ConfigMaps.', 'The prices are wrong.'],
+  solution: `${create}\nkubectl patch configmap prices -n shop -p '{"data":{"apple":"5","pear":"6"}}'`,
+  checks: [
+    { id: 'offers', kind: 'converge', title: 'The offers are served', weight: 40, name: 'offers', that: 'true' },
+    { id: 'apple', kind: 'object', title: 'apple is 5', weight: 30, name: 'prices', that: 'object.data.apple == "5"' },
+    { id: 'pear', kind: 'object', title: 'pear is set', weight: 30, name: 'prices', that: 'has(object.data.pear)' },
+  ].map(({ that, ...check }) => ({
+    ...{ ...check, resource: 'configmaps', namespace: 'shop', why: `The reason for ${check.id}.` },
+    conditions: [{ that, expect: check.title }],
+  })),
+};
+
+const listRows = (fixture: AttemptFixture): string[] => check(fixture).match(/(?<=× failed +)\S.*/g) ?? [];
+
+it('shows only the symptom of a hidden fault, but keeps every finding in JSON', async () => {
+  const fixture = await attempt(['kubectl create configmap notes'], secretLab);
+  expect(check(fixture)).toMatchInlineSnapshot(`
+    "Publish the offers
+       0/40 × failed     The offers are served
+              Expected: ConfigMap offers in namespace shop
+              Found:    it does not exist
+       0/60 × failed     2 more requirements, which would reveal the cause
+
+    0 of 100 points (time 0:00, target 3:00)
+    "
+  `);
+  const { checks } = JSON.parse(scoreJson(fixture.session.check(), fixture.session.opened()));
+  expect(checks.map(({ findings, cause }: CheckResult) => [findings.length, cause])).toEqual(Array(3).fill([1, null]));
+  expect(formatReview(fixture.review(), style)).not.toMatch(/apple|pear/);
+});
+
+it('shows a hidden requirement once the user has changed what it reads, or no symptom is left', ciTier, async () => {
+  const fixture = await attempt([`kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`], secretLab);
+  expect(listRows(fixture)).toEqual([
+    'The offers are served',
+    'apple is 5',
+    '1 more requirement, which would reveal the cause',
+  ]);
+  // These hints are about the user's own value.
+  for (let i = 0; i < 3; i++) fixture.session.hint();
+  expect(listRows(fixture)).not.toContain('pear is set');
+  await fixture.type(create);
+  expect(listRows(fixture)).toEqual(['apple is 5', 'pear is set']);
+});
+
+it('shows every requirement and the related pages after the last hint', ciTier, async () => {
+  const fixture = await attempt([], secretLab);
+  fixture.session.hint();
+  expect([listRows(fixture).length, fixture.session.opened().keepsSecret]).toEqual([2, true]);
+  fixture.session.hint();
+  expect([listRows(fixture).length, fixture.session.opened().keepsSecret]).toEqual([3, undefined]);
+});
+
+it('says that there is another mistake, and that a search has stopped early', ciTier, async () => {
+  const fixture = await attempt([
+    `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`,
+    misplace[0] ?? '',
+    answer,
+  ]);
+  expect(readDiagnosis(fixture).split('\n').at(-1)).toBe(
+    'There is another mistake, which the next check names once you have corrected this one.',
+  );
+  const { session } = fixture;
+  expect(formatLabScore({ ...session.check(), hasStoppedEarly: true }, session.opened(), style).split('\n')[1]).toBe(
+    'The search for a mistake in your changes stopped early. `cka-lab hint` searches further.',
+  );
 });
 
 const readHint = (fixture: AttemptFixture): string => {
@@ -185,12 +257,10 @@ it("names the user's harmful change in a lab with steps, and not the work of an 
   const fixture = await attempt([create], { steps, checks: [] });
   fixture.session.check();
   await fixture.type('kubectl patch configmap prices -n shop -p \'{"data":{"apple":"4"}}\'');
-  expect([readDiagnosis(fixture), ...[1, 2, 3].map(() => readHint(fixture))].join('\n')).toMatchInlineSnapshot(`
+  expect([readDiagnosis(fixture), readHint(fixture)].join('\n')).toMatchInlineSnapshot(`
     "Mistake: \`apple\` of ConfigMap prices in namespace shop was changed from \`3\` to \`4\`. Undoing this
     makes the check "The prices are unchanged" pass.
-    1 of 3: Look at \`apple\` of ConfigMap prices in namespace shop.
-    2 of 3: \`apple\` of ConfigMap prices in namespace shop was changed from \`3\` to \`4\`. Undoing this makes the check "The prices are unchanged" pass.
-    3 of 3: \`\`\`
+    1 of 1: \`\`\`
     kubectl edit configmap prices -n shop
     \`\`\`
 

@@ -43,6 +43,19 @@ it('reports the writes that only the displayed task names, which earn nothing', 
   expect(faults).toContainEqual(expect.objectContaining({ fault: 'machine', tasks: [2] }));
 });
 
+it("dates a task's commands on the clock that gives its time in the report", async () => {
+  const { fixture, exam } = await readAhead();
+  fixture.wait(180);
+  exam.display(1);
+  await fixture.type('k create cm offers');
+  const { startedAt, tasks } = exam.finish();
+  const { reviews } = fixture.session;
+  const { commands, time } = reviews.open(reviews.findExamTask(startedAt, 1) ?? 0).read();
+  expect([commands.at(-1)?.at, time.total, tasks[0]?.time].map((each = 0) => Math.floor(each / 60_000))).toEqual([
+    1, 1, 1,
+  ]);
+});
+
 it('does not report finishing the earlier task, or a write that had no effect', async () => {
   const { fixture, exam } = await readAhead(true, 'k create cm menu');
   await fixture.type(

@@ -1,16 +1,16 @@
 // The help panels of a lab: the last check, and the hints.
 import { findEvidenceLine } from '#practice/diagnosis/evidence.ts';
-import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
-import { type Diagnosis, printable, type RevealedHint } from '#practice/session/index.ts';
+import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
+import { type CheckDiagnosis, type Diagnosis, printable, type RevealedHint } from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
-import { describeDiagnosis, renderRepairStep } from '../../text/diagnosis.ts';
+import { describeDiagnosis, listCheckNotes, renderRepairStep } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { alignLeftRight } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
-import { listReasons, mergeRepeatedFindings, renderLabeled } from '../pager/checks.ts';
+import { listReasons, listShownResults, mergeRepeatedFindings, renderLabeled } from '../pager/checks.ts';
 import { type HelpPart, optionalRank } from '../work/fit.ts';
 import { renderProse } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
@@ -98,21 +98,21 @@ export const renderPendingDiagnosis = (app: App, staged: StagedResult<unknown>):
   staged.nextJob() ? [{ lines: [`${renderMark('link', app.theme)} ${app.translate('lab.findingCause')}`] }] : [];
 
 /** Leads with the diagnosis, once it is known. */
-export const checkHelp = (
-  app: App,
-  results: readonly CheckResult[],
-  staged: StagedResult<Diagnosis | undefined>,
-): HelpContent => ({
+export const checkHelp = (app: App, score: LabScore, staged: StagedResult<CheckDiagnosis>): HelpContent => ({
   title: app.translate('actions.lab.check.label'),
-  note: `${renderMark(results.some(({ passed }) => passed) ? 'partial' : 'failed', app.theme)} ${formatCheckCount(app, results)}`,
+  note: `${renderMark(score.results.some(({ passed }) => passed) ? 'partial' : 'failed', app.theme)} ${formatCheckCount(app, score.results)}`,
   namesFailure: true,
   readVersion: () => staged.nextJob() === undefined,
   render(style) {
-    const diagnosis = staged.read();
-    const cause = diagnosis
-      ? [{ lines: renderCause(diagnosis, style) }, { lines: [''], rank: optionalRank }]
-      : renderPendingDiagnosis(app, staged);
-    return [...cause, ...renderChecks(results, { isDiagnosed: diagnosis !== undefined }, style)];
+    const found = staged.read();
+    const lines = [
+      ...(found.diagnosis ? renderCause(found.diagnosis, style) : []),
+      ...listCheckNotes(found, style.translations).flatMap((note) => hangIndent('  ', wrapText(note, style.width - 2))),
+    ];
+    const cause =
+      lines.length > 0 ? [{ lines }, { lines: [''], rank: optionalRank }] : renderPendingDiagnosis(app, staged);
+    const results = listShownResults(score, style.translations);
+    return [...cause, ...renderChecks(results, { isDiagnosed: found.diagnosis !== undefined }, style)];
   },
 });
 
@@ -126,8 +126,10 @@ function renderFound(line: string, { width, theme, translations }: TextStyle): s
 }
 
 /** The name of the action that shows the next hint, if there is one. */
-const nameNextHint = ({ number, of, topic }: RevealedHint): string | undefined =>
-  number >= of ? undefined : topic ? `hints.after.${topic}` : 'hints.next';
+function nameNextHint({ number, of, topic }: RevealedHint): string | undefined {
+  if (number >= of) return undefined;
+  return topic ? `hints.after.${number === of - 1 ? 'what' : topic}` : 'hints.next';
+}
 
 /** If the hint asks for evidence, the panel says when the user's output has shown it. `earlier` hints follow it. */
 export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[] = []): HelpContent {
@@ -151,7 +153,7 @@ export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[
       {
         lines:
           found === undefined
-            ? renderHint(text, number > 1 && topic ? 'cause' : 'link', style)
+            ? renderHint(text, topic && topic !== 'where' ? 'cause' : 'link', style)
             : renderFound(found, style),
       },
       ...repair.map((step) => ({

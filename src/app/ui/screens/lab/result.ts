@@ -1,6 +1,6 @@
 // The result of the open lab, or of the test that has become it.
 import { listDiagnosisHints } from '#practice/diagnosis/hints.ts';
-import type { Diagnosis, OpenLab } from '#practice/session/index.ts';
+import type { CheckDiagnosis, OpenLab } from '#practice/session/index.ts';
 import type { LabScore } from '#practice/labs/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { ProgressChanges } from '#practice/progress/study/index.ts';
@@ -21,7 +21,7 @@ export interface LabOutcome {
   /** The lab as it was right after grading. */
   open: OpenLab;
   isTest: boolean;
-  diagnosis: StagedResult<Diagnosis | undefined>;
+  diagnosis: StagedResult<CheckDiagnosis>;
   /** Set if the attempt has ended, and counts toward the progress. */
   changes: ProgressChanges | undefined;
 }
@@ -68,8 +68,8 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
   };
   const kind = isTest || open.isAfterTest ? 'test' : lab.incident ? 'incident' : 'lab';
   const readFirst = () => {
-    const found = diagnosis.read();
-    return found && hintAt(listDiagnosisHints(found, true, deps.translations), 2);
+    const found = diagnosis.read().diagnosis;
+    return found && hintAt(listDiagnosisHints(found, deps.translations), 2);
   };
   app.show(
     taskResultScreen(app, {

@@ -72,7 +72,7 @@ function showResult({ app, panes }: LabContext, outcome: LabOutcome): void {
     app.busy(withSolution ? app.translate('lab.preparingSolution') : '', () => {
       if (app.session.current()?.lab.id !== open.lab.id) throw new Error(app.translate('work.replaced'));
       app.work('lab', open.lab.id);
-      panes.showHelp(score.passed ? undefined : checkHelp(app, score.results, diagnosis));
+      panes.showHelp(score.passed ? undefined : checkHelp(app, score, diagnosis));
       if (withSolution) revealSolutionStep(app, panes);
       completeInBackground(app, diagnosis);
     }),
@@ -91,7 +91,7 @@ function check(context: LabContext): LabScore {
   const changes = isNew ? session.progress.changesOf({ kind: 'lab', id: open.lab.id }) : undefined;
   const outcome = { score, open, changes, diagnosis: session.reviews.openDiagnosis(score), isTest: false };
   context.outcome.current = outcome;
-  panes.showHelp(score.passed ? undefined : checkHelp(app, score.results, outcome.diagnosis));
+  panes.showHelp(score.passed ? undefined : checkHelp(app, score, outcome.diagnosis));
   if (score.passed) showResult(context, outcome);
   else completeInBackground(app, outcome.diagnosis);
   return score;
@@ -109,7 +109,7 @@ function submit(context: LabContext): LabScore {
 }
 
 function hint({ app, panes }: LabContext): RevealedHint {
-  const revealed = app.session.hint(app.deps.translations, { skipsKnown: true });
+  const revealed = app.session.hint(app.deps.translations);
   panes.showHelp(hintHelp(app, revealed, revealed.topic ? [] : app.session.opened().hintsShown.slice(0, -1)));
   return revealed;
 }
@@ -254,7 +254,10 @@ export function labScreen(app: App): AppScreen {
     isOfLab: true,
     liveTask: open.lab,
     view: () => <LabScreen initial={open} terminals={terminals} />,
-    listPages: () => (session.current()?.mode === 'test' ? [] : session.pages.forTask(open.lab)),
+    listPages() {
+      const { mode, keepsSecret } = session.current() ?? {};
+      return mode === 'test' || keepsSecret ? [] : session.pages.forTask(open.lab);
+    },
     close() {
       terminals.tabs.close();
       if (attempt !== undefined) session.reviews.recordPresence('pause', attempt);

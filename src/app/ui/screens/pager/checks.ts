@@ -1,7 +1,8 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
 import { revealInvisible } from '#lib/formats/printable.ts';
 import { groupBy } from '#lib/groupBy.ts';
-import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
+import type { Translations } from '#practice/i18n/index.ts';
+import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
 import { printable } from '#practice/session/index.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
@@ -11,6 +12,32 @@ import { splitPaths, type TextSpan, wrapSpans } from '../../text/wrap.ts';
 
 /** Maximum number of findings to list; the rest are only counted. */
 export const maxFindings = 3;
+
+export interface ShownResult extends CheckResult {
+  /** The check has findings, but they would reveal the fault. */
+  isConcealed?: true;
+}
+
+/** Returns the rows of a score. The checks that are only counted share the last one. */
+export function listShownResults(
+  { results, concealed = {} }: Pick<LabScore, 'results' | 'concealed'>,
+  translations: Translations,
+): ShownResult[] {
+  const counted = results.filter(({ id }) => concealed[id] === 'count');
+  const shown = results.flatMap((result): ShownResult[] => {
+    const { id, kind, title, weight, points, passed, symptom, findings } = result;
+    const row = { id, kind, title, weight, points, passed };
+    if (concealed[id] === 'count') return [];
+    if (concealed[id] === 'title') return [{ ...row, findings: [], isConcealed: true }];
+    return [concealed[id] === 'symptom' ? { ...row, findings: symptom ? [symptom] : findings } : result];
+  });
+  const [first] = counted;
+  if (!first) return shown;
+  const title = translations.format('check.concealed', { count: counted.length });
+  const weight = counted.reduce((sum, result) => sum + result.weight, 0);
+  const { id, kind } = first;
+  return [...shown, { id, kind, title, weight, points: 0, passed: false, findings: [], isConcealed: true }];
+}
 
 const titleIndent = 21;
 const detailIndent = 10;
@@ -48,11 +75,11 @@ export function listReasons({ cause, why }: CheckResult): [key: string, text: st
   ];
 }
 
-function renderDetails(result: CheckResult, style: TextStyle): string[] {
+function renderDetails(result: ShownResult, style: TextStyle): string[] {
   const { translations } = style;
   const { findings } = result;
   const status = checkStatusOf(result);
-  if (status === 'passed') return [];
+  if (status === 'passed' || result.isConcealed) return [];
   if (status === 'not scored') return renderDetail(translations.format('check.deferred'), style);
   const count = findings.length - maxFindings;
   return [
@@ -68,7 +95,7 @@ function renderDetails(result: CheckResult, style: TextStyle): string[] {
   ];
 }
 
-export function renderCheckResult(result: CheckResult, style: TextStyle): string[] {
+export function renderCheckResult(result: ShownResult, style: TextStyle): string[] {
   const { theme, width, translations } = style;
   const { title, points, weight } = result;
   const formatMark = (sign: string, key: string): string => fitToWidth(`${sign} ${translations.format(key)}`, 12);
@@ -92,7 +119,7 @@ export function renderCheckResult(result: CheckResult, style: TextStyle): string
 const minRepeatedLength = 20;
 
 /** Joins the findings of a check that have found the same, and leaves out what an earlier check has said. */
-export function mergeRepeatedFindings(results: readonly CheckResult[]): CheckResult[] {
+export function mergeRepeatedFindings(results: readonly ShownResult[]): ShownResult[] {
   const shown = new Set<string>();
   const isNew = (value: object): boolean => shown.size < shown.add(JSON.stringify(value)).size;
   return results.map(({ cause, why, ...result }) => {

@@ -37,7 +37,7 @@ export function listTaskHints({ app, readTask }: ReportedTask): HintSource | und
   const { translations } = app.deps;
   const reveal = (number: number): RevealedHint | undefined => {
     const { diagnosis, chain, hosts: [host = 'base'] = [] } = readTask();
-    if (diagnosis) return hintAt(listDiagnosisHints(diagnosis, true, translations), number);
+    if (diagnosis) return hintAt(listDiagnosisHints(diagnosis, translations), number);
     return chain && hintAt(listChainHints(chain, host, translations), number);
   };
   return readTask().opened && readTask().points < 100 ? { readFirst: () => reveal(2), reveal } : undefined;

@@ -11,6 +11,7 @@ import { panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { formatCheckCount, renderChecks } from '../lab/help.ts';
+import { listShownResults } from '../pager/checks.ts';
 import { type HelpPart, joinParts } from '../work/fit.ts';
 import { completeInBackground } from './background.ts';
 import { CommandsPanel, listCommandActions, measureCommands } from './commands.tsx';
@@ -71,12 +72,11 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const { help, actions: hintActions } = useResultHint(content.hints);
   const style = app.textStyle(app.size.columns - 2);
   const summary = renderSummary(app, content.summary);
-  const [hint, checks] = [
-    help?.render(style) ?? [],
-    [
-      ...(content.renderPreface?.() ?? []),
-      ...renderChecks(results, { isDiagnosed: help !== undefined, hasPoints }, style),
-    ],
+  const shown = listShownResults({ ...content.checked, results }, style.translations);
+  const hint = help?.render(style) ?? [];
+  const checks = [
+    ...(content.renderPreface?.() ?? []),
+    ...renderChecks(shown, { isDiagnosed: help !== undefined, hasPoints }, style),
   ];
   // The focused commands replace the checks and Next.
   const room = bodyHeight(app.size) - summary.length - (selected ? 0 : next.height);
@@ -103,7 +103,7 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
           ...hintActions,
           ...content.actions.slice(0, 1),
           ...(review?.commands.length ? [focus] : []),
-          allChecksAction(app, results),
+          allChecksAction(app, shown),
           ...content.actions.slice(1),
         ];
   return (

@@ -2,7 +2,7 @@
 import type { CheckContext, CheckKind, CheckSpec, Finding } from '../../checks/kind.ts';
 import { type HealthAspect, healthAspects } from './aspects.ts';
 import { loadIncidentBaseline, readHealthyBaseline } from './baseline.ts';
-import { HealthExamination } from './examination.ts';
+import { HealthExamination, isSymptomAspect } from './examination.ts';
 import { computeBootFingerprints } from './fingerprints.ts';
 import { limitedPoints, limitScore } from './limit.ts';
 import type { HealthTarget } from './target.ts';
@@ -49,6 +49,7 @@ export const health: CheckKind<HealthCheckSpec> = {
   fields: {},
   required: [],
   protects: ({ kept }) => kept,
+  isSymptom: ({ id }) => isSymptomAspect(id),
   remember: ({ id }, { world }) => (id === 'reboot' ? { file: JSON.stringify(computeBootFingerprints(world)) } : {}),
   baseline: ({ id, target }, world) =>
     id === 'safeguards' && target.kept ? readHealthyBaseline(world, target) : undefined,

@@ -151,6 +151,8 @@ const rebootPrerequisites: readonly StagedAspect[] = ['nodes', 'application', 'r
 
 const symptomAspects: readonly StagedAspect[] = [...rebootPrerequisites, 'jobs', 'operations'];
 
+export const isSymptomAspect = (aspect: HealthAspect): boolean => symptomAspects.some((each) => each === aspect);
+
 export class HealthExamination {
   private readonly results = new Map<ExaminationStage, HealthFindings>();
   private readonly byAspect = new Map<HealthAspect, readonly Finding[]>();

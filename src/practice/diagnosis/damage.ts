@@ -1,0 +1,50 @@
+// Recognizes a repair that works by damage. Such a repair can gain a check, but nobody should learn it.
+import type { ClusterState } from '#cluster/index.ts';
+import { builtInResources } from '#kubernetes/apis/resources.ts';
+import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
+import { groupBy } from '#lib/groupBy.ts';
+import type { CheckResult } from '../labs/index.ts';
+import { type Difference, isPart } from './compare/difference.ts';
+import { formatObjectId, objectsOf, summarizeRelease } from './compare/objects.ts';
+import { valueAt } from './compare/values.ts';
+import { findFile, parseDocuments } from './files.ts';
+import { editText } from './trial.ts';
+
+/** A check that gets further, such as to an object that now exists, has only new findings. That is no damage. */
+export function addsFinding(before: CheckResult | undefined, { findings }: CheckResult): boolean {
+  const known = new Set(before?.findings.map(({ expected }) => expected));
+  const added = findings.filter(({ expected }) => !known.has(expected));
+  const isHarm = added.some(({ slip }) => slip === 'changed' || slip === 'anew');
+  return isHarm || (added.length > 0 && added.length < findings.length);
+}
+
+const countManifests = (text: string): number =>
+  parseDocuments(text).filter((document) => builtInResources.some(({ kind }) => kind === valueAt(document, ['kind'])))
+    .length;
+
+/** A program that cannot read a file ignores it, which can look like a repair. */
+export function corruptsFile(state: ClusterState, edits: readonly Difference[]): boolean {
+  const inFiles = edits.filter(isPart).filter(({ host }) => host !== undefined);
+  return [...groupBy(inFiles, ({ host, subject }) => `${host} ${subject}`).values()].some((parts) => {
+    const text = (parts[0] && findFile(state, parts[0])?.text) ?? '';
+    if (!/^(apiVersion|kind):/m.test(text) || parseDocuments(text).length === 0) return false;
+    const edited = editText(text, parts);
+    return parseDocuments(edited).length === 0 || (countManifests(text) > 0 && countManifests(edited) === 0);
+  });
+}
+
+export function isOwnedByHelm(state: ClusterState, id: string): boolean {
+  const { annotations = {} } = objectsOf(state).get(id)?.metadata ?? {};
+  const [name, namespace] = ['name', 'namespace'].map((key) => annotations[`meta.helm.sh/release-${key}`]);
+  const release = name && summarizeRelease(objectsOf(state), formatObjectId({ kind: 'HelmRelease', name, namespace }));
+  return !!release && release.status !== 'uninstalled';
+}
+
+/** Returns the IDs of the objects that a line has changed with kubectl. A restart changes no setting. */
+export function listKubectlEdits(effects: CommandEffects | undefined): string[] {
+  const { kubectl = [], writes = [] } = effects ?? {};
+  const isEdit = ({ outcome }: WriteRequest): boolean => outcome === 'accepted';
+  return kubectl.some(({ isWrite, verb }) => isWrite && verb !== 'rollout restart')
+    ? writes.filter(isEdit).map(({ kind, name = '', namespace }) => formatObjectId({ kind, name, namespace }))
+    : [];
+}

@@ -1,0 +1,62 @@
+// Proposes the rest of the repair of an incident's fault, once the user has written to a place that the fault changed.
+import type { ClusterState } from '#cluster/index.ts';
+import type { PlannedFault } from '../../labs/index.ts';
+import { type Difference, isRestart, isSameSubject, pathOf } from '../compare/difference.ts';
+import { listStateDifferences } from '../compare/index.ts';
+import { splitWords } from '../words.ts';
+import { baseNameOf } from '../files.ts';
+import { recordReference, type ScriptRun } from '../scripts.ts';
+import type { DiagnosedTask } from '../types.ts';
+
+export interface TouchedFault {
+  /** The user's change of a place that the fault has changed. */
+  change: Difference;
+  /** What the fault's own repair would still change. */
+  edits: Difference[];
+  /** The run of all repairs. */
+  script: ScriptRun;
+}
+
+/** Whether one field contains the other. Entries of lists may have moved. */
+function isSameField(a: Difference, b: Difference): boolean {
+  const [first = [], second = []] = [a, b].map((each) => pathOf(each).filter((key) => typeof key === 'string'));
+  return isSameSubject(a, b) && first.slice(0, second.length).every((key, i) => key === second[i]);
+}
+
+/** `change` undoes the user's work, and `repair` is a part of the fault's repair, so both lead from or to the start. */
+function touches(change: Difference, repair: Difference): boolean {
+  if (change.type !== 'lines' || repair.type !== 'lines') return isSameField(change, repair);
+  const keysOf = (lines: readonly string[]): unknown[] => lines.map((line) => splitWords(line)[0]);
+  const isOnLine = change.reference.some((line) => repair.mine.includes(line));
+  const hasKey = keysOf(change.mine).some((key) => key && keysOf(repair.reference).includes(key));
+  return isSameField(change, repair) && (isOnLine || hasKey);
+}
+
+function findStatesAround({ steps }: ScriptRun, { repair }: PlannedFault): [ClusterState, ClusterState] | undefined {
+  const own = steps.filter(({ line, effects }) => effects && repair.includes(line));
+  const [before, after] = [own[0]?.loadBefore(), own.at(-1)?.after];
+  return before && after && [before, after];
+}
+
+/** `changes` undo the user's work. A fault that they do not touch is never a part of the result. */
+export function listTouchedFaults(
+  task: DiagnosedTask,
+  state: ClusterState,
+  changes: readonly Difference[],
+): TouchedFault[] {
+  const isNamed = ({ inject, repair }: PlannedFault): boolean =>
+    changes.some(({ subject }) => JSON.stringify([inject, repair]).includes(baseNameOf(subject)));
+  const faults = task.lab.incident?.faults.filter(isNamed) ?? [];
+  if (faults.length === 0) return [];
+  const script = recordReference(task, task.lab.solution);
+  return faults.flatMap((fault) => {
+    const [broken, repaired] = findStatesAround(script, fault) ?? [];
+    if (!broken || !repaired) return [];
+    const repairs = listStateDifferences(task, broken, repaired);
+    const change = changes.find((each) => repairs.some((repair) => !isRestart(repair) && touches(each, repair)));
+    const edits = listStateDifferences(task, state, repaired).filter((edit) =>
+      repairs.some((repair) => isSameField(edit, repair)),
+    );
+    return change && edits.length > 0 ? { change, edits, script } : [];
+  });
+}
