@@ -6,10 +6,15 @@ import { forkCluster, recordReference, scriptInterval } from '#practice/diagnosi
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask, Diagnosis, RepairStep, Work } from '#practice/diagnosis/types.ts';
 import { RepairTerminal, waitFor } from '#practice/diagnosis/typing.ts';
+import { addsFinding } from '#practice/diagnosis/damage.ts';
+import type { CheckResult } from '#practice/labs/index.ts';
 
 export interface FollowedHints {
-  /** `restarted`: a hint led back to the start of the task. `failed` and `mismatch`: a command or a diff did not work. */
-  outcome: 'solved' | 'restarted' | 'noRepair' | 'loop' | 'failed' | 'mismatch';
+  /**
+   * `restarted`: a hint led back to the start of the task. `failed` and `mismatch`: a command or a diff did not work.
+   * `damage`: a repair added a finding to a check.
+   */
+  outcome: 'solved' | 'restarted' | 'noRepair' | 'loop' | 'failed' | 'mismatch' | 'damage';
   /** One for each round. */
   diagnoses: Diagnosis[];
   /** The number of commands that the hints displayed. An edit counts as one. */
@@ -39,6 +44,11 @@ function rewind({ steps, state }: Work, number: number): Work {
   return { steps: steps.slice(0, number - 1), state: next?.loadBefore() ?? state };
 }
 
+function isWorse(result: CheckResult, earlier: readonly CheckResult[]): boolean {
+  const before = earlier.find(({ id }) => id === result.id);
+  return !before || addsFinding(before, result);
+}
+
 /** The work is not modified. It may have no steps, if only its state is known. */
 export function followHints(
   task: DiagnosedTask,
@@ -51,10 +61,12 @@ export function followHints(
     const commandCount = diagnoses.flatMap(({ repair }) => repair).filter(({ command }) => command).length;
     return { outcome, diagnoses, commandCount };
   };
+  let repaired: CheckResult[] | undefined;
   // Each round gains a check, before and after a retry.
   for (let work = from; diagnoses.length <= 2 * task.lab.checks.length + 1; ) {
     const results = listFailures(task, forkCluster(work.state));
     if (results.length === 0) return end('solved');
+    if (repaired && results.some((result) => isWorse(result, repaired ?? []))) return end('damage');
     const { diagnosis } = diagnose(task, work, results, { maxWork, solution, includesStart: true });
     if (diagnosis) diagnoses.push(diagnosis);
     if (!diagnosis?.repair[0]) return end('noRepair');
@@ -62,7 +74,7 @@ export function followHints(
     if (retry !== undefined && retry <= 1) return end('restarted');
     const next = retry === undefined ? typeSteps(task, work, diagnosis.repair) : rewind(work, retry);
     if (typeof next === 'string') return end(next);
-    work = next;
+    [work, repaired] = [next, retry === undefined ? results : undefined];
   }
   return end('loop');
 }

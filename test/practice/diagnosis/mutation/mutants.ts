@@ -1,20 +1,22 @@
 // The mutation test: injects one known mistake and harmless noise into a passing script, diagnoses it, and types the
 // displayed hints until the task is solved.
-import { readLabs } from '#app/content/labs.ts';
+import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { type FollowedHints, followHints } from './follow.ts';
 import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
-import { selectEffectiveLines } from '#practice/diagnosis/lines.ts';
+import { listStateDifferences } from '#practice/diagnosis/compare/index.ts';
+import { isWait, selectEffectiveLines } from '#practice/diagnosis/lines.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
 import { forkCluster, recordLines, recordReference, type ScriptRun, splitScript } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask } from '#practice/diagnosis/types.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
+import { createIncidentWith, prepareIncident } from '../../labs/incidents/proof.ts';
 import { prepareLabCached } from '../../labs/learner.ts';
-import { listMutations, type Mutation } from './mutations.ts';
+import { combineMutations, listCopies, listMutations, listSecondValues, type Mutation } from './mutations.ts';
 import { addNoise, freePrefix, noisePrefix, renameFreeNames, respell, type ScriptLine } from './noise.ts';
 import { Choices } from './random.ts';
 
@@ -26,8 +28,13 @@ export interface MutantResult {
   command: 'accepted' | 'failed' | 'omitted';
   /** Whether the first command that is named is the changed one, or one that reads its file. */
   isBlameRight: boolean;
-  /** A stray command or object or a free name was named as the mistake, or correct work was called a mistake. */
+  /**
+   * A stray command or object or a free name was named as the mistake, correct work was called a mistake, or a second
+   * mistake was announced that does not exist.
+   */
   accusesNoise: boolean;
+  /** Set if the hints have named a second mistake: whether the first diagnosis said that there is more. */
+  announcesOther?: boolean;
   outcome: FollowedHints['outcome'];
   needsRetry: boolean;
   script: string[];
@@ -51,7 +58,7 @@ const play = (task: DiagnosedTask, lines: readonly ScriptLine[]): ScriptRun =>
   );
 
 /** Returns undefined if the noise is not harmless in this task. */
-function drawPassingScript(task: DiagnosedTask, choices: Choices): ScriptLine[] | undefined {
+function drawPassingScript(task: DiagnosedTask, choices: Choices): { lines: ScriptLine[]; run: ScriptRun } | undefined {
   const { lab } = task;
   const [other] = choices.shuffle(Object.values(lab.also).filter((text) => !text.includes('# Proof only:')));
   const all = splitScript(other && choices.oneIn(2) ? other : lab.solution);
@@ -64,10 +71,11 @@ function drawPassingScript(task: DiagnosedTask, choices: Choices): ScriptLine[] 
     renamed.map((line) => respell(line, choices)),
     choices,
   );
-  return listFailures(task, forkCluster(play(task, lines).state)).length === 0 ? lines : undefined;
+  const run = play(task, lines);
+  return listFailures(task, forkCluster(run.state)).length === 0 ? { lines, run } : undefined;
 }
 
-function isCulprit({ lines, index = -1 }: Mutation, named: number): boolean {
+function isCulprit(lines: readonly ScriptLine[], index: number, named: number): boolean {
   const files = lines[index]?.text.match(/[\w-]+\.(ya?ml|json|conf|crt|csr|key|db|sh)\b/g) ?? [];
   const line = lines[named]?.text ?? '';
   const reads = (file: string): boolean => line.includes(file) || / -k |kustomize/.test(line);
@@ -81,17 +89,20 @@ function judge(
   { steps }: ScriptRun,
   { diagnoses, outcome }: FollowedHints,
 ): Omit<MutantResult, 'seed' | 'task'> {
-  const { kind, description, lines, index } = mutation;
+  const { kind, description, lines, index, otherIndex } = mutation;
   const words = loadTranslations('en');
   const [first] = diagnoses;
   const text = formatPhrases(first?.what ?? [], words);
   const named = (first?.command ?? 0) - 1;
   const accusesPrefix = kind === 'prefix' && first !== undefined && first.kind !== 'unfinished';
+  const inventsOther = otherIndex === undefined && !!first?.others;
   return {
     mutation: `${kind}: ${description}`,
     command: index === undefined ? 'omitted' : steps[index]?.hasFailed ? 'failed' : 'accepted',
-    isBlameRight: index !== undefined && isCulprit(mutation, named),
-    accusesNoise: accusesPrefix || lines[named]?.isNoise === true || accusedName.test(text),
+    isBlameRight: [index, otherIndex].some((each) => each !== undefined && isCulprit(lines, each, named)),
+    ...(otherIndex !== undefined &&
+      diagnoses[1]?.kind === 'mistake' && { announcesOther: !!(first?.others || first?.unexplained) }),
+    accusesNoise: accusesPrefix || inventsOther || lines[named]?.isNoise === true || accusedName.test(text),
     outcome,
     needsRetry: diagnoses.some(({ repair }) => repair[0]?.retry !== undefined),
     script: steps.map(({ line, hasFailed }, i) => `${i + 1}${i === index ? '*' : ''}${hasFailed ? '!' : ''} ${line}`),
@@ -102,26 +113,71 @@ function judge(
   };
 }
 
-/** A seed draws a task, a route through it, noise, and mutations of several kinds. Those that still pass are left out. */
-export function runMutants(seed: number, onlyKind?: string): MutantResult[] {
+function followMutants(seed: number, task: DiagnosedTask, mutations: readonly Mutation[]): MutantResult[] {
+  if (mutations.length === 0) return [];
+  const { lab } = task;
+  const options = {
+    maxWork: maxDiagnosisWork.patient,
+    solution: recordReference(task, lab.incident ? '' : lab.solution),
+  };
+  return mutations.flatMap((mutation) => {
+    const work = play(task, mutation.lines);
+    // A rejected value leaves an incident as it was, and its hints then follow the fault.
+    if (lab.incident && work.steps[mutation.index ?? 0]?.effects?.error) return [];
+    const followed = followHints(task, work, options);
+    const isHarmless = followed.outcome === 'solved' && followed.diagnoses.length === 0;
+    return isHarmless ? [] : { seed, task: lab.id, ...judge(mutation, work, followed) };
+  });
+}
+
+function runInTask(seed: number, isSelected: (mutation: Mutation) => boolean): MutantResult[] {
   const choices = new Choices(seed);
   const lab = drawLab(seed, choices);
   const { state: start, before } = prepareLabCached(lab);
   const task = { lab, before, start };
-  const lines = drawPassingScript(task, choices);
-  if (!lines) return [];
-  const byKind = new Map(choices.shuffle(listMutations(lab, lines)).map((mutation) => [mutation.kind, mutation]));
-  const options = { maxWork: maxDiagnosisWork.patient, solution: recordReference(task, lab.solution) };
-  return choices
-    .shuffle([...byKind.values()])
-    .slice(0, mutantsPerSeed)
-    .filter(({ kind }) => kind === (onlyKind ?? kind))
-    .flatMap((mutation) => {
-      const work = play(task, mutation.lines);
-      const followed = followHints(task, work, options);
-      const isHarmless = followed.outcome === 'solved' && followed.diagnoses.length === 0;
-      return isHarmless ? [] : { seed, task: lab.id, ...judge(mutation, work, followed) };
-    });
+  const passing = drawPassingScript(task, choices);
+  if (!passing) return [];
+  const { lines, run } = passing;
+  const all = choices.shuffle(listMutations(lab, lines));
+  const byKind = new Map(all.map((mutation) => [mutation.kind, mutation]));
+  const mutations = [
+    ...choices.shuffle([...byKind.values()]).slice(0, mutantsPerSeed),
+    ...choices.shuffle(listCopies(lines, run)).slice(0, 1),
+    ...(choices.oneIn(2) ? combineMutations(all, lines) : []),
+  ];
+  return followMutants(seed, task, mutations.filter(isSelected));
+}
+
+/** Takes the first fault whose repair writes a value. */
+function runInIncident(seed: number): MutantResult[] {
+  const choices = new Choices(seed);
+  const [fault] = choices
+    .shuffle(readIncidentCatalog().faults)
+    .filter(({ repair }) => /\b(patch|sed|set) /.test(repair));
+  if (!fault) return [];
+  const lab = createIncidentWith(fault.id, seed);
+  const { state: start, before } = prepareIncident(lab);
+  const task = { lab, before, start };
+  const { steps, state } = recordReference(task, lab.solution);
+  const script = steps.filter(({ line, effects }) => effects && !isWait(line)).map(({ line }) => line);
+  const lines = [`kubectl create configmap ${noisePrefix}notes`, ...script, 'sleep 45'].map((text) => ({
+    text,
+    isNoise: !script.includes(text),
+  }));
+  const mutations = listSecondValues(lines, listStateDifferences(task, start, state));
+  return followMutants(seed, task, choices.shuffle(mutations).slice(0, 1)).map((each) => ({ ...each, task: fault.id }));
+}
+
+/**
+ * A seed draws a task, a route through it, noise, and mutations of several kinds. Those that still pass are left out.
+ * Every fourth seed also draws an incident.
+ */
+export function runMutants(seed: number, onlyKind?: string): MutantResult[] {
+  const hasIncident = onlyKind ? onlyKind === 'secondValue' : seed % 4 === 0;
+  return [
+    ...(onlyKind === 'secondValue' ? [] : runInTask(seed, ({ kind }) => kind === (onlyKind ?? kind))),
+    ...(hasIncident ? runInIncident(seed) : []),
+  ];
 }
 
 export const isDeadEnd = ({ outcome }: MutantResult): boolean => outcome !== 'solved' && outcome !== 'restarted';
@@ -135,6 +191,8 @@ export function summarizeMutants(results: readonly MutantResult[]): Record<strin
     'Noise accused': count(({ accusesNoise }) => accusesNoise),
     'Dead ends': count(isDeadEnd),
     'Diffs that do not apply': count(({ outcome }) => outcome === 'mismatch'),
+    'Repairs that add a finding': count(({ outcome }) => outcome === 'damage'),
+    'Second mistakes announced': `${count(({ announcesOther }) => announcesOther === true)} of ${count((each) => 'announcesOther' in each)}`,
     'Solved only by a retry': count(({ needsRetry }) => needsRetry),
     'Right command, if accepted': countRight('accepted'),
     'Right command, if it failed': countRight('failed'),

@@ -3,12 +3,18 @@ import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { isShellSetup } from '#practice/diagnosis/lines.ts';
 import type { ScriptLine } from './noise.ts';
+import { type Difference, isPart } from '#practice/diagnosis/compare/difference.ts';
+import { listScalars, subtract } from '#practice/diagnosis/compare/values.ts';
+import type { ScriptRun } from '#practice/diagnosis/scripts.ts';
+import { asWholeValue, hasValue } from '#practice/diagnosis/words.ts';
 
 export interface Mutation {
   kind: string;
   lines: ScriptLine[];
   /** The index of the changed line. Undefined if lines were only left out. */
   index?: number;
+  /** The index of another line with a mistake of its own. */
+  otherIndex?: number;
   description: string;
 }
 
@@ -91,5 +97,56 @@ export function listMutations(lab: Lab, lines: readonly ScriptLine[]): Mutation[
       ...(changes.length > 1 ? [{ kind: 'missingCommand', lines: script.toSpliced(index, 1), description }] : []),
       ...(n > 0 ? [{ kind: 'prefix', lines: [...script.slice(0, index), ...script.slice(-1)], description }] : []),
     ];
+  });
+}
+
+/** Leaves a backup next to a file before a line edits it. `run` is that of `lines`. */
+export function listCopies(lines: readonly ScriptLine[], { steps }: ScriptRun): Mutation[] {
+  return steps.flatMap(({ effects }, index) =>
+    (effects?.programs ?? []).flatMap(({ host, filesEdited = [] }) =>
+      filesEdited.map((path) => {
+        const text = `ssh ${host} sudo cp ${path} ${path}.bak`;
+        return { kind: 'copy', lines: lines.toSpliced(index, 0, { text }), index, description: text };
+      }),
+    ),
+  );
+}
+
+/** Joins the first mutation that changes a line with the next one that changes another line of the same script. */
+export function combineMutations(mutations: readonly Mutation[], lines: readonly ScriptLine[]): Mutation[] {
+  const changes = mutations.filter((each) => each.index !== undefined && each.lines.length === lines.length);
+  const [first] = changes;
+  const second = changes.find(({ index }) => index !== first?.index);
+  if (!first || second?.index === undefined) return [];
+  return [
+    {
+      ...first,
+      kind: 'twoMistakes',
+      lines: first.lines.with(second.index, second.lines[second.index] as ScriptLine),
+      otherIndex: second.index,
+      description: `${first.description}, and ${second.description}`,
+    },
+  ];
+}
+
+/** Returns the values that a difference writes, and that the faulty place does not have. */
+function listNewValues(difference: Difference): string[] {
+  if (!isPart(difference)) return [];
+  const split = (value: unknown): string[] => listScalars(value ?? []).flatMap((text) => text.split(/[\s=;"]+/));
+  return subtract(split(difference.reference), split(difference.mine)).filter((word) => /^[\w/][\w./-]*$/.test(word));
+}
+
+/** In the repair of an incident, replaces a healthy value with one that is neither the faulty one nor a misspelling. */
+export function listSecondValues(lines: readonly ScriptLine[], repairs: readonly Difference[]): Mutation[] {
+  return [...new Set(repairs.flatMap(listNewValues))].flatMap((value) => {
+    const index = lines.findLastIndex((line) => isChange(line) && hasValue(line.text, value));
+    const text = lines[index]?.text ?? '';
+    const at = [...text.matchAll(new RegExp(asWholeValue(value), 'g'))].at(-1)?.index;
+    if (at === undefined) return [];
+    const wrong = /^\d/.test(value)
+      ? value.replace(/\d+/, (digits) => String((Number(digits) >> 4) + 1))
+      : `${value}-previous`;
+    const changed = { text: text.slice(0, at) + wrong + text.slice(at + value.length) };
+    return { kind: 'secondValue', lines: lines.with(index, changed), index, description: `${value} -> ${wrong}` };
   });
 }
