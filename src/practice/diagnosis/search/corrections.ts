@@ -160,9 +160,9 @@ export function listSlipCorrections({ task, state }: Verifier, written: readonly
   ]);
 }
 
-/** Neither of two swapped values passes alone, so a search that adds one edit at a time finds them late. */
-export const listSwaps = (written: readonly Difference[]): Difference[][] =>
-  written.flatMap((a, i) => written.slice(i + 1).flatMap((b) => (isSwap(a, b) ? [[a, b]] : []))).slice(0, 1);
+/** One of two swapped values can be the default, so it is among all `differences`, and not only the `written` ones. */
+export const listSwaps = (written: readonly Difference[], differences: readonly Difference[]): Difference[][] =>
+  written.flatMap((a) => differences.flatMap((b) => (isSwap(a, b) ? [[a, b]] : []))).slice(0, 1);
 
 /** Puts in the values of the task that the user's work has nowhere. These are guesses, so they come later. */
 export function listTaskCorrections({ task, state }: Verifier, written: readonly Difference[]): PartDifference[][] {

@@ -1,5 +1,6 @@
 // The order in which repairs are proposed: waiting and restarting, the user's own route, the solution's values, and its commands.
 import { deepEqual } from '#lib/json.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import type { BlameContext } from '../blame/index.ts';
 import { type Difference, isPart, isRestart, isSameSubject } from '../compare/difference.ts';
@@ -17,6 +18,7 @@ export interface FoundRepair extends Repair {
 }
 
 const maxOtherRoutes = 3;
+const maxSwapWork = 400_000;
 
 /** The fields of one entry of a list, such as the kind and the namespace of a subject, are corrected together. */
 const entryOf = (edit: Difference): unknown =>
@@ -55,6 +57,13 @@ export class RepairSearch {
         ),
     );
     return this.withEdits(tryCorrections(verifier, corrections, written));
+  }
+
+  /** Two swapped values are almost certainly the mistake, so their proof may outlast the budget of a check. */
+  private swapValues(): FoundRepair | undefined {
+    const verifier = this.verifier.narrow(this.verifier.failed, new WorkBudget(maxSwapWork));
+    const swaps = listSwaps(this.written, this.context.comparison.differences);
+    return this.withEdits(tryWithinBudget(() => tryCorrections(verifier, swaps)));
   }
 
   /** Tries the other correct scripts that are closer to the user's work than the solution is. */
@@ -104,6 +113,8 @@ export class RepairSearch {
   find(): FoundRepair | undefined {
     const { differences, isPending } = this.context.comparison;
     const { hurried, task, state } = this.verifier;
+    const swapped = this.swapValues();
+    if (swapped) return swapped;
     const unedited = this.withEdits(hurried.prove([]) ?? hurried.prove(listStaleReaders(task, state)));
     if (unedited) return unedited;
     // Trials with the many files and objects of a release or a package are slow, and no repair for the user.
@@ -112,7 +123,6 @@ export class RepairSearch {
     );
     return (
       (isToolWork ? this.withCommands() : undefined) ??
-      this.withEdits(tryCorrections(this.verifier, listSwaps(this.written))) ??
       this.correct(listSlipCorrections) ??
       this.withSolutionValues() ??
       this.correct(listTaskCorrections) ??
