@@ -37,8 +37,14 @@ export function listSecrets(task: DiagnosedTask): string[] {
 export function readUntouchedCheck(task: DiagnosedTask): string[] {
   const results = listFailures(task, forkCluster(task.start));
   const concealed = concealChecks(task.lab, results, noChanges);
+  // Every incident has the same titles, so a word in one, such as "name", says nothing about its fault.
+  const hasOwnTitles = task.lab.incident === undefined;
   return listShownResults({ results, ...(concealed && { concealed }) }, loadTranslations('en')).flatMap(
-    ({ title, findings, why = '' }) => [title, ...findings.flatMap(({ expected, found }) => [expected, found]), why],
+    ({ title, findings, why = '' }) => [
+      hasOwnTitles ? title : '',
+      ...findings.flatMap(({ expected, found }) => [expected, found]),
+      why,
+    ],
   );
 }
 
