@@ -1,5 +1,6 @@
 // The order in which repairs are proposed: waiting and restarting, the user's own route, the solution's values, and its commands.
 import { deepEqual } from '#lib/json.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import type { BlameContext } from '../blame/index.ts';
 import { type Difference, isPart, isRestart, isSameSubject } from '../compare/difference.ts';
@@ -7,7 +8,7 @@ import { recordReference } from '../scripts.ts';
 import { type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { isWrittenByTool, listUndoings, type Repair, searchCommands } from './commands.ts';
 import { type Comparison, compareWith } from './comparison.ts';
-import { listSlipCorrections, listTaskCorrections, tryCorrections } from './corrections.ts';
+import { listSlipCorrections, listSwaps, listTaskCorrections, tryCorrections } from './corrections.ts';
 import { searchEdits } from './edits.ts';
 import { listStaleReaders } from './restarts.ts';
 
@@ -17,6 +18,7 @@ export interface FoundRepair extends Repair {
 }
 
 const maxOtherRoutes = 3;
+const maxSwapWork = 400_000;
 
 /** The fields of one entry of a list, such as the kind and the namespace of a subject, are corrected together. */
 const entryOf = (edit: Difference): unknown =>
@@ -54,7 +56,14 @@ export class RepairSearch {
             deepEqual([each.mine, each.reference], [edit.mine, edit.reference]),
         ),
     );
-    return this.withEdits(tryCorrections(verifier, corrections));
+    return this.withEdits(tryCorrections(verifier, corrections, written));
+  }
+
+  /** Two swapped values are almost certainly the mistake, so their proof may outlast the budget of a check. */
+  private swapValues(): FoundRepair | undefined {
+    const verifier = this.verifier.narrow(this.verifier.failed, new WorkBudget(maxSwapWork));
+    const swaps = listSwaps(this.written, this.context.comparison.differences);
+    return this.withEdits(tryWithinBudget(() => tryCorrections(verifier, swaps)));
   }
 
   /** Tries the other correct scripts that are closer to the user's work than the solution is. */
@@ -62,7 +71,7 @@ export class RepairSearch {
     const { task, work, comparison } = this.context;
     const scripts = Object.values(task.lab.also).filter((text) => !text.includes('# Proof only:'));
     for (const script of scripts.slice(0, maxOtherRoutes)) {
-      if (this.verifier.budget.isSpent) break;
+      if (!this.verifier.mayContinue()) break;
       const other = compareWith(task, work.state, this.results, recordReference(task, script));
       const proof = other.differences.length < comparison.differences.length && searchEdits(this.verifier, other);
       if (proof && proof.edits.length <= maxEdits) return this.withEdits(proof, other);
@@ -96,13 +105,16 @@ export class RepairSearch {
   private repairPartly(): FoundRepair | undefined {
     const { verifier, context } = this;
     if (verifier.failed.length < 2) return undefined;
-    return this.withEdits(searchEdits(verifier.narrow(verifier.failed.slice(0, 1)), context.comparison));
+    const found = searchEdits(verifier.narrow(verifier.failed.slice(0, 1)), context.comparison);
+    return this.withEdits(found && verifier.proveGain(found.edits));
   }
 
   /** The repair has no edits and no commands if waiting is enough. */
   find(): FoundRepair | undefined {
     const { differences, isPending } = this.context.comparison;
     const { hurried, task, state } = this.verifier;
+    const swapped = this.swapValues();
+    if (swapped) return swapped;
     const unedited = this.withEdits(hurried.prove([]) ?? hurried.prove(listStaleReaders(task, state)));
     if (unedited) return unedited;
     // Trials with the many files and objects of a release or a package are slow, and no repair for the user.
