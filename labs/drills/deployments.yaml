@@ -155,12 +155,16 @@ drills:
               f.configMap == "__NAME__" && f.prefix == ""))))
             expect: LEVEL and TONE set from ConfigMap __NAME__
             found: 'env(container(object, "app")).map(e, e.name + (has(e.valueFrom) ? " from a reference" : " as a literal value"))'
+          - that: object.spec.template.spec.containers.all(c, c.name == "app" || size(env(c)) + size(envFrom(c)) == 0)
+            expect: no variables in the container log
+            found: 'env(container(object, "log")).map(e, e.name) + envFrom(container(object, "log")).map(f, "all keys of " + f.configMap)'
     solution:
-      - kubectl set env deploy __APP__ -n __SPACE__ --from=cm/__NAME__
+      - kubectl set env deploy __APP__ -n __SPACE__ -c app --from=cm/__NAME__
     also:
       - ['kubectl patch deploy __APP__ -n __SPACE__ -p ''{"spec":{"template":{"spec":{"containers":[{"name":"app","envFrom":[{"configMapRef":{"name":"__NAME__"}}]}]}}}}''']
     wrong:
       - ['kubectl set env deploy __APP__ -n __SPACE__ LEVEL=9 TONE=warm']
+      - ['kubectl set env deploy __APP__ -n __SPACE__ --from=cm/__NAME__']
   - id: dr-set-resources
     skills: [resources, deployments]
     title: set resources

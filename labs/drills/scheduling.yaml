@@ -243,7 +243,11 @@ drills:
         name: __APP__
         conditions:
           - {that: 'object.spec.template.spec.nodeSelector.disk == "__DISK__"', expect: the node selector disk=__DISK__}
+          - that: '!has(object.spec.template.spec.nodeSelector) || object.spec.template.spec.nodeSelector.all(key, key == "disk")'
+            expect: no other key in the node selector
+            found: object.spec.template.spec.nodeSelector
     solution:
       - kubectl patch deploy __APP__ -n __SPACE__ -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"__DISK__"}}}}}'
     wrong:
       - [kubectl label deploy __APP__ -n __SPACE__ disk=__DISK__]
+      - ['kubectl patch deploy __APP__ -n __SPACE__ -p ''{"spec":{"template":{"spec":{"nodeSelector":{"disktype":"__DISK__","disk":"__DISK__"}}}}}''']

@@ -134,7 +134,9 @@ export function renderCorrection(result: DrillResult, style: TextStyle): string[
   const pair = pairFileLines(result);
   const isEdited = right.some(({ diff }) => diff);
   const unmark = (line: SolutionLine): SolutionLine => (pair || isEdited ? { ...line, marks: [] } : line);
-  const commands = wrong.slice(0, pair ? 1 : maxWrongLines).flatMap((line) => renderWrong(unmark(line)));
+  // A later line can be right, and fail only because the first mistake is still in place.
+  const shown = wrong.filter(({ text }, index) => index === 0 || !right.some((line) => line.text === text));
+  const commands = shown.slice(0, pair ? 1 : maxWrongLines).flatMap((line) => renderWrong(unmark(line)));
   if (!pair) return [...commands, ...renderRightLines(right.map(unmark), style)];
   return [...commands, ...pair[0].flatMap((line) => renderWrong(line, ' ')), ...renderRightLines(pair[1], style)];
 }

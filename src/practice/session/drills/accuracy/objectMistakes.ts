@@ -3,6 +3,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { WriteRequest } from '#lib/effects.ts';
+import { deepEqual } from '#lib/json.ts';
 import { isReleaseRecord, toWritten } from '../../../diagnosis/compare/objects.ts';
 import { compareValues, listScalars } from '../../../diagnosis/compare/values.ts';
 import { parseDocuments } from '../../../diagnosis/files.ts';
@@ -45,6 +46,7 @@ function findMisplacedObject(task: DrillTask, write: WriteRequest, created: Kube
     const differences = compareValues(toWritten(created), toWritten(findObject(right.state, each)));
     if (differences.every(({ mine }) => listScalars(mine).includes(created.metadata.name))) return true;
     if (findObject(task.start, each)) return false;
+    if (created.data && deepEqual(created.data, findObject(right.state, each)?.data)) return true;
     const wanted = listNamedValues(findObject(right.state, each));
     const isSamePlace = each.namespace === write.namespace && write.namespace !== 'default';
     return isSamePlace || listNamedValues(created).some((value) => wanted.includes(value));
