@@ -35,7 +35,7 @@ task: |
 hints:
   - '`kubectl debug` adds an ephemeral container to a running Pod. `--target` shares the process namespace of another container.'
   - The ephemeral container has its own file system. The files of another process are available under `/proc/PID/root`.
-  - Run `kubectl debug __POD__ -n arcade -it --image=busybox:1.37 --target=app`, and then `cat /proc/1/root/run/app/session-id`.
+  - Run `kubectl debug __POD__ -n arcade -it --image=busybox:1.37 --target=app --profile=general`, and then `cat /proc/1/root/run/app/session-id`.
 prepare:
   - kubectl apply -f arcade.yaml
   # The ID is written while the init container runs, so that it is not in the Pod's spec.
@@ -86,3 +86,6 @@ explanation: |
   An ephemeral container brings its own tools into a running Pod, and has its own file system. It cannot be changed or
   removed, but you can add another one. `kubectl debug --copy-to` creates a new Pod instead, which does not have the
   state of the original.
+
+  Following `/proc/PID/root` requires the user of that process, or the capability `SYS_PTRACE`. `--profile=general` adds
+  it. With the profile `legacy`, the default of older kubectl versions, the result is `Permission denied`.

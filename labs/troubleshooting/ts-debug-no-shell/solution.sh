@@ -5,8 +5,9 @@ kubectl exec __POD__ -n arcade -c app -- cat /run/app/session-id 2>&1
 
 # Add an ephemeral container
 # `--target` joins the process namespace of `app`, and `-c` names the new container.
+# The profile `general` lets it read the files of another user's process.
 #docs Debugging with an ephemeral debug container
-kubectl debug __POD__ -n arcade --image=busybox:1.37 --target=app -c inspector -- sleep 3600 2>&1
+kubectl debug __POD__ -n arcade --image=busybox:1.37 --target=app --profile=general -c inspector -- sleep 3600 2>&1
 
 # Find the application's process
 # It is PID 1, so `/proc/1/root` leads to its file system.

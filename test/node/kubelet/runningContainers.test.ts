@@ -106,6 +106,25 @@ describe('through the API server', () => {
   });
 });
 
+test("debug --target reads the files of another user's process only with SYS_PTRACE or as that user", () => {
+  const { type, pass } = createKubectlTerminal();
+  type('run web --image=nginxinc/nginx-unprivileged:1.29');
+  pass(10);
+  type('debug web --image=busybox --target=web -c general --profile=general -- sleep 600');
+  type('debug web --image=busybox --target=web -c legacy --profile=legacy -- sleep 600');
+  type('debug web --image=nginxinc/nginx-unprivileged:1.29 --target=web -c same --profile=legacy -- sleep 600');
+  pass(10);
+  const list = 'ls /proc/1/root/etc/nginx/conf.d';
+  const failure = 'Permission denied\ncommand terminated with exit code 1\n[1]\n';
+  expect(type(`exec web -c general -- ${list}`)).toBe('default.conf\n');
+  expect(type(`exec web -c same -- ${list}`)).toBe('default.conf\n');
+  expect(type(`exec web -c legacy -- ${list}`)).toBe(`ls: /proc/1/root/etc/nginx/conf.d: ${failure}`);
+  expect(type('exec web -c legacy -- cat /proc/1/root/etc/passwd')).toBe(
+    `cat: can't open '/proc/1/root/etc/passwd': ${failure}`,
+  );
+  expect(type('exec web -c legacy -- test -e /proc/1/root/etc')).toBe('command terminated with exit code 1\n[1]\n');
+});
+
 test("debug --target shows the target's environment and files in /proc", () => {
   const { type, apply, pass } = createKubectlTerminal();
   type('create configmap settings --from-literal=app.conf=verbose');

@@ -264,6 +264,16 @@ function listDirectory(
       listDirectory(call, options, below, `${shown.replace(/\/$/, '')}/${name}`, true, false);
 }
 
+/** A broken symbolic link is listed itself. */
+function statOperand({ shell }: CommandCall, path: string, follow: boolean): FileInfo | FileError | undefined {
+  try {
+    return shell.machine.files.stat(path, follow) ?? shell.machine.files.stat(path, false);
+  } catch (error) {
+    if (error instanceof FileError) return error;
+    throw error;
+  }
+}
+
 export const ls = defineSyncTool(
   [
     'a|all',
@@ -315,15 +325,14 @@ export const ls = defineSyncTool(
     'full-time',
   ],
   (call, options) => {
-    const { files } = call.shell.machine;
     const words = options.words.length > 0 ? options.words : ['.'];
     let status = 0;
     const found: LsEntry[] = [];
     for (const name of words) {
       const path = call.shell.resolve(name);
-      const info =
-        files.stat(path, options.has('L') || (!isLong(options) && !options.has('d'))) ?? files.stat(path, false);
-      if (info && !info.directory && name.endsWith('/'))
+      const info = statOperand(call, path, options.has('L') || (!isLong(options) && !options.has('d')));
+      if (info instanceof FileError) status = printToolError(call, `cannot access '${name}': ${info.message}`, 2);
+      else if (info && !info.directory && name.endsWith('/'))
         status = printToolError(call, `cannot access '${name}': Not a directory`, 2);
       else if (info) found.push({ name, path, info });
       else status = printToolError(call, `cannot access '${name}': No such file or directory`, 2);

@@ -2,9 +2,10 @@
 import { textBefore } from '#lib/strings.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type ProcFilesystem, processFileAt, listProcDirectory } from '#linux/host/index.ts';
-import { byteLength, compareFileContents, type FileGrowth, type FileInfo } from '#linux/shell/index.ts';
+import { byteLength, compareFileContents, FileError, type FileGrowth, type FileInfo } from '#linux/shell/index.ts';
 import type { ReplayLog } from '../replayLog.ts';
 import type { FileChange, ContainerProgramMount, ContainerStartContext } from '../program.ts';
+import { hasRootCapability } from '../requirements.ts';
 import { worldWritableDirectories, standardDirectoryPaths } from './directories.ts';
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
@@ -112,6 +113,14 @@ export class ContainerFileTree {
     return other && { files: new ContainerFileTree(other, this.now), path: rest };
   }
 
+  /** Following /proc/PID/root requires the user and group of that process, or CAP_SYS_PTRACE; see proc(5). */
+  protected assertTraversable(path: string, follow = true): void {
+    const other = this.inOtherContainer(path);
+    if (!other || (other.path === '/' && !follow) || hasRootCapability(this.start, 'SYS_PTRACE')) return;
+    const [own, target] = [this.start.user, other.files.start.user];
+    if ((own?.uid ?? 0) !== (target?.uid ?? 0) || (own?.gid ?? 0) !== (target?.gid ?? 0)) throw new FileError('EACCES');
+  }
+
   /** Returns the target of a symlink at the top level of such a volume. */
   private linkAt(path: string): string | undefined {
     const mount = this.mountOf(path);
@@ -204,6 +213,7 @@ export class ContainerFileTree {
   }
 
   stat(path: string, follow = true): FileInfo | undefined {
+    this.assertTraversable(path, follow);
     const found = this.entry(path);
     if (!found) return undefined;
     const link = follow ? undefined : (found.link ?? this.linkAt(path));
@@ -246,6 +256,7 @@ export class ContainerFileTree {
   }
 
   names(path: string): string[] | undefined {
+    this.assertTraversable(path);
     return this.replayedLookup(() => (this.peek(path)?.directory ? this.list(path) : undefined));
   }
 

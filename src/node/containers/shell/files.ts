@@ -53,6 +53,7 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
   readonly written: FileChange[] = [];
 
   read(path: string): string {
+    this.assertTraversable(path);
     const found = this.entry(path);
     if (found?.text === undefined) throw new FileError(found ? 'EISDIR' : 'ENOENT');
     if (!this.mayRead(path, found)) throw new FileError('EACCES');
