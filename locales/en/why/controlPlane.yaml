@@ -9,6 +9,8 @@ server: The kubeconfig of {program} names the server {server}.
 listens: The API server listens on {actual}.
 wrongServer: "{program} connects to {server}, but the API server is at {actual}."
 validity: The API server's certificate {path} is not valid at this time.
+etcdValidity: Both sides of a new connection to etcd need a valid certificate, and {program} uses {path}.
+etcdExpired: The certificate {path} of {program} has expired.
 serverExpired: The API server's certificate {path} has expired.
 issuer: The API server presents the certificate {path}, whose issuer {program} does not trust.
 untrustedServer: The CA in the kubeconfig of {program} did not sign the API server's certificate, {path}.

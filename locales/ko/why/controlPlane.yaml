@@ -9,6 +9,8 @@ server: "{program}의 kubeconfig에 지정된 서버는 {server}입니다."
 listens: API 서버는 {actual}에서 수신합니다.
 wrongServer: "{program}은(는) {server}에 연결하지만 API 서버는 {actual}에 있습니다."
 validity: API 서버의 인증서 {path}이(가) 현재 유효하지 않습니다.
+etcdValidity: etcd에 새로 연결하려면 양쪽 모두 유효한 인증서가 필요하며, {program}은(는) {path}을(를) 사용합니다.
+etcdExpired: '{program}의 인증서 {path}이(가) 만료되었습니다.'
 serverExpired: API 서버의 인증서 {path}이(가) 만료되었습니다.
 issuer: API 서버가 제시하는 인증서 {path}의 발급자를 {program}이(가) 신뢰하지 않습니다.
 untrustedServer: "{program}의 kubeconfig에 있는 CA가 API 서버의 인증서 {path}에 서명하지 않았습니다."

@@ -1,8 +1,9 @@
 // Determines whether an API server can use etcd: the address, mutual TLS trust, and whether etcd has a leader.
 import { tryOr } from '#lib/errors.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
-import { hostnameMismatch } from '#lib/pki/certificateVerification.ts';
+import { findExpiryError, hostnameMismatch } from '#lib/pki/certificateVerification.ts';
 import { isSignedByCa } from '#lib/pki/x509.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import type { ProgramCommandLine } from '#kubernetes/client/index.ts';
 import { findCommandLine, findProgramByArgv, type HostState, parseHostsFile, readFile } from '#linux/host/index.ts';
 import { listRunningInstances, type RunningProgram, getProgramCommandLine } from './programs.ts';
@@ -64,19 +65,22 @@ function findHandshakeError(
   etcd: ProgramCommandLine<'etcd'>,
   endpoint: Endpoint,
   listener: Endpoint,
+  connectedAt: Instant,
 ): string | undefined {
   const refused = (reason: string): string => `transport: authentication handshake failed: ${reason}`;
   const isSecure = listener.scheme === 'https';
   if (!usesTls(endpoint, server)) return isSecure ? 'error reading server preface: EOF' : undefined;
   if (!isSecure) return refused('tls: first record does not look like a TLS handshake');
   const certificate = etcd.file('cert-file');
-  const mismatch = certificate === undefined ? undefined : hostnameMismatch(certificate, endpoint.name);
+  const mismatch =
+    certificate && (findExpiryError(certificate, connectedAt) ?? hostnameMismatch(certificate, endpoint.name));
   if (mismatch) return refused(`tls: failed to verify certificate: ${mismatch}`);
   if (!isTrusted(certificate, server.file('etcd-cafile')))
     return refused('tls: failed to verify certificate: x509: certificate signed by unknown authority');
   if (!requiresClientCertificate(etcd)) return undefined;
   const own = server.file('etcd-certfile');
   if (own === undefined) return 'error reading server preface: remote error: tls: certificate required';
+  if (findExpiryError(own, connectedAt)) return refused('remote error: tls: expired certificate');
   return isTrusted(own, etcd.file('trusted-ca-file')) ? undefined : refused('remote error: tls: bad certificate');
 }
 
@@ -104,18 +108,30 @@ interface EtcdLookup {
   error?: EtcdConnectionError;
 }
 
-/** Also works for the command line of an API server that has exited. */
-export function findEtcd(server: RunningProgram, hosts: readonly HostState[]): EtcdLookup {
+const findStartTime = ({ host, arguments: argv }: RunningProgram): Instant | undefined =>
+  findProgramByArgv(host, argv)?.run?.startedAt;
+
+/**
+ * The connection is made when the later of the two programs starts, and outlives their certificates. For the command line
+ * of an API server that has exited, pass the time at which it would start.
+ */
+export function findEtcd(server: RunningProgram, hosts: readonly HostState[], startsAt = 0): EtcdLookup {
   const flags = getProgramCommandLine<'kube-apiserver'>(server);
   const declared = flags.list('etcd-servers');
   const endpoints = declared.map((url) => resolveEndpoint(url, server.host));
   const tried = listRunningInstances('etcd', hosts).flatMap((etcd) => {
     // Without configured addresses, as in the `plain` profile, the API server uses any running etcd.
     if (declared.length === 0) return [{ etcd, error: undefined }];
+    const connectedAt = Math.max(findStartTime(server) ?? startsAt, findStartTime(etcd) ?? 0);
     return endpoints.flatMap((endpoint) => {
       const listener = findListener(endpoint, server, etcd);
       return listener
-        ? [{ etcd, error: findHandshakeError(flags, getProgramCommandLine<'etcd'>(etcd), endpoint, listener) }]
+        ? [
+            {
+              etcd,
+              error: findHandshakeError(flags, getProgramCommandLine<'etcd'>(etcd), endpoint, listener, connectedAt),
+            },
+          ]
         : [];
     });
   });

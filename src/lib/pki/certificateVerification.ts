@@ -30,6 +30,14 @@ function findValidityError(
   );
 }
 
+/** Go's error if a PEM certificate had expired at a time. One that cannot be parsed fails the signature check instead. */
+export function findExpiryError(pem: string, at: number): string | undefined {
+  const certificate = tryOr(() => parseCertificate(pem), undefined);
+  return certificate && at > parseTime(certificate.notAfter)
+    ? findValidityError(certificate, at, () => undefined)
+    : undefined;
+}
+
 const matchesHostname = (pattern: string, name: string): boolean =>
   pattern === name || (pattern.startsWith('*.') && pattern.slice(1) === name.slice(name.indexOf('.')));
 

@@ -66,3 +66,24 @@ it('uses the etcd address and CA from its flags', () =>
       'ok',
     ],
   ));
+
+it.each([
+  ['apiserver-etcd-client', 'remote error: tls: expired certificate'],
+  ['etcd-server', 'tls: failed to verify certificate: x509: certificate has expired'],
+])('keeps its connection when %s expires, but cannot connect after a restart', (name, error) => {
+  const restart = `mv ${manifests}/kube-apiserver.yaml /root; sleep 30; mv /root/kube-apiserver.yaml ${manifests}; sleep 30`;
+  const renew = `kubeadm certs renew ${name}`;
+  return expectScreens(
+    [
+      "echo '{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, certificateValidityPeriod: 5m}' > short.yaml",
+      '',
+    ],
+    [`${renew} --config short.yaml > /dev/null 2>&1; ${restart}`, ''],
+    ['sleep 400; kubectl get --raw /livez', 'ok'],
+    [`${restart}; crictl logs ${newest('Exited')} 2>&1 | grep -o '${error}' | sort -u`, `${error}\n`],
+    [
+      `sed -i s/5m/1h/ short.yaml; ${renew} --config short.yaml > /dev/null 2>&1; ${restart}; kubectl get --raw /livez`,
+      'ok',
+    ],
+  );
+});

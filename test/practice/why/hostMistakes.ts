@@ -81,6 +81,15 @@ export const hostMistakes: Readonly<Record<string, readonly [setup: string, comm
   'a wrong etcd client certificate': [
     editManifest('kube-apiserver', 's/apiserver-etcd-client/apiserver-kubelet-client/'),
   ],
+  'an expired etcd client certificate': [
+    onHost(
+      'controlplane',
+      `echo '{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, certificateValidityPeriod: 1m}' > short.yaml
+kubeadm certs renew apiserver-etcd-client --config short.yaml
+sleep 90
+crictl stop $(crictl ps -q --name kube-apiserver)`,
+    ),
+  ],
   'no etcd client certificate': [editManifest('kube-apiserver', '/--etcd-\\(cert\\|key\\)file/d')],
   'etcd without the host network': [editManifest('etcd', '/hostNetwork/d')],
   'no anonymous requests': [editManifest('kube-apiserver', 's/--allow-privileged=true/--anonymous-auth=false/')],

@@ -64,9 +64,21 @@ function explainSignature(certificate: FileFlag, authority: FileFlag): Answer {
   };
 }
 
+function explainExpiry({ program, running, flag }: FileFlag): Answer {
+  const params = { program, path: parseArgvFlags(running.arguments).get(flag) ?? '<none>' };
+  const { name: host } = running.host;
+  const command = `sudo openssl x509 -in ${params.path} -noout -dates`;
+  return {
+    steps: [step(sentence('controlPlane.etcdValidity', params), command, /notAfter/, host)],
+    cause: { text: sentence('controlPlane.etcdExpired', params), where: [{ host, path: params.path }] },
+  };
+}
+
 function explainError(server: RunningProgram, etcd: RunningProgram, error: string): Answer {
   const ofServer = (flag: string): FileFlag => ({ program: 'kube-apiserver', running: server, flag });
   const ofEtcd = (flag: string): FileFlag => ({ program: 'etcd', running: etcd, flag });
+  if (error.includes('has expired')) return explainExpiry(ofEtcd('cert-file'));
+  if (error.includes('expired certificate')) return explainExpiry(ofServer('etcd-certfile'));
   if (error.includes('unknown authority')) return explainSignature(ofEtcd('cert-file'), ofServer('etcd-cafile'));
   if (/bad certificate|certificate required/.test(error))
     return explainSignature(ofServer('etcd-certfile'), ofEtcd('trusted-ca-file'));
@@ -99,7 +111,7 @@ const usesHostNetwork = ({ host, arguments: argv }: RunningProgram): boolean =>
 export function explainEtcdConnection(server: RunningProgram, { cluster }: WhyContext): Answer | undefined {
   const { hosts } = cluster.state;
   const { host } = server;
-  const { error, etcd: connected } = findEtcd(server, hosts);
+  const { error, etcd: connected } = findEtcd(server, hosts, cluster.now);
   const members = listRunningInstances('etcd', hosts);
   if (connected?.host.leaderless) {
     const down = hosts.find(
