@@ -104,7 +104,7 @@ steps:
     title: Fix the flag
     text: >-
       The correct name is `--authorization-mode`. Fix the API server's manifest, and wait until the API server runs.
-      That is quick here, but takes about 25 seconds in a test, an exam or a real cluster.
+      That is quick here, but takes up to a minute in a test, an exam or a real cluster.
     host: controlplane
     hints:
       - Run `sudo vim /etc/kubernetes/manifests/kube-apiserver.yaml`.

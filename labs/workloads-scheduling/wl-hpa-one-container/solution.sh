@@ -23,7 +23,7 @@ spec:
         periodSeconds: 60
     scaleDown:
       selectPolicy: Disabled
-' | kubectl apply -f -
+' | kubectl apply -n __NS__ -f -
 
 # Verify that the metric has a value, and check the behavior
 sleep 60

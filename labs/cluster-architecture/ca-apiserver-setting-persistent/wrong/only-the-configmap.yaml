@@ -2,5 +2,5 @@ description: You changed only the kubeadm ConfigMap, so the running API server k
 replace:
   - from: |
       ssh controlplane "sudo sed -i 's/^    - --service-cluster-ip-range.*/&\n    - --service-node-port-range=30000-__LAST__/' /etc/kubernetes/manifests/kube-apiserver.yaml"
-      sleep 40
+      sleep 60
     to: ""

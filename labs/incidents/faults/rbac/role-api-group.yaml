@@ -17,7 +17,7 @@ evidence:
 investigation: |
   # Read the log of the Job
   # The error names the verb, the resource and the API group.
-  kubectl logs job/trial -n __NS__ --tail=5 2>&1
+  kubectl logs job/trial -n __NS__ 2>&1
   #> cannot list resource \S+ in API group \S+
 
   # Compare the Role with the error

@@ -17,7 +17,7 @@ evidence:
 investigation: |
   # Read the log of the Job
   # The error names the verb and the resource.
-  kubectl logs job/trial -n __NS__ --tail=5 2>&1
+  kubectl logs job/trial -n __NS__ 2>&1
   #> cannot list resource \S+
 
   # Compare the Role with the error
