@@ -664,7 +664,7 @@ walkthrough:
   ownShell: Type the lines after base$ in `cka-lab shell`, with or without --simulated. A line with "cka-lab ssh" needs the simulated host.
   docs: 'On {site}, search for "{search}", and open "{title}".'
   docsSection: 'On {site}, search for "{search}", open "{title}", and go to "{section}".'
-  apiServerOutage: In a test, an exam or a real cluster, the API server is down for about 25 seconds after this edit.
+  apiServerOutage: In a test, an exam or a real cluster, the API server is down for up to a minute after this edit.
   docsSamePage: 'On the same page, also see "{section}".'
   wait:
     one: Wait about {count} second.
@@ -983,7 +983,7 @@ actions:
       help: 'Filter by difficulty: `easy`, `exam`, or `hard`'
     state:
       label: State
-      help: 'Filter by state: `new`, `open`, `tried`, `solved`, or `due` for review'
+      help: 'Filter by state: `new`, `open`, `tried`, `solved`, `due` for review, or `passed` on a real cluster'
     stop:
       label: End lab
       help: End the current lab
@@ -1500,6 +1500,7 @@ labs:
     tried: tried
     solved: solved
     due: due
+    passed: passed
   tries: tried {count}x
   solvedCount: '{count} solved'
   levels:

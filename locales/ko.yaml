@@ -618,7 +618,7 @@ walkthrough:
   ownShell: base$ 뒤의 명령은 `cka-lab shell`에서 입력하세요. --simulated 옵션은 있어도 없어도 됩니다. "cka-lab ssh"가 붙은 명령은 시뮬레이션 호스트가 필요합니다.
   docs: '{site}에서 "{search}" 키워드로 검색하고 "{title}" 문서를 여세요.'
   docsSection: '{site}에서 "{search}" 키워드로 검색하고 "{title}" 문서의 "{section}" 절로 이동하세요.'
-  apiServerOutage: 테스트, 시험, 실제 클러스터에서는 이렇게 수정한 뒤 API 서버가 약 25초 동안 응답하지 않습니다.
+  apiServerOutage: 테스트, 시험, 실제 클러스터에서는 이렇게 수정한 뒤 API 서버가 최대 1분 동안 응답하지 않습니다.
   docsSamePage: '같은 문서의 "{section}" 절도 참고하세요.'
   wait:
     other: 약 {count}초 기다리세요.
@@ -927,7 +927,7 @@ actions:
       help: '난이도로 필터링: 쉬움, 실전, 어려움'
     state:
       label: 상태
-      help: '상태로 필터링: 새 랩, 진행 중, 시도함, 해결, 복습'
+      help: '상태로 필터링: 새 랩, 진행 중, 시도함, 해결, 복습, 실제 클러스터에서 통과'
     stop:
       label: 랩 끝내기
       help: 진행 중인 랩을 끝냅니다
@@ -1428,6 +1428,7 @@ labs:
     tried: 시도함
     solved: 해결
     due: 복습
+    passed: 통과
   tries: '{count}회 시도'
   solvedCount: '{count}개 해결'
   levels:

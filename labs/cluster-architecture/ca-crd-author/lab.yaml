@@ -130,6 +130,16 @@ checks:
       - that: objects.exists(b, b.metadata.name == "probe-1" && b.?status.?lit.orValue(false) == true && b.?status.?seen.?by.orValue("") == "a ship")
         expect: all status fields preserved
         found: '"status fields that are not in the schema are pruned"'
+    onRealCluster:
+      title: The schema does not prune the status
+      resource: customresourcedefinitions.apiextensions.k8s.io
+      name: beacons.coast.example.com
+      conditions:
+        - that: >-
+            object.spec.versions.filter(v, v.name == "v1").map(v, v.schema.openAPIV3Schema).all(root,
+            [root.?properties.?status.orValue(root)].all(s, s[?"x-kubernetes-preserve-unknown-fields"].orValue(false) || has(s.additionalProperties)))
+          expect: all status fields preserved
+          found: '"status fields that are not in the schema are pruned"'
   - id: refused
     kind: host
     title: Invalid Beacons are rejected
@@ -149,6 +159,28 @@ checks:
       - that: definition.status == 0 && accepted.stdout == ""
         expect: a schema that rejects every Beacon without a valid color, or with a range outside 1 to __MOST__
         found: 'definition.status != 0 ? "version v1 of the CRD is not served" : "it does not reject a Beacon with " + accepted.stdout.split("\n")[0]'
+    onRealCluster:
+      title: The schema restricts the color and the range
+      resource: customresourcedefinitions.apiextensions.k8s.io
+      name: beacons.coast.example.com
+      # A schema with one of the listed keywords can meet the task in other ways, which only a request can test.
+      conditions:
+        - that: >-
+            object.spec.versions.filter(v, v.name == "v1").map(v, v.schema.openAPIV3Schema).all(root,
+            [root.?properties.?spec.orValue({})].all(spec, [spec.?properties.?color.orValue({})].all(color,
+            [root, spec, color].exists(s, s.exists(k, k in ["x-kubernetes-validations", "allOf", "anyOf", "oneOf", "not", "default"])) ||
+            "spec" in root.?required.orValue([]) && "color" in spec.?required.orValue([]) &&
+            (has(color.pattern) || color.?enum.orValue([]).sort() == ["__COLOR__", "green", "white"].sort()))))
+          expect: a schema that requires spec and a valid color
+          found: '"spec or spec.color is optional, or the color can have other values"'
+        - that: >-
+            object.spec.versions.filter(v, v.name == "v1").map(v, v.schema.openAPIV3Schema).all(root,
+            [root.?properties.?spec.orValue({})].all(spec, [spec.?properties.?range.orValue({})].all(range,
+            [root, spec, range].exists(s, s.exists(k, k in ["x-kubernetes-validations", "allOf", "anyOf", "oneOf", "not", "enum"])) ||
+            double(range.?minimum.orValue(-1)) == (range.?exclusiveMinimum.orValue(false) ? 0.0 : 1.0) &&
+            double(range.?maximum.orValue(-1)) == double(__MOST__) + (range.?exclusiveMaximum.orValue(false) ? 1.0 : 0.0))))
+          expect: a schema that limits the range to 1 to __MOST__
+          found: '"a bound is missing or different"'
   - id: beacon
     kind: object
     title: The Beacon exists with the required values

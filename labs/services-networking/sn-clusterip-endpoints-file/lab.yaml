@@ -62,6 +62,15 @@ checks:
     tries:
       - from: {namespace: default}
         to: {host: __APP__.gallery, port: __PORT__, status: 200, body: tiles of __APP__}
+    onRealCluster:
+      title: The Service has a cluster IP
+      resource: services
+      namespace: gallery
+      name: __APP__
+      conditions:
+        - that: object.spec.?clusterIP.orValue("None") != "None"
+          expect: a cluster IP, at which the port is translated
+          found: '"a Service without a cluster IP"'
   - id: members
     kind: object
     title: The Service selects all Pods labeled app=__APP__

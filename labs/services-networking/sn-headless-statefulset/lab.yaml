@@ -81,6 +81,15 @@ checks:
       pods: {resource: pods, namespace: __NS__, selector: part=__PART__}
     lookups:
       - {from: {namespace: default}, name: __SET__.__NS__, addresses: 'pods.map(p, p.status.podIP)'}
+    onRealCluster:
+      title: The Service selects only the Pods of the StatefulSet
+      resource: endpointslices.discovery.k8s.io
+      namespace: __NS__
+      selector: kubernetes.io/service-name=__SET__
+      within: 30
+      conditions:
+        - that: endpoints(objects).map(e, e.pod).sort() == ["__SET__-0", "__SET__-1", "__SET__-2"]
+          expect: the endpoints __SET__-0, __SET__-1 and __SET__-2
   - id: file
     kind: file
     title: members.txt lists the IP addresses in ordinal order

@@ -51,6 +51,19 @@ checks:
         to: {host: __APP__.__NS__, port: 80, status: 200, body: page of __APP__}
       - from: {namespace: default}
         to: {host: __APP__.__NS__, port: 9100, status: 200, body: figures of __APP__}
+    onRealCluster:
+      title: The Service forwards each port to the right port of the Pods
+      resource: endpointslices.discovery.k8s.io
+      namespace: __NS__
+      selector: kubernetes.io/service-name=__APP__
+      within: 90
+      conditions:
+        - that: endpoints(objects).exists(e, e.ready)
+          expect: a ready endpoint
+          found: '"no ready endpoints"'
+        - that: objects.all(s, s.?ports.orValue([]).all(p, p.?name.orValue("") + " " + string(p.port) in ["page __PAGE__", "figures __FIGURES__"]))
+          expect: page forwarded to port __PAGE__, and figures to port __FIGURES__
+          found: objects.map(s, s.?ports.orValue([]).map(p, p.?name.orValue("unnamed") + " forwarded to " + string(p.port))).flatten()
   - id: ports
     kind: object
     title: There is one internal Service, with two named ports

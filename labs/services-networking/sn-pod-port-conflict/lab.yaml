@@ -70,6 +70,19 @@ checks:
       - from: {namespace: __NS__}
         to: {host: __POD__, port: __PORT__, status: 200, body: __SECOND__ of __POD__}
     within: 90
+    onRealCluster:
+      title: The Service forwards each port to the right port of the Pod
+      resource: endpointslices.discovery.k8s.io
+      namespace: __NS__
+      selector: kubernetes.io/service-name=__POD__
+      within: 90
+      conditions:
+        - that: endpoints(objects).exists(e, e.ready)
+          expect: a ready endpoint
+          found: '"no ready endpoints"'
+        - that: objects.all(s, s.?ports.orValue([]).all(p, p.?name.orValue("") + " " + string(p.port) in ["captain 80", "__SECOND__ __PORT__"]))
+          expect: captain forwarded to port 80, and __SECOND__ to port __PORT__
+          found: objects.map(s, s.?ports.orValue([]).map(p, p.?name.orValue("unnamed") + " forwarded to " + string(p.port))).flatten()
   - id: service
     kind: object
     title: The Service has both named ports

@@ -106,11 +106,18 @@ checks:
       - run: kubectl exec -n __SPACE__ brewer -c tap -- grep -q "batch of __HOPS__" __SCRATCH__/batch.txt
         expect: container tap can read the __SCRATCH__/batch.txt that mash writes
         found: the container is not running, or the file is missing
-    conditions:
+    conditions: &ready
       - that: object.status.containerStatuses.all(c, c.ready) && size(object.status.containerStatuses) == 2
         expect: 2 ready containers
         why: A Pod is ready only when all of its containers keep running.
         found: 'object.status.containerStatuses.map(c, c.name + (c.ready ? " is ready" : " is not ready"))'
+    onRealCluster:
+      title: The Pod is ready
+      resource: pods
+      namespace: __SPACE__
+      name: brewer
+      within: 60
+      conditions: *ready
   - id: files
     kind: converge
     title: /etc/brew contains exactly the three files
@@ -136,7 +143,7 @@ checks:
       - run: kubectl exec -n __SPACE__ brewer -c tap -- sh -c "test ! -e /etc/brew/safe"
         expect: only the key pin from Secret till in /etc/brew
         found: the key safe is also projected
-    conditions:
+    conditions: &files
       - that: object.spec.volumes.exists(v, has(v.projected) && v.projected.sources.exists(s, has(s.downwardAPI) && s.downwardAPI.?items.orValue([]).exists(i, i.?fieldRef.?fieldPath.orValue("") == "metadata.labels")))
         expect: labels provided by the downward API
         found: '"no downward API item for metadata.labels"'
@@ -144,6 +151,12 @@ checks:
         expect: the files labels, pin and recipe.txt
         main: true
         found: object.spec.volumes.filter(v, has(v.projected) && !v.name.startsWith("kube-api-access-")).map(v, v.projected.sources.map(s, s.?configMap.?items.orValue([]) + s.?secret.?items.orValue([]) + s.?downwardAPI.?items.orValue([])).flatten()).flatten().map(i, i.path).sort()
+    onRealCluster:
+      title: The projected volume lists the three files
+      resource: pods
+      namespace: __SPACE__
+      name: brewer
+      conditions: *files
   - id: commands
     kind: object
     title: The commands of the containers are unchanged

@@ -52,6 +52,15 @@ checks:
     tries:
       - from: {namespace: __NS__}
         to: {host: web, port: 80, status: 200, body: __ITEM__}
+    onRealCluster:
+      title: All Deployments are available
+      resource: deployments.apps
+      namespace: __NS__
+      within: 90
+      conditions:
+        - that: '["web", "api", "store"].all(n, objects.exists(d, d.metadata.name == n && rolloutComplete(d)))'
+          expect: only updated and available replicas
+          found: string(objects.filter(d, rolloutComplete(d)).size()) + " of " + string(size(objects)) + " Deployments have them"
   - id: host
     kind: object
     title: api refers to the Service store by name

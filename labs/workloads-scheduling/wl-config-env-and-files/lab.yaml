@@ -116,6 +116,17 @@ checks:
       - that: volumes(object).exists(v, "oven" in v.configMaps)
         expect: a volume for ConfigMap oven
         found: '"no volume references that ConfigMap"'
+    onRealCluster:
+      title: The ConfigMap is mounted
+      resource: deployments.apps
+      namespace: __NS__
+      name: __APP__
+      conditions:
+        - that: >-
+            volumes(object).exists(v, "oven" in v.configMaps && volumeMounts(mainContainer(object, "__APP__")).exists(m,
+            m.name == v.name && (m.mountPath.startsWith("__FOLDER__/") || "__FOLDER__/".startsWith(m.mountPath + "/"))))
+          expect: ConfigMap oven mounted at __FOLDER__
+          found: describeMounts(object)
   - id: pantry
     kind: object
     title: The Secret is mounted as specified

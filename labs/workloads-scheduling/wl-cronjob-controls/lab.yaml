@@ -107,6 +107,23 @@ checks:
         expect: Job __JOB__-now with the CronJob's deadline and retry limit
         main: true
         found: 'object == null ? "no such Job" : "deadline " + string(object.spec.?activeDeadlineSeconds.orValue("unset")) + ", retry limit " + string(object.spec.?backoffLimit.orValue(6))'
+    onRealCluster:
+      title: The manual Job has the settings of the CronJob
+      resource: cronjobs.batch
+      namespace: __NS__
+      name: __JOB__
+      with:
+        jobs: {resource: jobs.batch, namespace: __NS__}
+      # The history limit may already have deleted the Job.
+      conditions:
+        - that: jobs.filter(j, j.metadata.name == "__JOB__-now").all(j, ownedBy(j, "CronJob", "__JOB__"))
+          expect: Job __JOB__-now created from CronJob __JOB__
+          found: '"a Job that the CronJob does not own"'
+        - that: >-
+            jobs.filter(j, j.metadata.name == "__JOB__-now").all(j,
+            j.spec.?activeDeadlineSeconds.orValue(0) == __DEADLINE__ && j.spec.?backoffLimit.orValue(6) == __RETRIES__)
+          expect: Job __JOB__-now with the CronJob's deadline and retry limit
+          found: '"a Job with another deadline or retry limit"'
   - id: rang
     kind: converge
     title: A Job of the CronJob completed

@@ -86,7 +86,7 @@ checks:
       - sleep 60
     within: 30
     hold: 45
-    conditions:
+    conditions: &running
       - that: size(objects) == 2 && objects.all(p, p.status.phase == "Running" && p.status.containerStatuses.all(c, c.ready))
         expect: 2 ready Pods
         found: 'objects.map(p, p.status.phase + (hasCondition(p, "Ready") ? " and ready" : " and not ready"))'
@@ -94,6 +94,13 @@ checks:
         expect: a running sidecar with 0 restarts in each Pod
         main: true
         found: 'objects.map(p, p.status.?initContainerStatuses.orValue([]).filter(c, c.name == "__HELPER__")).map(s, size(s) == 0 ? "no sidecar" : (s[0].?state.?running.hasValue() ? "running" : "not running") + " (restarts: " + string(s[0].restartCount) + ")")'
+    onRealCluster:
+      title: The sidecar is running in both Pods
+      resource: pods
+      namespace: __NS__
+      selector: app=scribe
+      within: 120
+      conditions: *running
   - id: prints
     kind: host
     title: The sidecar streams the log file
@@ -106,6 +113,17 @@ checks:
       - that: log.stdout.contains(" wrote page 5\n")
         expect: the lines of out.log in the log of container __HELPER__
         found: 'log.status != 0 ? "no log, because the container is missing or has not started" : log.stdout == "" ? "an empty log" : "a log that lacks lines of out.log"'
+    onRealCluster:
+      title: The sidecar reads from its volume
+      resource: deployments.apps
+      namespace: __NS__
+      name: scribe
+      conditions:
+        - that: >-
+            allContainers(object).exists(c, c.name == "__HELPER__" && (!commandLine(c).join(" ").contains("__FOLDER__/out.log") ||
+            volumeMounts(c).exists(m, commandLine(c).join(" ").contains(m.mountPath) || has(c.workingDir))))
+          expect: a container __HELPER__ that reads out.log where it mounts the volume
+          found: describeMounts(object)
   - id: scribe-kept
     kind: unchanged
     title: The scribe container is unchanged

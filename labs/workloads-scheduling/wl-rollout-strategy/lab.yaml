@@ -76,6 +76,18 @@ checks:
       - that: size(seen) <= 2
         expect: at most 2 revisions
         found: string(size(seen)) + " revisions"
+    onRealCluster:
+      title: The Deployment has one new ReplicaSet
+      resource: replicasets.apps
+      namespace: __NS__
+      selector: app=__APP__
+      within: 30
+      conditions:
+        - that: objects.exists(s, shortImage(mainContainer(s, "band").image) == "nginx:__VERSION__" && env(mainContainer(s, "band")).exists(e, e.name == "__VARIABLE__"))
+          expect: a revision with the image nginx:__VERSION__ and the variable __VARIABLE__
+          found: '"no such revision"'
+        - that: size(objects) <= 2
+          expect: at most 2 revisions
   - id: never-fewer
     kind: history
     title: All replicas stayed available

@@ -112,6 +112,20 @@ checks:
         expect: at least 3 available replicas
         main: true
         found: 'object == null ? "no Deployment" : string(replicas(object).available) + " available"'
+    onRealCluster:
+      title: The Deployment keeps its history, replica count and strategy
+      resource: deployments.apps
+      namespace: __NS__
+      name: __APP__
+      conditions:
+        - that: object.metadata.?annotations[?"deployment.kubernetes.io/revision"].orValue("1") != "1"
+          expect: the original Deployment
+          found: '"a new Deployment, which has only one revision"'
+        - that: object.spec.replicas == 3
+          expect: 3 replicas
+        - that: string(object.spec.strategy.?rollingUpdate.?maxSurge.orValue("")) == "1" && string(object.spec.strategy.?rollingUpdate.?maxUnavailable.orValue("")) == "0"
+          expect: the original strategy
+          found: '"another strategy"'
 explanation: |
   When a rollout makes no progress for `progressDeadlineSeconds`, the Deployment only reports
   `ProgressDeadlineExceeded`. Kubernetes does not roll it back. The kubelet pulls the image before it resolves

@@ -123,6 +123,27 @@ checks:
       - that: size(ownedPods(object, pods)) == 3
         expect: exactly 3 Pods
         found: string(size(ownedPods(object, pods))) + " Pods"
+    onRealCluster:
+      title: The Pods were replaced, and mount the ConfigMap
+      resource: deployments.apps
+      namespace: __NS__
+      name: __APP__
+      with:
+        pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
+        space: {resource: namespaces, name: __NS__}
+      within: 90
+      conditions:
+        - that: volumes(object).exists(v, "__CONF__" in v.configMaps)
+          expect: a volume for ConfigMap __CONF__
+          found: volumes(object).map(v, v.configMaps).flatten()
+        - that: rolloutComplete(object, 3)
+          expect: 3 updated and available replicas
+        # The setup creates its Pods right after the Namespace.
+        - that: >-
+            ownedPods(object, pods).all(p, containerStatuses(p).exists(s, s.restartCount > 0) ||
+            timestamp(p.metadata.creationTimestamp) > timestamp(space.metadata.creationTimestamp) + duration("5s"))
+          expect: Pods that have loaded the new configuration
+          found: '"a Pod has been running since the start of the lab"'
   - id: deployment-kept
     kind: unchanged
     title: The Deployment's container and volumes are unchanged

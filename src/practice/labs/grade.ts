@@ -8,6 +8,7 @@ import type { CheckSpec, Finding, CheckContext } from './checks/kind.ts';
 import { pollOnCopy, pollTogether } from './checks/polling.ts';
 import { selectReason } from './checks/reasons.ts';
 import type { Lab } from './lab.ts';
+import { canGradeOnRealCluster, selectRealClusterChecks } from './realClusterChecks.ts';
 import { type CheckResult, type LabScore, computeScore } from './score.ts';
 import type { LabSnapshot } from './snapshot.ts';
 import { findLabHost, type LabCluster } from './labCluster.ts';
@@ -62,9 +63,6 @@ const isWaiting = (spec: CheckSpec): boolean => getCheckKind(spec.kind).polling 
 export const isQuickCheck = ({ kind }: CheckSpec): boolean =>
   ['absent', 'authz', 'file', 'object', 'unchanged'].includes(kind);
 
-/** Whether a check can also be graded on a real cluster: it only reads from the API and changes no state. */
-export const canGradeOnRealCluster = (spec: CheckSpec): boolean => getCheckKind(spec.kind).anywhere?.(spec) ?? false;
-
 /** A real cluster: it cannot be copied, and time passes for all checks at once. */
 export interface RealClusterWorld extends LabCluster {
   /** Whether waiting longer may still change the cluster's state. */
@@ -85,7 +83,7 @@ export function gradeOnRealCluster(
     files: lab.files,
     readFile: createCheckFileReader(world, readUserFile),
   };
-  const specs = lab.checks.filter(canGradeOnRealCluster);
+  const { graded: specs, left } = selectRealClusterChecks(lab);
   const titles = specs.filter(isWaiting).map(({ title }) => title);
   if (titles.length > 0) onWaiting(titles);
   const startedAt = world.now;
@@ -99,9 +97,6 @@ export function gradeOnRealCluster(
     spec,
     findings: followed.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context)),
   }));
-  const left = lab.checks
-    .filter((spec) => !canGradeOnRealCluster(spec))
-    .map(({ title, weight }) => ({ title, weight }));
   return computeScore(toCheckResults(found), left);
 }
 

@@ -15,7 +15,6 @@ export {
   gradeLab,
   unopenedScore,
   gradeOnRealCluster,
-  canGradeOnRealCluster,
   isQuickCheck,
   type RealClusterWorld,
 } from './grade.ts';
@@ -64,7 +63,8 @@ export { captureBaselines, captureLabSnapshot } from './captureSnapshot.ts';
 export { createLabMatcher } from './search.ts';
 export { labSchema, resolveCheckAliases } from './schema.ts';
 export { recordInjection } from './incidents/health/baseline.ts';
-export { type CheckResult, maxPointsOf, type LabScore, checkStatusOf } from './score.ts';
+export { selectRealClusterChecks } from './realClusterChecks.ts';
+export { type CheckResult, isSolvingScore, maxPointsOf, type LabScore, checkStatusOf } from './score.ts';
 export type { LabSnapshot } from './snapshot.ts';
 export { loadSkills, type Skill } from './skills.ts';
 export { applyEdit } from './steps/edit.ts';

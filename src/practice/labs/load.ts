@@ -7,7 +7,7 @@ import { checkKinds, getCheckKind } from './checks/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
 import { createTargetResolver } from './checkTargets.ts';
 import { expandDifference } from './difference.ts';
-import { canGradeOnRealCluster } from './grade.ts';
+import { canGradeOnRealCluster, getSubstituteCheck } from './realClusterChecks.ts';
 import type { PlaceholderValues, Lab } from './lab.ts';
 import { defaultsForLab, findMissingKeys, validateNames } from './ownLab.ts';
 import { LabError, PositionedYaml } from './positionedYaml.ts';
@@ -209,7 +209,20 @@ export function validateCheck(
   // An undefined placeholder is reported separately.
   const messages =
     placeholderNamesIn(JSON.stringify(filled)).length > 0 ? [] : getCheckKind(check.kind).validate?.(filled);
-  return [...(messages ?? []).map((message) => ({ path, message })), ...validateExpressions(check, path, drawn)];
+  return [
+    ...(messages ?? []).map((message) => ({ path, message })),
+    ...validateExpressions(check, path, drawn),
+    ...validateSubstitute(check, [...path, 'onRealCluster'], drawn),
+  ];
+}
+
+function validateSubstitute(check: CheckSpec, path: SchemaValuePath, drawn: PlaceholderValues): SchemaViolation[] {
+  const substitute = getSubstituteCheck(check);
+  if (!substitute) return [];
+  if (canGradeOnRealCluster(check))
+    return [{ path, message: 'has no effect, because a real cluster grades this check' }];
+  if (substitute.weight === 0) return [{ path, message: 'requires a weight of at least 2' }];
+  return validateExpressions(substitute, path, drawn);
 }
 
 /** Validates that every CEL expression type-checks and that every condition is boolean. */

@@ -1,5 +1,7 @@
 // The JSON Schema of lab.yaml, used by the loader for validation and by editors for completion. lab.schema.json is
 // generated from it.
+import { conditionsField } from './checks/condition.ts';
+import { targetFields, withField } from './checks/target.ts';
 import { checkKinds } from './checks/index.ts';
 import type { JsonSchema } from './checks/kind.ts';
 import { profileNames } from '#cluster/profiles/names.ts';
@@ -54,6 +56,29 @@ const common: Readonly<Record<string, JsonSchema>> = {
   },
 };
 
+const onRealCluster: JsonSchema = {
+  type: 'object',
+  description:
+    'An object check that a real cluster grades instead, for half of the points. Every right answer must pass it.',
+  properties: {
+    title: stringField('The name of that check in the results'),
+    ...targetFields,
+    with: withField,
+    conditions: conditionsField,
+    within: {
+      type: 'integer',
+      minimum: 1,
+      maximum: 3600,
+      description: 'Seconds for the conditions to become true, as in a converge check',
+    },
+  },
+  required: ['title', 'resource', 'conditions'],
+  additionalProperties: false,
+};
+
+/** The kinds that test the effect of objects. */
+const substitutableKinds = ['converge', 'dns', 'history', 'host', 'probe'];
+
 /** The schema of a check of the given kind, or undefined for an unknown kind. */
 export function checkSchema(kind: string, required = ['id', 'title', 'weight']): JsonSchema | undefined {
   const found = checkKinds.find((candidate) => candidate.kind === kind);
@@ -61,7 +86,12 @@ export function checkSchema(kind: string, required = ['id', 'title', 'weight']):
   return {
     type: 'object',
     description: found.description,
-    properties: { kind: { type: 'string', enum: [kind] }, ...common, ...found.fields },
+    properties: {
+      kind: { type: 'string', enum: [kind] },
+      ...common,
+      ...found.fields,
+      ...(substitutableKinds.includes(kind) && { onRealCluster }),
+    },
     required: ['kind', ...required, ...found.required],
     additionalProperties: false,
   };

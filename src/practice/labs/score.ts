@@ -48,6 +48,9 @@ export interface LabScore {
 export const maxPointsOf = ({ left = [] }: Pick<LabScore, 'left'>): number =>
   left.reduce((most, { weight }) => most - weight, 100);
 
+/** A score that omits checks can pass, but does not show that the lab is solved. */
+export const isSolvingScore = ({ passed, left }: LabScore): boolean => passed && left === undefined;
+
 export function computeScore(results: readonly CheckResult[], left: NonNullable<LabScore['left']> = []): LabScore {
   // A step without checks always passes.
   const earned = results.length + left.length === 0 ? 100 : results.reduce((sum, result) => sum + result.points, 0);

@@ -38,6 +38,7 @@ export { type PreparedLabCluster, prepareLabCluster } from '../runner/prepare.ts
 export {
   createRealClusterStore,
   formatObjectName,
+  listManualSteps,
   type RealLabPlan,
   RealLabs,
   type RealServer,

@@ -73,11 +73,10 @@ export class Session {
 
   labs(): LabSummary[] {
     const progress = this.store.readProgress();
-    const { opened, labs } = progress;
     const due = new Set(dueLabs(this.store.labs(), progress, this.store.now()));
     return this.store.labs().map((lab) => {
-      const record = withPlausibleBestTime(labs[lab.id], lab);
-      return { lab, state: labStateOf(lab, opened, record, due.has(lab)), record };
+      const record = withPlausibleBestTime(progress.labs[lab.id], lab);
+      return { lab, state: labStateOf(lab, progress, due.has(lab)), record };
     });
   }
 

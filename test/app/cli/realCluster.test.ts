@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { getLab, solvedScreen } from '../../practice/labs/labText.ts';
 import { node, programs } from '../../shipped/package.ts';
 import { hasRealControlPlane, type ExternalTestCluster, startRealCluster, startServedCluster } from './clusters.ts';
@@ -25,13 +25,30 @@ The task also requires you to create these cluster-scoped resources: ClusterRole
 \`cka-lab stop\` deletes the resources that the lab created, including everything in its namespaces.
 `;
 
+/** Runs a command and returns its stdout, its stderr, and its exit status if nonzero. */
+function typeCommand(line: string, home: string, kubeconfig: string): string {
+  const env = { ...outer, CKA_LAB_HOME: home, HOME: home, NO_COLOR: '1' };
+  const { stdout, stderr, status } = spawnSync(
+    node,
+    [programs['cka-lab'], ...line.replace('FILE', kubeconfig).split(' ')],
+    { cwd: home, env, encoding: 'utf8', input: '' },
+  );
+  return `${stdout}${stderr}${status === 0 ? '' : `=> ${status}\n`}`
+    .replaceAll(`node ${programs['cka-lab']}`, 'cka-lab')
+    .replaceAll(kubeconfig, 'FILE')
+    .replaceAll(home, '~')
+    .replace(/127.0.0.1:\d+/g, '127.0.0.1:PORT')
+    .replace(/Kubernetes v\S+, \d+ nodes?/, 'Kubernetes VERSION, N nodes')
+    .replace(/\(.*system:authenticated\)/, '(GROUPS)')
+    .replace(/\(time \d+:\d\d,/, '(time 0:00,');
+}
+
 describe.each([
   ['`cka-lab serve` of another home', startServedCluster, true] as const,
   ['a real API server', startRealCluster, hasRealControlPlane] as const,
 ])('%s', (_, begin, isThere) => {
   if (!isThere) return it.skip('is not installed');
   const home = mkdtempSync(join(tmpdir(), 'person-'));
-  const env = { ...outer, CKA_LAB_HOME: home, HOME: home, NO_COLOR: '1' };
   let other: ExternalTestCluster;
 
   beforeAll(async () => {
@@ -42,22 +59,7 @@ describe.each([
     rmSync(home, { recursive: true, force: true });
   });
 
-  /** Runs a command and returns its stdout, its stderr, and its exit status if nonzero. */
-  function type(line: string, kubeconfig = other.kubeconfig): string {
-    const { stdout, stderr, status } = spawnSync(
-      node,
-      [programs['cka-lab'], ...line.replace('FILE', kubeconfig).split(' ')],
-      { cwd: home, env, encoding: 'utf8', input: '' },
-    );
-    return `${stdout}${stderr}${status === 0 ? '' : `=> ${status}\n`}`
-      .replaceAll(`node ${programs['cka-lab']}`, 'cka-lab')
-      .replaceAll(kubeconfig, 'FILE')
-      .replaceAll(home, '~')
-      .replace(/127.0.0.1:\d+/g, '127.0.0.1:PORT')
-      .replace(/Kubernetes v\S+, \d+ nodes?/, 'Kubernetes VERSION, N nodes')
-      .replace(/\(.*system:authenticated\)/, '(GROUPS)')
-      .replace(/\(time \d+:\d\d,/, '(time 0:00,');
-  }
+  const type = (line: string, kubeconfig = other.kubeconfig): string => typeCommand(line, home, kubeconfig);
 
   const start = 'start ca-rbac-sa-deployer --kubeconfig FILE';
 
@@ -145,4 +147,90 @@ Run \`cka-lab check\` to check your work, \`cka-lab hint\` for a hint, or \`cka-
       'cka-lab: No lab is in progress. Run `cka-lab labs` to list the labs, and `cka-lab start LAB` to start one.\n=> 1\n',
     );
   });
+});
+
+it('does not call a lab solved if a check was not graded', async () => {
+  const home = mkdtempSync(join(tmpdir(), 'person-'));
+  const other = await startServedCluster();
+  onTestFinished(async () => {
+    await other.stop();
+    rmSync(home, { recursive: true, force: true });
+  });
+  const type = (line: string): string => typeCommand(line, home, other.kubeconfig);
+  type('start sn-multiport-affinity --kubeconfig FILE --yes');
+  const expose = (page: number, figures: number): void => {
+    const ports = [
+      { name: 'page', port: 80, targetPort: page },
+      { name: 'figures', port: 9100, targetPort: figures },
+    ];
+    const sessionAffinityConfig = { clientIP: { timeoutSeconds: 15 * 60 } };
+    const spec = { selector: { paper: 'gazette' }, ports, sessionAffinity: 'ClientIP', sessionAffinityConfig };
+    const file = join(home, 'service.json');
+    writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'gazette' }, spec }));
+    other.kubectl(`replace --force -n kiosk -f ${file}`);
+  };
+
+  expose(9200, 8200);
+  expect(type('check')).toMatchInlineSnapshot(`
+    "Waiting for these checks: The Service forwards each port to the right port of the Pods.
+    Multi-port Service with session affinity
+       0/25 × failed     The Service forwards each port to the right port of the Pods
+              Expected: page forwarded to port 8200, and figures to port 9200
+              Found:    figures forwarded to 8200, page forwarded to 9200
+      20/20 ✓ passed     There is one internal Service, with two named ports
+      30/30 ✓ passed     Clients stay on the same Pod for 15 minutes
+
+    50 of 75 points (time 0:00, target 6:00)
+
+    Not graded, because these checks need the simulated cluster:
+      Both ports reach the correct container (25 points)
+    Test them yourself with the last step of the solution.
+
+    Verify the affinity and both ports. There must be one Service, of type \`ClusterIP\` and without an external IP.
+    The timeout is in seconds.
+      kubectl get services -n kiosk
+      kubectl get service gazette -n kiosk -o yaml | grep -A 3 'sessionAffinity: '
+      kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:80
+      kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:9100
+
+    Related documentation:
+      cka-lab docs services  Services
+    => 1
+    "
+  `);
+  expose(8200, 9200);
+  expect(type('check')).toMatchInlineSnapshot(`
+    "Waiting for these checks: The Service forwards each port to the right port of the Pods.
+    Multi-port Service with session affinity
+      25/25 ✓ passed     The Service forwards each port to the right port of the Pods
+      20/20 ✓ passed     There is one internal Service, with two named ports
+      30/30 ✓ passed     Clients stay on the same Pod for 15 minutes
+
+    75 of 75 points: passed, but not fully graded (time 0:00, target 6:00)
+
+    Not graded, because these checks need the simulated cluster:
+      Both ports reach the correct container (25 points)
+    Test them yourself with the last step of the solution.
+
+    Verify the affinity and both ports. There must be one Service, of type \`ClusterIP\` and without an external IP.
+    The timeout is in seconds.
+      kubectl get services -n kiosk
+      kubectl get service gazette -n kiosk -o yaml | grep -A 3 'sessionAffinity: '
+      kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:80
+      kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:9100
+    "
+  `);
+  expect(JSON.parse(type('check --json').replace(/Waiting.*\n$/, ''))).toMatchObject({
+    points: 75,
+    maxPoints: 75,
+    passed: true,
+    notGraded: [{ weight: 25 }],
+    verify: [{ title: 'Verify the affinity and both ports' }],
+  });
+  expect(type('status')).toContain('passed, but not fully graded, on a real cluster\n');
+  expect(JSON.parse(type('status --json')).lab.solved).toBe(false);
+  expect(type('labs --state passed')).toMatch(/\n {2}sn-multiport-affinity .* passed +75\n/);
+  expect(type('reset')).toBe(
+    'cka-lab: A lab on a real cluster cannot be reset. Run `cka-lab stop` to delete its resources, and then start it again.\n=> 1\n',
+  );
 });

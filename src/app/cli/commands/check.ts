@@ -1,6 +1,6 @@
-// cka-lab check: grades the current lab. Exits with 0 only for a full score.
+// cka-lab check: grades the current lab. Exits with 0 only if every graded check passes.
 import { joinLines } from '#lib/strings.ts';
-import type { LabScore } from '#practice/labs/index.ts';
+import { isSolvingScore, type LabScore } from '#practice/labs/index.ts';
 import type { Session } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import {
@@ -40,7 +40,7 @@ export function printScore(
     writeOut(scoreJson(score, open));
     return;
   }
-  const note = describe(session, open, score.passed);
+  const note = describe(session, open, isSolvingScore(score));
   writeOut(formatLabScore(score, open, style) + (note && `${formatUserMessage(note, style.width)}\n`));
   if (!score.passed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
 }

@@ -1,4 +1,6 @@
 // cka-lab reset: restarts the current lab from its initial state.
+import { SessionError } from '#practice/session/index.ts';
+import { isRealLabActive } from '../../remote/labs.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { countWarnings } from '../../system/report.ts';
 import { writeOut } from '../../system/stdio.ts';
@@ -11,6 +13,10 @@ export const reset: AddCommand = (program) => {
     .command('reset')
     .description('restart the current lab, resetting its cluster, files, and timer')
     .action(() => {
+      if (isRealLabActive())
+        throw new SessionError(
+          'A lab on a real cluster cannot be reset. Run `cka-lab stop` to delete its resources, and then start it again.',
+        );
       const session = openSession();
       const earlierWarnings = countWarnings();
       const { lab } = session.reset();

@@ -82,8 +82,9 @@ function startOnRealCluster(id: string | undefined, kubeconfig: string, { contex
     writeOut('Checking which resources the lab would create...\n\n');
     const plan = labs.plan(id, server);
     if (!confirmPlan(plan, server, yes)) return writeOut('Canceled. No resources were created.\n');
-    writeOut('Preparing the lab...\n\n');
+    writeOut('Preparing the lab...\n');
     labs.prepare(plan, server, (text) => writeOut(`${text}\n`));
+    writeOut('\n');
     writeOut(
       formatLabTask(session.opened(), detectOutputStyle()) +
         substituteInvocation(formatRealClusterInstructions(server)),

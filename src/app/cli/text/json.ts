@@ -1,6 +1,6 @@
 // The `--json` output of `check`, `task` and `labs`. These fields are a public interface (docs/scripting.md).
 import { type Lab, maxPointsOf, checkStatusOf, taskHosts, withLocalPaths } from '#practice/labs/index.ts';
-import type { LabSummary, OpenLab, DiagnosedScore } from '#practice/session/index.ts';
+import { type DiagnosedScore, type LabSummary, listManualSteps, type OpenLab } from '#practice/session/index.ts';
 import { labPageAt } from '#practice/session/labs/steps.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { diagnosisFields } from '../../ui/text/diagnosis.ts';
@@ -60,6 +60,7 @@ export function scoreFields(score: DiagnosedScore, open: OpenLab, after = open):
     checks,
     ...diagnosisFields(score.diagnosis, loadTranslations('en')),
     notGraded: score.left ?? [],
+    verify: score.left && listManualSteps(lab, score),
     ...stepFields(open),
     finished: after.steps?.isFinished,
     setup: after.steps?.page === open.steps?.page ? undefined : setupFields(after.steps),

@@ -6,7 +6,9 @@ import { formatClockDuration } from '../../ui/text/duration.ts';
 import type { OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';
 
-const states = { new: '', open: 'open', tried: 'tried', solved: 'solved', due: 'due' } as const;
+const states = { new: '', open: 'open', tried: 'tried', solved: 'solved', due: 'due', passed: 'passed' } as const;
+
+const passedNote = 'passed: all checks that a real cluster can grade have passed.\n';
 
 /** Widths of the columns after TITLE. */
 const trailingColumnWidths = [7, 5, 8, 6, 7];
@@ -39,6 +41,7 @@ export function formatLabList(labs: readonly LabSummary[], { theme, width }: Out
         tried: (text: string) => text,
         solved: theme.success,
         due: theme.warning,
+        passed: theme.warning,
       }[state];
       const best = record && record.checks > 0 ? String(record.best) : '';
       const time = record?.fastest === undefined ? '' : formatClockDuration(record.fastest);
@@ -54,7 +57,7 @@ export function formatLabList(labs: readonly LabSummary[], { theme, width }: Out
     }
     return [`${theme.title(title)}\n${trimLineEnds(table.toString())}\n`];
   });
-  return parts.join('\n');
+  return [...parts, ...(labs.some(({ state }) => state === 'passed') ? [passedNote] : [])].join('\n');
 }
 
 export const trimLineEnds = (text: string): string => text.replace(/[ \t]+$/gm, '');

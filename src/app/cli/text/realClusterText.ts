@@ -1,7 +1,15 @@
-// Messages printed before a lab is prepared on a real cluster and after it is stopped.
-import { formatObjectName, type RealLabPlan, printable, type RealServer } from '#practice/session/index.ts';
+// Messages printed before a lab is prepared on a real cluster, after it is graded, and after it is stopped.
+import type { Lab, LabScore } from '#practice/labs/index.ts';
+import {
+  formatObjectName,
+  listManualSteps,
+  type RealLabPlan,
+  printable,
+  type RealServer,
+} from '#practice/session/index.ts';
 import { quoteShellArgument } from '../../system/invocation.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
+import { wrapText } from '../../ui/text/textStyle.ts';
 import type { OutputStyle } from './outputStyle.ts';
 
 type Objects = RealLabPlan['made'];
@@ -51,6 +59,30 @@ export function formatRealClusterPlan(
 /** Instructions for working on the real cluster. */
 export const formatRealClusterInstructions = ({ kubeconfig, context }: RealServer): string =>
   `Use your own kubectl with these flags: --kubeconfig ${quoteShellArgument(kubeconfig)} --context ${quoteShellArgument(context)}\nRun \`cka-lab check\` to check your work, \`cka-lab hint\` for a hint, or \`cka-lab stop\` to delete the lab from the cluster.\n`;
+
+/** Lists the checks that a real cluster cannot grade, and the commands that test them by hand. Empty without any. */
+export function formatUngradedChecks(
+  score: LabScore,
+  lab: Lab,
+  { theme, width }: Pick<OutputStyle, 'theme' | 'width'>,
+): string {
+  if (!score.left) return '';
+  const steps = listManualSteps(lab, score).flatMap(({ title, note, commands }) => [
+    '',
+    ...wrapText(`${title}${note ? `. ${note}` : ':'}`, width),
+    ...commands.map((command) => theme.strong(command.replace(/^/gm, '  '))),
+  ]);
+  return [
+    '',
+    'Not graded, because these checks need the simulated cluster:',
+    ...score.left.map(({ title, weight }) => `  ${title} (${weight} points)`),
+    steps.length > 0
+      ? 'Test them yourself with the last step of the solution.'
+      : 'When the other checks pass, this command shows how to test them yourself.',
+    ...steps,
+    '',
+  ].join('\n');
+}
 
 /** Lists the resources that were not deleted because the user created them. */
 export const formatUserCreatedResources = (stays: Objects): string =>

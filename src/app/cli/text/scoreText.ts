@@ -1,18 +1,13 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
 import type { DiagnosedScore, OpenLab } from '#practice/session/index.ts';
-import { maxPointsOf, type LabScore } from '#practice/labs/index.ts';
+import { isSolvingScore, maxPointsOf } from '#practice/labs/index.ts';
 import { mergeRepeatedFindings, renderCheckResult } from '../../ui/screens/pager/checks.ts';
 import { renderDiagnosis } from '../../ui/text/diagnosis.ts';
 import { wrapText } from '../../ui/text/textStyle.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { describeWorkDirectory, withLocalFindings } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
-
-/** The checks that cannot be graded on a real cluster. */
-function ungradedText({ left = [] }: LabScore): string {
-  const lines = left.map(({ title, weight }) => `  ${title} (${weight} points)\n`);
-  return lines.length > 0 ? `Not graded, because these checks need the simulated cluster:\n${lines.join('')}` : '';
-}
+import { formatUngradedChecks } from './realClusterText.ts';
 
 export function formatLabScore(
   score: DiagnosedScore,
@@ -24,8 +19,8 @@ export function formatLabScore(
   const checks = mergeRepeatedFindings(score.results)
     .flatMap((result) => renderCheckResult(withLocalFindings(result, lab), style))
     .filter((line) => line !== '');
-  const total = `${score.points} of ${maxPointsOf(score)} points`;
-  const verdict = score.passed ? theme.success(`${total}: solved`) : theme.warning(total);
+  const total = `${score.points} of ${maxPointsOf(score)} points${score.passed && score.left ? ': passed, but not fully graded' : ''}`;
+  const verdict = isSolvingScore(score) ? theme.success(`${total}: solved`) : theme.warning(total);
   return [
     theme.title(lab.title),
     ...(diagnosis.length > 0 ? [...diagnosis, ''] : []),
@@ -34,6 +29,6 @@ export function formatLabScore(
     ...describeWorkDirectory(score.results, lab, directory),
     ...(score.suggestsWhy ? wrapText(style.translations.format('why.output.suggestion'), width) : []),
     `${theme.strong(verdict)} (time ${formatClockDuration(timeUsed)}, target ${lab.minutes}:00)`,
-    ungradedText(score),
+    formatUngradedChecks(score, lab, { theme, width }),
   ].join('\n');
 }

@@ -1,4 +1,5 @@
 // The output of `cka-lab status`. The JSON fields are a public interface (docs/scripting.md).
+import { selectRealClusterChecks } from '#practice/labs/index.ts';
 import { type ExamView, type OpenLab, printable } from '#practice/session/index.ts';
 import { formatUserMessage, quoteShellArgument } from '../../system/invocation.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
@@ -34,12 +35,17 @@ const formatTestStatus = (
     'Run `cka-lab task` to show the task, or `cka-lab submit` to have it graded.',
   );
 
+/** Whether only the checks that a real cluster can grade have passed. */
+const isPartlyGraded = ({ lab, solved }: OpenLab, isReal: boolean): boolean =>
+  solved && isReal && selectRealClusterChecks(lab).left.length > 0;
+
 function formatLabStatus(open: OpenLab, isReal: boolean, { theme }: OutputStyle): string {
   const { lab, solved } = open;
+  const result = isPartlyGraded(open, isReal) ? theme.warning('passed, but not fully graded') : theme.success('solved');
   return formatFields(
     {
       Lab: `${theme.strong(lab.id)} (${lab.title})`,
-      State: `${solved ? theme.success('solved') : 'in progress'}${isReal ? ', on a real cluster' : ''}`,
+      State: `${solved ? result : 'in progress'}${isReal ? ', on a real cluster' : ''}`,
       Time: `${formatClockDuration(open.timeUsed)} (target ${formatClockDuration(lab.minutes * 60_000)})`,
       Hints: `${open.hintsShown.length} of ${open.hintsShown.length + open.hintsLeft} shown`,
       Directory: quoteShellArgument(open.directory),
@@ -89,19 +95,19 @@ export function formatStatus(status: PracticeStatus, style: OutputStyle): string
   );
 }
 
-const labStatusFields = (
-  { lab, mode, solved, timeUsed, hintsUsed, directory, isFinalCheck }: OpenLab,
-  realCluster: boolean,
-) => ({
-  ...labFields(lab),
-  mode,
-  solved,
-  time: timeUsed,
-  hintsShown: hintsUsed,
-  directory,
-  realCluster,
-  ...(isFinalCheck && { finalCheck: true }),
-});
+function labStatusFields(open: OpenLab, realCluster: boolean) {
+  const { lab, mode, solved, timeUsed, hintsUsed, directory, isFinalCheck } = open;
+  return {
+    ...labFields(lab),
+    mode,
+    solved: solved && !isPartlyGraded(open, realCluster),
+    time: timeUsed,
+    hintsShown: hintsUsed,
+    directory,
+    realCluster,
+    ...(isFinalCheck && { finalCheck: true }),
+  };
+}
 
 const examStatusFields = (exam: ExamView) => ({
   id: exam.exam,

@@ -39,6 +39,8 @@ export interface CheckSpec {
   why?: string;
   /** Points out of 100. */
   weight: number;
+  /** The title and the fields of an `object` or `converge` check for real clusters. The simulator ignores it. */
+  onRealCluster?: { title: string; within?: number };
 }
 
 /** The environment in which a check is evaluated. */

@@ -11,8 +11,8 @@ import {
 import { getOwn } from '#lib/json.ts';
 import type { LabRecord } from '../../progress/index.ts';
 
-/** `due` means solved and due for review. */
-export const labStates = ['new', 'open', 'tried', 'solved', 'due'] as const;
+/** `due` means solved and due for review. `passed` means that a real cluster could grade only some checks, which passed. */
+export const labStates = ['new', 'open', 'tried', 'solved', 'due', 'passed'] as const;
 
 /** The names of difficulties 1 to 3. */
 export const difficultyNames = ['easy', 'exam', 'hard'] as const;

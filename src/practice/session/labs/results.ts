@@ -9,7 +9,7 @@ import {
   recordAttempt,
   type UserProgress,
 } from '../../progress/index.ts';
-import { type Lab, type LabScore, playedLabPrefix } from '../../labs/index.ts';
+import { isSolvingScore, type Lab, type LabScore, playedLabPrefix } from '../../labs/index.ts';
 import { describeSavedTask } from '../generatedLabs.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { readTimer, stopTimer, type TimerReading } from './timer.ts';
@@ -66,7 +66,7 @@ export function recordScore(store: SessionStore, lab: Lab, score: LabScore): voi
     recordAttempt(draft, { ...attempt, points, ...(faults.length > 0 && { faults }) });
     if (passed) stopTimer(opened, timer);
     const isTimed = !attempt.untimed && isPlausibleTime(timer.used, lab.minutes);
-    if (passed && isTimed && attempt.hints === 0 && !attempt.helped)
+    if (isSolvingScore(score) && isTimed && attempt.hints === 0 && !attempt.helped)
       record.fastest = Math.min(record.fastest ?? timer.used, timer.used);
     if (!opened.mode) return;
     delete opened.mode;

@@ -1,7 +1,21 @@
 // Looks up a lab by ID and picks the values that vary in its next attempt.
 import { didYouMean } from '#lib/formats/editDistance.ts';
-import { type PlaceholderValues, drawValues, type Lab, playedLabPrefix } from '../../labs/index.ts';
-import { findReservingExam, isPlausibleTime, type LabRecord, type Opened } from '../../progress/index.ts';
+import {
+  type PlaceholderValues,
+  drawValues,
+  type Lab,
+  maxPointsOf,
+  playedLabPrefix,
+  selectRealClusterChecks,
+} from '../../labs/index.ts';
+import {
+  findReservingExam,
+  isPlausibleTime,
+  type LabAttempt,
+  type LabRecord,
+  type Opened,
+  type UserProgress,
+} from '../../progress/index.ts';
 import { listTaskFamilies } from '../../families/families.ts';
 import { labForTask } from '../exams/hosts.ts';
 import { generateLab, isGeneratedLabId } from '../generatedLabs.ts';
@@ -43,14 +57,17 @@ export function withPlausibleBestTime(record: LabRecord | undefined, { minutes }
   return isPlausibleTime(fastest, minutes) ? record : untimed;
 }
 
-export function labStateOf(
-  lab: Lab,
-  opened: Opened | undefined,
-  record: LabRecord | undefined,
-  isDue: boolean,
-): LabSummary['state'] {
+/** Whether an attempt on a real cluster earned all the points that can be graded there. */
+function hasPassedOnRealCluster(lab: Lab, attempts: readonly LabAttempt[]): boolean {
+  const own = attempts.filter((attempt) => attempt.real && attempt.lab === lab.id);
+  return own.some(({ points }) => points >= maxPointsOf(selectRealClusterChecks(lab)));
+}
+
+export function labStateOf(lab: Lab, { opened, labs, attempts }: UserProgress, isDue: boolean): LabSummary['state'] {
+  const record = labs[lab.id];
   if (opened?.lab === lab.id) return 'open';
   if (record?.best === 100) return isDue ? 'due' : 'solved';
+  if (hasPassedOnRealCluster(lab, attempts)) return 'passed';
   return record ? 'tried' : 'new';
 }
 

@@ -5,7 +5,7 @@ import type { Client } from '#kubernetes/client/index.ts';
 import {
   givenFilesOf,
   gradeOnRealCluster,
-  canGradeOnRealCluster,
+  selectRealClusterChecks,
   type Lab,
   prepareLab,
   captureLabSnapshot,
@@ -20,10 +20,11 @@ import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { RealClusterGuard, attemptLabel, readOnlyTransport } from './guard.ts';
 import { formatObjectName, type RealLabPlan, planRealLab, getClusterUid } from './plan.ts';
 import { dryRunLab } from './dryRun.ts';
-import { clientOf, type RealServer, realWorld } from './world.ts';
+import { awaitingServiceAccounts, clientOf, type RealServer, realWorld } from './world.ts';
 
 export { createRealClusterStore } from './sessionStore.ts';
 export { formatObjectName, type RealLabPlan } from './plan.ts';
+export { listManualSteps } from './verification.ts';
 export type { RealServer } from './world.ts';
 
 /** Reports a progress message to the user. */
@@ -99,7 +100,7 @@ export class RealLabs {
       };
     });
     try {
-      const before = this.made(lab, real, server);
+      const before = this.runSetup(lab, real, server, report);
       this.store.changeProgress((draft) => {
         if (draft.opened) Object.assign(draft.opened, { before, real: { ...real, isReady: true } });
         ensureLabRecord(draft, lab.id).attempts += 1;
@@ -121,14 +122,15 @@ export class RealLabs {
     }
   }
 
-  private made(lab: Lab, { attempt }: RealCluster, server: RealServer): Opened['before'] {
+  private runSetup(lab: Lab, { attempt }: RealCluster, server: RealServer, report: ReportProgress): Opened['before'] {
     const fence = new RealClusterGuard(attempt);
-    const world = realWorld(server, fence.around(server.transport), () => fence.created);
-    prepareLab(lab, world);
+    const world = realWorld(server, fence.around(awaitingServiceAccounts(server)), () => fence.created, report);
+    // A `sleep` of the setup only ages the objects once the Pods have settled, which is not worth real time.
+    prepareLab(lab, Object.create(world, { advance: { value: world.settle } }));
     const files = givenFilesOf(lab);
     this.store.writeWorkDirectory(lab.id, files);
     return deepCopy(
-      captureLabSnapshot({ ...lab, checks: lab.checks.filter(canGradeOnRealCluster) }, world, (path) => files[path]),
+      captureLabSnapshot({ ...lab, checks: selectRealClusterChecks(lab).graded }, world, (path) => files[path]),
     );
   }
 

@@ -1,12 +1,11 @@
 // Adapts a real cluster for labs. It is accessed through its API in real time; its hosts are inaccessible and it cannot
 // be forked.
-import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiClient, type Client, type Transport } from '#kubernetes/client/index.ts';
 import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import type { ClusterObjectRef } from '../../progress/index.ts';
 import type { RealClusterWorld } from '../../labs/index.ts';
 import { namespacesIn } from './guard.ts';
+import { isPodInTransition, PodWatcher } from './podWatcher.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ProgramClock } from '../../terminal/scripts/process.ts';
 import { runKubectlAsAdmin } from '../../runner/world.ts';
@@ -31,8 +30,6 @@ export const clientOf = (transport: Transport): Client => new ApiClient(transpor
 const pollInterval = 500;
 /** A command that waits longer than this is assumed to be stuck. */
 const commandTimeout = 5 * 60_000;
-/** Time for controllers to start reacting. */
-const controllerGracePeriod = 3_000;
 
 /** A placeholder kubeconfig: the transport supplies the real credentials. */
 const kubeconfig = formatKubeconfig({
@@ -55,28 +52,35 @@ const realTime = ({ now, sleep }: RealServer): ProgramClock => ({
   },
 });
 
-/** Whether a Pod's state is still changing. An unscheduled Pod or a Pod in back-off counts as stable. */
-function isPodInTransition({ metadata, spec, status = {} }: KubeObject): boolean {
-  if (metadata.deletionTimestamp) return true;
-  const hasCondition = (type: string): boolean =>
-    (status.conditions ?? []).some((condition: Json) => condition.type === type && condition.status === 'True');
-  const isBackingOff = (status.containerStatuses ?? []).some(({ state }: Json) =>
-    /BackOff$/.test(state?.waiting?.reason ?? ''),
-  );
-  const isOver = status.phase === 'Succeeded' || status.phase === 'Failed';
-  return (
-    hasCondition('PodScheduled') &&
-    !isOver &&
-    !isBackingOff &&
-    !(hasCondition('Ready') && spec.restartPolicy === 'Always')
-  );
+const serviceAccountTimeout = 60_000;
+
+/**
+ * Returns a transport on which creating a Namespace waits for its default ServiceAccount. Until a busy controller manager
+ * has created that, the API server rejects Pods.
+ */
+export function awaitingServiceAccounts({ transport, now, sleep }: RealServer): Transport {
+  return {
+    poll: (cursor) => transport.poll(cursor),
+    request(request) {
+      const response = transport.request(request);
+      if (request.path !== '/api/v1/namespaces' || response.code !== 201 || request.query?.dryRun) return response;
+      const path = `${request.path}/${response.body.metadata.name}/serviceaccounts/default`;
+      const isMissing = () => transport.request({ method: 'GET', path, credential: request.credential }).code === 404;
+      for (const limit = now() + serviceAccountTimeout; isMissing() && now() < limit; ) sleep(pollInterval);
+      return response;
+    },
+  };
 }
 
-/** `ownObjects` returns what the lab created. Only its namespaces are waited on, because others may never settle. */
+/**
+ * `ownObjects` returns what the lab created. Only its namespaces are waited on, because others may never settle. `report`
+ * receives what `settle` is waiting for.
+ */
 export function realWorld(
   server: RealServer,
   transport: Transport,
   ownObjects: () => readonly ClusterObjectRef[],
+  report: (text: string) => void = () => {},
 ): RealClusterWorld {
   const client = clientOf(transport);
   const time = realTime(server);
@@ -95,10 +99,7 @@ export function realWorld(
     record: () => {},
     advance: time.advance,
     retryNow: () => {},
-    settle(limit) {
-      if (namespaces().length > 0) server.sleep(controllerGracePeriod);
-      while (server.now() < limit && isMoving()) server.sleep(pollInterval);
-    },
+    settle: (limit) => watcher.settle(limit),
     kubectl: (argv, files) =>
       runKubectlAsAdmin({ kubeconfig, connect: () => transport, time, timeout: commandTimeout }, argv, files),
     shell: (host) => ({ status: 1, stdout: '', stderr: `cannot access host ${host} on a real cluster` }),
@@ -107,5 +108,6 @@ export function realWorld(
     fork: () => world,
     forkShell: (host) => (text) => world.shell(host, text),
   };
+  const watcher = new PodWatcher(world, report);
   return world;
 }

@@ -165,11 +165,17 @@ describe('a lab from confirmation to cleanup', () => {
       /cka-lab\/attempt=tills\.\w+,kubernetes.io\/metadata.name=shop,pod-security.kubernetes.io\/enforce=baseline/,
     );
 
-    written = [];
+    expect(messages).toEqual([
+      'Waiting for the image nginx:1.29 to be pulled...',
+      'Waiting for the Pods in shop to start...',
+    ]);
+
+    [written, messages] = [[], []];
     const untouched = session.check(labs.graded(server, report));
     expect(lines(untouched)).toEqual(['0 3 replicas | 1', '0 ClusterRole till-reader | it does not exist', '0']);
     expect(messages).toEqual(['Waiting for these checks: Three tills.']);
     expect(written).toEqual([]);
+    expect(new Session(store).labs()).toMatchObject([{ state: 'tried' }]);
 
     type('kubectl scale deployment till -n shop --replicas=3');
     type('kubectl create clusterrole till-reader --verb=get --resource=pods');
@@ -182,6 +188,9 @@ describe('a lab from confirmation to cleanup', () => {
       labs: { tills: { best: 80, attempts: 1 } },
       attempts: [{ lab: 'tills', points: 80, real: true }],
     });
+
+    expect(new Session(store).labs()).toMatchObject([{ state: 'passed' }]);
+    expect(store.readProgress().labs.tills?.fastest).toBeUndefined();
 
     expect(labs.remove(server, report)).toEqual([
       { resource: 'clusterroles.rbac.authorization.k8s.io', name: 'till-reader' },
@@ -200,6 +209,59 @@ describe('a lab from confirmation to cleanup', () => {
     here.start('tills');
     here.stop();
     expect(session.opened().lab.id).toBe('tills');
+  });
+});
+
+describe('the setup waits', () => {
+  /** Returns the simulated seconds that the setup takes, with these fields in the container. */
+  function prepareWith(fields: string): number {
+    const files = { ...lab.files, 'shop.yaml': manifest.replace('image: nginx:1.29', `image: nginx:1.29, ${fields}`) };
+    open({ ...lab, files, prepare: [...lab.prepare, 'sleep 100'] });
+    const startedAt = there.now;
+    labs.prepare(labs.plan('tills', server), server, report);
+    return (there.now - startedAt) / 1000;
+  }
+
+  it.each([
+    ['fails its readiness probe', 'readinessProbe: {tcpSocket: {port: 81}}'],
+    ['lacks a Secret', 'envFrom: [{secretRef: {name: missing}}]'],
+    ['cannot be scheduled', 'resources: {requests: {cpu: 99}}'],
+    ['crashes', 'command: [sh, -c, "sleep 1; exit 1"]'],
+    ['lacks a volume', 'volumeMounts: [{name: a, mountPath: /a}]}], volumes: [{name: a, secret: {secretName: missing}'],
+  ])('neither for a Pod that %s, nor for a sleep', (_, fields) => {
+    expect(prepareWith(fields)).toBeLessThan(30);
+  });
+
+  it('for the default ServiceAccount of a new Namespace', () => {
+    const plan = labs.plan('tills', server);
+    const createdAt = there.now + 20_000;
+    const early: string[] = [];
+    refuse = ({ method, path }) => {
+      if (there.now >= createdAt) return undefined;
+      if (method === 'POST') early.push(path);
+      return path.endsWith('/serviceaccounts/default') ? { code: 404, warnings: [], body: {} } : undefined;
+    };
+    labs.prepare(plan, server, report);
+    expect(early).toEqual(['/api/v1/namespaces']);
+  });
+
+  it('for as long as an image is being pulled', () => {
+    const pulledAt = there.now + 120_000;
+    refuse = ({ path }) => {
+      if (!path.endsWith('/shop/events') || there.now > pulledAt) return undefined;
+      const [pod] = createLabWorld(there).client.list('pods', { namespace: 'shop' });
+      const involvedObject = { uid: pod?.metadata.uid, fieldPath: 'spec.containers{till}' };
+      return {
+        code: 200,
+        warnings: [],
+        body: { metadata: {}, items: [{ metadata: {}, involvedObject, reason: 'Pulling' }] },
+      };
+    };
+    expect(prepareWith('readinessProbe: {tcpSocket: {port: 81}}')).toBeGreaterThan(120);
+    expect(messages).toEqual([
+      'Waiting for the image nginx:1.29 to be pulled...',
+      'Waiting for the Pods in shop to start...',
+    ]);
   });
 });
 

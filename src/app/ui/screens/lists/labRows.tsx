@@ -31,6 +31,7 @@ function labRow(app: App, summary: LabSummary): ListRow<string> {
     tried: renderMark('partial', theme),
     solved: renderMark('passed', theme),
     due: theme.warning('✓!'),
+    passed: renderMark('partial', theme),
   };
   const level = app.translate(`labs.levels.${difficultyNameOf(lab)}`);
   const cells = [lab.title, level, app.translate('app.minutes', { count: lab.minutes })];
