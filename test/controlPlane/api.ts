@@ -1,7 +1,7 @@
-// The few API calls that the comparison makes, on the simulator or on the real control plane of start.sh.
-import { readFileSync } from 'node:fs';
+// The few API calls that the comparison and the replay make, on the simulator or on a real API server.
+import { execFileSync } from 'node:child_process';
+import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -30,13 +30,13 @@ export const simulatedApi = (world: LabCluster): ClusterApi => ({
   pause: async () => world.advance(world.now + 2000),
 });
 
-export function readSetting(name: 'DIRECTORY' | 'PORT' | 'ETCD' | 'TOKEN'): string {
+export function readSetting(name: 'DIRECTORY' | 'ETCD'): string {
   const value = process.env[`CONTROL_PLANE_${name}`];
   if (!value) throw new Error('Run this program with `npm run control-plane`, which starts the control plane.');
   return value;
 }
 
-function pathOf(name: string, namespace?: string): string {
+export function pathOf(name: string, namespace?: string): string {
   const definition = findBuiltInByName(name);
   if (!definition) throw new Error(`${name} is not a built-in resource`);
   const { group, version, resource } = definition;
@@ -52,29 +52,47 @@ export class StatusError extends Error {
   }
 }
 
+const requestTimeoutMs = 30_000;
+
 export class RealApi implements ClusterApi {
-  private readonly agent = new Agent({
-    keepAlive: true,
-    ca: readFileSync(join(readSetting('DIRECTORY'), 'apiserver.crt')),
-  });
+  /** The server's address and CA, which tell clusters apart even while they are down. */
+  readonly identity: string;
+  private readonly agent: Agent;
+  private readonly server: string;
+  private readonly token: string | undefined;
+
+  /** The kubeconfig's current context must have a token or a client certificate. */
+  constructor(kubeconfig: string) {
+    const view = ['--kubeconfig', kubeconfig, 'config', 'view', '--minify', '--flatten', '-o', 'json'];
+    const { clusters, users } = JSON.parse(execFileSync('kubectl', view, { encoding: 'utf8', stdio: 'pipe' }));
+    const [{ cluster }, { user }] = [clusters[0], users[0]];
+    const decode = (data?: string): string | undefined => data && atob(data);
+    this.identity = `${cluster.server} ${cluster['certificate-authority-data']}`;
+    this.server = cluster.server;
+    this.token = user.token;
+    this.agent = new Agent({
+      keepAlive: true,
+      ca: decode(cluster['certificate-authority-data']),
+      cert: decode(user['client-certificate-data']),
+      key: decode(user['client-key-data']),
+    });
+  }
 
   send(method: string, path: string, body?: Json): Promise<Json> {
     const payload = body === undefined ? '' : JSON.stringify(body);
     const headers = {
-      authorization: `Bearer ${readSetting('TOKEN')}`,
+      ...(this.token && { authorization: `Bearer ${this.token}` }),
       'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
       'content-length': Buffer.byteLength(payload),
     };
-    return new Promise((resolve, reject) => {
-      const options = { host: '127.0.0.1', port: readSetting('PORT'), method, path, headers, agent: this.agent };
-      request(options, async (response) => {
-        const parsed = JSON.parse(Buffer.concat(await response.toArray()).toString());
-        const { statusCode = 500 } = response;
-        if (statusCode < 300) resolve(parsed);
-        else reject(new StatusError(statusCode, parsed.message));
-      })
-        .on('error', reject)
-        .end(payload);
+    const options = { method, headers, agent: this.agent, signal: AbortSignal.timeout(requestTimeoutMs) };
+    return new Promise<IncomingMessage>((resolve, reject) => {
+      request(`${this.server}${path}`, options, resolve).on('error', reject).end(payload);
+    }).then(async (response) => {
+      const parsed = JSON.parse(Buffer.concat(await response.toArray()).toString());
+      const { statusCode = 500 } = response;
+      if (statusCode >= 300) throw new StatusError(statusCode, parsed.message);
+      return parsed;
     });
   }
 

@@ -178,7 +178,7 @@ async function compareFamilies(
 const done = new AbortController();
 try {
   const selection = readArguments();
-  const real = new RealApi();
+  const real = new RealApi(join(readSetting('DIRECTORY'), 'admin.conf'));
   await Promise.all([runStandIns(real, done.signal), compareFamilies(real, selection).finally(() => done.abort())]);
 } catch (error) {
   console.error(errorMessage(error));

@@ -4,7 +4,7 @@ import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { TaskDraw } from '#practice/families/draw.ts';
 import type { ClusterApi } from './api.ts';
-import { provisionedBy, requestedProvisioner } from './realCluster.ts';
+import { provisionedBy, requestedProvisioner } from './provisioner.ts';
 
 /** The key names a question, and starts with its category: `access`, `nodes`, `pods` or `volume`. */
 export type Facts = Map<string, string>;

@@ -1,9 +1,9 @@
 // Makes the real control plane resemble a lab cluster: it gets the same nodes, stand-ins for the kubelets and the
 // volume provisioner, and is reset after each task.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Json } from '#lib/json.ts';
 import { type ClusterApi, type RealApi, readSetting, StatusError } from './api.ts';
+import { runProvisioner } from './provisioner.ts';
 
 /** Copies the nodes, the StorageClasses, and the resource requests of the system Pods. */
 export async function copyCluster(from: ClusterApi, to: RealApi): Promise<void> {
@@ -43,37 +43,6 @@ async function runKubelets(api: RealApi): Promise<void> {
         'status',
       );
   }
-}
-
-export const provisionedBy = 'pv.kubernetes.io/provisioned-by';
-export const requestedProvisioner = 'volume.kubernetes.io/storage-provisioner';
-
-/** Creates a volume only after the real controller and scheduler have asked for one. */
-async function runProvisioner(api: RealApi): Promise<void> {
-  const volumes = await api.list('persistentvolumes');
-  for (const { metadata, spec } of await api.list('persistentvolumeclaims')) {
-    const { name, namespace, uid, annotations = {} } = metadata;
-    const isRequested = annotations[requestedProvisioner] && annotations['volume.kubernetes.io/selected-node'];
-    if (!isRequested || spec.volumeName || volumes.some((volume) => volume.metadata.name === `pvc-${uid}`)) continue;
-    const classes = await api.list('storageclasses.storage.k8s.io');
-    await api.create('persistentvolumes', {
-      metadata: { name: `pvc-${uid}`, annotations: { [provisionedBy]: annotations[requestedProvisioner] } },
-      spec: {
-        capacity: spec.resources.requests,
-        accessModes: spec.accessModes,
-        storageClassName: spec.storageClassName,
-        persistentVolumeReclaimPolicy: classes.find((each) => each.metadata.name === spec.storageClassName)
-          ?.reclaimPolicy,
-        hostPath: { path: `/provisioned/${uid}` },
-        claimRef: { name, namespace, uid },
-      },
-    });
-  }
-  const isDisposable = ({ metadata, spec, status }: KubeObject): boolean =>
-    Boolean(metadata.annotations?.[provisionedBy]) &&
-    status.phase === 'Released' &&
-    spec.persistentVolumeReclaimPolicy === 'Delete';
-  for (const volume of volumes.filter(isDisposable)) await api.delete('persistentvolumes', volume);
 }
 
 async function callEtcd(method: 'range' | 'txn', body: object): Promise<Json> {

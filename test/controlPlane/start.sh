@@ -15,17 +15,18 @@ dir=$(mktemp -d) port=${PORT:-26443} pids=()
 trap 'kill -9 "${pids[@]}" 2>/dev/null || true; wait 2>/dev/null || true; rm -rf "$dir"' EXIT
 start() { "$@" >"$dir/$1.log" 2>&1 & pids+=($!); }
 export PATH=$tools/bin:$PATH KUBECONFIG=$dir/admin.conf KUBECACHEDIR=$dir/cache CONTROL_PLANE_DIRECTORY=$dir
-export CONTROL_PLANE_PORT=$port CONTROL_PLANE_ETCD=http://127.0.0.1:$((port + 1)) CONTROL_PLANE_TOKEN=$(openssl rand -hex 16)
+export CONTROL_PLANE_ETCD=http://127.0.0.1:$((port + 1))
+token=$(openssl rand -hex 16)
 
 # The command deletes keys from etcd, so it must never reach one that was already running.
 for each in "$port" $((port + 1)) $((port + 2)); do
   if (exec 3<>"/dev/tcp/127.0.0.1/$each") 2>/dev/null; then echo "Port $each is in use. Set PORT." >&2; exit 2; fi
 done
 
-echo "$CONTROL_PLANE_TOKEN,admin,admin,system:masters" >"$dir/tokens.csv"
+echo "$token,admin,admin,system:masters" >"$dir/tokens.csv"
 openssl genrsa -out "$dir/sa.key" 2048 2>/dev/null
 kubectl config set-cluster real --server "https://127.0.0.1:$port" --certificate-authority "$dir/apiserver.crt" >/dev/null
-kubectl config set-credentials admin --token "$CONTROL_PLANE_TOKEN" >/dev/null
+kubectl config set-credentials admin --token "$token" >/dev/null
 kubectl config set-context real --cluster real --user admin >/dev/null
 kubectl config use-context real >/dev/null
 

@@ -55,13 +55,18 @@ const checks: Record<ObservationName, [script: string, pattern: string]> = {
   ],
 };
 
+export const getObservationCheck = (
+  { as, subject = '' }: FaultObservation,
+  values: PlaceholderValues,
+): [script: string, pattern: string] => fillPlaceholders(fillPlaceholders(checks[as], { subject }), values);
+
 /** Returns the output of the commands if it contradicts the observation. The state is not modified. */
 export function findContradiction(
   state: ClusterState,
-  { as, subject = '' }: FaultObservation,
+  observation: FaultObservation,
   values: PlaceholderValues,
 ): string | undefined {
-  const [script, pattern] = fillPlaceholders(fillPlaceholders(checks[as], { subject }), values);
+  const [script, pattern] = getObservationCheck(observation, values);
   const { stdout } = runScript(new Cluster(copyClusterState(state), false), `{ ${script}\n} 2>&1`);
   return new RegExp(pattern, 'm').test(stdout) ? undefined : stdout;
 }
