@@ -123,6 +123,7 @@ export function diagnose(
       ...{ kind, checks, where, what, isHidden, subjects, others, concept, evidence },
       ...(statement.unexplained && { unexplained: statement.unexplained }),
       key: String(fnv32(key)),
+      ...(statement.slip && { slip: statement.slip }),
       command: step && work.steps.indexOf(step) + 1,
       repair: options.isQuick ? [] : listRepairSteps(statement.typeRepair?.()),
     };

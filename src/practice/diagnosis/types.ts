@@ -2,6 +2,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import type { CommandEffects } from '#lib/effects.ts';
 import type { Lab, LabScore, LabSnapshot } from '../labs/index.ts';
+import type { SlipKind, SlipSentence } from '../labs/slips.ts';
 
 export interface DiagnosedTask {
   /** With its values and hostnames. */
@@ -59,6 +60,15 @@ export interface Evidence {
   patterns: readonly string[];
 }
 
+export interface DiagnosedSlip {
+  kind: SlipKind;
+  sentence: SlipSentence;
+  /** Numbered from 1. */
+  command: number;
+  /** The ID of a check that fails because of it. */
+  check: string | undefined;
+}
+
 export interface Diagnosis {
   /** `unfinished` work has no mistake so far. A `probable` diagnosis has no proof, and only observes. */
   kind: 'mistake' | 'unfinished' | 'irreversible' | 'probable';
@@ -84,6 +94,8 @@ export interface Diagnosis {
   /** These steps have been typed on a copy. Empty if the caller did not ask for them. */
   repair: readonly RepairStep[];
   evidence: Evidence | undefined;
+  /** Set if the mistake is a careless one. */
+  slip?: DiagnosedSlip | undefined;
 }
 
 export interface DiagnosisResult {

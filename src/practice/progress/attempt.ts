@@ -2,6 +2,7 @@
 import type { Instant } from '#lib/sim/index.ts';
 import type { PlaceholderValues } from '../labs/lab.ts';
 import type { SavedOutline } from '../labs/outline.ts';
+import type { SavedSlip } from '../labs/slips.ts';
 
 /** What a result was worth in the releases before tests existed, if its task was new to the user. It never changes. */
 export interface LegacyEvidence {
@@ -23,6 +24,8 @@ export interface SavedResult {
   withdrawn?: true;
   /** When the result was last withdrawn or restored. In a merge, the later decision applies. */
   disputedAt?: Instant;
+  /** Undefined until the result has been diagnosed, and in results from before 1.3. */
+  slips?: readonly SavedSlip[];
 }
 
 /** One attempt at a lab that was checked or got help, or one test. Times are wall-clock times, not simulated ones. */

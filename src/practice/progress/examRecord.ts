@@ -15,6 +15,8 @@ export interface WrongHostWrite {
   task: number;
   /** `host` is another node of that task's cluster than the one that the task names. */
   isOtherNode?: true;
+  /** Without the values of Secrets. Older versions did not record it. */
+  command?: string;
 }
 
 export interface TaskRecord extends SavedResult {
@@ -40,6 +42,8 @@ export interface TaskRecord extends SavedResult {
   changed?: true;
   /** What the user did for this task on the hosts of other tasks. */
   wrongHost?: readonly WrongHostWrite[];
+  /** The task has lost points, and the search for its slips is still to run. */
+  awaitsDiagnosis?: true;
   flagged: boolean;
   answered: boolean;
   /** The user had opened the lab before. Older versions did not record it, so use `ExamReport` to find out. */

@@ -1,11 +1,19 @@
 // Classifies the mistakes in a lab or exam task into categories shared by all labs, so that recurring mistakes can be
 // identified.
-import type { MistakeKind } from '../labs/checks/kind.ts';
+import {
+  isSlipKind,
+  type SavedSlip,
+  slipDescriptions,
+  type SlipKind,
+  slipSentence,
+  mergeSlips,
+} from '../labs/slips.ts';
+import type { TaskRecord } from './examRecord.ts';
 import type { LabAttempt } from './attempt.ts';
 import { type CheckResult, checkStatusOf } from '../labs/score.ts';
 
 /** A recognized kind of mistake or, for any other failure, the kind of the failed check, such as `check/probe`. */
-export type MistakeCategory = MistakeKind | `check/${string}`;
+export type MistakeCategory = SlipKind | `check/${string}`;
 
 const isWrongAction = (fault: string): boolean => !fault.startsWith('check/') && fault !== 'unwritten';
 
@@ -30,3 +38,34 @@ export function classifyMistakes(results: readonly CheckResult[]): MistakeCatego
 export const mergeMistakes = ({ faults = [] }: Pick<LabAttempt, 'faults'>, now: readonly string[]): string[] => [
   ...new Set([...faults.filter(isWrongAction), ...now]),
 ];
+
+/** Without a diagnosis, only a wrong action is certain. */
+const listWrongActions = (faults: readonly string[]): SlipKind[] =>
+  faults.filter(isSlipKind).filter((kind) => !slipDescriptions[kind].isOmission);
+
+/** The points of the checks that report this kind. */
+export const sumPointsLostTo = (kind: SlipKind, results: readonly CheckResult[]): number =>
+  Math.round(
+    results
+      .filter(({ findings }) => findings.some(({ slip }) => slip === kind))
+      .reduce((sum, { weight, points }) => sum + weight - points, 0),
+  );
+
+/** An attempt that has not been diagnosed, as in earlier releases, has only the kinds that its checks recognized. */
+export const listAttemptSlips = ({ slips, faults = [] }: LabAttempt): readonly SavedSlip[] =>
+  slips ?? listWrongActions(faults).map((kind) => ({ kind, points: 0 }));
+
+/** Like `listAttemptSlips`. Work on the host of another task counts only if it was not repeated on the right one. */
+export function listExamTaskSlips({ slips, results, points, wrongHost = [] }: TaskRecord): readonly SavedSlip[] {
+  if (points === 100) return [];
+  const elsewhere = wrongHost.map(
+    ({ target, host, task, command }): SavedSlip => ({
+      kind: 'machine',
+      ...(command !== undefined && { command }),
+      sentence: slipSentence('otherTask', { target, host, task }),
+      points: 100 - points,
+    }),
+  );
+  const toSlip = (kind: SlipKind): SavedSlip => ({ kind, points: sumPointsLostTo(kind, results) });
+  return mergeSlips(elsewhere, slips ?? listWrongActions(classifyMistakes(results)).map(toSlip));
+}

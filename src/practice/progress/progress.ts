@@ -6,6 +6,7 @@ import type { SealedAnswer } from '../families/finalChecks/cases.ts';
 import { mergeMistakes } from './mistakes.ts';
 import type { PlaceholderValues } from '../labs/lab.ts';
 import type { SavedOutline } from '../labs/outline.ts';
+import { mergeSlips, type SavedSlip, type SlipSentence } from '../labs/slips.ts';
 import type { LabSnapshot } from '../labs/snapshot.ts';
 import { mergeTutorialRecords, type SavedTutorials, type StepPosition } from './stepPosition.ts';
 import type { LabAttempt, SavedResult } from './attempt.ts';
@@ -49,6 +50,8 @@ export interface DrillRun {
   round?: { name: string; at: Instant; seed?: number };
   /** The drill was repeated in the same round, shortly after its solution was shown. */
   repeat?: boolean;
+  /** Missing if there were none, and in saves from before 1.3. */
+  slips?: readonly SavedSlip[];
 }
 
 /** The saved terminal state. It belongs to the session and is opaque to this module. */
@@ -110,6 +113,9 @@ export interface Opened {
   whyShown?: Record<string, number>;
   /** The last hint about the task's hidden fault has been shown. */
   isFaultShown?: true;
+  /** The slips that were proved so far, and the latest mistake of any kind that a diagnosis has named. */
+  slips?: readonly SavedSlip[];
+  mistake?: SlipSentence;
   /** The solution has been shown in this attempt. */
   helped?: true;
   /** When full points were first reached, on the clock that `shownAt` was read from. */
@@ -199,6 +205,7 @@ function updateAttempt(before: LabAttempt, { unchecked, ...attempt }: LabAttempt
     time: Math.max(attempt.time, before.time),
     ...(firstPoints < points && { firstPoints }),
     ...(faults.length > 0 && { faults }),
+    ...(before.slips && { slips: mergeSlips(before.slips, attempt.slips) }),
     // A dispute is about the score at that time.
     ...(withdrawn && (points === before.points || before.legacy) && { withdrawn }),
   };
@@ -258,8 +265,9 @@ function mergeLabRecords(a: LabRecord, b: LabRecord, known: readonly LabAttempt[
   };
 }
 
-/** Applies the later decision of two copies of a result, which the user may have disputed on either computer. */
-function mergeDispute<Result extends SavedResult>(kept: Result, other: SavedResult | undefined): Result {
+/** Merges two copies of a result, which may have been diagnosed or disputed on either computer. The later dispute applies. */
+function mergeResult<Result extends SavedResult>(own: Result, other: SavedResult | undefined): Result {
+  const kept = other?.slips ? { ...own, slips: mergeSlips(own.slips, other.slips) } : own;
   if (other?.disputedAt === undefined || other.disputedAt <= (kept.disputedAt ?? 0)) return kept;
   const merged: Result = { ...kept, disputedAt: other.disputedAt, withdrawn: true };
   if (!other.withdrawn) delete merged.withdrawn;
@@ -289,8 +297,8 @@ const mergeAttempts = (own: readonly LabAttempt[], other: readonly LabAttempt[])
     // The time used shows which is the later check, even if the clock was set back in between.
     (known, one) =>
       (one.time - known.time || one.at - known.at || one.points - known.points) > 0
-        ? mergeDispute(one, known)
-        : mergeDispute(known, one),
+        ? mergeResult(one, known)
+        : mergeResult(known, one),
   );
 
 /**
@@ -325,7 +333,7 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
       own.exams,
       other.exams,
       ({ exam, startedAt }) => `${exam} ${startedAt}`,
-      (known, { tasks }) => ({ ...known, tasks: known.tasks.map((task, i) => mergeDispute(task, tasks[i])) }),
+      (known, { tasks }) => ({ ...known, tasks: known.tasks.map((task, i) => mergeResult(task, tasks[i])) }),
     ),
   };
 }

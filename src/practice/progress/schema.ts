@@ -2,6 +2,7 @@
 import type { Json } from '#lib/json.ts';
 import type { JsonSchema } from '../labs/checks/kind.ts';
 import { domains } from '../labs/lab.ts';
+import { listSlipKinds } from '../labs/slips.ts';
 import { dailyMinutesRange, experienceLevels } from './progress.ts';
 import { validateAgainstSchema } from '../labs/validate.ts';
 
@@ -56,7 +57,14 @@ const outline = shape(
   },
   { skills: each(line), faults: each(line), goal: line, shape: line },
 );
+const slips = each(
+  shape(
+    { kind: { type: 'string', enum: listSlipKinds() }, points },
+    { command: text, sentence: shape({ key: text, params: values }) },
+  ),
+);
 const resultFields = {
+  slips,
   shape: text,
   outline,
   legacy: shape({ score: { ...nonNegativeNumber, maximum: 1 }, at: count, points, time: count }),
@@ -82,13 +90,12 @@ const task = shape(
     seen: bool,
     pages: each(text),
     changed: bool,
+    awaitsDiagnosis: bool,
     wrongHost: each(
-      shape({
-        action: { type: 'string', enum: ['created', 'changed', 'deleted'] },
-        target: text,
-        host: line,
-        task: count,
-      }),
+      shape(
+        { action: { type: 'string', enum: ['created', 'changed', 'deleted'] }, target: text, host: line, task: count },
+        { command: text },
+      ),
     ),
     ...resultFields,
   },
@@ -144,7 +151,7 @@ const schema = shape(
     drills: each(
       shape(
         { drill: text, at: count, done: bool, time: duration, keys: count },
-        { round: shape({ name: text, at: count }, { seed: count }), repeat: bool, firstTry: bool, par: count },
+        { round: shape({ name: text, at: count }, { seed: count }), repeat: bool, firstTry: bool, par: count, slips },
       ),
     ),
     exams: each(

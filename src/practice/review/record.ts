@@ -4,6 +4,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { Finding, Lab, LabSnapshot, PlaceholderValues } from '../labs/index.ts';
+import type { SavedSlip, SlipSentence } from '../labs/slips.ts';
 import type { Cause, Step } from '../why/types.ts';
 import type { DiagnosisResult } from '../diagnosis/types.ts';
 import type { SavedShell } from '../terminal/index.ts';
@@ -138,6 +139,10 @@ export interface SavedDiagnosis extends DiagnosisResult {
   isQuick?: boolean;
   /** Null if `why` finds no cause, and undefined if it has not been asked. */
   chain?: FaultChain | null;
+  /** Undefined if nothing had to be diagnosed, or if an earlier release saved the diagnosis. */
+  slips?: readonly SavedSlip[];
+  /** The mistake in one sentence, whether or not it is a slip. */
+  mistake?: SlipSentence | undefined;
 }
 
 /**

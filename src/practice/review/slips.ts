@@ -1,6 +1,8 @@
 // Finds slips: work with the right intent that went to the wrong place or was not verified. A wrong report costs the
 // user's trust, so every rule needs proof from a check or from the user's own correction.
 import { deepEqual } from '#lib/json.ts';
+import type { Finding } from '../labs/index.ts';
+import type { SlipKind } from '../labs/slips.ts';
 import type { StateGrade } from './record.ts';
 import type { TimelineStep } from './timeline.ts';
 import type { Slip } from './types.ts';
@@ -14,23 +16,23 @@ const stoppedStatuses = new Set([130, 141, 143, 148]);
 export const isFailureStatus = (status: number | null | undefined): boolean =>
   status ? !stoppedStatuses.has(status) : false;
 
-const kindsByMistake: Readonly<Record<string, Slip['kind']>> = {
-  namespace: 'namespace',
-  machine: 'host',
-  name: 'name',
-  file: 'file',
-};
+/** Only right work in the wrong place is reported, because the checks of a review list any other mistake. */
+const toReviewKind = (kind: SlipKind | undefined): Slip['kind'] | undefined =>
+  kind === 'machine' ? 'host' : kind === 'namespace' || kind === 'name' || kind === 'file' ? kind : undefined;
 
 /** An object of the same name may also belong in another namespace that the task names. */
 const endsWithNameIn = (task: string, found: string): boolean => task.includes(`\`${found.split(' ').at(-1)}\``);
 
+export const slipKindOf = ({ slip, found }: Finding, task: string): SlipKind | undefined =>
+  slip === 'namespace' && endsWithNameIn(task, found) ? undefined : slip;
+
 /** `key` identifies what is expected, whether or not the check recognizes a mistake. */
 const listFindings = (grade: StateGrade | undefined, task: string) =>
   (grade?.checks ?? []).flatMap(({ id, findings }) =>
-    findings.map(({ slip = '', expected, found }) => ({
-      key: `${id} ${expected}`,
-      kind: slip === 'namespace' && endsWithNameIn(task, found) ? undefined : kindsByMistake[slip],
-      message: `Expected: ${expected}. Found: ${found}.`,
+    findings.map((finding) => ({
+      key: `${id} ${finding.expected}`,
+      kind: toReviewKind(slipKindOf(finding, task)),
+      message: `Expected: ${finding.expected}. Found: ${finding.found}.`,
     })),
   );
 
@@ -94,14 +96,20 @@ function findCorrectedSlips(steps: readonly TimelineStep[]): Slip[] {
   });
 }
 
+/** The number of the last command, if it made a change whose result nothing has shown. */
+export function findUnverifiedCommand(steps: readonly TimelineStep[]): number | undefined {
+  const index = steps.findLastIndex((step) => !isNavigation(step));
+  const last = steps[index];
+  if (last?.kind !== 'command' || !last.change || last.end?.status !== 0 || last.hasBackgroundJobs) return undefined;
+  return last.effects?.endsWithChange ? index + 1 : undefined;
+}
+
 /** Skipping the verification is a slip only if it cost points. */
 function findUnverifiedChange(steps: readonly TimelineStep[], grades: GradeSeries): Slip[] {
-  const index = steps.findLastIndex((step) => !isNavigation(step));
-  const [last, points] = [steps[index], grades.at(-1)?.points];
-  if (last?.kind !== 'command' || !last.change || last.end?.status !== 0 || last.hasBackgroundJobs) return [];
-  if (points === undefined || points === 100 || !last.effects?.endsWithChange) return [];
+  const [command, points] = [findUnverifiedCommand(steps), grades.at(-1)?.points];
+  if (command === undefined || points === undefined || points === 100) return [];
   const message = 'No command checked the result of this last change, and the task was not complete.';
-  return [{ kind: 'unverified', command: index + 1, message }];
+  return [{ kind: 'unverified', command, message }];
 }
 
 /** `isSubmitted` is false while the user may still be about to verify the last change. */

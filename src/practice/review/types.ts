@@ -1,5 +1,6 @@
 // The review of an attempt. Times are milliseconds on the attempt's own clock, and commands are numbered from 1.
 import type { Diagnosis } from '../diagnosis/types.ts';
+import type { SlipKind } from '../labs/slips.ts';
 import type { AttemptHeader, FaultChain } from './record.ts';
 import type { TimelineStep } from './timeline.ts';
 
@@ -37,7 +38,8 @@ export interface ReviewedCheck {
 }
 
 export interface Slip {
-  kind: 'namespace' | 'host' | 'name' | 'file' | 'unverified';
+  /** Reviews have always called the kind `machine` `host`. */
+  kind: Exclude<SlipKind, 'machine'> | 'host';
   command: number;
   message: string;
 }

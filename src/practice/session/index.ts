@@ -44,7 +44,7 @@ export {
 } from './real/index.ts';
 export { scoreLab } from '../runner/score.ts';
 export type { FamilySummary } from './labs/generatedTasks.ts';
-export type { ProgressOverview, ProgressTracker } from './progress.ts';
+export type { ProgressOverview, ProgressTracker, ResultSlips } from './progress.ts';
 export type { DailyEstimate, ProgressSnapshot, SkillDetail } from './progressSnapshot.ts';
 export type { ProgressView } from './progressView.ts';
 export type { OpenTutorial, TutorialSummary } from './labs/tutorials.ts';

@@ -1,6 +1,7 @@
 // The user's readiness, plan and statistics, and the export and import of the progress.
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { chooseIncidentSeed, type Drill, type IncidentOptions, type Skill } from '../labs/index.ts';
+import type { SlipSentence } from '../labs/slips.ts';
 import {
   dailyMinutesRange,
   type ExamRecord,
@@ -18,15 +19,19 @@ import {
   chooseTest,
   computeChanges,
   computeReadiness,
+  findSlipChanges,
   formatDay,
   isFailure,
   isPending,
   type LabRecommendation,
+  listAnswers,
   listTestSubjects,
   resolveTestSubject,
   parseDay,
   type ProgressChanges,
   type Readiness,
+  type RecurringSlip,
+  type SlipChanges,
   type StudyCalendar,
   StudyModel,
   type StudyPlan,
@@ -62,6 +67,12 @@ export interface ProgressOverview extends DrillStatistics {
   history: readonly DailyEstimate[];
   /** Newest first. */
   exams: readonly ExamRecord[];
+  slips: readonly RecurringSlip[];
+}
+
+export interface ResultSlips extends SlipChanges {
+  /** The latest mistake that a diagnosis has named in the open lab. */
+  mistake?: SlipSentence | undefined;
 }
 
 export class ProgressTracker {
@@ -80,6 +91,7 @@ export class ProgressTracker {
       streak: computeStreak(snapshot.practiceDays, model.today),
       history: snapshot.listHistory(),
       exams: model.progress.exams.toReversed(),
+      slips: snapshot.slips,
       ...computeDrillStatistics(model.progress.drills),
     };
   }
@@ -110,6 +122,28 @@ export class ProgressTracker {
 
   changesOf(subject: ChangeSubject): ProgressChanges {
     return computeChanges(new StudyModel(this.store), subject);
+  }
+
+  /** The slips of this attempt at the open lab or test, and the kinds that it has cleared. */
+  slipsOfOpenLab(): ResultSlips {
+    const progress = this.store.readProgress();
+    const { lab, slips = [], mistake, retry, finalCheck } = progress.opened ?? {};
+    const answers = retry || finalCheck ? [] : listAnswers(progress, this.store.day);
+    const own = answers.findLast((answer) => answer.kind === 'task' && answer.lab === lab);
+    const { made, cleared } = findSlipChanges(answers, (answer) => answer === own);
+    const countOf = (kind: string): number => made.find((slip) => slip.kind === kind)?.count ?? 1;
+    return { made: slips.map((slip) => ({ ...slip, count: countOf(slip.kind) })), cleared, mistake };
+  }
+
+  /** `at` is the end of the exam. No kind counts as cleared until all tasks are diagnosed. */
+  slipsOfExam(at: number): SlipChanges {
+    const progress = this.store.readProgress();
+    const changes = findSlipChanges(
+      listAnswers(progress, this.store.day),
+      (one) => one.kind === 'exam' && one.at === at,
+    );
+    const isIncomplete = progress.exams.find((exam) => exam.at === at)?.tasks.some((task) => task.awaitsDiagnosis);
+    return isIncomplete ? { ...changes, cleared: [] } : changes;
   }
 
   /** Chooses the task for `cka-lab test`. */

@@ -1,13 +1,18 @@
 // The progress at one instant, for screens that ask many questions about it without building the model again.
 import { type LabOutline, parseIncidentId } from '../labs/index.ts';
+import type { ExamRecord } from '../progress/index.ts';
 import {
+  type Answer,
   computeReadiness,
   estimateScoreAt,
   findEndOfDay,
   findNextStep,
   formatDay,
   isProven,
+  listRecurringSlips,
   type PlanItem,
+  planSlipPractice,
+  type RecurringSlip,
   type Readiness,
   type SkillChange,
   listSkillChanges,
@@ -35,10 +40,28 @@ export class ProgressSnapshot {
   readonly readiness: Readiness;
   /** The numbers of the days with practice, in ascending order. */
   readonly practiceDays: readonly number[];
+  readonly slips: readonly RecurringSlip[];
 
   constructor(private readonly model: StudyModel) {
     this.readiness = computeReadiness(model);
     this.practiceDays = [...new Set(listPracticeDays(model))].sort((a, b) => a - b);
+    this.slips = listRecurringSlips(model.progress, model.sources.day);
+  }
+
+  /** The latest exam that has tasks whose slips are still to be found. */
+  findUndiagnosedExam(): ExamRecord | undefined {
+    return this.model.progress.exams.findLast(({ tasks }) => tasks.some((task) => task.awaitsDiagnosis));
+  }
+
+  findSlipPractice(slip: RecurringSlip): PlanItem {
+    return planSlipPractice(this.model, slip);
+  }
+
+  /** The day of an answer, and the title of its task or drill. */
+  describeAnswer({ kind, lab, title, at }: Answer): { day: number; title: string } {
+    const { model } = this;
+    const content = kind === 'drill' ? model.sources.drills().find(({ id }) => id === lab) : model.sources.findLab(lab);
+    return { day: model.sources.day(at), title: title ?? content?.title ?? lab };
   }
 
   get today(): number {

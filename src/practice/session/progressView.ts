@@ -18,6 +18,8 @@ import {
   isLabDue,
   type LabRecommendation,
   listDecidedTasks,
+  listRecurringSlips,
+  type RecurringSlip,
   type StudyModel,
 } from '../progress/study/index.ts';
 import { isGeneratedLabId } from './generatedLabs.ts';
@@ -79,6 +81,7 @@ export interface ProgressView extends DrillStatistics {
   incidents: { tried: number; solved: number };
   /** The IDs of the labs that are due for review. */
   due: readonly string[];
+  slips: readonly RecurringSlip[];
   next?: LabRecommendation;
 }
 
@@ -178,6 +181,7 @@ export function buildProgressView(model: StudyModel): ProgressView {
     ...computeDrillStatistics(progress.drills),
     incidents: countIncidents(progress),
     due: labs.filter(({ id }) => isLabDue(model.labStandings.get(id), now)).map(({ id }) => id),
+    slips: listRecurringSlips(progress, model.sources.day),
     ...(next ? { next } : {}),
   };
 }

@@ -331,8 +331,8 @@ describe('export and import', () => {
     ],
     [
       'of a later version',
-      (text) => text.replace('"format": 5', '"format": 6'),
-      'Cannot import p.json: it was exported by a newer version of cka-lab (format 6; this version supports formats 1 to 5).',
+      (text) => text.replace('"format": 6', '"format": 7'),
+      'Cannot import p.json: it was exported by a newer version of cka-lab (format 7; this version supports formats 1 to 6).',
     ],
   ])('rejects a file that was %s with a one-line error', (_, change, line) => {
     recordAttempts(attempt('ts-1', 3));

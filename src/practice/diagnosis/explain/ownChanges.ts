@@ -35,6 +35,7 @@ import type { Phrase, Work } from '../types.ts';
 import { type Necessary, type ProvenRepair, tryWithinBudget, type TypedRepair, type Verifier } from '../verifier.ts';
 import { splitWords } from '../words.ts';
 import type { Statement } from './statement.ts';
+import { findSlip } from './slips.ts';
 
 const maxReverts = 4;
 
@@ -91,6 +92,7 @@ function explainProof(
   if (!proof || !necessary) return undefined;
   const context = { task: verifier.task, work, script: undefined, recreated: proof.trial.recreated };
   return {
+    slip: findSlip(verifier, work, traceWriter(work, necessary.edit), { necessary, edit: necessary.edit }),
     ...explainChange(verifier, work, necessary.edit, describe(necessary)),
     typeRepair: () => typeRepair(verifier, context, { groups: [proof.edits] }),
   };

@@ -42,6 +42,7 @@ import type { Phrase } from '../types.ts';
 import type { Necessary, TypedRepair, Verifier } from '../verifier.ts';
 import { countOtherMistakes } from './otherMistakes.ts';
 import { nameRequirement, type Statement } from './statement.ts';
+import { findSlip } from './slips.ts';
 
 interface TracedEdit {
   necessary: Necessary;
@@ -189,6 +190,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     kind: isWrong ? 'mistake' : 'unfinished',
     key: `${first ? signatureOf(first.edit) : repair.proof.lines.join()} ${isWrong}`,
     isHidden,
+    slip: findSlip(verifier, context.work, linked, first),
     step: origin.step,
     subjects: traced.map(({ edit }) => edit.subject),
     others: countOtherMistakes(context, traced, origin),

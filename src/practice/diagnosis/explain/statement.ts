@@ -10,6 +10,7 @@ export interface Statement
     Partial<Pick<Diagnosis, 'isHidden' | 'subjects' | 'others' | 'unexplained' | 'concept' | 'evidence'>> {
   /** The first command that `what` names. */
   step?: WorkStep | undefined;
+  slip?: Diagnosis['slip'];
   /** Slow. Returns undefined if no steps pass their trial. */
   typeRepair?(): TypedRepair | ProvenRetry | undefined;
 }

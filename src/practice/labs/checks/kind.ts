@@ -3,6 +3,7 @@ import type { ObjectSelection } from '#kubernetes/client/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { LabSnapshot } from '../snapshot.ts';
 import type { LabCluster } from '../labCluster.ts';
+import type { SlipKind } from '../slips.ts';
 
 /** The subset of JSON Schema that describes labs. */
 export interface JsonSchema {
@@ -69,7 +70,7 @@ export interface Finding {
   /** The objects or the rules that are responsible. The grader appends this to `found`. */
   source?: string;
   /** The kind of mistake, set only if it is certain that the user had the right intent. */
-  slip?: MistakeKind;
+  slip?: SlipKind;
   /** The highest total score while this finding remains. */
   maxPoints?: number;
   /** The grader moves this to the result. */
@@ -95,18 +96,6 @@ export interface CheckPolling<Spec extends CheckSpec = CheckSpec> {
   /** Must not change or advance `observed`. `original` is the cluster that it was copied from. */
   poll(spec: Spec, observed: LabCluster, original: LabCluster): CheckPolls;
 }
-
-/** A recognized kind of mistake: correct work in the wrong place, or an unwanted side effect. */
-export type MistakeKind =
-  | 'namespace'
-  | 'machine'
-  | 'name'
-  | 'file'
-  | 'unwritten'
-  | 'anew'
-  | 'changed'
-  | 'reboot'
-  | 'allowed';
 
 export interface CheckKind<Spec extends CheckSpec = CheckSpec> {
   kind: string;

@@ -5,7 +5,7 @@ import type { ScoreRange } from './estimate.ts';
 import type { StudyModel, TaskResult } from './model.ts';
 import { listMissingEvidence, minEstimateTasks } from './requirements.ts';
 import { isFailure, type PracticeResult } from './results.ts';
-import { computeSkillProgress, type SkillState } from './skillStates.ts';
+import { computeSkillProgress, type SkillProgress, type SkillState } from './skillStates.ts';
 import { findEndOfDay } from './sources.ts';
 
 /** The latest result of a task or a tutorial, the exam that ended at a time, or today. */
@@ -17,6 +17,8 @@ export type ChangeSubject =
 export interface SkillChange extends Pick<Skill, 'id' | 'title' | 'domain'> {
   before: SkillState;
   state: SkillState;
+  /** As in `SkillProgress`. */
+  hasLostPoints?: true;
 }
 
 export interface ProgressChanges {
@@ -73,9 +75,11 @@ function describeSubject(model: StudyModel, subject: ChangeSubject) {
 export function listSkillChanges(model: StudyModel, subject: ChangeSubject): SkillChange[] {
   const { daysAgo, isKnownAfter, isKnownBefore } = describeSubject(model, subject);
   return [...model.skills.values()].map(({ id, title, domain, results }): SkillChange => {
-    const stateWith = (isKnown: typeof isKnownAfter): SkillState =>
-      computeSkillProgress(results.filter(isKnown), (at) => model.daysSince(at) - daysAgo).state;
-    return { id, title, domain, before: stateWith(isKnownBefore), state: stateWith(isKnownAfter) };
+    const progressWith = (isKnown: typeof isKnownAfter): SkillProgress =>
+      computeSkillProgress(results.filter(isKnown), (at) => model.daysSince(at) - daysAgo);
+    const { state, hasLostPoints } = progressWith(isKnownAfter);
+    const before = progressWith(isKnownBefore).state;
+    return { id, title, domain, before, state, ...(hasLostPoints && { hasLostPoints }) };
   });
 }
 

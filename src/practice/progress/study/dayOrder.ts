@@ -5,6 +5,7 @@ import type { LabRecord, UserProgress } from '../index.ts';
 import type { DoneItem } from './doneItems.ts';
 import { StudyModel } from './model.ts';
 import { isPending, type PlanItem } from './planItems.ts';
+import { sumOf } from './practiceLevel.ts';
 
 export const isSameItem = (a: PlanItem, b: PlanItem): boolean => a.kind === b.kind && a.id === b.id;
 
@@ -65,3 +66,11 @@ export function mergeDoneItems(
   }
   return items;
 }
+
+/** The minutes of the results that were not on the earlier list, and of the drills that went beyond it. */
+export const sumExtraMinutes = (done: readonly DoneItem[], earlier: readonly PlanItem[]): number =>
+  sumOf(done, ({ item, worked = item.minutes }) => {
+    const planned = earlier.find((other) => isSameItem(other, item));
+    if (item.cause.kind === 'in-progress' || (planned && item.kind !== 'drill')) return 0;
+    return Math.max(0, worked - (planned?.minutes ?? 0));
+  });

@@ -1,6 +1,7 @@
 // The items of today's list that are done, under the titles with which they were planned.
 import type { Instant } from '#lib/sim/index.ts';
 import { type Drill, drillGroups, parseIncidentId, worksOffline } from '../../labs/index.ts';
+import { parseSlipRound, slipDescriptions } from '../../labs/slips.ts';
 import type { DrillRun } from '../index.ts';
 import { formatGeneratedId, parseGeneratedId } from '../../families/id.ts';
 import { finalCheckItem } from './finalChecks.ts';
@@ -17,6 +18,8 @@ export interface DoneItem {
   item: PlanItem;
   /** Orders the results of a day. */
   at: Instant;
+  /** The minutes of a planned round of drills, which the user may have played several times. */
+  worked?: number;
 }
 
 type ResultCause = PlanExplanation['cause'];
@@ -63,6 +66,8 @@ export function checkPlannedRound(model: StudyModel, round: PlanItem): PlanItem 
 }
 
 function findRoundTitle({ sources }: StudyModel, name: string): string {
+  const slip = parseSlipRound(name);
+  if (slip) return slipDescriptions[slip].title;
   const titles = new Map([
     ...Object.entries({ ...drillGroups, mixed: 'Mixed round', missed: 'Missed drills', sprint: sprintRound.title }),
     ...sources.drills().map(({ id, title }) => [id, title] as const),
@@ -82,13 +87,15 @@ function listDoneRounds(model: StudyModel, planned: PlanItem | undefined): DoneI
   const others = model.progress.drills.filter(
     (run) => run.done && pars.has(run.drill) && model.wasDoneToday(run) && !isPlanned(run),
   );
+  const sumMinutes = (own: readonly DrillRun[]): number =>
+    Math.ceil(sumOf(own, ({ drill, time }) => Math.min(time / 1000, 2 * (pars.get(drill) ?? 0))) / 60);
   const unplanned = [...new Set(others.map(nameOf))].map((id) => {
     const own = others.filter((run) => nameOf(run) === id);
-    const seconds = sumOf(own, ({ drill, time }) => Math.min(time / 1000, 2 * (pars.get(drill) ?? 0)));
-    const minutes = Math.ceil(seconds / 60);
+    const minutes = sumMinutes(own);
     return toDoneItem({ kind: 'drill', id, title: findRoundTitle(model, id), minutes }, own[0]?.at ?? 0);
   });
-  return planned && solved >= needed ? [toDoneItem(planned, runs[0]?.at ?? 0), ...unplanned] : unplanned;
+  if (!planned || solved < needed) return unplanned;
+  return [{ ...toDoneItem(planned, runs[0]?.at ?? 0), worked: sumMinutes(runs.filter(isPlanned)) }, ...unplanned];
 }
 
 /** Today's final checks are one item, which is done whatever their results. */

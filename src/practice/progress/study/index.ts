@@ -31,6 +31,16 @@ export { formatDay, parseDay } from './schedule.ts';
 export { listDecidedTasks, ranOutOfTime, wasAttempted } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
 export { isProven, levelOf, type SkillLevel, skillLevels, type SkillState } from './skillStates.ts';
+export { listSlipDrills, planSlipPractice, slipRound } from './slipPractice.ts';
+export {
+  type Answer,
+  type CountedSlip,
+  findSlipChanges,
+  listAnswers,
+  listRecurringSlips,
+  type RecurringSlip,
+  type SlipChanges,
+} from './slips.ts';
 export { findEndOfDay, type GeneratedTaskSource } from './sources.ts';
 export { computeDrillStanding, type DrillStanding, dueLabs, groupRunsByDrill, isLabDue } from './standings.ts';
 export { findTestInDomain, findUnseenIncident, shuffleSkills } from './tests.ts';

@@ -152,6 +152,22 @@ export class LabPicker {
     return lab ? this.describeLab(lab) : this.pick(minutesLeft);
   }
 
+  /** A lab on a skill that has lost points and has none yet: the exam's task itself, or else the best lab for the skill. */
+  pickForFailedSkill(): LabRecommendation | undefined {
+    const { model } = this;
+    const needsLab = (id = ''): boolean =>
+      model.progressOf(id).hasLostPoints && !this.picked.some((lab) => model.skillsOf(lab)[0] === id);
+    const lost = this.lostTasks.find(
+      ({ task, lab }) => task.opened && !this.isPicked(lab) && needsLab(model.skillsOf(lab)[0]),
+    );
+    if (lost) return this.describeLostTask(lost);
+    const failed = [...model.skills.values()]
+      .filter(({ id }) => needsLab(id) && model.progressOf(id).lastTest?.skills[0] === id)
+      .sort((a, b) => b.points - a.points);
+    const lab = failed.map(({ id }) => findLabForSkill(model, id)).find((one) => one && !this.isPicked(one));
+    return lab && this.describeLab(lab);
+  }
+
   /** Call for every task on the list, including tests. */
   take(lab: LabOutline): void {
     this.picked.push(lab);

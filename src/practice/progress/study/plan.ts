@@ -1,38 +1,18 @@
 // Builds today's list from the model and the user's goal. The first lab of the list is the recommended lab.
-import { type LabOutline, parseIncidentId, type Tutorial } from '../../labs/index.ts';
 import type { StudyGoal } from '../index.ts';
-import { buildEarlierModel, isSameItem, mergeDoneItems } from './dayOrder.ts';
-import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
-import { planFinalCheck } from './finalChecks.ts';
-import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
+import { DayList } from './dayList.ts';
+import { buildEarlierModel, mergeDoneItems, sumExtraMinutes } from './dayOrder.ts';
+import type { LabRecommendation } from './labPicker.ts';
+import { testsFirst } from './lastWeeks.ts';
 import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
-import {
-  findBeginnerSyllabus,
-  isPending,
-  listNeededTutorials,
-  planDrillRound,
-  planLookupDrill,
-  planIncident,
-  type PlanItem,
-  planSmallerSteps,
-  planSprint,
-  planTutorial,
-  planTutorialDrills,
-} from './planItems.ts';
-import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
-import { listLackingDomains, placementTest } from './requirements.ts';
+import { isPending, listNeededTutorials, type PlanItem } from './planItems.ts';
+import { placementTest } from './requirements.ts';
 import { computeTimeBudget, findExamDay, formatDay, type TimeBudget } from './schedule.ts';
-import { listCopiedLabs } from './setbacks.ts';
-import { explainDueTest, findTest, findTestInDomain, rankSkillsForTest } from './tests.ts';
-import type { StudySources, TaskOutline } from './sources.ts';
-import { sumOf } from './practiceLevel.ts';
+import type { StudySources } from './sources.ts';
 
 const defaultDailyMinutes = 45;
-
-/** The share of a day that tests can take while the core path has new labs, and afterward. */
-const maxTestShare = { onPath: 1 / 3, afterward: 2 / 3 };
 
 export interface StudyCalendar {
   today: string;
@@ -50,241 +30,17 @@ export interface StudyCalendar {
 export interface StudyPlan extends StudyCalendar {
   /** Today's results and what is still to do. An item keeps its position when it is done. */
   items: readonly PlanItem[];
+  /** The minutes of today's work that the list did not ask for. They count against the time that is left. */
+  extraMinutes: number;
   /** The first practice lab that is still to do, or else the one that would follow the list. Undefined if there are no labs. */
   next: LabRecommendation | undefined;
 }
-
-const isPractice = ({ kind }: PlanItem): boolean => kind === 'lab' || kind === 'incident';
 
 /** A user whose exam is soon starts every day with a lab. Others do so after losing points in the placement test. */
 function startsWithLab(model: StudyModel): boolean {
   const exam = model.pastExams.at(-1);
   const isAfterPlacement = exam?.exam === placementTest.id && exam.score < 100 && model.wasDoneToday(exam);
   return isAfterPlacement || model.progress.goal?.experience === 'exam-soon';
-}
-
-class DayList {
-  /** The results first, and then the planned items. */
-  readonly items: PlanItem[];
-  readonly done: readonly DoneItem[];
-  private readonly picker: LabPicker;
-  /** The finished and planned tutorials of a beginner who has more to do. The rest of the day keeps to their topics. */
-  private course: Tutorial[] | undefined;
-
-  constructor(
-    private readonly model: StudyModel,
-    private readonly minutes: number,
-    /** The drills that were planned earlier today. They stay on the list until enough of them are solved. */
-    private readonly earlierRound: PlanItem | undefined,
-  ) {
-    this.done = listDoneItems(model, earlierRound);
-    this.items = this.done.map(({ item }) => item);
-    this.picker = new LabPicker(model, minutes);
-    const repeated = model.drillResults.filter(({ at, isRepeat }) => isRepeat && at >= model.dayStart);
-    this.picker.countMinutes(
-      sumOf(repeated, ({ target }) => target),
-      true,
-    );
-  }
-
-  private get minutesLeft(): number {
-    return this.minutes - sumOf(this.items, ({ minutes }) => minutes);
-  }
-
-  private minutesOf(kind: PlanItem['kind']): number {
-    return sumOf(this.items, (item) => (item.kind === kind ? item.minutes : 0));
-  }
-
-  /** A mock exam is planned even if it is longer than the daily time. */
-  addMockExam({ id, title, minutes }: MockExam): void {
-    this.items.push({ kind: 'exam', id, title, minutes, reason: 'rehearse', ...explain({ kind: 'mock-exam' }) });
-  }
-
-  addPlacementTest(): void {
-    this.items.push({ kind: 'exam', ...placementTest, reason: 'diagnose', ...explain({ kind: 'placement' }) });
-  }
-
-  private has(item: PlanItem): boolean {
-    return this.items.some((other) => isSameItem(other, item));
-  }
-
-  private addTask(task: LabOutline, reason: PlanItem['reason'], { cause, why }: PlanExplanation): void {
-    const { id, title, domain, minutes: target } = task;
-    const kind = reason === 'test' ? reason : parseIncidentId(id) ? 'incident' : 'lab';
-    const minutes = this.model.minutesFor(target);
-    const item: PlanItem = {
-      kind,
-      id,
-      title,
-      minutes,
-      ...(minutes > target && { target }),
-      reason,
-      cause,
-      why,
-      domain,
-    };
-    if (this.has(item)) return;
-    this.items.push(item);
-    this.picker.take(task);
-  }
-
-  private fits({ minutes }: LabOutline): boolean {
-    return this.model.minutesFor(minutes) <= this.minutesLeft;
-  }
-
-  /**
-   * Adds a test for each domain that the estimate lacks, and the first of them even if no time is left. A beginner gets one
-   * a day, and only on skills that they have learned, the main one also in a lab. It waits until a task fits the syllabus.
-   */
-  addLackingTests(): void {
-    const { model } = this;
-    const domains = listLackingDomains(model);
-    if (domains.length === 0) return;
-    const syllabus = findBeginnerSyllabus(model);
-    const isBeginner = syllabus !== undefined;
-    const isLearned = (id: string): boolean =>
-      model.tutorialResults.some(({ skills, at }) => skills.includes(id) && at < model.dayStart);
-    const accepts = ({ skills = [] }: TaskOutline): boolean => !isBeginner || skills.every(isLearned);
-    const skills = rankSkillsForTest(model).filter(
-      (skill) => !isBeginner || (isLearned(skill.id) && explainDueTest(model, skill)),
-    );
-    let count = 0;
-    for (const domain of domains) {
-      if (isBeginner && count > 0) return;
-      const task = findTestInDomain(model, domain, { accepts, syllabus }, skills);
-      if (!task || model.history.isRecent(task, model.dayStart) || (count > 0 && !this.fits(task))) continue;
-      const skill = model.skills.get(task.skills?.[0] ?? '');
-      this.addTask(task, 'test', explain({ kind: 'missing-domain', domain, ...(skill && nameSkill(skill)) }));
-      count += 1;
-    }
-  }
-
-  addCopiedLabs(): void {
-    const { model } = this;
-    for (const lab of listCopiedLabs(model)) {
-      const daysAgo = model.daysSince(model.labStandings.get(lab.id)?.last.at ?? model.now);
-      this.addTask(lab, 'retry', explain({ kind: 'copied-lab', daysAgo }));
-    }
-  }
-
-  /** Adds a lab on a weak skill, even if it is longer than the time that is left. */
-  addFirstLab(): void {
-    const choice = this.picker.pickForWeakSkill(this.minutesLeft);
-    if (choice) this.addTask(choice.lab, choice.reason, choice);
-  }
-
-  addSmallerSteps(): void {
-    const stuck = this.picker.stuck.find(({ needsSmallerStep }) => needsSmallerStep);
-    if (stuck) this.items.push(...planSmallerSteps(this.model, stuck).filter((item) => !this.has(item)));
-  }
-
-  /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. */
-  addTutorials(tutorials: readonly Tutorial[]): void {
-    const { model } = this;
-    const isBeginner = model.progress.goal?.experience === 'new';
-    for (const tutorial of tutorials) {
-      const used = this.minutesOf('tutorial');
-      const fits =
-        tutorial.minutes <= this.minutesLeft ||
-        this.items.every(({ cause }) => isBeginner && /^(copied-lab|missing-domain)$/.test(cause.kind));
-      const isInShare = used === 0 || (isBeginner && used + tutorial.minutes <= (this.minutes * 2) / 3);
-      if (!fits || !isInShare) break;
-      this.items.push(planTutorial(tutorial));
-    }
-    this.keepToCourse();
-  }
-
-  /** Keeps a beginner's labs to the finished and the planned tutorials. */
-  private keepToCourse(): void {
-    const { model } = this;
-    const tutorials = listNeededTutorials(model);
-    if (model.progress.goal?.experience !== 'new' || tutorials.length === 0) return;
-    const course = model.sources.tutorials().filter((one) => !tutorials.includes(one) || this.has(planTutorial(one)));
-    // The drills and the lab of a tutorial also rely on all earlier ones.
-    const nextOrder = tutorials.find((tutorial) => !course.includes(tutorial))?.order ?? Number.POSITIVE_INFINITY;
-    this.course = course.filter(({ order }) => order < nextOrder);
-    this.picker.keepTo(this.course.length > 0 ? this.course : tutorials.slice(0, 1));
-  }
-
-  addDrillRound(): void {
-    const { model, earlierRound } = this;
-    const isReplaceable = !earlierRound || earlierRound.reason === 'smaller';
-    if (this.items.some(({ kind, id }) => kind === 'drill' && (isReplaceable || id === earlierRound.id))) return;
-    const chooseRound = (): PlanItem | undefined =>
-      this.course
-        ? planTutorialDrills(model, this.course)
-        : (planLookupDrill(model) ??
-          planSprint(model) ??
-          planDrillRound(model, Math.min(this.minutes / 3, this.minutesLeft)));
-    const kept = earlierRound && checkPlannedRound(model, earlierRound);
-    const isStarted = kept?.cause.kind === 'unfinished-drills';
-    const finalCheck = isStarted || this.course ? undefined : planFinalCheck(model);
-    const round = finalCheck && !this.has(finalCheck) ? finalCheck : (kept ?? chooseRound());
-    if (!round || (round.minutes > this.minutesLeft && !isStarted)) return;
-    this.items.push(round);
-    if (round.reason === 'due') this.picker.countMinutes(round.minutes, true);
-  }
-
-  addEasierLab(): void {
-    const isStuck = this.picker.stuck.some(({ needsSmallerStep }) => needsSmallerStep);
-    const easier = isStuck ? this.picker.pick(this.minutesLeft) : undefined;
-    if (easier?.reason === 'smaller' && this.fits(easier.lab)) this.addTask(easier.lab, easier.reason, easier);
-  }
-
-  /** Adds what remains of the earlier list. */
-  keep(earlier: readonly PlanItem[]): void {
-    for (const item of earlier.filter((one) => isPending(one) && !this.has(one)))
-      this.items.push(item === this.earlierRound ? checkPlannedRound(this.model, item) : item);
-    this.keepToCourse();
-  }
-
-  /** Adds the tests that are due. They precede the labs, which could give their answers away. */
-  addDueTests(): void {
-    const { model, picker } = this;
-    if (this.course) return;
-    const limit = this.minutes * (picker.isOnPath ? maxTestShare.onPath : maxTestShare.afterward);
-    const tested = new Set<string>();
-    const accepts = ({ skills = [] }: TaskOutline): boolean => !skills.some((id) => tested.has(id));
-    for (const skill of rankSkillsForTest(model)) {
-      const explanation = explainDueTest(model, skill);
-      if (!explanation || this.minutesOf('test') >= limit) return;
-      if (tested.has(skill.id) || picker.stuck.some((stuck) => stuck.skill === skill)) continue;
-      const task = findTest(model, { skill: skill.id, accepts });
-      if (!task) continue;
-      if (!this.fits(task) || (tested.size > 0 && this.minutesOf('test') + model.minutesFor(task.minutes) / 2 > limit))
-        return;
-      this.addTask(task, 'test', explanation);
-      for (const id of task.skills ?? []) tested.add(id);
-    }
-  }
-
-  /** Fills the rest of the day with labs and an incident. */
-  addLabs(): void {
-    const { model, picker } = this;
-    const incident = this.course ? undefined : planIncident(model, Math.min(this.minutes / 3, this.minutesLeft));
-    const timeForLabs = (): number => this.minutesLeft - (incident?.minutes ?? 0);
-    for (let choice = picker.pick(timeForLabs()); choice; choice = picker.pick(timeForLabs())) {
-      const { lab, reason } = choice;
-      // A lab that is longer than the user's day would otherwise never be planned.
-      const isOnlyTask = !incident && this.items.every(({ kind }) => kind === 'drill' || kind === 'page');
-      if (model.minutesFor(lab.minutes) > timeForLabs() && !(isOnlyTask && timeForLabs() > 0)) break;
-      const count = this.items.length;
-      if (reason !== 'early' || !this.course) this.addTask(lab, reason, choice);
-      if (this.items.length === count) break;
-    }
-    if (incident && !this.items.some(({ id }) => id === incident.id)) this.items.push(incident);
-  }
-
-  /** A setback of today is not on a list that was kept, but its lab is recommended first. */
-  findNextLab(items: readonly PlanItem[], isKept: boolean): LabRecommendation | undefined {
-    const picked = isKept ? this.picker.pick(this.minutes) : undefined;
-    if (picked && /^(lost-points|easier-lab)$/.test(picked.cause.kind)) return picked;
-    const [first] = items.filter(isPractice).flatMap(({ id, reason, cause, why }) => {
-      const lab = this.model.findOutline(id);
-      return lab && isLabReason(reason) ? [{ lab, reason, cause, why }] : [];
-    });
-    return first ?? this.picker.pick(this.minutesLeft);
-  }
 }
 
 /** The dates of the plan, which are much cheaper than its list. */
@@ -305,14 +61,23 @@ export function buildStudyCalendar(model: StudyModel): StudyCalendar {
   };
 }
 
-function planDay(model: StudyModel, list: DayList, { mockExams, today }: StudyCalendar): void {
-  const mockExam = mockExams.find(({ date }) => date === today);
-  const needsPlacement = needsPlacementTest(model);
-  if (mockExam) list.addMockExam(mockExam);
-  else if (needsPlacement) list.addPlacementTest();
-  else list.addLackingTests();
+/** The core path continues only once every skill has had a test. */
+function planTestsFirst(list: DayList): void {
+  list.addTestsForEstimate();
   list.addCopiedLabs();
-  if (!mockExam && !needsPlacement && startsWithLab(model)) list.addFirstLab();
+  list.addLabsForFailedSkills();
+  list.addSmallerSteps();
+  list.addDrillRound();
+  const hasUntested = list.addFirstTests();
+  list.addLabsForFailedSkills(1);
+  if (hasUntested) return;
+  list.addDueTests();
+  list.addLabs();
+}
+
+function planCorePath(model: StudyModel, list: DayList, hasExam: boolean): void {
+  list.addCopiedLabs();
+  if (!hasExam && startsWithLab(model)) list.addFirstLab();
   list.addSmallerSteps();
   list.addTutorials(listNeededTutorials(model));
   list.addDrillRound();
@@ -321,20 +86,33 @@ function planDay(model: StudyModel, list: DayList, { mockExams, today }: StudyCa
   list.addLabs();
 }
 
+function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): void {
+  const { mockExams, today, daysLeft } = calendar;
+  if (daysLeft === 1) list.addSlipHabits();
+  const mockExam = mockExams.find(({ date }) => date === today);
+  const needsPlacement = needsPlacementTest(model);
+  if (mockExam) list.addMockExam(mockExam);
+  else if (needsPlacement) list.addPlacementTest();
+  else list.addLackingTests();
+  if (testsFirst(calendar)) planTestsFirst(list);
+  else planCorePath(model, list, mockExam !== undefined || needsPlacement);
+}
+
 /** The list is fixed for the day. Only a planned exam is followed by new items, which depend on its result. */
 export function buildStudyPlan(model: StudyModel): StudyPlan {
   const calendar = buildStudyCalendar(model);
   const earlierModel = buildEarlierModel(model);
-  const earlier = earlierModel ? buildStudyPlan(earlierModel).items : [];
+  const { items: earlier = [], extraMinutes: earlierExtra = 0 } = earlierModel ? buildStudyPlan(earlierModel) : {};
   const findPending = (kind: PlanItem['kind']): PlanItem | undefined =>
-    earlier.find((item) => item.kind === kind && isPending(item));
+    earlier.find((item) => item.kind === kind && isPending(item) && item.cause.kind !== 'slip-habit');
   const list = new DayList(model, calendar.minutes, findPending('drill'));
   const hasNewExam = earlierModel?.progress.exams.length !== model.progress.exams.length;
   const isKept = earlierModel !== undefined && !(hasNewExam && findPending('exam'));
   if (isKept) list.keep(earlier);
   else planDay(model, list, calendar);
   const items = mergeDoneItems(list.done, list.items.filter(isPending), earlier);
-  return { ...calendar, items, next: list.findNextLab(items, isKept) };
+  const extraMinutes = isKept ? earlierExtra + sumExtraMinutes(list.done, earlier) : 0;
+  return { ...calendar, items, extraMinutes, next: list.findNextLab(items, isKept) };
 }
 
 /** The plan as it would be tomorrow without further practice today. */

@@ -42,6 +42,8 @@ interface SkillReadiness {
   strength: number;
   tested: boolean;
   state: SkillState;
+  /** As in `SkillProgress`. */
+  hasLostPoints?: true;
 }
 
 export interface Readiness extends ScoreEstimate, EvidenceNotes {
@@ -128,6 +130,12 @@ const countEvidenceNotes = (evidence: readonly SkillEvidence[]): EvidenceNotes =
   withdrawn: evidence.filter(({ withdrawn }) => withdrawn).length,
 });
 
+function describeSkill(model: StudyModel, { id, title, domain }: SkillStanding, tested: boolean): SkillReadiness {
+  const { state, hasLostPoints } = model.progressOf(id);
+  const strength = Math.round(model.estimate.strengthOf(id) * 100);
+  return { id, title, domain, strength, tested, state, ...(hasLostPoints && { hasLostPoints }) };
+}
+
 export function computeReadiness(model: StudyModel): Readiness {
   const { estimate, evidence } = model;
   const { results, pace, reached } = estimate;
@@ -162,13 +170,6 @@ export function computeReadiness(model: StudyModel): Readiness {
     weakest: weakest?.id ?? null,
     gains: listGains(model, hasLostPoints),
     untested: skills.filter(({ id }) => !latest.has(id)).map(({ id }) => id),
-    skills: skills.map(({ id, title, domain }) => ({
-      id,
-      title,
-      domain,
-      strength: Math.round(estimate.strengthOf(id) * 100),
-      tested: latest.has(id),
-      state: model.progressOf(id).state,
-    })),
+    skills: skills.map((skill) => describeSkill(model, skill, latest.has(skill.id))),
   };
 }

@@ -1,5 +1,6 @@
 // Why an item is in the plan, as a value that can be translated, and in English.
 import { domains, type ExamDomain } from '../../labs/index.ts';
+import { slipDescriptions, type SlipKind } from '../../labs/slips.ts';
 
 interface SkillName {
   /** The skill's ID and its English title. */
@@ -11,7 +12,7 @@ export const nameSkill = ({ id, title }: { id: string; title: string }): SkillNa
 
 type PlanCause =
   /** `weight` is the domain's share of the exam. `strength` is in percent. */
-  | { kind: 'new-lab'; domain: ExamDomain; weight: number }
+  | { kind: 'new-lab' | 'first-test'; domain: ExamDomain; weight: number }
   | ({ kind: 'untested-skill'; domain: ExamDomain; weight: number } & SkillName)
   | ({ kind: 'weak-skill'; domain: ExamDomain; weight: number; strength: number } & SkillName)
   | { kind: 'missing-domain'; domain: ExamDomain }
@@ -20,6 +21,7 @@ type PlanCause =
   | ({ kind: 'practiced-skill' | 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
   | { kind: 'lost-points'; lost: number; weight: number }
   | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' } & SkillName)
+  | { kind: 'slip-habit'; slip: SlipKind }
   | { kind: 'tutorial'; summary: string }
   | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'lookup-drill' | 'incident' | 'mock-exam' | 'placement' }
   | { kind: 'final-check' | 'exam-slips' }
@@ -58,6 +60,10 @@ function describeCause(cause: PlanCause): string {
   switch (cause.kind) {
     case 'new-lab':
       return `${describeDomain(cause)} You have not tried this lab yet.`;
+    case 'first-test':
+      return `${describeDomain(cause)} This test shows whether you need a lab on its skill.`;
+    case 'slip-habit':
+      return `${slipDescriptions[cause.slip].title} is one of your slips. ${slipDescriptions[cause.slip].habit}`;
     case 'untested-skill':
       return `${describeDomain(cause)} The skill "${cause.title}" is untested.`;
     case 'weak-skill':

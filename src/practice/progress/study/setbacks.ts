@@ -1,6 +1,7 @@
 // What to practice after a setback: the tasks that lost points in an exam, and smaller steps after two failures.
 import type { Instant } from '#lib/sim/index.ts';
 import type { ExamRecord, TaskRecord } from '../index.ts';
+import { listExamTaskSlips } from '../mistakes.ts';
 import type { LabOutline } from '../../labs/index.ts';
 import type { StudyModel } from './model.ts';
 import { isFailure } from './results.ts';
@@ -13,9 +14,12 @@ export interface LostTask {
   lost: number;
 }
 
+/** A proved slip comes before any other wrong answer, and that before a task without an answer. */
+const rankByMistake = ({ task }: LostTask): number => (listExamTaskSlips(task).length > 0 ? 0 : task.changed ? 1 : 2);
+
 /**
- * The tasks that lost points, most useful first. A loss counts half if the task was never opened, and down to half if
- * its skills are otherwise strong.
+ * The tasks that lost points, those with a mistake first, and then the most useful. A loss counts half if the task was
+ * never opened, and down to half if its skills are otherwise strong.
  */
 export function rankLostTasks(model: StudyModel, { tasks }: ExamRecord): LostTask[] {
   const priorityOf = ({ task, lab, lost }: LostTask): number =>
@@ -25,7 +29,7 @@ export function rankLostTasks(model: StudyModel, { tasks }: ExamRecord): LostTas
       const lab = task.points < 100 && !task.withdrawn ? model.findSameTask(task.lab, task.outline) : undefined;
       return lab ? [{ task, lab, lost: task.weight * (1 - task.points / 100) }] : [];
     })
-    .sort((a, b) => priorityOf(b) - priorityOf(a));
+    .sort((a, b) => rankByMistake(a) - rankByMistake(b) || priorityOf(b) - priorityOf(a));
 }
 
 /** The drills or pages that share one of the skills. Those that match the earlier skills come first. */

@@ -12,6 +12,8 @@ export interface SkillProgress {
   /** The latest test or exam task, and the latest task that was solved without the solution. */
   lastTest: SkillResult | undefined;
   lastSolve: SkillResult | undefined;
+  /** The latest test or exam task lost points, and the user has not practiced the skill since. */
+  hasLostPoints: boolean;
 }
 
 /** `results` are those that involve the skill, oldest first. */
@@ -21,7 +23,9 @@ export function computeSkillProgress(
 ): SkillProgress {
   const lastTest = results.findLast(({ kind }) => kind === 'test' || kind === 'exam');
   const lastSolve = results.findLast((one) => one.kind !== 'drill' && one.kind !== 'tutorial' && !isFailure(one));
-  const known = { lastTest, lastSolve };
+  const practicedAt = Math.max(lastSolve?.at ?? 0, results.findLast(({ kind }) => kind === 'tutorial')?.at ?? 0);
+  const hasLostPoints = lastTest !== undefined && isFailure(lastTest) && practicedAt <= lastTest.at;
+  const known = { lastTest, lastSolve, hasLostPoints };
   if (lastTest && !isFailure(lastTest))
     return { state: daysSince(lastTest.at) < retentionDays ? 'proven' : 'due', nextStep: 'test', ...known };
   // After lost points, the skill needs practice before it is tested again.

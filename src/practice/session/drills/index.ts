@@ -5,13 +5,18 @@ import { type CommandEffects, EffectLog } from '#lib/effects.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { steadyTime } from '#lib/steadyClock.ts';
 import { type Drill, listUnmetRequirements, type UnmetRequirement } from '../../labs/index.ts';
+import { mergeSlips } from '../../labs/slips.ts';
 import { recordDrillRun } from '../../progress/index.ts';
 import {
+  type Answer,
   computeDrillStanding,
   explainMissingVim,
+  findSlipChanges,
+  listAnswers,
   listBlockedDrills,
   listSprints,
   findSprintRecord,
+  type SlipChanges,
   sprintRound,
 } from '../../progress/study/index.ts';
 import { AnswerHistory } from './accuracy/index.ts';
@@ -32,6 +37,7 @@ import type { DrillRound, DrillSummary, DrillView } from './types.ts';
 import { createDrillInput, type StartRequest } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { planSkillRound } from './skillRound.ts';
+import { planSlipRound, saveDrillSlip } from './slips.ts';
 import { scoreLab } from '../../runner/score.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 
@@ -79,6 +85,7 @@ export class DrillRunner {
     const round = this.omitBlockedDrills(
       planTutorialRound(name, this.store.tutorials()) ??
         planSkillRound(name, this.store) ??
+        planSlipRound(name, this.store, seed) ??
         planRound(name, this.offers(), seed),
     );
     return this.store.readProgress().drills.length === 0 ? startWithEasiest(round, this.store.drills()) : round;
@@ -240,9 +247,10 @@ export class DrillRunner {
    * Ends the round and returns its results. The current drill counts as given up only if the user ran a command in it.
    */
   stop(): DrillRound {
-    const { running } = this.requireDrill();
+    const { round, running } = this.requireDrill();
     if (!running.result && running.lines.length > 0) this.recordResult(false, this.timeOf(running));
-    const summary = this.summary();
+    const { cleared } = this.findSlipChanges((answer) => answer.round?.at === round.startedAt);
+    const summary = { ...this.summary(), ...(cleared.length > 0 && { clearedSlips: cleared }) };
     this.round = undefined;
     this.running = undefined;
     this.store.drillSlot.leave();
@@ -339,10 +347,13 @@ export class DrillRunner {
     Object.assign(running, { before, unmet, isWrong: false });
   }
 
-  private grade({ lab, before, answers }: RunningDrill, line: string, effects: CommandEffects): LineGrade {
+  private grade(running: RunningDrill, line: string, effects: CommandEffects): LineGrade {
+    const { lab, before, answers } = running;
     return this.store.drillSlot.withCluster((cluster) => {
       const score = scoreLab(lab, cluster, before, () => undefined);
       const isWrong = runCancelable(() => answers.add(line, effects, cluster.state, score));
+      const slip = isWrong ? answers.slips.at(-1) : undefined;
+      if (slip) running.slips = mergeSlips(running.slips, [saveDrillSlip(slip, effects, cluster.state)]);
       return { passed: score.passed, unmet: listUnmetRequirements(lab.checks, score), isWrong };
     });
   }
@@ -352,6 +363,13 @@ export class DrillRunner {
     running.result = buildDrillResult(running, done, time);
     round.results.push(running.result);
     this.saveRun(time);
+    const isOwn = ({ lab, at }: Answer): boolean => lab === running.drill.id && at === running.shownAt;
+    const slip = running.slips && this.findSlipChanges(isOwn).made.find(({ count }) => count > 1);
+    if (slip) running.result.recurring = { kind: slip.kind, count: slip.count };
+  }
+
+  private findSlipChanges(isOwn: (answer: Answer) => boolean): SlipChanges {
+    return findSlipChanges(listAnswers(this.store.readProgress(), this.store.day), isOwn);
   }
 
   /** Saves the run after every command line, so a drill abandoned in any way is recorded as not done. */

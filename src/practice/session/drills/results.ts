@@ -40,6 +40,7 @@ export function buildDrillRun(round: RunningRound, running: RunningDrill, time: 
     ...(result && (done || worksOffline(drill)) && { firstTry: done && !result.slips }),
     ...(round.name === sprintRound.name && { par: drill.par }),
     round: { name: round.name, at: round.startedAt, ...(round.seed !== undefined && { seed: round.seed }) },
+    ...(running.slips && { slips: running.slips }),
     ...(running.isRepeat ? { repeat: true } : {}),
   };
 }

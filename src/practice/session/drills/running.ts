@@ -1,5 +1,6 @@
 // The state of the round and the drill in progress.
 import type { Drill, Lab, LabSnapshot, UnmetRequirement } from '../../labs/index.ts';
+import type { SavedSlip } from '../../labs/slips.ts';
 import type { SprintResult } from '../../progress/study/index.ts';
 import type { AnswerHistory } from './accuracy/index.ts';
 import type { DrillPhase, DrillResult, DrillRoundTotals } from './types.ts';
@@ -48,6 +49,8 @@ export interface RunningDrill {
   /** The lines since the last wrong one that changed which requirements are met. */
   answerLines: string[];
   answers: AnswerHistory;
+  /** The slips of `answers`, as they are saved. */
+  slips?: readonly SavedSlip[];
   /** Set while the timer stands still because the user cannot type. */
   heldAt?: number | undefined;
   /** The unmet requirements when the drill was last graded. */

@@ -1,6 +1,7 @@
 // The data that the drill runner gives to the app and the CLI.
 import type { DrillGroup, SolutionLine, UnmetRequirement } from '../../labs/index.ts';
-import type { DrillStanding } from '../../progress/study/index.ts';
+import type { SlipKind } from '../../labs/slips.ts';
+import type { CountedSlip, DrillStanding } from '../../progress/study/index.ts';
 import type { DrillSlip } from './accuracy/index.ts';
 
 export interface DrillSummary extends DrillStanding {
@@ -41,6 +42,8 @@ export interface DrillResult {
   slips?: readonly DrillSlip[];
   /** Set with `slips`. */
   correction?: DrillCorrection;
+  /** Set if one of the slips has also occurred in other recent answers. */
+  recurring?: Pick<CountedSlip, 'kind' | 'count'>;
   /** A missed drill comes first in the next round. */
   missed: boolean;
   /** True for a new best time; false if there is no earlier time. */
@@ -119,6 +122,8 @@ export interface DrillRound {
   missed: readonly string[];
   /** The number of announced drills that have no result. A timed round announces none. */
   unplayed: number;
+  /** The kinds of slips that have stopped recurring with this round. Set when it has ended, if there are any. */
+  clearedSlips?: readonly SlipKind[];
   /** Set for a sprint. */
   sprint?: SprintScore;
 }

@@ -1,5 +1,6 @@
 // Finds recurring mistakes by comparing an exam with earlier exams and lab attempts.
 import type { CheckResult, LabScore } from '../../labs/index.ts';
+import { isSlipKind, type SavedSlip, slipDescriptions } from '../../labs/slips.ts';
 import { classifyMistakes, type ExamRecord } from '../../progress/index.ts';
 import { isFailure, type StudyModel, wasAttempted } from '../../progress/study/index.ts';
 import { formatTaskNumbers } from './advice.ts';
@@ -16,42 +17,8 @@ export interface MistakeReport {
   before: number;
 }
 
-/** A description and a tip for each kind of careless mistake. */
-const carelessMistakes: Readonly<Record<string, readonly [string, string]>> = {
-  namespace: [
-    'An object was created in the wrong namespace',
-    'Start each task with `kubectl config set-context --current --namespace NAME`.',
-  ],
-  machine: ['A change was made on the wrong host', 'Check the hostname in the prompt before you make a change.'],
-  name: ['An object name was misspelled', 'Copy names from the task.'],
-  file: ['A file had the wrong name or location', 'Copy paths from the task.'],
-  unwritten: [
-    'A required file was missing or empty',
-    'Before you move on, check whether the task requires an output file.',
-  ],
-  anew: [
-    'An object was recreated instead of updated',
-    'Update objects in place with `kubectl edit`, `patch`, or `set`.',
-  ],
-  changed: [
-    'A resource that had to remain unchanged was modified or deleted',
-    'Make only the changes that the task requires.',
-  ],
-  reboot: [
-    'A change did not persist across a reboot',
-    'Save settings in a file under /etc, and enable services with `systemctl enable`.',
-  ],
-  allowed: [
-    'More permissions were granted than required',
-    'Use `kubectl auth can-i --as` to verify that other actions are denied.',
-  ],
-};
-
 /** These findings compare with the starting state. Any other can describe what the task's setup did. */
 const comparedWithStart = ['anew', 'changed'];
-
-/** The user can leave these as they were, so a check of unfinished work often reports them. */
-const omissions = ['allowed', 'reboot', 'unwritten'];
 
 /** Keeps every finding, but does not call it a mistake if the task started with it. `gradeStart` is slow. */
 export function excuseStartingState(score: LabScore, gradeStart: () => LabScore): LabScore {
@@ -78,13 +45,18 @@ function describePlaces({ tasks, before }: Pick<MistakeReport, 'tasks' | 'before
   return `${formatTaskNumbers(tasks).replace(/^T/, 't')}${before > 0 ? `, and ${times(before)} in earlier attempts` : ''}`;
 }
 
+const kindOf = ({ kind }: SavedSlip): string => kind;
+
+/** A check of unfinished work often reports what is left undone, so that counts only as a proved slip. */
+const isWrongAction = (fault: string): boolean => isSlipKind(fault) && !slipDescriptions[fault].isOmission;
+
 function listCarelessMistakes(record: ExamRecord, { progress: { exams, attempts } }: StudyModel): MistakeReport[] {
   const inExam = ({ tasks }: ExamRecord): { n: number; faults: readonly string[] }[] =>
     tasks
       .filter((task) => wasAttempted(task) && !task.withdrawn)
-      .map(({ n, results, wrongHost }) => ({
+      .map(({ n, results, wrongHost, slips = [] }) => ({
         n,
-        faults: [...new Set([...classifyMistakes(results), ...(wrongHost ? ['machine'] : [])])],
+        faults: [...new Set([...classifyMistakes(results), ...(wrongHost ? ['machine'] : []), ...slips.map(kindOf)])],
       }));
   const now = inExam(record);
   const earlier = [
@@ -94,9 +66,9 @@ function listCarelessMistakes(record: ExamRecord, { progress: { exams, attempts 
       .flatMap(({ faults }) => faults),
     ...attempts
       .filter(({ at, withdrawn }) => at < record.startedAt && !withdrawn)
-      .flatMap(({ faults = [] }) => faults.filter((fault) => !omissions.includes(fault))),
+      .flatMap(({ faults = [], slips = [] }) => [...new Set([...faults.filter(isWrongAction), ...slips.map(kindOf)])]),
   ];
-  return Object.entries(carelessMistakes).flatMap(([fault, [what, help]]) => {
+  return Object.entries(slipDescriptions).flatMap(([fault, { mistake: what, habit, examTip: help = habit }]) => {
     const tasks = now.filter(({ faults }) => faults.includes(fault)).map(({ n }) => n);
     const places = { tasks, before: earlier.filter((one) => one === fault).length };
     return tasks.length > 0 ? [{ fault, ...places, text: `${what} (${describePlaces(places)}). ${help}` }] : [];

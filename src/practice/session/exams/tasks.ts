@@ -179,9 +179,11 @@ export class ExamTasks {
         misplaced.push(this.findWrongHostWrites(exam, task.n, state));
       }
       const changed = state !== undefined && hasChanges(store, state);
+      const graded = this.gradedTask(exam, task, this.score(exam, task, state, deadline), now);
       tasks.push({
-        ...this.gradedTask(exam, task, this.score(exam, task, state, deadline), now),
+        ...graded,
         ...(changed && { changed }),
+        ...(changed && graded.points < 100 && { awaitsDiagnosis: true }),
       });
     }
     for (const task of tasks) {

@@ -5,6 +5,8 @@ import type { WrongHostWrite } from '../../progress/examRecord.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { RunningExam, RunningTask } from '../../progress/index.ts';
 import type { AttemptEvent } from '../../review/record.ts';
+import { maskSlipCommand } from '../../review/savedSlips.ts';
+import { SecretMask } from '../../review/secretMask.ts';
 import { candidateHome } from '../../runner/userFiles.ts';
 
 type TaskTexts = Pick<Lab, 'task' | 'solution'>;
@@ -66,16 +68,19 @@ export function findWrongHostWrites(
 ): Map<number, WrongHostWrite[]> {
   const found = new Map<number, WrongHostWrite[]>();
   const displayedByStep = new Map<string, number | undefined>();
+  const lines = new Map<string, string>();
   for (const event of events) {
+    if (event.type === 'start' && event.kind === 'command') lines.set(event.step, event.line);
     if (event.type === 'start') displayedByStep.set(event.step, displays.findLast(({ at }) => at <= event.at)?.task);
     if (event.type !== 'effects') continue;
     const n = displayedByStep.get(event.step) ?? own.n;
     const [displayedLab, ownLab] = n === own.n ? [] : [findLab(n), findLab(own.n)];
     if (!displayedLab || !ownLab) continue;
+    const command = maskSlipCommand(lines.get(event.step) ?? '', new SecretMask([]), event.effects);
     for (const write of listWrites(event.effects, displayedLab, ownLab, own)) {
       const known = found.get(n) ?? [];
       if (!known.some(({ target, host }) => target === write.target && host === write.host))
-        found.set(n, [...known, write]);
+        found.set(n, [...known, { ...write, ...(command !== '' && { command }) }]);
     }
   }
   return found;

@@ -48,6 +48,7 @@ function updateOpenAttempt(store: SessionStore, template: Lab, update: AttemptUp
       ...(mode && timer.isResumed && { untimed: true }),
       ...(values && { values }),
       ...(real && { real: true }),
+      ...(opened.slips && { slips: opened.slips }),
     };
     update(attempt, opened, draft, timer);
     if (mode && opened.finalCheck) progress.finalChecks = [...(progress.finalChecks ?? []), ...draft.attempts];

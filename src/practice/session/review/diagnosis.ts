@@ -15,6 +15,7 @@ import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import { RecordedAttempt } from './grading.ts';
+import { proveSlips } from './slips.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { isFailureStatus } from '../../review/slips.ts';
 import { createAttemptClock } from '../../review/time.ts';
@@ -162,7 +163,7 @@ export function diagnoseAttempt(
     return work && diagnose(work.task, { steps: listWorkSteps(attempt), state: work.state }, results, options);
   });
   const result = {
-    ...found,
+    ...guardDiagnosis(() => ({ ...found, ...proveSlips(attempt, found.diagnosis, results, keepsChain(attempt)) })),
     key: keyOf(attempt, results),
     ...(options.isQuick && (found.diagnosis || !found.isComplete) && { isQuick: true }),
   };

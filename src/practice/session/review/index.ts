@@ -19,6 +19,7 @@ import { withoutAnswer } from '../../diagnosis/phrases.ts';
 import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
 import type { AttemptHeader, AttemptStore, SavedDiagnosis } from '../../review/record.ts';
 import { retryFrom } from './retry.ts';
+import { saveExamSlips, trackOpenSlips } from './slipRecording.ts';
 import {
   completeStagedResult,
   stageAlternatives,
@@ -147,7 +148,12 @@ export class AttemptReviews {
   /** `results` are those of the open lab's present state. */
   diagnoseOpenLab(results: readonly CheckResult[]): DiagnosisResult {
     const attempt = this.openCurrent();
-    if (attempt) return diagnoseAttempt(this.store, attempt, results);
+    if (attempt) {
+      const saveSlips = trackOpenSlips(this.store, 'help');
+      const found = diagnoseAttempt(this.store, attempt, results);
+      saveSlips(found);
+      return found;
+    }
     const ofStep = diagnoseOpenStep(this.store, results, maxDiagnosisWork.patient);
     return ofStep ?? { diagnosis: undefined, hasStarted: false, isComplete: true };
   }
@@ -179,6 +185,7 @@ export class AttemptReviews {
       ? diagnoseGradedAttempt(this.store, attempt, score.results, maxDiagnosisWork.quick)
       : diagnoseOpenStep(this.store, score.results, maxDiagnosisWork.quick);
     if (!result) return score;
+    if (attempt) trackOpenSlips(this.store, 'check')(result);
     this.recordDiagnosisOfCheck(result);
     return { ...score, ...selectForCheck(result) };
   }
@@ -186,8 +193,16 @@ export class AttemptReviews {
   /** Like `addDiagnosis`, but runs no experiment yet. */
   openDiagnosis(score: LabScore): StagedResult<CheckDiagnosis> {
     const attempt = score.passed ? undefined : this.openCurrent();
-    const staged = stageDiagnosis(this.store, attempt, score.results, (found) => this.recordDiagnosisOfCheck(found));
-    return { ...staged, read: () => selectForCheck(staged.read()) };
+    const saveSlips = attempt && trackOpenSlips(this.store, 'check');
+    const staged = stageDiagnosis(this.store, attempt, score.results, (found) => {
+      this.recordDiagnosisOfCheck(found);
+      saveSlips?.(found);
+    });
+    return {
+      ...staged,
+      read: () => selectForCheck(staged.read()),
+      acceptLate: (_, { diagnosis }) => diagnosis && saveSlips?.(diagnosis),
+    };
   }
 
   /** Diagnoses the lost points of a finished exam. A damaged record has no diagnosis. */
@@ -196,7 +211,7 @@ export class AttemptReviews {
     tasks,
   }: Pick<ExamRecord, 'startedAt' | 'tasks'>): StagedResult<ReadonlyMap<number, SavedDiagnosis>> {
     const { store } = this;
-    return stageExamDiagnoses(store, tasks, (task) => {
+    const openAttempt = (task: number): RecordedAttempt | undefined => {
       const id = this.findExamTask(startedAt, task);
       try {
         return id === undefined ? undefined : store.attempts && new RecordedAttempt(store, store.attempts, id);
@@ -204,7 +219,13 @@ export class AttemptReviews {
         if (error instanceof SessionError) return undefined;
         throw error;
       }
-    });
+    };
+    return stageExamDiagnoses(store, tasks, openAttempt, (n, found) => saveExamSlips(store, startedAt, n, found));
+  }
+
+  /** Finds the slips of an exam whose report the user has left early, or has not read. */
+  openPendingDiagnoses({ startedAt, tasks }: ExamRecord): StagedResult<unknown> {
+    return this.openExamDiagnoses({ startedAt, tasks: tasks.filter(({ awaitsDiagnosis }) => awaitsDiagnosis) });
   }
 
   /** Returns the common mistakes and other solutions of the open lab. Call it only after the solution was revealed. */

@@ -42,6 +42,8 @@ export interface StagedResult<Result> {
   /** Runs a job in this process. */
   run(job: ReviewJob): ReviewJobResult;
   accept(job: ReviewJob, result: ReviewJobResult): void;
+  /** Replaces `accept` if the user has left the screen, and only saves what lasts. */
+  acceptLate?(job: ReviewJob, result: ReviewJobResult): void;
 }
 
 /** Runs the remaining jobs in this process. */
@@ -127,6 +129,7 @@ export function stageExamDiagnoses(
   store: SessionStore,
   tasks: readonly TaskRecord[],
   openAttempt: (task: number) => RecordedAttempt | undefined,
+  onDone: (task: number, found: SavedDiagnosis | undefined) => void,
 ): StagedResult<ReadonlyMap<number, SavedDiagnosis>> {
   const pending = tasks.filter(
     ({ changed, opened, domain, points }) => points < 100 && (changed || (opened && domain === 'troubleshooting')),
@@ -138,18 +141,16 @@ export function stageExamDiagnoses(
     const attempt = openAttempt(task.n);
     if (attempt) return createDiagnosisJob(attempt, task.results);
     pending.shift();
+    onDone(task.n, undefined);
     return nextJob();
   };
-  return {
-    read: () => found,
-    nextJob,
-    run: (job) => runReviewJob(store, job),
-    accept({ results }, { diagnosis }) {
-      // A job runs twice if its screen was left and shown again in the meantime.
-      const [task] = pending[0]?.results === results ? pending.splice(0, 1) : [];
-      if (task && diagnosis) found.set(task.n, diagnosis);
-    },
+  const accept = ({ results }: ReviewJob, { diagnosis }: ReviewJobResult): void => {
+    // A job runs twice if its screen was left and shown again in the meantime.
+    const [task] = pending[0]?.results === results ? pending.splice(0, 1) : [];
+    if (task && diagnosis) found.set(task.n, diagnosis);
+    if (task) onDone(task.n, diagnosis);
   };
+  return { read: () => found, nextJob, run: (job) => runReviewJob(store, job), accept, acceptLate: accept };
 }
 
 interface ReviewVisibility {

@@ -170,3 +170,6 @@ export function listUserChanges(attempt: RecordedAttempt, index: number, mask: S
     })),
   };
 }
+
+export const createMaskOfStates = (states: readonly (ClusterState | undefined)[]): SecretMask =>
+  new SecretMask(states.flatMap(listSecrets));

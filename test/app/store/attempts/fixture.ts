@@ -4,7 +4,7 @@ import { InteractiveShell } from '#app/shell/terminal.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { newTerminal, Session } from '#practice/session/index.ts';
+import { newTerminal, Session, type SessionStore } from '#practice/session/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
 import { finish } from '../../../practice/labs/recordedRun.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
@@ -13,6 +13,7 @@ import { reviewExam, reviewLabs } from './reviewLab.ts';
 
 export class AttemptFixture {
   readonly terminal: TerminalFixture;
+  readonly store: SessionStore;
   readonly session: Session;
   private shell: InteractiveShell | undefined;
 
@@ -23,14 +24,15 @@ export class AttemptFixture {
     onTestFinished(() => void vi.useRealTimers());
     this.terminal = new TerminalFixture();
     const store = createDiskSessionStore(this.home, this.terminal.openLease());
-    this.session = new Session({
+    this.store = {
       ...store,
       labs: () => labs,
       findLab: (id) => labs.find((lab) => lab.id === id),
       labInUse: (id) => labs.find((lab) => lab.id === id) ?? store.labInUse(id),
       exams: () => [reviewExam],
       createCluster: initialClusterState,
-    });
+    };
+    this.session = new Session(this.store);
   }
 
   get home(): string {

@@ -73,7 +73,9 @@ it('does not report finishing the earlier task, or a write that had no effect', 
 it('warns once for each task in an exam that allows pausing', async () => {
   const { fixture, exam, first } = await readAhead(true);
   await fixture.type('k create cm menu');
-  expect(exam.takeWrongHostWarning()).toEqual([{ action: 'created', target: 'ConfigMap menu', host: first, task: 1 }]);
+  expect(exam.takeWrongHostWarning()).toEqual([
+    { action: 'created', target: 'ConfigMap menu', host: first, task: 1, command: 'k create cm menu' },
+  ]);
   await fixture.type('k create ns cafe');
   expect(exam.takeWrongHostWarning()).toBeUndefined();
 });

@@ -8,6 +8,7 @@ import {
   type LabAttempt,
   listOfferedLabs,
   recordAttempt,
+  type StudyGoal,
   type TaskRecord,
 } from '#practice/progress/index.ts';
 import { domainWeights, type ExamDomain } from '#practice/labs/index.ts';
@@ -17,6 +18,7 @@ import {
   computeReadiness,
   formatDay,
   isPending,
+  minEstimateTasks,
   type PlanItem,
   type Readiness,
   StudyModel,
@@ -73,7 +75,7 @@ const examLayout = examDomains.flatMap((domain) =>
 export class Learner {
   private now = Date.parse('2026-03-02T09:00:00Z');
   private readonly progress = createEmptyProgress();
-  private readonly random: () => number;
+  private random: () => number;
   /** In logits: 0 solves half of the tasks at exam level. */
   private readonly ability = new Map<string, number>();
   private readonly timesMet = new Map<string, number>();
@@ -97,7 +99,7 @@ export class Learner {
 
   constructor(
     readonly kind: LearnerKind,
-    seed: number,
+    private readonly seed: number,
   ) {
     this.random = createRandom(seed);
     const level =
@@ -326,13 +328,36 @@ export class Learner {
     if (isOffPlan && number === studyDays - 3) this.takeExam({ id: 'mock-a', title: 'Mock exam', minutes: 120 });
   }
 
-  /** Studies for six weeks. Returns the estimate, and the mean score in 200 exams of tasks that are all new. */
+  private sleep(): void {
+    this.now = (Math.floor(this.now / day) + 1) * day + 9 * 60 * minute;
+  }
+
+  /** Follows the plan on each of the seven days before the exam. `estimateDay` is the first that ends with an estimate. */
+  runLastWeek(goal: StudyGoal): { estimateDay: number | undefined; truth: number } {
+    this.progress.goal = { ...goal, examDate: formatDay(this.sources.day(this.now) + 7) };
+    let estimateDay: number | undefined;
+    for (let number = 1; number <= 7; number++) {
+      this.followPlan();
+      const readiness = estimateDay ? undefined : computeReadiness(new StudyModel(this.sources));
+      if (readiness && readiness.expected !== null && readiness.unseen.tasks >= minEstimateTasks) estimateDay = number;
+      this.sleep();
+    }
+    // Every plan is measured with the same exams.
+    this.random = createRandom(this.seed);
+    return { estimateDay, truth: this.measureTruth() };
+  }
+
+  /** Studies for six weeks. */
   run(): { readiness: Readiness; truth: number } {
     for (let number = 0; number < studyDays; number++) {
       this.spendDay(number);
-      this.now = (Math.floor(this.now / day) + 1) * day + 9 * 60 * minute;
+      this.sleep();
     }
-    const readiness = computeReadiness(new StudyModel(this.sources));
+    return { readiness: computeReadiness(new StudyModel(this.sources)), truth: this.measureTruth() };
+  }
+
+  /** The mean score in 200 exams of tasks that are all new. */
+  private measureTruth(): number {
     const drawExam = (): Task[] =>
       examLayout
         .map((domain) => ({
@@ -344,6 +369,6 @@ export class Learner {
         }))
         .sort((a, b) => a.order - b.order);
     const points = Array.from({ length: 200 }, () => this.sit(drawExam(), 120)).flat();
-    return { readiness, truth: points.reduce((sum, task) => sum + task.points, 0) / points.length };
+    return points.reduce((sum, task) => sum + task.points, 0) / points.length;
   }
 }

@@ -1,0 +1,126 @@
+// Decides whether a proved mistake is a slip, and of which kind. A mistake that may be a gap in knowledge is none.
+import { mapValues } from '#lib/json.ts';
+import { type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
+import { hasError } from '../blame/attempts.ts';
+import type { Origin } from '../blame/index.ts';
+import { findLastChange, findOwnValue } from '../blame/writers.ts';
+import { type Difference, isPart, isSameSubject } from '../compare/difference.ts';
+import { parseObjectId } from '../compare/objects.ts';
+import { findFile, shortenPath } from '../files.ts';
+import { asCode } from '../phrases.ts';
+import { describeOrigin } from '../text/origins.ts';
+import { type DescribedState, nameSubject } from '../text/places.ts';
+import { describeState } from '../text/states.ts';
+import { describeNecessary } from '../text/verdicts.ts';
+import type { DiagnosedSlip, Phrase, Work, WorkStep } from '../types.ts';
+import type { Necessary } from '../verifier.ts';
+import { hasValue } from '../words.ts';
+
+interface SlipFacts {
+  kind: SlipKind;
+  step: WorkStep | undefined;
+  sentence: SlipSentence;
+}
+
+/** An edit that the repair needs. `edit` is the part of it that matters. */
+interface NeededEdit {
+  necessary: Necessary;
+  edit: Difference;
+}
+
+export const toSlipSentence = ({ key, params }: Phrase): SlipSentence => ({
+  key: `diagnosis.${key}`,
+  params: mapValues(params, (value) => (typeof value === 'object' ? toSlipSentence(value) : value)),
+});
+
+/** Returns undefined if the work is in the right object or file, but in another field. */
+function classifyPlace(edit: Difference, actual: Difference): SlipKind | undefined {
+  if (isSameSubject(edit, actual)) return undefined;
+  if (edit.host !== undefined) return edit.host === actual.host ? 'file' : 'machine';
+  const [wanted, found] = [parseObjectId(edit.subject), parseObjectId(actual.subject)];
+  if (wanted.kind !== found.kind) return undefined;
+  return wanted.kind === 'Node' ? 'machine' : wanted.namespace === found.namespace ? 'name' : 'namespace';
+}
+
+function describeMisplacement(view: DescribedState, edit: Difference, actual: Difference): SlipSentence {
+  const [wanted, found] = [parseObjectId(edit.subject), parseObjectId(actual.subject)];
+  if (edit.host === undefined && !isPart(actual) && wanted.name === found.name)
+    return slipSentence('namespace', {
+      subject: `${actual.type === 'release' ? 'Helm release' : found.kind} ${found.name}`,
+      found: found.namespace ?? '',
+      expected: wanted.namespace ?? '',
+    });
+  const name = (place: Difference): SlipSentence =>
+    toSlipSentence(nameSubject(view, place, wanted.namespace !== found.namespace));
+  return slipSentence('instead', { found: name(actual), expected: name(edit) });
+}
+
+/** A user who has tried again has noticed the error. */
+function classifyFailure({ steps }: Work, step: WorkStep, phrases: readonly Phrase[]): SlipFacts | undefined {
+  const [failure, ...notes] = phrases;
+  const elsewhere = notes.find(({ key }) => key === 'origin.namespace');
+  if (elsewhere) return { kind: 'namespace', step, sentence: slipSentence('notFound', elsewhere.params) };
+  const programOf = ({ effects }: WorkStep): string | undefined => effects?.error?.program?.argv.slice(0, 2).join(' ');
+  const later = steps.slice(steps.indexOf(step) + 1);
+  if (!failure?.params.error || later.some((each) => hasError(each) && programOf(each) === programOf(step)))
+    return undefined;
+  return { kind: 'error', step, sentence: slipSentence('error', { error: String(failure.params.error) }) };
+}
+
+/** A value that the user has not typed may only be work that remains. */
+function classifyValue(
+  view: DescribedState,
+  { step, via }: Extract<Origin, { kind: 'wrote' }>,
+  { necessary, edit }: NeededEdit,
+): SlipFacts | undefined {
+  if (describeState(view, edit).key === 'answer.empty')
+    return {
+      kind: 'unwritten',
+      step,
+      sentence: slipSentence('empty', { subject: toSlipSentence(nameSubject(view, edit)) }),
+    };
+  const [value, verdict] = [findOwnValue(edit), describeNecessary(view, necessary, edit, true)];
+  const isTyped = value !== undefined && (via || step.kind === 'save' || hasValue(`${step.line} ${step.input}`, value));
+  const differsFromTask = ['verdict.stated', 'verdict.typo'].includes(verdict.key);
+  return isTyped && differsFromTask ? { kind: 'value', step, sentence: toSlipSentence(verdict) } : undefined;
+}
+
+function classify(view: DescribedState, work: Work, origin: Origin, needed?: NeededEdit): SlipFacts | undefined {
+  switch (origin.kind) {
+    case 'misplaced': {
+      const kind = needed && classifyPlace(needed.edit, origin.actual);
+      return (
+        needed && kind && { kind, step: origin.step, sentence: describeMisplacement(view, needed.edit, origin.actual) }
+      );
+    }
+    case 'wrote':
+      return needed && classifyValue(view, origin, needed);
+    case 'failed':
+      return classifyFailure(work, origin.step, describeOrigin(view, origin, needed?.edit));
+    case 'dryRun':
+      return { kind: 'unapplied', step: origin.step, sentence: slipSentence('dryRun') };
+    case 'reconfigured': {
+      const subject = toSlipSentence(nameSubject(view, origin.configuration));
+      return { kind: 'unapplied', step: origin.step, sentence: slipSentence('notRestarted', { subject }) };
+    }
+    case 'unapplied': {
+      const step = findLastChange(work, (state) => findFile(state, origin.file)?.text);
+      const file = asCode(shortenPath(view.state, origin.file));
+      return { kind: 'unapplied', step, sentence: slipSentence('notApplied', { file }) };
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** The cost is that of the check for which the edit is proved to be necessary. */
+export function findSlip(
+  view: DescribedState,
+  work: Work,
+  origin: Origin | undefined,
+  needed: NeededEdit | undefined,
+): DiagnosedSlip | undefined {
+  const { kind, step, sentence } = (origin && classify(view, work, origin, needed)) ?? {};
+  if (!kind || !step || !sentence) return undefined;
+  return { kind, sentence, command: work.steps.indexOf(step) + 1, check: needed?.necessary.check.id };
+}

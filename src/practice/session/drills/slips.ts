@@ -1,0 +1,66 @@
+// Converts the mistakes of a drill into the slips that are saved with its run, and plans the round for one kind of slip.
+import type { ClusterState } from '#cluster/index.ts';
+import type { CommandEffects } from '#lib/effects.ts';
+import { fnv32 } from '#lib/sim/index.ts';
+import {
+  parseSlipRound,
+  type SavedSlip,
+  slipDescriptions,
+  type SlipKind,
+  type SlipSentence,
+  slipSentence,
+} from '../../labs/slips.ts';
+import { listAvailableDrills, listSlipDrills, slipRound } from '../../progress/study/index.ts';
+import { toSavedSlip } from '../../review/savedSlips.ts';
+import { createMaskOfStates } from '../review/userChanges.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import type { DrillMistake, DrillSlip } from './accuracy/types.ts';
+import type { DrillRoundPlan } from './rounds.ts';
+
+const slipKinds: Readonly<Record<DrillMistake['kind'], SlipKind>> = {
+  namespace: 'namespace',
+  name: 'name',
+  node: 'machine',
+  type: 'value',
+  file: 'file',
+  value: 'value',
+  missing: 'value',
+  empty: 'unwritten',
+  unwanted: 'changed',
+};
+
+function describeMistake({ kind, subject, field, found, expected }: DrillMistake): SlipSentence {
+  if (kind === 'empty' || kind === 'unwanted') return slipSentence(kind, { subject });
+  if (kind === 'missing' && field !== undefined) return slipSentence(kind, { subject, field });
+  // A line of a file can be from the manifest of a Secret that has never been applied.
+  const isFileContent = kind === 'value' && subject.startsWith('/');
+  if (found === undefined || expected === undefined || isFileContent) return slipSentence('differs', { subject });
+  if (kind === 'namespace') return slipSentence(kind, { subject, found, expected });
+  return field === undefined
+    ? slipSentence('used', { found, expected })
+    : slipSentence('field', { subject, field, found, expected });
+}
+
+/** A slip in a drill costs no points. `state` is the one after the line. */
+export const saveDrillSlip = ({ line, mistake }: DrillSlip, effects: CommandEffects, state: ClusterState): SavedSlip =>
+  toSavedSlip(
+    {
+      kind: slipKinds[mistake.kind],
+      line,
+      effects,
+      sentence: describeMistake(mistake),
+      points: 0,
+      isAboutSecret: false,
+    },
+    createMaskOfStates([state]),
+  );
+
+/** Plans the round `slip-KIND`. Returns undefined for any other name. */
+export function planSlipRound(name: string, store: SessionStore, seed: number): DrillRoundPlan | undefined {
+  const kind = parseSlipRound(name);
+  if (!kind) return undefined;
+  const rankOf = (id: string): number => fnv32(String(fnv32(`${id}/${seed}`)));
+  const ids = listSlipDrills(listAvailableDrills(store), kind).map(({ id }) => id);
+  const chosen = ids.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, slipRound.length);
+  return chosen.length > 0 ? { name, title: slipDescriptions[kind].title, ids: chosen } : undefined;
+}

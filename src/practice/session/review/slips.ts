@@ -1,0 +1,116 @@
+// Proves the slips in the last state of a recorded attempt, from its diagnosis and the findings of its checks.
+import { toSlipSentence } from '../../diagnosis/explain/slips.ts';
+import type { Diagnosis } from '../../diagnosis/types.ts';
+import { type CheckResult, checkStatusOf } from '../../labs/index.ts';
+import { mergeSlips, type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
+import { sumPointsLostTo } from '../../progress/index.ts';
+import type { SavedDiagnosis } from '../../review/record.ts';
+import { maskSentence, toSavedSlip } from '../../review/savedSlips.ts';
+import { findUnverifiedCommand, slipKindOf } from '../../review/slips.ts';
+import type { TimelineStep } from '../../review/timeline.ts';
+import type { RecordedAttempt } from './grading.ts';
+import { createMaskOfStates } from './userChanges.ts';
+
+interface ProvedSlip {
+  kind: SlipKind;
+  /** Numbered from 1. */
+  command: number;
+  sentence: SlipSentence | undefined;
+  points: number;
+}
+
+/** Finds the command after which a check reports the kind. Undefined if the task started with it, or a state is missing. */
+function findCausingCommand(attempt: RecordedAttempt, check: string, kind: SlipKind): number | undefined {
+  const hasFinding = (index: number): boolean | undefined => {
+    const grade = attempt.computeGrade({ index });
+    if (grade) attempt.setGrade({ index }, grade);
+    return grade?.checks.some(({ id, findings }) => id === check && findings.some(({ slip }) => slip === kind));
+  };
+  let [before, after] = [0, attempt.checkpoints.length - 1];
+  if (after === 0 || hasFinding(before) !== false) return undefined;
+  while (after - before > 1) {
+    const middle = (before + after) >> 1;
+    const isThere = hasFinding(middle);
+    if (isThere === undefined) return undefined;
+    if (isThere) after = middle;
+    else before = middle;
+  }
+  return attempt.timeline.steps[after - 1]?.hasBackgroundJobs ? undefined : after;
+}
+
+/** A file that is missing may only be unfinished work, so the diagnosis decides that kind. */
+function listCheckedSlips(attempt: RecordedAttempt, results: readonly CheckResult[], known?: SlipKind): ProvedSlip[] {
+  const seen = new Set([known, 'unwritten']);
+  return results.flatMap(({ id, findings }) =>
+    findings.flatMap((finding) => {
+      const kind = slipKindOf(finding, attempt.lab.task);
+      if (!kind || seen.has(kind)) return [];
+      seen.add(kind);
+      const { expected, found } = finding;
+      const command = findCausingCommand(attempt, id, kind);
+      // The finding of a reboot can name the fault that a task hides.
+      const sentence = kind === 'reboot' ? undefined : slipSentence('finding', { expected, found });
+      return command === undefined ? [] : { kind, command, sentence, points: sumPointsLostTo(kind, results) };
+    }),
+  );
+}
+
+const describeMistake = ({ kind, what, slip }: Diagnosis): SlipSentence | undefined => {
+  const verdict = kind === 'mistake' ? what.find(({ key }) => key !== 'next') : undefined;
+  return slip?.sentence ?? (verdict && toSlipSentence(verdict));
+};
+
+/** If the attempt was graded only once, any other proved mistake would have been found by looking at the result. */
+function findDiagnosedSlip(
+  { timeline }: RecordedAttempt,
+  diagnosis: Diagnosis,
+  results: readonly CheckResult[],
+  isGradedOnce: boolean,
+): ProvedSlip | undefined {
+  const { slip, kind, command } = diagnosis;
+  const failed = results.filter((result) => checkStatusOf(result) === 'failed');
+  const { weight = 0 } = failed.find(({ id }) => id === slip?.check) ?? failed[0] ?? {};
+  if (slip) return { ...slip, points: sumPointsLostTo(slip.kind, results) || weight };
+  const isUnverified = isGradedOnce && kind === 'mistake' && findUnverifiedCommand(timeline.steps) !== undefined;
+  return isUnverified && command !== undefined
+    ? { kind: 'unverified', command, sentence: describeMistake(diagnosis), points: weight }
+    : undefined;
+}
+
+/** A save belongs to the command that opened the editor. */
+function findTypedStep(steps: readonly TimelineStep[], command: number): TimelineStep | undefined {
+  const step = steps[command - 1];
+  if (step?.kind !== 'save') return step?.kind === 'command' ? step : undefined;
+  return steps.findLast(
+    ({ kind, startedAt, end }) => kind === 'command' && startedAt <= step.at && (end?.at ?? step.at) >= step.at,
+  );
+}
+
+/** One command has one slip. A check names a wrong value more exactly than the diagnosis, which finds places better. */
+export function proveSlips(
+  attempt: RecordedAttempt,
+  found: Diagnosis | undefined,
+  results: readonly CheckResult[],
+  isGradedOnce: boolean,
+): Pick<SavedDiagnosis, 'slips' | 'mistake'> {
+  const diagnosis = found?.isHidden ? undefined : found;
+  const own = diagnosis && findDiagnosedSlip(attempt, diagnosis, results, isGradedOnce);
+  const checked = listCheckedSlips(attempt, results, own?.kind);
+  const isGeneral = own?.kind === 'value' || own?.kind === 'unverified';
+  const proved = (isGeneral ? [...checked, own] : [own, ...checked])
+    .flatMap((slip) => slip ?? [])
+    .filter((slip, i, all) => all.findIndex(({ command }) => command === slip.command) === i);
+  const mistake = diagnosis && describeMistake(diagnosis);
+  if (proved.length === 0 && !mistake) return { slips: [] };
+  const { checkpoints, timeline, lab } = attempt;
+  const mask = createMaskOfStates([checkpoints[0], checkpoints.at(-1)].map((one) => one && attempt.loadState(one)));
+  const failed = lab.checks.filter((check) => results.some(({ id, passed }) => id === check.id && !passed));
+  const isAboutSecret =
+    failed.some((check) => 'resource' in check && check.resource === 'secrets') ||
+    diagnosis?.subjects.some((subject) => subject.startsWith('Secret/')) === true;
+  const slips = proved.map(({ command, ...slip }) => {
+    const { line, effects } = findTypedStep(timeline.steps, command) ?? {};
+    return toSavedSlip({ ...slip, line, effects, isAboutSecret }, mask);
+  });
+  return { slips: mergeSlips(slips), mistake: mistake && !isAboutSecret ? maskSentence(mistake, mask) : undefined };
+}
