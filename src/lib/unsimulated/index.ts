@@ -10,6 +10,7 @@ export { formatLimitNotice };
 /** Most real images lack the programs that are installed separately, so in a container they get no notice. */
 export function explainMissingProgram(name: string, location: 'host' | 'container' = 'host'): string | undefined {
   if (basePrograms.includes(name)) return formatLimitNotice(name);
+  if (name === 'why' && location === 'host') return 'cka-lab: To trace a failure, run "cka-lab why".\n';
   const found = location === 'host' ? hostPrograms.find(([names]) => names.includes(name)) : undefined;
   return found && formatLimitNotice(name, found[1]);
 }

@@ -79,3 +79,21 @@ it('inserts a manifest at the cursor of the built-in editor', { tags: 'long' }, 
     '  name: web',
   ]);
 });
+
+it('opens without a page in a test, and forgets the search in the next one', { tags: 'long' }, async () => {
+  const { app, deps, frame, type } = openTestApp(120, 30);
+  const openTest = async (id: string): Promise<void> => {
+    app.closeWork();
+    Object.assign(deps.session.start(id), { mode: 'test' });
+    app.work('lab', id);
+    await type('', keys.f8);
+  };
+  await openTest('web');
+  expect(frame()).not.toMatch(/A pod has containers|A claim asks/);
+  await type('/claims');
+  expect(frame()).toContain('A claim asks');
+  await type(keys.ctrlC);
+  app.docs.close();
+  await openTest('role');
+  expect(frame()).not.toMatch(/claims|A claim asks/);
+});

@@ -72,3 +72,9 @@ db     5432  keeps them
     command: [sh, -c, "sleep 3600
       && echo over"]`);
 });
+
+it('does not start a line with a number that ends a sentence', () => {
+  expect(plain(renderMarkdown('Use that value minus 1. Then wait.', 21, createTheme(0)))).toBe(
+    'Use that value\nminus 1. Then wait.',
+  );
+});

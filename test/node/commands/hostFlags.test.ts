@@ -149,3 +149,8 @@ it('kubeadm rejects a certificate key that is not 32 bytes long', async () => {
     );
   }
 });
+
+it('suggests `cka-lab why` for `why`', async () => {
+  const run = await rootShell('bare', 'n2');
+  expect(await run('why')).toBe('-bash: why: command not found\ncka-lab: To trace a failure, run "cka-lab why".\n');
+});

@@ -65,6 +65,17 @@ function trimTrailingSpace(line: Word[]): Word[] {
   return line;
 }
 
+/** A number that ends a sentence would look like the start of a list item at the start of a line. */
+const looksLikeListMarker = (words: readonly Word[]): boolean =>
+  /^\d{1,2}\.$/.test(words.map(({ text }) => text).join(''));
+
+/** Removes the last word of a line and returns it with a space, unless it is the only one or wider than `room`. */
+function takeLastWord(line: Word[], room: number): Word[] {
+  const start = trimTrailingSpace(line).findLastIndex(isBlank) + 1;
+  const width = line.slice(start).reduce((sum, word) => sum + word.width, 1);
+  return start > 0 && width <= room ? [...line.splice(start), { text: ' ', width: 1, style: undefined }] : [];
+}
+
 /** With these spans, a path that is longer than a row breaks after a dot or a slash. */
 export const splitPaths = (text: string): TextSpan[] => text.split(/(?<=[./])/).map((part) => ({ text: part }));
 
@@ -87,7 +98,12 @@ export function wrapSpans(spans: readonly TextSpan[], width: number): string[] {
         used += size;
       }
     } else {
-      if (used > 0 && used + size > width) breakLine();
+      if (used > 0 && used + size > width) {
+        const carried = looksLikeListMarker(unit) ? takeLastWord(line, width - size) : [];
+        breakLine();
+        line.push(...carried);
+        used = carried.reduce((sum, word) => sum + word.width, 0);
+      }
       for (const piece of unit.flatMap((word) => splitLongWord(word, width))) {
         if (used + piece.width > width) breakLine();
         line.push(piece);

@@ -13,15 +13,20 @@ export class DocsOverlay {
   related: readonly DocsPage[] = [];
   /** Identifies the task. The documentation keeps its position only while this stays the same. */
   taskKey = '';
+  /** A test has no pages of its own, so none is shown until the user looks for one. */
+  isInTest = false;
   private openedAt = 0;
 
   constructor(private readonly app: App) {}
 
   /** Opens at `page` if given. Otherwise, opens where the user left off, or for a new task at the list. */
   open(work?: DocsTarget, page?: DocsPage): void {
-    const { screen, exam } = this.app;
+    const { screen, exam, session } = this.app;
     this.related = screen.listPages?.() ?? [];
-    const taskKey = [exam.view ? (exam.view.current ?? 0) : '', ...this.related.map(({ id }) => id)].join(' ');
+    const open = screen.isOfLab ? session.current() : undefined;
+    const task = exam.view ? (exam.view.current ?? 0) : (open?.lab.id ?? '');
+    const taskKey = [task, ...this.related.map(({ id }) => id)].join(' ');
+    this.isInTest = open?.mode === 'test';
     if (taskKey !== this.taskKey) this.reading = undefined;
     this.taskKey = taskKey;
     if (!this.isOpen) this.openedAt = this.app.deps.now();

@@ -50,12 +50,13 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
     () => read(selected),
   );
   const rows = useSearchRows(search.query, related);
-  const selected: FoundPage | undefined = chosen ?? rows.find(({ item }) => item)?.item;
+  const isBlank = docs.isInTest && !chosen && search.query.trim() === '';
+  const selected: FoundPage | undefined = isBlank ? undefined : (chosen ?? rows.find(({ item }) => item)?.item);
   const reading = search.isTyping ? undefined : docs.reading;
   const list = (
     <>
       <SearchField search={search} />
-      <Line>{selected ? '' : app.translate('docs.noMatch', { query: search.query.trim() })}</Line>
+      <Line>{selected || isBlank ? '' : app.translate('docs.noMatch', { query: search.query.trim() })}</Line>
       <List columns={['fill']} rows={rows} selected={selected} onSelect={setChosen} isFocused={!reading} />
     </>
   );
