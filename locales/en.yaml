@@ -31,6 +31,8 @@ app:
   about: About
   search: 'Search:'
   minutes: '{count} min'
+  timeUsed: daily time done
+  shortage: 'Not enough time before the exam: all skills would need {count} minutes a day.'
   noAction: Ctrl-G {letter} has no action on this screen.
   quitExam: The timer of the exam keeps running while the app is closed. Quit anyway?
   searchKey: Press / to search
@@ -84,6 +86,8 @@ home:
   # Why an item is in today's list, or how it ended.
   causes:
     new-lab: '{domain} is {weight}% of the exam. You have not tried this lab yet.'
+    first-test: '{domain} is {weight}% of the exam. This test shows whether you need a lab on its skill.'
+    slip-habit: '{slip} is one of your slips. {habit}'
     untested-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is untested.'
     weak-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is at {strength}%.'
     missing-domain: 'Your estimate needs a test in {domain}.'
@@ -142,6 +146,8 @@ home:
     page: the docs
   reasons:
     new-lab: '{domain} is {weight}% of the exam'
+    first-test: Not tested yet
+    slip-habit: A habit for the exam
     untested-skill: 'Trains {skill}'
     weak-skill: 'Trains {skill}'
     missing-domain: 'Tests {domain}'
@@ -247,6 +253,7 @@ progress:
     ready: You are likely to pass.
   states:
     new: new
+    lost: lost points
     practiced: practiced
     proven: proven
 
@@ -323,7 +330,7 @@ result:
     proven: 'Now proven: {names}'
     renewed: 'Proven again: {names}'
     practiced: 'Now practiced: {names}'
-    provable: 'A test can now prove {names}'
+    provable: 'Ready for a test: {names}'
     first: 'Your first solved lab'
     firstUnaided: 'Your first solved lab, without hints'
     unaided: 'Without hints'
@@ -332,6 +339,39 @@ result:
   missedPredictions: 'Missed predictions'
 
 # The estimated score.
+
+# The careless mistakes that recur. src/practice/labs/slips.ts has their English titles and habits.
+slips:
+  title: Your slips
+  times: '{count} times'
+  share: '{count} times in your last {answers} answers'
+  points:
+    one: '{count} point'
+    other: '{count} points'
+  today: Today
+  sprint: Sprint
+  ordinals: second third fourth fifth sixth seventh eighth ninth tenth
+  recurring: '{slip}, for the {ordinal} time'
+  frequent: '{slip}, {count} times recently'
+  repaired: 'You repaired: {mistake}'
+  cleared: 'No longer among your slips: {slips}.'
+  # Results are saved with these keys and their placeholders.
+  sentences:
+    namespace: '{subject} was in namespace {found}, but it belongs in {expected}.'
+    notFound: The command looked in namespace {found}, and not in {wanted}.
+    instead: Your change went to {found} instead of {expected}.
+    otherTask: Your change to {target} went to {host}, which belongs to task {task}.
+    used: You used {found} instead of {expected}.
+    field: '{subject} had {found} in {field}, but the task asked for {expected}.'
+    missing: '{subject} lacked {field}.'
+    differs: '{subject} differed from the task.'
+    empty: '{subject} was empty.'
+    unwanted: '{subject} was changed, although the task did not ask for it.'
+    finding: 'Expected: {expected}. Found: {found}.'
+    error: 'The command failed: {error}'
+    dryRun: The command was only a dry run.
+    notApplied: You saved {file}, but did not apply it.
+    notRestarted: You changed {subject}, but did not restart what reads it.
 
 # The map of skills, and the detail of one skill.
 map:
@@ -684,12 +724,6 @@ alternatives:
 
 review:
   examTitle: 'Task {task}: {title} ({exam})'
-  slip:
-    namespace: 'Wrong namespace'
-    host: 'Wrong host'
-    name: 'Wrong name'
-    file: 'Wrong file'
-    unverified: 'Not verified'
   step:
     save: '(saved {line})'
     files: '(changed {line} in the working directory)'
@@ -1296,6 +1330,8 @@ actions:
   endSearch:
     label: Done
     help: Stop typing, and keep the search
+  practiceSlip:
+    label: Practice
   startEarly:
     label: Start early
   live:
@@ -1321,7 +1357,7 @@ help:
   atPrompt: At the prompt
   menu: On every screen, Ctrl-G opens a menu of the available actions. Function keys are optional.
   review: Beside each command are the points that it gained or lost. × marks a command that broke a check, and ! a slip or a failed command.
-  home: 'A finished tutorial, or a lab that you solve without the solution, makes a skill practiced. Full points in its latest test or exam make it proven. Each mark below the estimate is one task of a test or an exam: ✓ solved, ~ partly solved, × failed, - skipped. `cka-lab progress` explains the estimate.'
+  home: 'A finished tutorial, or a lab that you solve without the solution, makes a skill practiced. Full points in its latest test or exam make it proven, and lost points mark it with × until you practice it. Your slips are the careless mistakes that you made in at least two recent tasks. Each mark below the estimate is one task of a test or an exam: ✓ solved, ~ partly solved, × failed, - skipped. `cka-lab progress` explains the estimate.'
   steps: >-
     A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
     replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.
@@ -1497,6 +1533,7 @@ drill:
 # The lab list.
 labs:
   total: '{solved} of {count} solved'
+  totalWithGenerated: '{solved} solved ({generated} generated)'
   matches:
     one: '{count} of {total} labs matches'
     other: '{count} of {total} labs match'
@@ -1640,10 +1677,12 @@ exam:
   intro: Each task has its own cluster. Your work is graded when you finish, and the passing score is 66.
   list:
     custom: Custom exam
+    test: Test
     unseen: new
     best: best {best} of 100
     about:
       custom: Choose domains, skills, or labs that you failed, and set a time limit.
+      test: One new task on the skill that most needs a test. It counts toward your estimate.
       placement: A few short tasks from different domains show where to start.
       generated: The tasks are new every time.
       fixed: '{tasks} tasks.'

@@ -24,6 +24,8 @@ app:
   about: 설명
   search: '검색:'
   minutes: '{count}분'
+  timeUsed: 오늘 학습 시간 채움
+  shortage: '시험까지 시간이 부족합니다. 모든 역량을 다루려면 하루 {count}분이 필요합니다.'
   noAction: 이 화면에는 Ctrl-G {letter} 동작이 없습니다.
   quitExam: 앱을 닫아도 시험 시간은 계속 흐릅니다. 그래도 종료할까요?
   searchKey: '/ 키로 검색'
@@ -74,6 +76,8 @@ home:
     earlier: '{days}일 전에'
   causes:
     new-lab: '{domain} 영역은 시험의 {weight}%입니다. 아직 풀지 않은 랩입니다.'
+    first-test: '{domain} 영역은 시험의 {weight}%입니다. 이 역량에 랩이 필요한지 테스트로 알아봅니다.'
+    slip-habit: '반복되는 실수: {slip}. {habit}'
     untested-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량은 아직 평가되지 않았습니다.'
     weak-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량의 수준은 {strength}%입니다.'
     missing-domain: '예상 점수를 내려면 {domain} 테스트가 필요합니다.'
@@ -129,6 +133,8 @@ home:
   reasons:
     exam-slips: 시험에서 다 푼 답안이 감점됨
     new-lab: '{domain}: 시험의 {weight}%'
+    first-test: 아직 테스트하지 않음
+    slip-habit: 시험을 위한 습관
     untested-skill: '{skill} 연습'
     weak-skill: '{skill} 연습'
     missing-domain: '{domain} 영역 평가'
@@ -223,6 +229,7 @@ progress:
     ready: 합격이 유력합니다.
   states:
     new: 시작 전
+    lost: 감점됨
     practiced: 연습함
     proven: 검증됨
 
@@ -294,7 +301,7 @@ result:
     proven: '검증됨: {names}'
     renewed: '다시 검증됨: {names}'
     practiced: '연습함: {names}'
-    provable: '이제 테스트로 검증 가능: {names}'
+    provable: '테스트 준비 완료: {names}'
     first: '처음으로 해결한 랩'
     firstUnaided: '처음으로 해결한 랩, 힌트 없이 성공'
     unaided: '힌트 없이 해결'
@@ -302,6 +309,34 @@ result:
   dayOver: '오늘 계획된 다른 항목이 없습니다'
   missedPredictions: '빗나간 예상'
 
+slips:
+  title: 나의 실수
+  times: '{count}회'
+  share: '최근 답안 {answers}개 중 {count}회'
+  points: '{count}점'
+  today: 오늘
+  sprint: 스프린트
+  ordinals: 두 세 네 다섯 여섯 일곱 여덟 아홉 열
+  recurring: '{slip}, {ordinal} 번째'
+  frequent: '{slip}, 최근 {count}회'
+  repaired: '고친 실수: {mistake}'
+  cleared: '더 이상 반복하지 않는 실수: {slips}.'
+  sentences:
+    namespace: '{subject}의 네임스페이스는 {expected}이어야 하지만 {found}였습니다.'
+    notFound: '명령이 {wanted} 대신 {found} 네임스페이스에서 찾았습니다.'
+    instead: '{expected} 대신 {found}에 변경했습니다.'
+    otherTask: '{target} 변경을 {task}번 문제의 호스트인 {host}에서 했습니다.'
+    used: '{expected} 대신 {found} 값을 사용했습니다.'
+    field: '{subject}의 {field} 값이 {found}였지만, 문제가 요구한 값은 {expected}입니다.'
+    missing: '{subject}에 {field} 필드가 없었습니다.'
+    differs: '{subject}의 내용이 문제와 달랐습니다.'
+    empty: '{subject} 파일이 비어 있었습니다.'
+    unwanted: '문제가 요구하지 않은 변경: {subject}.'
+    finding: '기대: {expected}. 실제: {found}.'
+    error: '명령이 실패했습니다: {error}'
+    dryRun: 명령이 드라이 런으로만 실행되었습니다.
+    notApplied: '{file} 파일을 저장했지만 적용하지 않았습니다.'
+    notRestarted: '{subject} 변경 후 이를 읽는 프로그램을 재시작하지 않았습니다.'
 
 map:
   title: 역량
@@ -635,12 +670,6 @@ alternatives:
 
 review:
   examTitle: '문제 {task}: {title} ({exam})'
-  slip:
-    namespace: '잘못된 네임스페이스'
-    host: '잘못된 호스트'
-    name: '잘못된 이름'
-    file: '잘못된 파일'
-    unverified: '확인하지 않음'
   step:
     save: '({line} 저장)'
     files: '(작업 디렉터리에서 {line} 변경)'
@@ -1238,6 +1267,8 @@ actions:
   endSearch:
     label: 완료
     help: 검색어를 유지하고 입력을 끝냅니다
+  practiceSlip:
+    label: 연습
   startEarly:
     label: 미리 시작
   live:
@@ -1262,7 +1293,7 @@ help:
   review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 Ctrl-G 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: '튜토리얼을 마치거나 풀이 없이 랩을 해결하면 해당 역량이 "연습함"으로 표시됩니다. 최근 테스트나 시험에서 만점을 받으면 "검증됨"으로 바뀝니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
+  home: '튜토리얼을 마치거나 풀이 없이 랩을 해결하면 해당 역량이 "연습함"으로 표시됩니다. 최근 테스트나 시험에서 만점을 받으면 "검증됨"으로 바뀌고, 감점되면 다시 연습할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 한 부주의한 실수입니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
@@ -1425,6 +1456,7 @@ drill:
 
 labs:
   total: '{count}개 중 {solved}개 해결'
+  totalWithGenerated: '{solved}개 해결(생성형 {generated}개)'
   matches: '랩 {total}개 중 {count}개 일치'
   states:
     new: 새 랩
@@ -1561,10 +1593,12 @@ exam:
   intro: 문제마다 클러스터가 따로 있습니다. 시험을 마치면 채점되며, 합격선은 66점입니다.
   list:
     custom: 맞춤 시험
+    test: 테스트
     unseen: 새 시험
     best: 최고 {best}점
     about:
       custom: 영역, 역량, 풀지 못한 랩을 고르고 제한 시간을 정합니다.
+      test: 테스트가 가장 필요한 역량의 새 문제 하나입니다. 예상 점수에 반영됩니다.
       placement: 여러 영역의 짧은 문제로 어디서부터 시작할지 알아봅니다.
       generated: 문제는 매번 새로 만들어집니다.
       fixed: 문제 {tasks}개.

@@ -15,20 +15,64 @@ advice:
   ended-early: '{minutes}분을 남기고 제출했습니다. 남는 시간에는 문제를 다시 읽고 결과를 확인하세요.'
   done-but-incorrect: '{tasks}번 문제는 완료로 표시했지만 감점되었습니다. 완료로 표시하기 전에 kubectl로 결과를 확인하세요.'
   barely-attempted: 문제 {total}개 중 {opened}개만 열고 일찍 제출해서 분석할 데이터가 부족합니다.
+slips:
+  namespace:
+    title: 잘못된 네임스페이스
+    mistake: 오브젝트를 잘못된 네임스페이스에 만들었습니다
+    habit: '동사보다 네임스페이스를 먼저 입력하세요: `k -n NAMESPACE create ...`'
+    examTip: '문제를 시작할 때마다 `kubectl config set-context --current --namespace NAME`을 실행하세요.'
+  machine:
+    title: 잘못된 호스트
+    mistake: 잘못된 호스트에서 변경했습니다
+    habit: '프롬프트의 호스트와 명령의 노드를 문제와 비교하세요.'
+    examTip: '변경하기 전에 프롬프트의 호스트 이름을 확인하세요.'
+  name:
+    title: 잘못된 이름
+    mistake: 오브젝트 이름을 잘못 입력했습니다
+    habit: '이름은 문제에서 복사하세요.'
+  file:
+    title: 잘못된 파일
+    mistake: 파일의 이름이나 위치가 틀렸습니다
+    habit: '경로는 문제에서 복사하세요.'
+  unwritten:
+    title: 빈 답안 파일
+    mistake: 필요한 파일이 없거나 비어 있습니다
+    habit: '답안 파일을 쓴 뒤 `cat`으로 확인하세요.'
+    examTip: '넘어가기 전에 출력 파일이 필요한지 확인하세요.'
+  anew:
+    title: 오브젝트 재생성
+    mistake: 오브젝트를 수정하지 않고 다시 만들었습니다
+    habit: '`kubectl edit`, `patch`, `set`으로 수정하세요.'
+  changed:
+    title: 불필요한 변경
+    mistake: 그대로 두어야 할 리소스를 수정하거나 삭제했습니다
+    habit: '문제가 요구하는 것만 변경하세요.'
+  reboot:
+    title: 재부팅 후 사라짐
+    mistake: 변경 사항이 재부팅 후에 유지되지 않았습니다
+    habit: '설정은 /etc 아래의 파일에 저장하고, 서비스는 `systemctl enable`로 활성화하세요.'
+  allowed:
+    title: 과도한 권한
+    mistake: 필요 이상의 권한을 부여했습니다
+    habit: '`kubectl auth can-i --as`로 다른 작업이 거부되는지 확인하세요.'
+  value:
+    title: 잘못된 값
+    mistake: 값이 문제와 달랐습니다
+    habit: 'Enter를 누르기 전에 값을 하나씩 문제와 비교하세요.'
+  unapplied:
+    title: 적용하지 않은 수정
+    mistake: 수정한 내용을 적용하지 않았거나 재시작하지 않았습니다
+    habit: '파일을 저장한 뒤에는 적용하거나, 그 파일을 읽는 프로그램을 재시작하세요.'
+  error:
+    title: 놓친 오류
+    mistake: 명령이 실패했지만 다시 실행하지 않았습니다
+    habit: '다음 명령을 입력하기 전에 출력을 읽으세요.'
+  unverified:
+    title: 확인하지 않음
+    mistake: 틀린 답안을 확인하지 않았습니다
+    habit: '문제마다 `kubectl describe`처럼 결과를 보여 주는 명령으로 마무리하세요.'
 mistakes:
-  namespace: >-
-    오브젝트를 잘못된 네임스페이스에 만들었습니다({tasks}번 문제, 이전 {before}회). 문제를 시작할 때마다
-    `kubectl config set-context --current --namespace NAME`을 실행하세요.
-  machine: 잘못된 호스트에서 변경했습니다({tasks}번 문제, 이전 {before}회). 변경하기 전에 프롬프트의 호스트 이름을 확인하세요.
-  name: 오브젝트 이름을 잘못 입력했습니다({tasks}번 문제, 이전 {before}회). 이름은 문제에서 복사하세요.
-  file: 파일의 이름이나 위치가 틀렸습니다({tasks}번 문제, 이전 {before}회). 경로는 문제에서 복사하세요.
-  unwritten: 필요한 파일이 없거나 비어 있습니다({tasks}번 문제, 이전 {before}회). 넘어가기 전에 출력 파일이 필요한지 확인하세요.
-  anew: 오브젝트를 수정하지 않고 다시 만들었습니다({tasks}번 문제, 이전 {before}회). `kubectl edit`, `patch`, `set`으로 수정하세요.
-  changed: 그대로 두어야 할 리소스를 수정하거나 삭제했습니다({tasks}번 문제, 이전 {before}회). 문제가 요구하는 것만 변경하세요.
-  reboot: >-
-    변경 사항이 재부팅 후에 유지되지 않았습니다({tasks}번 문제, 이전 {before}회). 설정은 /etc 아래의 파일에 저장하고, 서비스는
-    `systemctl enable`로 활성화하세요.
-  allowed: 필요 이상의 권한을 부여했습니다({tasks}번 문제, 이전 {before}회). `kubectl auth can-i --as`로 다른 작업이 거부되는지 확인하세요.
+  slip: '{mistake}({tasks}번 문제, 이전 {before}회). {habit}'
   skill: '"{skill}" 역량에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).'
 suggestions:
   recommended: 추천

@@ -77,6 +77,8 @@ export interface AppScreen {
 /** A page of text that the pager shows over the screen. */
 export interface PagerPage {
   title: string;
+  /** Shown at the right of the header, unless the page scrolls. */
+  note?: string;
   lines(width: number): string[];
   /** The page scrolls to this line whenever it changes. */
   findAnchor?(width: number): number;

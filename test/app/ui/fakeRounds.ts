@@ -318,6 +318,7 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
     incidents: { tried: 0, solved: 0 },
     drills: [{ drill: 'dr-2', par: 15, runs: 1, done: 1, best: 20_000 }],
     due: ['claim'],
+    slips: [],
     next: {
       lab: labs[1] as Lab,
       reason: 'new',
@@ -336,6 +337,8 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
     tomorrow: () => unused.tomorrow(),
     snapshot: () => unused.snapshot(),
     changesOf: unused.changesOf.bind(unused),
+    slipsOfOpenLab: () => unused.slipsOfOpenLab(),
+    slipsOfExam: (at: number) => unused.slipsOfExam(at),
     isNewUser: false,
   };
   return fake as Partial<ProgressTracker> as ProgressTracker;

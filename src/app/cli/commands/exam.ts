@@ -39,7 +39,9 @@ function readReport(n: number | undefined): ExamReport {
   const showStatus = (text: string): void => void (isStderrTerminal() && writeError(`\r\x1b[K${text}`));
   showStatus('Looking for your mistakes...');
   try {
-    return addDiagnoses(report, completeStagedResult(reviews.openExamDiagnoses(report)));
+    const diagnoses = completeStagedResult(reviews.openExamDiagnoses(report));
+    // The slips that they have found are part of the report.
+    return addDiagnoses(diagnoses.size > 0 ? exam.report(report.number) : report, diagnoses);
   } finally {
     showStatus('');
   }

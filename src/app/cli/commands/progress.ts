@@ -3,6 +3,7 @@ import { statSync } from 'node:fs';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { isProgressExport } from '#practice/session/progressExport.ts';
+import { completeStagedResult } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
 import { canAsk, confirm } from '../../system/confirm.ts';
@@ -10,7 +11,7 @@ import { readAllStdin, writeOut } from '../../system/stdio.ts';
 import { readUserFile } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectTextStyle } from '../text/outputStyle.ts';
-import { formatProgress } from '../text/progressText.ts';
+import { formatProgress, slipFields } from '../text/progressText.ts';
 import type { AddCommand } from './types.ts';
 import { errorCode } from '../../system/errors.ts';
 import { errorMessage } from '#lib/errors.ts';
@@ -48,10 +49,14 @@ export const progress: AddCommand = (program) => {
     .description('show your progress by domain and skill, and over time')
     .option('--json', 'print as JSON')
     .action(({ json }: { json?: boolean }) => {
-      const tracker = openSession().progress;
+      const { progress: tracker, reviews, exam } = openSession();
+      const undiagnosed = exam.reports().findLast(({ tasks }) => tasks.some((task) => task.awaitsDiagnosis));
+      // `exam finish` does not wait for the diagnoses, which find the slips.
+      if (undiagnosed && !exam.isRunning) completeStagedResult(reviews.openPendingDiagnoses(undiagnosed));
       if (!json) return writeOut(formatProgress(tracker.overview(), detectTextStyle(program.opts().lang)));
-      const { next, ...view } = tracker.view();
-      writeOut(`${JSON.stringify({ ...view, next: next && { lab: next.lab.id, why: next.why } }, undefined, 2)}\n`);
+      const { next, slips, ...view } = tracker.view();
+      const fields = { ...view, slips: slipFields(slips), next: next && { lab: next.lab.id, why: next.why } };
+      writeOut(`${JSON.stringify(fields, undefined, 2)}\n`);
     });
   command
     .command('export')

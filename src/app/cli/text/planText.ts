@@ -30,7 +30,7 @@ const kinds: Readonly<Record<PlanItem['kind'], { label: string; command: string 
 export const planItemCommand = ({ kind, id }: PlanItem): string =>
   `cka-lab ${id === finalCheckItem.id ? 'start' : kinds[kind].command} ${id}`;
 
-export const planJson = ({ next, items, ...plan }: StudyPlan): string =>
+export const planJson = ({ next, items, extraMinutes: _, ...plan }: StudyPlan): string =>
   toJson({
     ...plan,
     items: items.map((item) => ({
@@ -80,7 +80,7 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
   const { items, time, mockExams } = plan;
   const wrap = (text: string): string => formatUserMessage(text, width);
   const pending = items.filter(isPending);
-  const minutes = pending.reduce((sum, item) => sum + targetOf(item), 0);
+  const minutes = Math.max(0, pending.reduce((sum, item) => sum + targetOf(item), 0) - plan.extraMinutes);
   const hasUnsolved = items.some(({ cause }) => cause.kind === 'unsolved' || cause.kind === 'in-progress');
   const ending = hasUnsolved ? 'nothing else is planned' : 'all done';
   const isLonger = pending.some((item) => item.kind === 'exam' && item.minutes > plan.minutes);

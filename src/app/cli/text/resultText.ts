@@ -1,16 +1,24 @@
 // States what follows from a check in practice, and from a test.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { OpenLab, Session } from '#practice/session/index.ts';
+import { loadTranslations } from '../../content/translations.ts';
+import { listSlipNotes } from '../../ui/text/slips.ts';
 
-/** Empty unless the lab was solved with the solution. */
+const describeSlips = ({ progress }: Session, passed: boolean): string[] =>
+  listSlipNotes(progress.slipsOfOpenLab(), passed, loadTranslations('en')).map(({ text }) => text);
+
+/** Names the repaired and the recurring mistakes, and says if the lab was solved with the solution. May be empty. */
 export function describeCheckResult(session: Session, { lab, helped }: OpenLab, passed: boolean): string {
-  if (!passed || !helped) return '';
-  return `Solved with the solution.${session.progress.returnsTomorrow(lab.id) ? ' It returns tomorrow.' : ''}`;
+  const notes = describeSlips(session, passed);
+  if (passed && helped)
+    notes.push(`Solved with the solution.${session.progress.returnsTomorrow(lab.id) ? ' It returns tomorrow.' : ''}`);
+  return notes.join(' ');
 }
 
 export function describeTestResult(session: Session, { lab }: OpenLab, passed: boolean): string {
   const { isEvidence, proven } = session.progress.describeTest(lab.id);
   return [
+    ...describeSlips(session, passed),
     isEvidence
       ? 'This test counts toward your estimate.'
       : 'You had recently seen a task like this one, so this test does not change your estimate.',

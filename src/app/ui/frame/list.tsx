@@ -18,6 +18,8 @@ interface ListProps<Item> extends ListContent<Item> {
   rowGap?: number;
   /** A list without the focus shows no selection, and leaves the keys to others. */
   isFocused?: boolean;
+  /** Leaves a key that moves past either end to the parent, which continues in another list. */
+  isContinued?: boolean;
 }
 
 /** Documents the keys that a list handles. */
@@ -32,18 +34,19 @@ export function moveSelection<Item>(
 ): Item | undefined {
   const step = scrollStepOf(name === 'ctrl-p' ? 'up' : name === 'ctrl-n' ? 'down' : name, height);
   if (step === undefined) return undefined;
-  const index = selected === undefined ? 0 : items.indexOf(selected);
+  const index = selected === undefined ? -1 : items.indexOf(selected);
   return items[Math.max(0, Math.min(items.length - 1, index + step))];
 }
 
 function VisibleRows<Item>(props: ListProps<Item> & { height: number }) {
-  const { rows, selected, onSelect, height, rowGap = 0, isFocused = true } = props;
+  const { rows, selected, onSelect, height, rowGap = 0, isFocused = true, isContinued } = props;
   const app = useApp();
   const { header, renderRow } = createListRenderer(props, useColumnWidth(), app.theme);
   const count = Math.ceil((height - header.length) / (1 + rowGap));
   useKeys((key) => {
     const items = rows.flatMap(({ item }) => item ?? []);
     const next = isFocused ? moveSelection(items, selected, key, count) : undefined;
+    if (isContinued && next === selected) return false;
     if (next !== undefined) onSelect(next);
     return next !== undefined;
   });

@@ -5,6 +5,7 @@ import type { DrillResult } from '#practice/session/index.ts';
 import { breakLines } from './commands.ts';
 import { renderMark } from './glyphs.ts';
 import { renderMarkdown } from './markdown.ts';
+import { formatRecurrence } from './slips.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { translateContent } from './titles.ts';
@@ -126,7 +127,7 @@ const renderRightLines = (
   );
 
 /** A wrong line is never in the color of commands to type. */
-export function renderCorrection(result: DrillResult, style: TextStyle): string[] {
+function renderCorrectedLines(result: DrillResult, style: TextStyle): string[] {
   const { theme } = style;
   const { wrong = [], right = [] } = result.correction ?? {};
   const renderWrong = (line: SolutionLine, lead = renderMark('failed', theme)): string[] =>
@@ -137,6 +138,12 @@ export function renderCorrection(result: DrillResult, style: TextStyle): string[
   const commands = wrong.slice(0, pair ? 1 : maxWrongLines).flatMap((line) => renderWrong(unmark(line)));
   if (!pair) return [...commands, ...renderRightLines(right.map(unmark), style)];
   return [...commands, ...pair[0].flatMap((line) => renderWrong(line, ' ')), ...renderRightLines(pair[1], style)];
+}
+
+export function renderCorrection(result: DrillResult, style: TextStyle): string[] {
+  const { recurring } = result;
+  const note = recurring ? [`    ${style.theme.warning(formatRecurrence(recurring, style.translations))}`] : [];
+  return [...renderCorrectedLines(result, style), ...note];
 }
 
 /** The right line is enough for a drill with a wrong one. */

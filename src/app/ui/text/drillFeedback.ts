@@ -1,9 +1,11 @@
 // Renders the feedback of a drill round for the app and the CLI: verdicts, wrong answers and totals.
 import type { Translations } from '#practice/i18n/index.ts';
+import { parseSlipRound } from '#practice/labs/slips.ts';
 import type { DrillResult, DrillRound, DrillRoundTotals, DrillView } from '#practice/session/index.ts';
 import { renderCorrection, renderSolution } from './drillCommands.ts';
 import { formatShortDuration } from './duration.ts';
 import { renderMark } from './glyphs.ts';
+import { formatSlipText, renderClearedSlips } from './slips.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
 import { formatDrillTitle, formatSkillTitle, translateContent } from './titles.ts';
 import { alignLeftRight } from './width.ts';
@@ -132,6 +134,8 @@ export function translateRoundTitle(
   translations: Translations,
 ): string {
   const [, kind, id = name] = /^(tutorial|skill)-(.+)/.exec(name) ?? [];
+  const slip = parseSlipRound(name);
+  if (slip) return formatSlipText(translations, slip, 'title');
   if (name.startsWith('dr-')) return formatDrillTitle(translations, { id, title });
   if (kind === 'skill') return formatSkillTitle(translations, { id, title });
   return translateContent(translations, kind ? `tutorialText.${id}.title` : `drills.groups.${id}`, title);
@@ -160,5 +164,6 @@ export function renderRoundTotals(round: DrillRound, { width, theme, translation
     ...[describeAccuracy(round.results, translations), ...comparison, ...describeSlowest(round, translations)].flatMap(
       (text) => wrapText(text, width),
     ),
+    ...renderClearedSlips(round.clearedSlips, { width, theme, translations }),
   ];
 }

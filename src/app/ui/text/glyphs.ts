@@ -24,9 +24,12 @@ export function renderMark(name: MarkName, theme: Theme): string {
   return style(glyph);
 }
 
+export type CellName = SkillLevel | 'lost';
+
 /** Renders a cell of the skill map. */
-export function renderCell(level: SkillLevel, theme: Theme): string {
-  return { new: theme.quiet('·'), practiced: theme.accent('◧'), proven: theme.success('■') }[level];
+export function renderCell(name: CellName, theme: Theme): string {
+  if (name === 'lost') return renderMark('failed', theme);
+  return { new: theme.quiet('·'), practiced: theme.accent('◧'), proven: theme.success('■') }[name];
 }
 
 /** `fraction` is from 0 to 1. The empty part is a thin line, so the bar is also readable without colors. */

@@ -15,6 +15,7 @@ import {
   sortSkills,
 } from './readiness.ts';
 import { describeExamScore, formatReportTitle } from './report.ts';
+import { renderSlipSection } from './slips.ts';
 import { renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import { formatDomainTitle, formatSkillTitle } from './titles.ts';
 import { alignLeftRight } from './width.ts';
@@ -88,6 +89,7 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
   return [
     ...renderEstimate(readiness, style),
     ...renderAdvice(readiness, style),
+    ...renderSlipSection(overview.slips, style),
     '',
     ...(hasTrend(overview) ? [...renderChart(overview, chartHeight, style), ''] : []),
     ...renderExamDates(plan, style),

@@ -2,13 +2,13 @@
 import type { Translations } from '#practice/i18n/index.ts';
 import {
   type DomainReadiness,
-  levelOf,
   minEstimateTasks,
   type Readiness,
   type ReadinessGap,
   type SkillLevel,
 } from '#practice/progress/study/index.ts';
 import { renderBar } from './glyphs.ts';
+import { cellOf } from './skillMap.ts';
 import { renderBullets, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import { formatDomainTitle, formatSkillTitle } from './titles.ts';
 import { alignRight } from './width.ts';
@@ -81,10 +81,13 @@ export const renderDomainScore = ({ expected, weight }: DomainReadiness, style: 
 export const formatSkillLevel = ({ translations }: TextStyle, level: SkillLevel): string =>
   translations.format(`progress.states.${level}`);
 
-export const renderSkillScore = ({ tested, strength, state }: SkillReadiness, style: TextStyle): string =>
-  tested
-    ? renderScore(`${formatSkillLevel(style, levelOf(state))} ${alignRight(`${strength}%`, 4)}`, strength / 100, style)
-    : renderScore(`${formatSkillLevel(style, levelOf(state))}     `, undefined, style);
+export function renderSkillScore(skill: SkillReadiness, style: TextStyle): string {
+  const { tested, strength } = skill;
+  const name = style.translations.format(`progress.states.${cellOf(skill)}`);
+  return tested
+    ? renderScore(`${name} ${alignRight(`${strength}%`, 4)}`, strength / 100, style)
+    : renderScore(`${name}     `, undefined, style);
+}
 
 export const renderSkillLegend = ({ theme, translations, width }: TextStyle): string[] =>
   wrapText(translations.format('progress.skillLegend'), width).map(theme.quiet);

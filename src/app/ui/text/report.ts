@@ -1,4 +1,5 @@
 // Renders the parts of an exam report, for the results screen and for `cka-lab report`.
+import { isSlipKind } from '#practice/labs/slips.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
 import { type ExamReport, type PracticeSuggestion, printable, type TaskReport } from '#practice/session/index.ts';
@@ -21,6 +22,7 @@ import {
 } from './titles.ts';
 import { alignLeftRight, alignRight } from './width.ts';
 import { wrapSpans } from './wrap.ts';
+import { formatSlipText } from './slips.ts';
 
 export function formatReportTitle(
   { exam, title, practice, duration }: Pick<ExamReport, 'exam' | 'title' | 'practice'> & { duration?: number },
@@ -181,7 +183,13 @@ export function listFindings(
   });
   const mistakes = report.faults.map(({ fault, skill, text, tasks, before }) => {
     const params = { tasks: tasks.join(', '), before, ...(skill && { skill: formatSkillTitle(translations, skill) }) };
-    return translateContent(translations, `content.mistakes.${fault}`, text, params);
+    if (!isSlipKind(fault)) return translateContent(translations, `content.mistakes.${fault}`, text, params);
+    const habit = formatSlipText(translations, fault, 'habit');
+    return translateContent(translations, 'content.mistakes.slip', text, {
+      ...params,
+      mistake: formatSlipText(translations, fault, 'mistake'),
+      habit: translateContent(translations, `content.slips.${fault}.examTip`, habit),
+    });
   });
   const changes = (report.notes ?? []).map((text) => translateSentence(translations, text));
   return Object.entries({ analysis: advice, mistakes, changes })

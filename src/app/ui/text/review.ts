@@ -13,6 +13,7 @@ import { renderCodeLines } from './code.ts';
 import { renderDiagnosis, renderRepair } from './diagnosis.ts';
 import { renderMarkdown } from './markdown.ts';
 import { formatClockDuration } from './duration.ts';
+import { formatSlipText } from './slips.ts';
 import { hangIndent, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { translateContent, translateSentence } from './titles.ts';
@@ -69,6 +70,9 @@ export function renderHeadline(review: AttemptReview, { width, theme, translatio
   ];
 }
 
+const nameSlip = (kind: AttemptReview['slips'][number]['kind'], translations: TextStyle['translations']): string =>
+  formatSlipText(translations, kind === 'host' ? 'machine' : kind, 'title');
+
 /** The most important event of a command, as one character. */
 function markOf({ slips }: AttemptReview, { number, passed, broke, status }: ReviewedCommand, theme: Theme): string {
   if (broke.length > 0) return theme.failure('×');
@@ -120,7 +124,7 @@ export function renderCommandNotes(
         (slip) =>
           [
             theme.warning('!'),
-            `${translations.format(`review.slip.${slip.kind}`)}. ${translateSentence(translations, slip.message)}`,
+            `${nameSlip(slip.kind, translations)}. ${translateSentence(translations, slip.message)}`,
           ] as const,
       ),
     ...broke.map((id) => [theme.failure('×'), format('broke', { title: titleOf(id) })] as const),
@@ -148,7 +152,7 @@ export const renderAdvice = (
   ...slips.flatMap(({ kind, message }) =>
     renderNote(
       theme.warning('!'),
-      `${translations.format(`review.slip.${kind}`)}. ${translateSentence(translations, message)}`,
+      `${nameSlip(kind, translations)}. ${translateSentence(translations, message)}`,
       width,
     ),
   ),
@@ -289,7 +293,7 @@ export function renderSummary(review: AttemptReview, style: TextStyle): string[]
       review.slips.map(({ command, kind, message }) =>
         format('item.slip', {
           command,
-          kind: format(`slip.${kind}`),
+          kind: nameSlip(kind, translations),
           message: translateSentence(translations, message),
         }),
       ),

@@ -1,12 +1,12 @@
 // Renders the map of skills: one row of cells per domain, and its legend.
 import type { Translations } from '#practice/i18n/index.ts';
 import type { ExamDomain } from '#practice/labs/index.ts';
-import { levelOf, type SkillChange, type SkillLevel, skillLevels } from '#practice/progress/study/index.ts';
-import { renderCell } from './glyphs.ts';
+import { levelOf, type SkillChange, type SkillLevel } from '#practice/progress/study/index.ts';
+import { type CellName, renderCell } from './glyphs.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { formatSkillTitle } from './titles.ts';
-import { fitToWidth, stripStyles } from './width.ts';
+import { alignLeftRight, fitToWidth, stripStyles, truncateToWidth, widthOf } from './width.ts';
 
 export type MapSkill = Omit<SkillChange, 'before'>;
 
@@ -21,7 +21,9 @@ export const groupByDomain = <Skill extends MapSkill>(skills: readonly Skill[]):
     skills: skills.filter((skill) => skill.domain === domain),
   }));
 
-export const renderSkillCell = ({ state }: MapSkill, theme: Theme): string => renderCell(levelOf(state), theme);
+export const cellOf = ({ state, hasLostPoints }: MapSkill): CellName => (hasLostPoints ? 'lost' : levelOf(state));
+
+export const renderSkillCell = (skill: MapSkill, theme: Theme): string => renderCell(cellOf(skill), theme);
 
 export const formatShortName = (translations: Translations, skill: Pick<MapSkill, 'id' | 'title'>): string =>
   translations.has(`skillNames.${skill.id}`)
@@ -38,9 +40,17 @@ export function countProgress(skills: readonly MapSkill[]): { level: SkillLevel;
 export const listGained = (skills: readonly SkillChange[], level: SkillLevel): SkillChange[] =>
   skills.filter(({ before, state }) => levelOf(state) === level && ![level, 'proven'].includes(levelOf(before)));
 
-/** The columns before the first cell, and those of each cell. A narrow map has shorter names and denser cells. */
-export const measureMap = (width: number): { labelWidth: number; cellWidth: number } =>
-  width >= 73 ? { labelWidth: 28, cellWidth: 3 } : { labelWidth: Math.min(28, width - 30), cellWidth: 2 };
+/** From this width, the rows have room for notes after cells of the full width. */
+const wideMap = { width: 100, notes: 75 };
+
+/**
+ * The columns before the first cell, and those of each cell. A narrow map has shorter names and denser cells, as does
+ * one that needs the room to name the skills that lost points.
+ */
+export const measureMap = (width: number, skills: readonly MapSkill[]): { labelWidth: number; cellWidth: number } =>
+  width >= (skills.some(({ hasLostPoints }) => hasLostPoints) ? wideMap.width : 73)
+    ? { labelWidth: 28, cellWidth: 3 }
+    : { labelWidth: Math.min(28, width - 30), cellWidth: 2 };
 
 /** The cells start one column early, which leaves room for the bracket of a selected first cell. */
 function renderCells(skills: readonly MapSkill[], cellWidth: number, theme: Theme, selected?: string): string {
@@ -53,6 +63,18 @@ function renderCells(skills: readonly MapSkill[], cellWidth: number, theme: Them
   return (position === 0 ? theme.selected('[') : ' ') + cells.join('');
 }
 
+/** As many names of the skills that lost points as fit. */
+function nameLostSkills(skills: readonly MapSkill[], { theme, translations, width }: TextStyle): string {
+  const names = skills
+    .filter(({ hasLostPoints }) => hasLostPoints)
+    .map((skill) => formatShortName(translations, skill));
+  const forms = names.map(
+    (_, count) => names.slice(0, names.length - count).join(', ') + (count > 0 ? ` +${count}` : ''),
+  );
+  const text = forms.find((form) => widthOf(form) <= width) ?? truncateToWidth(names[0] ?? '', Math.max(0, width));
+  return text === '' || width < 8 ? '' : theme.failure(text);
+}
+
 /** `weakest` is the domain with the most points to gain, which is named if there is room. */
 export function renderMapRows(
   skills: readonly MapSkill[],
@@ -61,18 +83,23 @@ export function renderMapRows(
   weakest?: ExamDomain,
 ): string[] {
   const { theme, translations, width } = style;
-  const { labelWidth, cellWidth } = measureMap(width);
+  const { labelWidth, cellWidth } = measureMap(width, skills);
   return groupByDomain(skills).map(({ domain, skills: own }) => {
     const name = fitToWidth(translations.format(`home.domains.${domain}`), labelWidth - 3);
     const label = own.some(({ id }) => id === selected) ? theme.strong(name) : name;
     const row = `  ${label}${renderCells(own, cellWidth, theme, selected).trimEnd()}`;
-    return domain === weakest && width >= 100
-      ? fitToWidth(row, 75) + theme.quiet(`← ${translations.format('map.weakest')}`)
-      : row;
+    if (width < wideMap.width) {
+      const names = nameLostSkills(own, { ...style, width: width - widthOf(row) - 2 });
+      return names ? alignLeftRight(row, names, width) : row;
+    }
+    const names = nameLostSkills(own, { ...style, width: width - wideMap.notes });
+    const gain = domain === weakest ? theme.quiet(`← ${translations.format('map.weakest')}`) : '';
+    const notes = [names, gain].filter(Boolean).join('  ');
+    return notes ? fitToWidth(row, wideMap.notes) + (widthOf(notes) <= width - wideMap.notes ? notes : names) : row;
   });
 }
 
 export const renderMapLegend = ({ theme, translations }: TextStyle): string =>
-  skillLevels
-    .map((level) => `${renderCell(level, theme)} ${theme.quiet(translations.format(`progress.states.${level}`))}`)
+  (['new', 'lost', 'practiced', 'proven'] as const)
+    .map((name) => `${renderCell(name, theme)} ${theme.quiet(translations.format(`progress.states.${name}`))}`)
     .join('  ');

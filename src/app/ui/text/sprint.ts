@@ -5,6 +5,7 @@ import { renderAdvice } from './drillCommands.ts';
 import { describeAccuracy, markOfDrill, renderDrillHeading, renderTrend } from './drillFeedback.ts';
 import { renderMark } from './glyphs.ts';
 import { renderFigure } from './scales.ts';
+import { renderClearedSlips } from './slips.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { alignLeftRight, widthOf } from './width.ts';
@@ -78,5 +79,5 @@ export function renderSprint(
   const drills = round.results
     .toSorted((a, b) => rankByAdvice(a) - rankByAdvice(b))
     .flatMap((result) => [renderDrillHeading(result, style), ...renderAdvice(result, style)]);
-  return { score: renderScore(round, sprint, style), drills };
+  return { score: [...renderScore(round, sprint, style), ...renderClearedSlips(round.clearedSlips, style)], drills };
 }

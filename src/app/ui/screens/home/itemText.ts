@@ -5,6 +5,7 @@ import type { App } from '../../context.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';
 import { formatPageTitle, formatExamTitle, formatSkillTitle, formatTaskTitle } from '../../text/titles.ts';
 import { formatShortName } from '../../text/skillMap.ts';
+import { formatSlipText } from '../../text/slips.ts';
 import { tutorialText } from '../tutorial/text.ts';
 
 const findTutorial = ({ session }: App, id: string): Tutorial | undefined =>
@@ -13,6 +14,7 @@ const findTutorial = ({ session }: App, id: string): Tutorial | undefined =>
 export function formatItemTitle(app: App, item: PlanItem): string {
   const { translations } = app.deps;
   const { kind, id, title } = item;
+  if (item.cause.kind === 'slip-habit') return formatSlipText(translations, item.cause.slip, 'title');
   if (kind === 'exam') return formatExamTitle(translations, item);
   if (kind === 'page') return formatPageTitle(translations, item);
   if (kind === 'drill') return translateRoundTitle({ name: id, title }, translations);
@@ -29,6 +31,10 @@ function formatCause(app: App, group: 'causes' | 'reasons', { id, cause }: Pick<
   const namesSkill = group === 'reasons' && cause.kind === 'missing-domain' && 'skill' in cause;
   return app.translate(`home.${group}.${namesSkill ? 'practiced-skill' : cause.kind}`, {
     ...cause,
+    ...('slip' in cause && {
+      slip: formatSlipText(translations, cause.slip, 'title'),
+      habit: formatSlipText(translations, cause.slip, 'habit'),
+    }),
     ...('lost' in cause && { lost: Math.ceil(cause.lost) }),
     ...('domain' in cause && { domain: app.translate(`home.domains.${cause.domain}`) }),
     ...('skill' in cause && { skill: formatSkill(translations, { id: cause.skill, title: cause.title }) }),

@@ -1,12 +1,12 @@
 // The Skills panel: five rows of cells, or in the wide layout five columns with the name of every skill.
 import type { ExamDomain } from '#practice/labs/index.ts';
-import { levelOf } from '#practice/progress/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
 import { Panel } from '../../frame/panel.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';
 import { renderMark } from '../../text/glyphs.ts';
 import {
+  cellOf,
   type DomainRow,
   countProgress,
   formatShortName,
@@ -65,7 +65,7 @@ function renderColumn(
     ...skills.map((skill) => {
       const [cell, name] = [renderSkillCell(skill, theme), formatShortName(translations, skill)];
       if (skill === selected) return `${fitToWidth(cell, 2)}${renderMark('selected', theme)}${theme.selected(name)}`;
-      return fitToWidth(cell, 3) + (levelOf(skill.state) === 'new' ? theme.quiet(name) : name);
+      return fitToWidth(cell, 3) + (cellOf(skill) === 'new' ? theme.quiet(name) : name);
     }),
   ];
 }
@@ -81,7 +81,7 @@ function MapContent({ skills, selected, onSelect, hasNames, weakest }: MapProps)
     );
   };
   const click = ({ x, y }: { x: number; y: number }): void => {
-    const { labelWidth, cellWidth } = measureMap(style.width);
+    const { labelWidth, cellWidth } = measureMap(style.width, skills);
     const skill = hasNames
       ? domains[Math.floor(x / (width + columnGap))]?.skills[y - headingRows]
       : domains[y]?.skills[Math.max(0, Math.round((x - labelWidth) / cellWidth))];

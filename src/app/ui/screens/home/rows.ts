@@ -1,5 +1,6 @@
 // The rows of the home screen's lists: the items of a day, and the exercises for one skill.
 import type { ProgressSnapshot, SkillDetail } from '#practice/session/index.ts';
+import type { SlipKind } from '#practice/labs/slips.ts';
 import { type PlanItem, targetOf } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import { formatClockDuration } from '../../text/duration.ts';
@@ -25,6 +26,8 @@ export interface HomeRow {
   /** Why it is on the list: in a few words beside it, or else as a sentence below the list. */
   reason?: string;
   about?: string;
+  /** Set if the row practices a slip, whose habit Home shows first. */
+  slip?: SlipKind;
   run(): void;
 }
 
@@ -50,6 +53,7 @@ export function toItemRow(app: App, item: PlanItem): HomeRow {
     isNext: cause.kind === 'in-progress',
     reason: mark ? '' : formatShortReason(app, item),
     about: describeItem(app, item),
+    ...(cause.kind === 'slip-habit' && { slip: cause.slip }),
     run: () => openPlanItem(app, item),
   };
 }

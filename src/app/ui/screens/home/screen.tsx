@@ -1,96 +1,44 @@
-// The home screen: one figure with its evidence, the list of the day, and the map of skills.
-import { Box } from 'ink';
-import { type ComponentProps, useEffect, useState } from 'react';
-import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
+// The home screen: one figure with its evidence, the list of the day, the slips that recur, and the map of skills.
+import { useState } from 'react';
 import type { ExamDomain } from '#practice/labs/index.ts';
-import { type Readiness, rankBySkills } from '#practice/progress/study/index.ts';
-import type { App, AppScreen } from '../../context.ts';
+import { type Readiness, type RecurringSlip, rankBySkills } from '#practice/progress/study/index.ts';
+import type { App, AppScreen, TerminalSize } from '../../context.ts';
 import { type Action, appAction, closeAction, docsAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { selectAction } from '../../frame/list.tsx';
-import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
-import { bodyHeight, Screen } from '../../frame/screen.tsx';
-import { Lines } from '../../frame/text.tsx';
-import { describeDay, describeExamDay, renderStanding, renderTrend, type Standing } from '../../text/estimate.ts';
+import { isWide } from '../../frame/panel.tsx';
+import { Screen } from '../../frame/screen.tsx';
+import { describeDay, describeExamDay } from '../../text/estimate.ts';
 import { nameVerdict } from '../../text/readiness.ts';
 import type { MapSkill } from '../../text/skillMap.ts';
+import { completeInBackground } from '../results/background.ts';
+import { HomeBody, type HomeContent } from './body.tsx';
 import { firstStartScreen } from './firstStart.tsx';
-import { MapPanel, measureMapRows, moveInMap } from './mapPanel.tsx';
-import { SkillPanel, useSkillChoice } from './skillPanel.tsx';
+import { moveInMap } from './mapPanel.tsx';
+import { useSkillChoice } from './skillPanel.tsx';
+import { showSlip } from './slipPanel.tsx';
 import { isToDo, readToday } from './today.ts';
-import { type DayList, measureDayList, renderDayDone, TodayPanel, useDayList } from './todayPanel.tsx';
-
-interface HomeContent extends Pick<DayList, 'plan' | 'tomorrow'> {
-  snapshot: ProgressSnapshot;
-  standing: Standing;
-}
-
-interface BodyProps {
-  content: HomeContent;
-  day: DayList;
-  map: Omit<ComponentProps<typeof MapPanel>, 'gap'>;
-  /** Undefined while the list of the day has the focus. */
-  detail: Pick<ComponentProps<typeof SkillPanel>, 'choice' | 'isFocused'> | undefined;
-}
+import { type DayList, useDayList } from './todayPanel.tsx';
 
 type HomeFocus = 'today' | 'map' | 'detail';
 
-const minListHeight = panelRows + 3;
-const minDetailHeight = panelRows + 7;
-const trendWidth = 44;
-const daysPerWeek = 7;
+const countSlipRows = ({ rows }: TerminalSize): number => (rows > 24 ? 3 : rows >= 18 ? 2 : 0);
 
-/** Undefined at first, because estimating the earlier days would delay the first frame. */
-function usePastEstimates(snapshot: ProgressSnapshot, hasTrend: boolean) {
-  const [past, setPast] = useState<{ history: DailyEstimate[]; before: number | null }>();
-  useEffect(() => {
-    if (nameVerdict(snapshot.readiness) === 'early') return undefined;
-    const timer = setTimeout(() =>
-      setPast({ history: hasTrend ? snapshot.listHistory() : [], before: snapshot.expectedAfter(daysPerWeek) }),
-    );
-    return () => clearTimeout(timer);
-  }, [snapshot, hasTrend]);
-  return past;
-}
-
-/** If rows are short, the detail of a skill replaces the figure, and the list of the day pushes out the map. */
-function HomeBody({ content, day, map, detail }: BodyProps) {
+/** The arrow keys continue from the end of the day's list into the slips, and back. */
+function useSlipChoice({ snapshot, plan }: HomeContent, today: DayList, isFocused: boolean) {
   const app = useApp();
-  const { size } = app;
-  const { history = [], before } = usePastEstimates(content.snapshot, map.hasNames) ?? {};
-  const [body, style] = [bodyHeight(size) - 1, app.textStyle(size.columns - 4)];
-  const top = [
-    '',
-    ...renderStanding({ ...content.standing, before }, style),
-    ...(day.tomorrow ? renderDayDone(day.plan, style) : []),
-  ].slice(0, Math.max(4, body - minListHeight));
-  const mapHeight = panelRows + measureMapRows(map.skills, map.hasNames);
-  const hasMap = detail !== undefined || body - top.length - mapHeight >= minListHeight;
-  const hasTop = !detail || body - top.length - mapHeight >= minDetailHeight;
-  const room = body - (hasTop ? top.length : 0) - (hasMap ? mapHeight : 0);
-  const wanted = Math.max(measureDayList(day), map.hasNames ? room - 2 : minDetailHeight);
-  const gap = isWide(size) && room > wanted - 2 ? 1 : 0;
-  const height = Math.min(room - gap, detail && !hasTop ? room : wanted);
-  const trend = renderTrend(history, Math.min(10, height - panelRows - 1), app.textStyle(trendWidth));
-  const width = size.columns - 2 - (trend.length > 0 ? trendWidth + 3 : 0);
-  return (
-    <>
-      {hasTop && <Lines lines={top} marginLeft={2} />}
-      <Box columnGap={3} flexShrink={0}>
-        {detail ? (
-          <SkillPanel {...detail} {...{ width, height }} />
-        ) : (
-          <TodayPanel {...{ day, width, height }} isFocused />
-        )}
-        {trend.length > 0 && (
-          <Panel title={app.translate('estimate.trend')} width={trendWidth} gaps={[1, 1]}>
-            <Lines lines={trend} />
-          </Panel>
-        )}
-      </Box>
-      {hasMap && <MapPanel {...map} gap={gap} />}
-    </>
-  );
+  const [chosen, onSelect] = useState<RecurringSlip>();
+  const slips = snapshot.slips.slice(0, countSlipRows(app.size));
+  const selected = isFocused ? slips.find((slip) => slip === chosen) : undefined;
+  useKeys(({ name }) => {
+    if (isFocused && !selected && (name === 'down' || name === 'ctrl-n')) onSelect(slips[0]);
+    else if (selected && (name === 'up' || name === 'ctrl-p')) onSelect(undefined);
+  });
+  const select: DayList['select'] = (row) => {
+    onSelect(undefined);
+    today.select(row);
+  };
+  return { day: { ...today, select }, slips: { slips, selected, onSelect, showsHabits: plan.daysLeft === 1 } };
 }
 
 function listFocusActions(focus: HomeFocus, setFocus: (focus: HomeFocus) => void): Action[] {
@@ -123,7 +71,7 @@ function Home({ content }: { content: HomeContent }) {
   const { skills } = snapshot.readiness;
   const [focus, setFocus] = useState<HomeFocus>('today');
   const [chosen, setChosen] = useState<MapSkill>();
-  const day = useDayList(plan, tomorrow);
+  const { day, slips } = useSlipChoice(content, useDayList(plan, tomorrow), focus === 'today');
   const skill = focus === 'today' ? undefined : (chosen ?? findFirstSkill(content));
   const choice = useSkillChoice(snapshot, skill);
   const hasNames = app.size.columns >= 160 && app.size.rows >= 45;
@@ -132,8 +80,11 @@ function Home({ content }: { content: HomeContent }) {
   });
   const openDocs = (): void => app.docs.open(undefined, skill && rankBySkills(app.session.pages.all(), [skill.id])[0]);
   const isEarly = tomorrow && !choice && day.selected?.mark !== 'current';
+  const slip = choice ? undefined : (slips.selected ?? snapshot.slips.find(({ kind }) => kind === day.selected?.slip));
   const actions: Action[] = [
-    enterAction(() => (choice ?? day).selected?.run(), isEarly ? 'startEarly' : 'start'),
+    slip
+      ? enterAction(() => showSlip(app, snapshot, slip))
+      : enterAction(() => (choice ?? day).selected?.run(), isEarly ? 'startEarly' : 'start'),
     ...listFocusActions(focus, setFocus),
     { ...docsAction(openDocs), priority: skill || isWide(app.size) ? 6 : undefined },
     { ...appAction(app, 'quit', 5), keys: ['ctrl-c', 'ctrl-d'], priority: skill ? undefined : 5 },
@@ -154,7 +105,7 @@ function Home({ content }: { content: HomeContent }) {
   const note = isWide(app.size) ? [describeDay(snapshot, style), describeExamDay(plan, style)] : [];
   return (
     <Screen section="home" note={note.filter(Boolean).join(' · ')} actions={actions} about={['help.home']}>
-      <HomeBody {...{ content, day, map }} detail={choice && { choice, isFocused: focus === 'detail' }} />
+      <HomeBody {...{ content, day, slips, map }} detail={choice && { choice, isFocused: focus === 'detail' }} />
     </Screen>
   );
 }
@@ -171,5 +122,9 @@ export function homeScreen(app: App): AppScreen {
     standing,
     tomorrow: plan.items.some(isToDo) ? undefined : progress.tomorrow().items,
   };
-  return { view: () => <Home content={content} /> };
+  const exam = snapshot.findUndiagnosedExam();
+  return {
+    view: () => <Home content={content} />,
+    shown: () => exam && completeInBackground(app, app.session.reviews.openPendingDiagnoses(exam)),
+  };
 }

@@ -1,13 +1,12 @@
 // The exercises of the selected skill, with the next step selected.
 import { useMemo, useState } from 'react';
 import type { ProgressSnapshot, SkillDetail } from '#practice/session/index.ts';
-import { levelOf } from '#practice/progress/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { renderListRows } from '../../text/listRows.ts';
-import { type MapSkill, renderSkillCell } from '../../text/skillMap.ts';
+import { cellOf, type MapSkill, renderSkillCell } from '../../text/skillMap.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { type HomeRow, listSkillRows, markOf } from './rows.ts';
 
@@ -71,7 +70,6 @@ export function SkillPanel({
 }: SkillPanelProps) {
   const app = useApp();
   const { theme } = app;
-  const level = levelOf(skill.state);
   const advice = detail.hasLostPoints ? 'lostPoints' : skill.state === 'proven' ? 'proven' : detail.step?.kind;
   const heading = advice && height > panelRows + 3 ? [theme.quiet(`  ${app.translate(`map.advice.${advice}`)}`)] : [];
   const listHeight = height - panelRows - heading.length;
@@ -83,7 +81,7 @@ export function SkillPanel({
   }));
   // While the arrow keys move through the map, the list still shows what Enter starts.
   const first = Math.max(0, (selected ? rows.indexOf(selected) : 0) - listHeight + 1);
-  const note = `${renderSkillCell(skill, theme)} ${app.translate(`progress.states.${level}`)}`;
+  const note = `${renderSkillCell(skill, theme)} ${app.translate(`progress.states.${cellOf(skill)}`)}`;
   return (
     <Panel title={formatSkillTitle(app.deps.translations, skill)} {...{ note, isFocused, width, height }}>
       <Lines lines={heading} />

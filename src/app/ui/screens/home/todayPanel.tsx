@@ -5,6 +5,7 @@ import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
+import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { formatMonthDay } from '../../text/dates.ts';
 import { renderMark, renderSegments } from '../../text/glyphs.ts';
@@ -74,15 +75,16 @@ export function renderDayDone({ items }: StudyPlan, { theme, translations, width
   return items.length === 0 ? [] : ['', ...hangIndent(`${renderMark(count > 0 ? 'partial' : 'passed', theme)} `, text)];
 }
 
-function formatNote(app: App, { plan: { items }, tomorrow }: DayList): string {
+function formatNote(app: App, { plan, tomorrow }: DayList): string {
   if (tomorrow) return formatMinutes(app, sumTargets(tomorrow));
-  return formatDayProgress(app, items, 'home.toGo');
+  return formatDayProgress(app, plan, 'home.toGo');
 }
 
-/** One segment for each item of the day, and the time that is left. */
-export function formatDayProgress(app: App, items: readonly PlanItem[], key: string): string {
+/** One segment for each item of the day, and the time that is left, which also falls with work that is not on the list. */
+export function formatDayProgress(app: App, { items, extraMinutes }: StudyPlan, key: string): string {
   const toDo = items.filter(isToDo);
-  const left = app.theme.quiet(app.translate(key, { count: sumTargets(toDo) }));
+  const count = sumTargets(toDo) - extraMinutes;
+  const left = app.theme.quiet(count > 0 ? app.translate(key, { count }) : app.translate('home.timeUsed'));
   return toDo.length === 0 ? '' : `${renderSegments(items.filter(isDone).length, items.length, 24, app.theme)} ${left}`;
 }
 
@@ -91,11 +93,36 @@ export const padReason = (reason: string, width: number): string =>
   fitToWidth(reason, Math.max(widthOf(reason), Math.min(width - 78, Math.floor(width / 2))));
 
 const columns = ['kind', 'fill', 'left', 'right'] as const;
-/** A blank row and two lines. */
-const aboutRows = 3;
+const maxVisibleRows = 5;
+/** The lines of the sentence below the list. */
+const aboutRows = 2;
 
-/** The rows that the panel can use. */
-export const measureDayList = ({ rows }: DayList): number => panelRows + Math.max(1, rows.length) + aboutRows + 1;
+const toListRows = (app: App, { rows }: DayList, width: number, hasReasons: boolean) =>
+  rows.map((item) => ({
+    item,
+    mark: markOf(app, item),
+    isFinished: item.isFinished,
+    cells: [item.kind, item.title, hasReasons ? padReason(item.reason ?? '', width) : '', item.right],
+  }));
+
+/** Whether the reasons fit beside the titles. */
+const fitsReasons = (app: App, day: DayList, width: number): boolean =>
+  measureList({ columns, rows: toListRows(app, day, width, true).filter(({ isFinished }) => !isFinished) }) + 2 <=
+  width;
+
+/** The rows of the panel with only its list, with the sentence that the list needs, and with all margins. */
+export function measureDayList(app: App, day: DayList, width: number): Record<'list' | 'needed' | 'full', number> {
+  const list = panelRows + Math.max(1, Math.min(maxVisibleRows, day.rows.length));
+  return { list, needed: list + (fitsReasons(app, day, width) ? 0 : aboutRows), full: list + aboutRows + 2 };
+}
+
+/** Counts the rows below the visible ones, or at the end of the list those above. */
+function formatHiddenRows(app: App, { rows, selected }: DayList, height: number): string {
+  const first = firstVisibleRow(rows.length, height, selected ? rows.indexOf(selected) : 0);
+  const below = rows.length - first - height;
+  const [arrow, count] = below > 0 ? ['↓', below] : ['↑', first];
+  return count > 0 ? app.theme.quiet(`${arrow} ${app.translate('home.more', { count })}  `) : '';
+}
 
 interface TodayProps {
   day: DayList;
@@ -107,18 +134,11 @@ interface TodayProps {
 export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const app = useApp();
   const { plan, tomorrow, rows, selected, select } = day;
-  const toContent = (hasReasons: boolean) =>
-    rows.map((item) => ({
-      item,
-      mark: markOf(app, item),
-      isFinished: item.isFinished,
-      cells: [item.kind, item.title, hasReasons ? padReason(item.reason ?? '', width) : '', item.right],
-    }));
-  const hasReasons =
-    measureList({ columns, rows: toContent(true).filter(({ isFinished }) => !isFinished) }) + 2 <= width;
-  const gap = isWide(app.size) && height > panelRows + rows.length + 2 ? 1 : 0;
+  const hasReasons = fitsReasons(app, day, width);
+  const visible = Math.min(maxVisibleRows, rows.length);
+  const gap = isWide(app.size) && height > panelRows + visible + aboutRows ? 1 : 0;
   const room = height - panelRows - gap;
-  const listHeight = Math.min(rows.length, Math.max(Math.min(room, 3), room - (hasReasons ? 0 : 2)));
+  const listHeight = Math.min(visible, room);
   const exam = plan.mockExams.find(({ date }) => date > plan.today);
   const date = exam && fitToWidth(formatMonthDay(exam.date, app.deps.translations), 10);
   const nextExam = exam ? [date + formatExamTitle(app.deps.translations, exam).replace(/:.*/, '')] : [];
@@ -126,18 +146,25 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const below =
     rows.length === 0 ? [app.translate('home.nothingPlanned')] : hasReasons && selected?.reason ? nextExam : about;
   const margin = room - listHeight > below.length ? 1 : 0;
-  const more =
-    listHeight < rows.length
-      ? app.theme.quiet(`↓ ${app.translate('home.more', { count: rows.length - listHeight })}  `)
-      : '';
+  // Without a row for the sentence, the selected item gives its reason in the title line.
+  const reason = !hasReasons && room === listHeight && isFocused ? selected?.reason : undefined;
+  const title = app.translate(tomorrow ? 'home.tomorrow' : 'home.today');
+  const note = formatHiddenRows(app, day, listHeight) + formatNote(app, day);
+  const fitsReason = reason && widthOf(title + reason + note) + 8 <= width;
   return (
     <Panel
-      title={app.translate(tomorrow ? 'home.tomorrow' : 'home.today')}
-      note={more + formatNote(app, day)}
+      title={title}
+      note={fitsReason ? `${app.theme.quiet(reason)}  ${note}` : note}
       gaps={[1, gap]}
       {...{ isFocused, width, height }}
     >
-      <List {...{ selected, isFocused, columns }} onSelect={select} rows={toContent(hasReasons)} height={listHeight} />
+      <List
+        {...{ selected, isFocused, columns }}
+        onSelect={select}
+        rows={toListRows(app, day, width, hasReasons)}
+        height={listHeight}
+        isContinued
+      />
       <Lines
         lines={below.map(app.theme.quiet)}
         marginLeft={2}

@@ -5,9 +5,12 @@ import type { LabScore } from '#practice/labs/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { ProgressChanges } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
+import type { ResultSlips } from '#practice/session/index.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
 import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
 import { markOfPoints } from '../../text/glyphs.ts';
+import { renderSlipNotes } from '../../text/slips.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { completeInBackground } from '../results/background.ts';
 import { hintAt } from '../results/hints.tsx';
 import { type NextRow, nextPlanRow } from '../results/next.tsx';
@@ -54,6 +57,15 @@ function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; line
   };
 }
 
+/** The slips are known once the diagnosis has ended, and are then read only once. */
+function createSlipRenderer({ session }: App, { score, diagnosis }: LabOutcome): (style: TextStyle) => string[] {
+  let slips: ResultSlips | undefined;
+  return (style) => {
+    if (!diagnosis.nextJob()) slips ??= session.progress.slipsOfOpenLab();
+    return slips ? renderSlipNotes(slips, score.passed, style) : [];
+  };
+}
+
 /** `resume` returns to the terminal. */
 export function showLabResult(app: App, outcome: LabOutcome, resume: (withSolution: boolean) => void): void {
   const { score, open, changes, isTest, diagnosis } = outcome;
@@ -84,6 +96,7 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
       },
       results: score.results,
       checked: score,
+      renderNotes: createSlipRenderer(app, outcome),
       renderPreface: () => renderPendingDiagnosis(app, diagnosis),
       hasPoints: isTest,
       hints: score.passed

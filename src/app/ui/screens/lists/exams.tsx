@@ -14,10 +14,11 @@ import { describeExamScore, formatReportTitle } from '../../text/report.ts';
 import { formatExamTitle } from '../../text/titles.ts';
 import { alignRight } from '../../text/width.ts';
 import { startExam } from '../exam/actions.ts';
+import { openTest } from '../lab/start.ts';
 import { resultsScreen } from '../results/exam.tsx';
 import { formatPracticeMode, listSectionFooter, practiceModeAction } from './actions.ts';
 
-type Item = 'draw' | ExamSummary | ExamRecord;
+type Item = 'draw' | 'test' | ExamSummary | ExamRecord;
 
 const generatedMinutes = [30, 60, 120];
 
@@ -53,6 +54,7 @@ function recordRow({ theme, deps: { translations } }: App, item: ExamRecord): Li
 
 function describeItem(app: App, item: Item): string {
   if (item === 'draw') return app.translate('exam.list.about.custom');
+  if (item === 'test') return app.translate('exam.list.about.test');
   if ('score' in item) return app.translate('exam.list.about.report');
   const { id, tasks, there = 0, unseen } = item;
   const name = tasks === undefined ? id : unseen ? 'unseen' : tasks === there ? 'fixed' : 'replaced';
@@ -60,11 +62,18 @@ function describeItem(app: App, item: Item): string {
   return id === placementTest.id ? about : `${about} ${app.translate('exam.intro')}`;
 }
 
+/** Continues the test that is in progress, or else starts the one that `cka-lab test` would. */
+function startTest(app: App): void {
+  const open = app.session.current();
+  openTest(app, open?.mode === 'test' && !open.isFinalCheck ? open.lab : app.session.progress.pickTest().task);
+}
+
 function Exams({ offers, records }: { offers: readonly ExamSummary[]; records: readonly ExamRecord[] }) {
   const app = useApp();
   const [practice, setPractice] = useState(false);
   const open = (selected: Item): void => {
     if (selected === 'draw') app.navigate('draw');
+    else if (selected === 'test') app.busy(app.translate('app.opening'), () => startTest(app));
     else if ('score' in selected)
       app.show(resultsScreen(app, app.session.exam.report(records.indexOf(selected) + 1), true));
     else startExam(app, selected.id, selected.minutes, { ...optionsOf(selected), practice });
@@ -72,6 +81,7 @@ function Exams({ offers, records }: { offers: readonly ExamSummary[]; records: r
   const rows: ListRow<Item>[] = [
     ...offers.map((offer) => offerRow(app, offer)),
     { cells: [app.translate('exam.list.custom')], item: 'draw' },
+    { cells: [app.translate('exam.list.test')], item: 'test' },
     ...(records.length > 0 ? [{ cells: [] }, { cells: [app.translate('report.previous')] }] : []),
     ...records.map((record) => recordRow(app, record)).reverse(),
   ];
@@ -85,7 +95,7 @@ function Exams({ offers, records }: { offers: readonly ExamSummary[]; records: r
       onOpen={open}
       actions={() => [practiceModeAction(() => setPractice(!practice)), ...listSectionFooter(app)]}
       upcoming={(item) =>
-        item !== 'draw' && 'id' in item
+        typeof item === 'object' && 'id' in item
           ? { kind: 'exam', id: item.id, options: { ...optionsOf(item), drawnAt: app.upcoming.drawnAt } }
           : undefined
       }

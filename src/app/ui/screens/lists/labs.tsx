@@ -79,10 +79,13 @@ function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
   const { selected, matches } = search;
   useUpcoming(selected && selected.state !== 'open' ? { kind: 'lab', id: selected.lab.id } : undefined);
   const solved = labs.filter(({ record }) => record?.best === 100).length;
+  const generated = families.reduce((sum, family) => sum + family.solved, 0);
   const note = search.isFiltered
     ? app.translate('labs.matches', { count: matches.length, total: labs.length })
     : [
-        app.translate('labs.total', { count: labs.length, solved }),
+        generated > 0
+          ? app.translate('labs.totalWithGenerated', { solved: solved + generated, generated })
+          : app.translate('labs.total', { count: labs.length, solved }),
         ...(reserved > 0 ? [app.translate('labs.reserved', { count: reserved })] : []),
       ].join(' · ');
   const stop = open && stopAction(app, open, () => setLabs(readLabs(app)));

@@ -44,7 +44,7 @@ export function Pager({ page, onClose }: { page: PagerPage; onClose(): void }) {
   return (
     <Screen
       title={page.title}
-      note={scroll.position}
+      note={scroll.position || page.note}
       actions={actions}
       width={size.columns - 1}
       acceptsText={search.isTyping}

@@ -8,7 +8,10 @@ export function completeInBackground(app: App, staged: StagedResult<unknown>, sc
   const job = staged.nextJob();
   if (!job) return;
   const accept = (result: ReviewJobResult): void => {
-    if (!isOpen()) return;
+    if (!isOpen()) {
+      staged.acceptLate?.(job, result);
+      return;
+    }
     staged.accept(job, result);
     app.changed();
     completeInBackground(app, staged, screen);

@@ -1,5 +1,5 @@
 // The exam report: the score, the tasks with the most lost points first, and the hint for the selected one.
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { addDiagnoses, type ExamReport, type TaskReport } from '#practice/session/index.ts';
 import type { SavedDiagnosis } from '#practice/review/record.ts';
 import { placementTest, type ProgressChanges } from '#practice/progress/study/index.ts';
@@ -17,6 +17,7 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { markOfPoints, renderMark } from '../../text/glyphs.ts';
 import { formatReportTitle, renderAnalysis, renderDomainPoints } from '../../text/report.ts';
 import { renderScoreScale, renderTargetBar, targetColumnOf } from '../../text/scales.ts';
+import { renderSlipNotes } from '../../text/slips.ts';
 import { alignRight } from '../../text/width.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { disputeAction } from '../lab/dispute.ts';
@@ -189,6 +190,16 @@ interface ExamResultProps {
   notice: string;
 }
 
+/** Names the slips that recur, and those that have stopped. They are read again when another task has been diagnosed. */
+function useSlipNotes(report: ExamReport, diagnosed: number): string[] {
+  const app = useApp();
+  const slips = useMemo(
+    () => ({ diagnosed, ...app.session.progress.slipsOfExam(report.at) }),
+    [app, report, diagnosed],
+  );
+  return renderSlipNotes(slips, false, app.textStyle(app.size.columns - 4)).slice(0, Math.floor(app.size.rows / 12));
+}
+
 function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResultProps) {
   const app = useApp();
   const { report, changes, onDispute } = useReport(initial);
@@ -206,7 +217,8 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
     ? [...help.render(style), ...[{ lines: [''] }, ...checks].map(({ lines }) => ({ lines, rank: optionalRank }))]
     : checks;
   const noticeLines = notice ? wrapText(notice, app.size.columns - 4).slice(0, 3) : [];
-  const summary = [...renderSummary(app, summarize(app, report, changes)), ...noticeLines];
+  const slipNotes = useSlipNotes(report, readMistakes().size);
+  const summary = [...renderSummary(app, summarize(app, report, changes)), ...slipNotes, ...noticeLines];
   const room = bodyHeight(app.size) - summary.length;
   // The list keeps its height while the selection moves, and gives way only to a repair.
   const detailRows = help && !help.series?.action ? panelRows + joinParts(help.render(style)).length : 0;

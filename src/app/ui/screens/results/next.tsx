@@ -25,12 +25,13 @@ export interface NextRow {
 
 /** The item of today's list that follows the one that the user is leaving, or else the home screen. */
 export function nextPlanRow(app: App, left: Pick<PlanItem, 'kind' | 'id'>): NextRow {
-  const { items } = readToday(app);
+  const plan = readToday(app);
+  const { items } = plan;
   const next = findNextItem(items, left);
   const run = (): void => continueDay(app, next);
   if (!next)
     return { kind: 'home', title: app.translate(items.every(isDone) ? 'result.dayDone' : 'result.dayOver'), run };
-  const progress = formatDayProgress(app, items, 'result.leftToday');
+  const progress = formatDayProgress(app, plan, 'result.leftToday');
   return {
     kind: next.kind,
     title: formatItemTitle(app, next),

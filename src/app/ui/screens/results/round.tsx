@@ -12,6 +12,7 @@ import { describeAccuracy, markOfDrill, renderRoundTotals, translateRoundTitle }
 import { formatSpokenDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { renderTargetBar, targetColumnOf } from '../../text/scales.ts';
+import { renderClearedSlips } from '../../text/slips.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { formatDrillTitle } from '../../text/titles.ts';
 import { alignRight, fitToWidth, widthOf } from '../../text/width.ts';
@@ -140,7 +141,8 @@ function RoundResult({ round, rows }: { round: DrillRound; rows: readonly NextRo
   const app = useApp();
   const next = useNextPanel(rows);
   const title = translateRoundTitle(round, app.deps.translations);
-  const height = bodyHeight(app.size) - 4 - next.height - panelRows;
+  const gains = renderClearedSlips(round.clearedSlips, app.textStyle(app.size.columns - 4));
+  const height = bodyHeight(app.size) - 4 - gains.length - next.height - panelRows;
   const showDetails = (): void =>
     app.read({ title, lines: (width) => renderRoundDetails(round, app.textStyle(width)) });
   const restart: Action = {
@@ -159,6 +161,7 @@ function RoundResult({ round, rows }: { round: DrillRound; rows: readonly NextRo
   return (
     <Screen label={app.translate('work.labels.drills')} title={title} note={note} actions={actions}>
       <ResultSummary summary={summarize(app, round)} />
+      <Lines lines={gains} marginLeft={2} />
       {round.results.length > 0 && height > 2 && (
         <Panel title={app.translate('home.kinds.drill')}>
           <Lines lines={renderDrills(round, height, app.textStyle(app.size.columns - 2))} />

@@ -10,6 +10,7 @@ import { selectAction } from '../../frame/list.tsx';
 import { panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { formatCheckCount, renderChecks } from '../lab/help.ts';
 import { listShownResults } from '../pager/checks.ts';
 import { type HelpPart, joinParts } from '../work/fit.ts';
@@ -29,6 +30,8 @@ interface TaskResultContent {
   checked?: LabScore;
   /** The points of the whole task, if they are not 100. */
   weight?: number;
+  /** Returns the rows below the summary. */
+  renderNotes?(style: TextStyle): string[];
   /** Returns what precedes the checks. */
   renderPreface?(): HelpPart[];
   hasPoints: boolean;
@@ -71,7 +74,8 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const next = useNextPanel(content.next, !selected);
   const { help, actions: hintActions } = useResultHint(content.hints);
   const style = app.textStyle(app.size.columns - 2);
-  const summary = renderSummary(app, content.summary);
+  const notes = content.renderNotes?.(app.textStyle(app.size.columns - 4)) ?? [];
+  const summary = [...renderSummary(app, content.summary), ...notes.slice(0, Math.floor(app.size.rows / 6))];
   const shown = listShownResults({ ...content.checked, results }, style.translations);
   const hint = help?.render(style) ?? [];
   const checks = [

@@ -1,0 +1,119 @@
+// Divides the rows of the home screen among the figure, the list of the day, the slips and the map.
+import { Box } from 'ink';
+import { type ComponentProps, useEffect, useState } from 'react';
+import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
+import type { StudyPlan } from '#practice/progress/study/index.ts';
+import { useApp } from '../../frame/hooks.ts';
+import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
+import { bodyHeight } from '../../frame/screen.tsx';
+import { Lines } from '../../frame/text.tsx';
+import { renderStanding, renderTrend, type Standing } from '../../text/estimate.ts';
+import { nameVerdict } from '../../text/readiness.ts';
+import { type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { MapPanel, measureMapRows } from './mapPanel.tsx';
+import { SkillPanel } from './skillPanel.tsx';
+import { SlipPanel } from './slipPanel.tsx';
+import { type DayList, measureDayList, renderDayDone, TodayPanel } from './todayPanel.tsx';
+
+export interface HomeContent extends Pick<DayList, 'plan' | 'tomorrow'> {
+  snapshot: ProgressSnapshot;
+  standing: Standing;
+}
+
+interface BodyProps {
+  content: HomeContent;
+  day: DayList;
+  slips: Omit<ComponentProps<typeof SlipPanel>, 'gap'>;
+  map: Omit<ComponentProps<typeof MapPanel>, 'gap'>;
+  /** Undefined while the list of the day or the slips have the focus. */
+  detail: Pick<ComponentProps<typeof SkillPanel>, 'choice' | 'isFocused'> | undefined;
+}
+
+const figureRows = 3;
+const minListHeight = panelRows + 3;
+const minDetailHeight = panelRows + 7;
+const trendWidth = 44;
+const maxTrendRows = 10;
+const daysPerWeek = 7;
+
+/** Undefined at first, because estimating the earlier days would delay the first frame. */
+function usePastEstimates(snapshot: ProgressSnapshot, hasTrend: boolean) {
+  const [past, setPast] = useState<{ history: DailyEstimate[]; before: number | null }>();
+  useEffect(() => {
+    if (nameVerdict(snapshot.readiness) === 'early') return undefined;
+    const timer = setTimeout(() =>
+      setPast({ history: hasTrend ? snapshot.listHistory() : [], before: snapshot.expectedAfter(daysPerWeek) }),
+    );
+    return () => clearTimeout(timer);
+  }, [snapshot, hasTrend]);
+  return past;
+}
+
+function renderShortage({ time, daysLeft }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
+  if (!time || time.enough || daysLeft === null || daysLeft < 2) return [];
+  return wrapText(translations.format('home.shortage', { count: time.minutesPerDay }), width).map(theme.warning);
+}
+
+/** The longest form that leaves the list its rows. The evidence is the first to go, and then the blank rows. */
+function chooseTop(
+  standing: readonly string[],
+  notes: readonly string[],
+  room: { needed: number; list: number },
+): string[] {
+  const [figure, spaced] = [standing.slice(0, figureRows), notes.length > 0 ? ['', ...notes] : []];
+  const roomy = [
+    ['', ...standing, ...spaced],
+    ['', ...standing, ...notes],
+    ['', ...figure, ...spaced],
+  ];
+  const tight = ['', ...figure, ...notes];
+  return roomy.find(({ length }) => length <= room.needed) ?? (tight.length <= room.list ? tight : tight.slice(1));
+}
+
+/** If rows are short, the detail of a skill replaces the figure and the slips, and the list of the day pushes out the map. */
+export function HomeBody({ content, day, slips, map, detail }: BodyProps) {
+  const app = useApp();
+  const { size } = app;
+  const { history = [], before } = usePastEstimates(content.snapshot, map.hasNames) ?? {};
+  const [body, style] = [bodyHeight(size) - 1, app.textStyle(size.columns - 4)];
+  const list = measureDayList(app, day, size.columns - 2);
+  const slipHeight = slips.slips.length > 0 && !detail ? panelRows + slips.slips.length : 0;
+  const mapHeight = panelRows + measureMapRows(map.skills, map.hasNames);
+  const hasMap = detail !== undefined || body - figureRows - slipHeight - mapHeight >= minListHeight;
+  const free = body - slipHeight - (hasMap ? mapHeight : 0);
+  const notes = day.tomorrow ? renderDayDone(day.plan, style).slice(1) : renderShortage(day.plan, style);
+  const top = chooseTop(renderStanding({ ...content.standing, before }, style), notes, {
+    needed: free - (detail ? minDetailHeight : list.needed),
+    list: free - (detail ? minDetailHeight : list.list),
+  }).slice(0, Math.max(figureRows, free - minListHeight));
+  const hasTop = !detail || free - top.length >= minDetailHeight;
+  const left = free - (hasTop ? top.length : 0);
+  // The blank row above the footer gives way to the last row of the list.
+  const room = !detail && left < list.list ? left + 1 : left;
+  const gaps = slipHeight > 0 ? 2 : 1;
+  const trendHeight = map.hasNames ? Math.min(room - gaps, panelRows + maxTrendRows + 1) : 0;
+  const wanted = Math.max(detail ? Math.max(minDetailHeight, room - 2) : list.full, trendHeight);
+  const gap = isWide(size) && room - gaps >= Math.min(wanted, list.full) ? 1 : 0;
+  const height = Math.min(room - gap * gaps, detail && !hasTop ? room : wanted);
+  const trend = renderTrend(history, Math.min(maxTrendRows, height - panelRows - 1), app.textStyle(trendWidth));
+  const width = size.columns - 2 - (trend.length > 0 ? trendWidth + 3 : 0);
+  return (
+    <>
+      {hasTop && <Lines lines={top} marginLeft={2} />}
+      <Box columnGap={3} flexShrink={0}>
+        {detail ? (
+          <SkillPanel {...detail} {...{ width, height }} />
+        ) : (
+          <TodayPanel {...{ day, width, height }} isFocused={!slips.selected} />
+        )}
+        {trend.length > 0 && (
+          <Panel title={app.translate('estimate.trend')} width={trendWidth} gaps={[1, 1]}>
+            <Lines lines={trend} />
+          </Panel>
+        )}
+      </Box>
+      {slipHeight > 0 && <SlipPanel {...slips} gap={gap} />}
+      {hasMap && <MapPanel {...map} gap={gap} />}
+    </>
+  );
+}

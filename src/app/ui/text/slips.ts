@@ -1,0 +1,116 @@
+// Renders the user's slips for Home, the results and `cka-lab progress`.
+import { printable } from '#lib/formats/printable.ts';
+import { isObject, mapValues } from '#lib/json.ts';
+import type { Translations } from '#practice/i18n/index.ts';
+import { type SavedSlip, slipDescriptions, type SlipKind } from '#practice/labs/slips.ts';
+import type { CountedSlip, RecurringSlip } from '#practice/progress/study/index.ts';
+import type { ResultSlips } from '#practice/session/index.ts';
+import { renderMark } from './glyphs.ts';
+import { splitInlineCode } from './inlineCode.ts';
+import { hangIndent, renderSection, type TextStyle } from './textStyle.ts';
+import { translateContent } from './titles.ts';
+import { truncateToWidth } from './width.ts';
+import { wrapSpans } from './wrap.ts';
+
+export const formatSlipText = (
+  translations: Translations,
+  kind: SlipKind,
+  part: 'title' | 'mistake' | 'habit',
+): string => translateContent(translations, `content.slips.${kind}.${part}`, slipDescriptions[kind][part]);
+
+/** Returns undefined if this release lacks one of the messages. An imported file can have any value here. */
+function formatSentence(sentence: unknown, translations: Translations): string | undefined {
+  if (!isObject(sentence) || !/^(diagnosis|slips)\./.test(String(sentence.key)) || !translations.has(sentence.key))
+    return undefined;
+  const params = mapValues(isObject(sentence.params) ? sentence.params : {}, (value: unknown) =>
+    typeof value === 'object' ? formatSentence(value, translations) : String(value),
+  );
+  if (Object.values(params).includes(undefined)) return undefined;
+  return translations.format(
+    sentence.key,
+    mapValues(params, (value) => value ?? ''),
+  );
+}
+
+const toSentence = (text: string): string =>
+  printable(text)
+    .replace(/^(t(?=he )|y(?=our ))/, (letter) => letter.toUpperCase())
+    .replace(/(?<![.?!])$/, '.');
+
+/** One sentence, which may contain inline code. */
+export const describeSlip = (
+  { kind, sentence }: Pick<SavedSlip, 'kind' | 'sentence'>,
+  translations: Translations,
+): string => toSentence(formatSentence(sentence, translations) ?? formatSlipText(translations, kind, 'mistake'));
+
+/** Such as "Wrong namespace, for the fourth time". */
+export function formatRecurrence(
+  { kind, count }: Pick<CountedSlip, 'kind' | 'count'>,
+  translations: Translations,
+): string {
+  const slip = formatSlipText(translations, kind, 'title');
+  if (count < 2) return slip;
+  const ordinal = translations.format('slips.ordinals').split(' ')[count - 2];
+  return ordinal
+    ? translations.format('slips.recurring', { slip, ordinal })
+    : translations.format('slips.frequent', { slip, count });
+}
+
+export const renderSlipText = (text: string, { theme, width }: TextStyle): string[] =>
+  wrapSpans(splitInlineCode(text, theme), width);
+
+/** The latest command, on one line. It was wrong, so it never has the color of commands to type. */
+export const formatSlipCommand = ({ examples }: Pick<RecurringSlip, 'examples'>): string =>
+  printable(examples.find(({ command }) => command)?.command ?? '').replace(/[\t\n]/g, ' ');
+
+export const formatCleared = (kinds: readonly SlipKind[], translations: Translations): string =>
+  translations.format('slips.cleared', {
+    slips: kinds.map((kind) => formatSlipText(translations, kind, 'title')).join(', '),
+  });
+
+/**
+ * What a result says about slips. A solved task names what was repaired. An unsolved one has its diagnosis, so it only
+ * says which slips recur.
+ */
+export function listSlipNotes(
+  { made, cleared, mistake }: ResultSlips,
+  isSolved: boolean,
+  translations: Translations,
+): { mark: 'passed' | 'partial'; text: string }[] {
+  const other = made.length === 0 ? formatSentence(mistake, translations) : undefined;
+  const repaired = [
+    ...made.map((slip) => `${formatRecurrence(slip, translations)}. ${describeSlip(slip, translations)}`),
+    ...(other === undefined ? [] : [toSentence(other)]),
+  ];
+  const texts = isSolved
+    ? repaired.map((text) => translations.format('slips.repaired', { mistake: text }))
+    : made.filter(({ count }) => count > 1).map((slip) => toSentence(formatRecurrence(slip, translations)));
+  return [
+    ...texts.map((text) => ({ mark: 'partial', text }) as const),
+    ...(cleared.length > 0 ? [{ mark: 'passed', text: formatCleared(cleared, translations) } as const] : []),
+  ];
+}
+
+export const renderSlipNotes = (slips: ResultSlips, isSolved: boolean, style: TextStyle): string[] =>
+  listSlipNotes(slips, isSolved, style.translations).flatMap(({ mark, text }) =>
+    hangIndent(`${renderMark(mark, style.theme)} `, renderSlipText(text, { ...style, width: style.width - 2 })),
+  );
+
+export const renderClearedSlips = (cleared: readonly SlipKind[] | undefined, style: TextStyle): string[] =>
+  renderSlipNotes({ made: [], cleared: cleared ?? [] }, false, style);
+
+/** Each kind with its latest command and its habit. Empty if there are none. */
+export function renderSlipSection(slips: readonly RecurringSlip[], style: TextStyle): string[] {
+  const { theme, translations, width } = style;
+  const lines = slips.flatMap((slip) => {
+    const { kind, count, answers } = slip;
+    const command = formatSlipCommand(slip);
+    const habit = renderSlipText(formatSlipText(translations, kind, 'habit'), { ...style, width: width - 4 });
+    return [
+      `  ${formatSlipText(translations, kind, 'title')}: ${translations.format('slips.share', { count, answers })}`,
+      ...(command ? [`    ${renderMark('failed', theme)} ${truncateToWidth(command, width - 6)}`] : []),
+      ...habit.map((line) => `    ${line}`),
+    ];
+  });
+  return renderSection(translations.format('slips.title'), lines, style);
+}
