@@ -31,8 +31,6 @@ app:
   about: About
   search: 'Search:'
   minutes: '{count} min'
-  timeUsed: daily time done
-  shortage: 'Not enough time before the exam: all skills would need {count} minutes a day.'
   noAction: Ctrl-G {letter} has no action on this screen.
   quitExam: The timer of the exam keeps running while the app is closed. Quit anyway?
   searchKey: Press / to search
@@ -61,6 +59,8 @@ home:
   today: Today
   toGo: '{count} min left'
   minutes: '{count} min'
+  timeUsed: daily time done
+  shortage: 'Not enough time before the exam: all skills would need {count} minutes a day.'
   incidentLevel: 'Repair a broken cluster (level {level})'
   notEnoughTime: 'The remaining work needs {count} minutes a day. With less, the plan keeps the mock exams and takes unpracticed and weak skills first, so some labs and tests of the other skills are left out.'
   kinds:
@@ -87,6 +87,7 @@ home:
   causes:
     new-lab: '{domain} is {weight}% of the exam. You have not tried this lab yet.'
     first-test: '{domain} is {weight}% of the exam. This test shows whether you need a lab on its skill.'
+    sprint-record: A sprint builds the speed that the exam requires. Your record is {record}.
     slip-habit: '{slip} is one of your slips. {habit}'
     untested-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is untested.'
     weak-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is at {strength}%.'
@@ -147,6 +148,7 @@ home:
   reasons:
     new-lab: '{domain} is {weight}% of the exam'
     first-test: Not tested yet
+    sprint-record: Your record is {record}
     slip-habit: A habit for the exam
     untested-skill: 'Trains {skill}'
     weak-skill: 'Trains {skill}'

@@ -24,8 +24,6 @@ app:
   about: 설명
   search: '검색:'
   minutes: '{count}분'
-  timeUsed: 오늘 학습 시간 채움
-  shortage: '시험까지 시간이 부족합니다. 모든 역량을 다루려면 하루 {count}분이 필요합니다.'
   noAction: 이 화면에는 Ctrl-G {letter} 동작이 없습니다.
   quitExam: 앱을 닫아도 시험 시간은 계속 흐릅니다. 그래도 종료할까요?
   searchKey: '/ 키로 검색'
@@ -52,6 +50,8 @@ home:
   today: 오늘 할 일
   toGo: '{count}분 남음'
   minutes: '{count}분'
+  timeUsed: 오늘 학습 시간 채움
+  shortage: '시험까지 시간이 부족합니다. 모든 역량을 다루려면 하루 {count}분이 필요합니다.'
   incidentLevel: '고장 난 클러스터 복구 (레벨 {level})'
   notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 연습하지 않았거나 부족한 역량부터 계획하므로, 나머지 역량의 랩과 테스트는 일부 빠집니다.'
   kinds:
@@ -77,6 +77,7 @@ home:
   causes:
     new-lab: '{domain} 영역은 시험의 {weight}%입니다. 아직 풀지 않은 랩입니다.'
     first-test: '{domain} 영역은 시험의 {weight}%입니다. 이 역량에 랩이 필요한지 테스트로 알아봅니다.'
+    sprint-record: 스프린트로 시험에 필요한 속도를 기릅니다. 최고 기록은 {record}입니다.
     slip-habit: '반복되는 실수: {slip}. {habit}'
     untested-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량은 아직 평가되지 않았습니다.'
     weak-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량의 수준은 {strength}%입니다.'
@@ -134,6 +135,7 @@ home:
     exam-slips: 시험에서 다 푼 답안이 감점됨
     new-lab: '{domain}: 시험의 {weight}%'
     first-test: 아직 테스트하지 않음
+    sprint-record: 최고 기록 {record}
     slip-habit: 시험을 위한 습관
     untested-skill: '{skill} 연습'
     weak-skill: '{skill} 연습'

@@ -3,6 +3,7 @@ import { revealInvisible } from '#lib/formats/printable.ts';
 import { mapValues } from '#lib/json.ts';
 import type { Translations } from '../i18n/index.ts';
 import { shortenText } from '../labs/checks/differences.ts';
+import type { SlipSentence } from '../labs/slips.ts';
 import type { Diagnosis, Phrase } from './types.ts';
 
 export const phrase = (key: string, params: Phrase['params'] = {}): Phrase => ({ key, params });
@@ -23,6 +24,11 @@ export const formatPhrase = ({ key, params }: Phrase, words: Translations): stri
     `diagnosis.${key}`,
     mapValues(params, (value) => (typeof value === 'object' ? formatPhrase(value, words) : value)),
   );
+
+export const toSlipSentence = ({ key, params }: Phrase): SlipSentence => ({
+  key: `diagnosis.${key}`,
+  params: mapValues(params, (value) => (typeof value === 'object' ? toSlipSentence(value) : value)),
+});
 
 /** A quoted error has no final period, which it needs only if another sentence follows. */
 export const formatPhrases = (phrases: readonly Phrase[], words: Translations): string =>

@@ -82,7 +82,7 @@ const descriptions = {
   unapplied: {
     title: 'Edit not applied',
     mistake: 'An edit was not applied, or not followed by a restart',
-    habit: 'After you save a file, apply it, or restart the program that reads it.',
+    habit: 'After you save a file, apply it or restart its program.',
     isOmission: true,
   },
   error: {

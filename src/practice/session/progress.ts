@@ -127,12 +127,18 @@ export class ProgressTracker {
   /** The slips of this attempt at the open lab or test, and the kinds that it has cleared. */
   slipsOfOpenLab(): ResultSlips {
     const progress = this.store.readProgress();
-    const { lab, slips = [], mistake, retry, finalCheck } = progress.opened ?? {};
+    const { lab, slips = [], mistake, retry, finalCheck, startedAt = 0, solvedAt, testTime } = progress.opened ?? {};
     const answers = retry || finalCheck ? [] : listAnswers(progress, this.store.day);
-    const own = answers.findLast((answer) => answer.kind === 'task' && answer.lab === lab);
+    // The practice that continues a test starts just after the test's result.
+    const own = answers.findLast((one) => one.kind === 'task' && one.lab === lab && one.at >= startedAt - 1);
     const { made, cleared } = findSlipChanges(answers, (answer) => answer === own);
     const countOf = (kind: string): number => made.find((slip) => slip.kind === kind)?.count ?? 1;
-    return { made: slips.map((slip) => ({ ...slip, count: countOf(slip.kind) })), cleared, mistake };
+    const hasEnded = (solvedAt ?? testTime) !== undefined;
+    return {
+      made: slips.map((slip) => ({ ...slip, count: countOf(slip.kind) })),
+      cleared: hasEnded ? cleared : [],
+      mistake,
+    };
   }
 
   /** `at` is the end of the exam. No kind counts as cleared until all tasks are diagnosed. */

@@ -60,7 +60,7 @@ export class ProgressSnapshot {
   /** The day of an answer, and the title of its task or drill. */
   describeAnswer({ kind, lab, title, at }: Answer): { day: number; title: string } {
     const { model } = this;
-    const content = kind === 'drill' ? model.sources.drills().find(({ id }) => id === lab) : model.sources.findLab(lab);
+    const content = kind === 'drill' ? model.sources.drills().find(({ id }) => id === lab) : model.findOutline(lab);
     return { day: model.sources.day(at), title: title ?? content?.title ?? lab };
   }
 

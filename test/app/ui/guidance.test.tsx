@@ -87,10 +87,7 @@ it('names a skill only if it has gained', () => {
     describeSkillChanges(app, { skills: [{ id: 'x', title: 'X', domain: 'storage', before, state }] }, 'x').map(
       stripStyles,
     )[0];
-  expect([name('learned', 'practiced'), name('due', 'proven')]).toEqual([
-    '◧ A test can now prove X',
-    '■ Proven again: X',
-  ]);
+  expect([name('learned', 'practiced'), name('due', 'proven')]).toEqual(['◧ Ready for a test: X', '■ Proven again: X']);
   expect([name('practiced', 'practiced'), name('proven', 'practiced')]).toEqual([undefined, undefined]);
 });
 

@@ -48,7 +48,7 @@ it('starts a test from the Exams tab', async () => {
     throw new Error('the student has no cluster');
   });
   const { type } = await openHome(student, 80, 24);
-  await type('5', end, keys.up, '\r');
+  await type('5', end, keys.up + keys.up, '\r');
   expect(startTest.mock.calls).toEqual([[student.progress.pickTest().task.id]]);
 });
 

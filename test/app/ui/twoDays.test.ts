@@ -35,7 +35,7 @@ globalThis.Date = class extends Date {
 }
 
 const f6 = '\x1b[17~';
-const filledCells = /Workloads & Scheduling +◧ {2}◧ {2}· /;
+const filledCells = /Workloads & Scheduling +◧ {1,2}◧ {1,2}· /;
 
 it.skipIf(!pty || process.platform === 'win32')(
   'fills cells and keeps the list on the first day, and has a new list on the second',

@@ -226,13 +226,13 @@ describe('export and import', () => {
     expect(store.readProgress().attempts.map(({ lab }) => lab)).toEqual(['ts-1', 'st-1', 'ts-2']);
   });
 
-  it('format 5 carries the goal and the first score, and keeps the local choices', () => {
+  it('format 6 carries the goal and the first score, and keeps the local choices', () => {
     recordAttempts(attempt('ts-1', 3, 100, { firstPoints: 40 }));
     session.progress.setGoal({ examDate: '2026-04-01', minutes: 30 });
     const other = createMemorySessionStore(labs, initialClusterState, () => now);
     const there = new Session(other).progress;
     there.setGoal({ minutes: 60 });
-    expect(JSON.parse(session.progress.exported()).format).toBe(5);
+    expect(JSON.parse(session.progress.exported()).format).toBe(6);
     there.imported(session.progress.exported(), 'p.json');
     expect(other.readProgress()).toEqual({ ...store.readProgress(), goal: { examDate: '2026-04-01', minutes: 60 } });
   });

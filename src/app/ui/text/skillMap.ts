@@ -8,7 +8,7 @@ import type { Theme } from './theme.ts';
 import { formatSkillTitle } from './titles.ts';
 import { alignLeftRight, fitToWidth, stripStyles, truncateToWidth, widthOf } from './width.ts';
 
-export type MapSkill = Omit<SkillChange, 'before'>;
+export type MapSkill = Omit<SkillChange, 'before'> & { strength?: number };
 
 export interface DomainRow<Skill extends MapSkill> {
   domain: ExamDomain;
@@ -63,10 +63,11 @@ function renderCells(skills: readonly MapSkill[], cellWidth: number, theme: Them
   return (position === 0 ? theme.selected('[') : ' ') + cells.join('');
 }
 
-/** As many names of the skills that lost points as fit. */
+/** As many names of the skills that lost points as fit, the weakest first. */
 function nameLostSkills(skills: readonly MapSkill[], { theme, translations, width }: TextStyle): string {
   const names = skills
     .filter(({ hasLostPoints }) => hasLostPoints)
+    .sort((a, b) => (a.strength ?? 0) - (b.strength ?? 0))
     .map((skill) => formatShortName(translations, skill));
   const forms = names.map(
     (_, count) => names.slice(0, names.length - count).join(', ') + (count > 0 ? ` +${count}` : ''),

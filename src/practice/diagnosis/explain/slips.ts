@@ -1,5 +1,4 @@
 // Decides whether a proved mistake is a slip, and of which kind. A mistake that may be a gap in knowledge is none.
-import { mapValues } from '#lib/json.ts';
 import { type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
 import { hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
@@ -7,7 +6,7 @@ import { findLastChange, findOwnValue } from '../blame/writers.ts';
 import { type Difference, isPart, isSameSubject } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { findFile, shortenPath } from '../files.ts';
-import { asCode } from '../phrases.ts';
+import { asCode, toSlipSentence } from '../phrases.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { type DescribedState, nameSubject } from '../text/places.ts';
 import { describeState } from '../text/states.ts';
@@ -27,11 +26,6 @@ interface NeededEdit {
   necessary: Necessary;
   edit: Difference;
 }
-
-export const toSlipSentence = ({ key, params }: Phrase): SlipSentence => ({
-  key: `diagnosis.${key}`,
-  params: mapValues(params, (value) => (typeof value === 'object' ? toSlipSentence(value) : value)),
-});
 
 /** Returns undefined if the work is in the right object or file, but in another field. */
 function classifyPlace(edit: Difference, actual: Difference): SlipKind | undefined {

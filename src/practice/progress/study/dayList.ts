@@ -4,7 +4,7 @@ import { isSameItem } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { planFinalCheck } from './finalChecks.ts';
 import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
-import { listFirstTests } from './lastWeeks.ts';
+import { listFirstTests } from './firstTests.ts';
 import type { MockExam } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
 import {

@@ -3,7 +3,6 @@ import type { StudyGoal } from '../index.ts';
 import { DayList } from './dayList.ts';
 import { buildEarlierModel, mergeDoneItems, sumExtraMinutes } from './dayOrder.ts';
 import type { LabRecommendation } from './labPicker.ts';
-import { testsFirst } from './lastWeeks.ts';
 import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
@@ -61,6 +60,15 @@ export function buildStudyCalendar(model: StudyModel): StudyCalendar {
   };
 }
 
+const maxDaysLeft = 14;
+
+/** In the last two weeks, a user with experience who cannot finish the core path starts with tests. */
+const isShortOfTime = ({ experience, daysLeft, time }: StudyCalendar): boolean =>
+  (experience === 'some' || experience === 'exam-soon') &&
+  daysLeft !== null &&
+  daysLeft <= maxDaysLeft &&
+  time?.enough === false;
+
 /** The core path continues only once every skill has had a test. */
 function planTestsFirst(list: DayList): void {
   list.addTestsForEstimate();
@@ -94,7 +102,7 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacement) list.addPlacementTest();
   else list.addLackingTests();
-  if (testsFirst(calendar)) planTestsFirst(list);
+  if (isShortOfTime(calendar)) planTestsFirst(list);
   else planCorePath(model, list, mockExam !== undefined || needsPlacement);
 }
 

@@ -17,7 +17,7 @@ import type { StudyModel } from './model.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
 import { rankBySkills, type StuckSkill } from './setbacks.ts';
-import { isSprintDrill, sprintRound } from './sprints.ts';
+import { findSprintRecord, isSprintDrill, listSprints, sprintRound } from './sprints.ts';
 import { computeDrillStanding, groupRunsByDrill } from './standings.ts';
 import { findUnseenIncident } from './tests.ts';
 import { sumOf } from './practiceLevel.ts';
@@ -134,7 +134,9 @@ export function planSprint(model: StudyModel): PlanItem | undefined {
   const hasGroups = new Set(practiced.map(({ group }) => group)).size >= sprintRound.length;
   if (model.today % 4 !== 1 || !hasGroups || practiced.length < sprintCoverage * drills.length) return undefined;
   const { name: id, title, minutes } = sprintRound;
-  return { kind: 'drill', id, title, minutes, reason: 'speed', ...explain({ kind: 'new-drills' }) };
+  const record = findSprintRecord(listSprints(model.progress.drills));
+  const explanation = explain(record ? { kind: 'sprint-record', record } : { kind: 'new-drills' });
+  return { kind: 'drill', id, title, minutes, reason: 'speed', ...explanation };
 }
 
 /**

@@ -21,6 +21,7 @@ type PlanCause =
   | ({ kind: 'practiced-skill' | 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
   | { kind: 'lost-points'; lost: number; weight: number }
   | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' } & SkillName)
+  | { kind: 'sprint-record'; record: number }
   | { kind: 'slip-habit'; slip: SlipKind }
   | { kind: 'tutorial'; summary: string }
   | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'lookup-drill' | 'incident' | 'mock-exam' | 'placement' }
@@ -62,6 +63,8 @@ function describeCause(cause: PlanCause): string {
       return `${describeDomain(cause)} You have not tried this lab yet.`;
     case 'first-test':
       return `${describeDomain(cause)} This test shows whether you need a lab on its skill.`;
+    case 'sprint-record':
+      return `A sprint builds the speed that the exam requires. Your record is ${cause.record}.`;
     case 'slip-habit':
       return `${slipDescriptions[cause.slip].title} is one of your slips. ${slipDescriptions[cause.slip].habit}`;
     case 'untested-skill':

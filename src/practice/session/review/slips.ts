@@ -1,5 +1,5 @@
 // Proves the slips in the last state of a recorded attempt, from its diagnosis and the findings of its checks.
-import { toSlipSentence } from '../../diagnosis/explain/slips.ts';
+import { toSlipSentence } from '../../diagnosis/phrases.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import { type CheckResult, checkStatusOf } from '../../labs/index.ts';
 import { mergeSlips, type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';

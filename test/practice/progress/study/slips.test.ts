@@ -1,7 +1,8 @@
 // Tests which saved slips recur, and what the plan does in the last two weeks.
 import { expect, it } from 'vitest';
 import type { SavedSlip, SlipKind } from '#practice/labs/slips.ts';
-import { isPending } from '#practice/progress/study/index.ts';
+import { isPending, StudyModel } from '#practice/progress/study/index.ts';
+import { planSprint } from '#practice/progress/study/planItems.ts';
 import { fixedCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 
@@ -100,4 +101,18 @@ it('counts work that is not on the list against the time that is left', () => {
   const lab = fixedCatalog.labs.find(({ id }) => !items.some((item) => item.id === id))!;
   student.attempt(lab.id);
   expect(student.progress.plan().extraMinutes).toBe(lab.minutes);
+});
+
+it('gives the record as the reason for a sprint', () => {
+  const student = new Student();
+  for (const { id } of fixedCatalog.drills) student.drill(id);
+  student.drill('sprint');
+  student.store.changeProgress(({ drills }) => {
+    for (const run of drills) run.par = (2 * run.time) / 1000;
+  });
+  const causes = [1, 2, 3, 4].flatMap(() => {
+    student.sleep();
+    return planSprint(new StudyModel(student.store))?.cause ?? [];
+  });
+  expect(causes).toEqual([{ kind: 'sprint-record', record: 200 }]);
 });

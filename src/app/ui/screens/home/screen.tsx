@@ -31,8 +31,9 @@ function useSlipChoice({ snapshot, plan }: HomeContent, today: DayList, isFocuse
   const slips = snapshot.slips.slice(0, countSlipRows(app.size));
   const selected = isFocused ? slips.find((slip) => slip === chosen) : undefined;
   useKeys(({ name }) => {
-    if (isFocused && !selected && (name === 'down' || name === 'ctrl-n')) onSelect(slips[0]);
-    else if (selected && (name === 'up' || name === 'ctrl-p')) onSelect(undefined);
+    const isAtEnd = isFocused && !selected && today.selected === today.rows.at(-1);
+    if (isAtEnd && (name === 'down' || name === 'ctrl-n')) onSelect(slips[0]);
+    else if (selected === slips[0] && (name === 'up' || name === 'ctrl-p')) onSelect(undefined);
   });
   const select: DayList['select'] = (row) => {
     onSelect(undefined);

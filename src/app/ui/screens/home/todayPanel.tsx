@@ -141,7 +141,9 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const listHeight = Math.min(visible, room);
   const exam = plan.mockExams.find(({ date }) => date > plan.today);
   const date = exam && fitToWidth(formatMonthDay(exam.date, app.deps.translations), 10);
-  const nextExam = exam ? [date + formatExamTitle(app.deps.translations, exam).replace(/:.*/, '')] : [];
+  // Without a blank row above it, the exam would look like an item of the list.
+  const hasRoom = room - listHeight > 1;
+  const nextExam = exam && hasRoom ? [date + formatExamTitle(app.deps.translations, exam).replace(/:.*/, '')] : [];
   const about = wrapText((isFocused && selected?.about) || '', width - 2);
   const below =
     rows.length === 0 ? [app.translate('home.nothingPlanned')] : hasReasons && selected?.reason ? nextExam : about;

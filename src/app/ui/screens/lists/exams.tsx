@@ -80,8 +80,8 @@ function Exams({ offers, records }: { offers: readonly ExamSummary[]; records: r
   };
   const rows: ListRow<Item>[] = [
     ...offers.map((offer) => offerRow(app, offer)),
-    { cells: [app.translate('exam.list.custom')], item: 'draw' },
     { cells: [app.translate('exam.list.test')], item: 'test' },
+    { cells: [app.translate('exam.list.custom')], item: 'draw' },
     ...(records.length > 0 ? [{ cells: [] }, { cells: [app.translate('report.previous')] }] : []),
     ...records.map((record) => recordRow(app, record)).reverse(),
   ];

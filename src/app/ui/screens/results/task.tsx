@@ -66,6 +66,11 @@ const findNotable = ({ commands, checks, slips, diagnosis }: AttemptReview): num
   slips[0]?.command ??
   commands.length;
 
+function renderTop(app: App, { summary, renderNotes }: TaskResultContent): string[] {
+  const notes = renderNotes?.(app.textStyle(app.size.columns - 4)) ?? [];
+  return [...renderSummary(app, summary), ...notes.slice(0, Math.floor(app.size.rows / 6))];
+}
+
 function TaskResult({ content, review }: { content: TaskResultContent; review: AttemptReview | undefined }) {
   const app = useApp();
   const { label, isGraded, title, results, hasPoints, weight = 100 } = content;
@@ -74,8 +79,7 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const next = useNextPanel(content.next, !selected);
   const { help, actions: hintActions } = useResultHint(content.hints);
   const style = app.textStyle(app.size.columns - 2);
-  const notes = content.renderNotes?.(app.textStyle(app.size.columns - 4)) ?? [];
-  const summary = [...renderSummary(app, content.summary), ...notes.slice(0, Math.floor(app.size.rows / 6))];
+  const summary = renderTop(app, content);
   const shown = listShownResults({ ...content.checked, results }, style.translations);
   const hint = help?.render(style) ?? [];
   const checks = [

@@ -1,18 +1,9 @@
-// The last two weeks of a user with experience who cannot finish the core path: tests find the skills that need a lab.
+// The tests of untested skills, which find those that need a lab when there is no time for the core path.
 import { domainWeights, type ExamDomain } from '../../labs/index.ts';
 import { maxBy } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
-import type { StudyCalendar } from './plan.ts';
 import type { TaskOutline } from './sources.ts';
 import { findTest, rankSkillsForTest } from './tests.ts';
-
-const maxDaysLeft = 14;
-
-export const testsFirst = ({ experience, daysLeft, time }: StudyCalendar): boolean =>
-  (experience === 'some' || experience === 'exam-soon') &&
-  daysLeft !== null &&
-  daysLeft <= maxDaysLeft &&
-  time?.enough === false;
 
 /**
  * Yields a new task for each untested skill. Each domain gets tests in proportion to its weight, as in the Sainte-Laguë
