@@ -239,7 +239,7 @@ it("shows a beginner a lab's target time, and ends the day with what they gained
   const { items } = student.progress.plan();
   const lab = items.find(({ kind }) => kind === 'lab');
   const { app, frame, type } = await openHome(student, 120, 30);
-  await type(keys.down.repeat(items.findIndex((item) => item === lab)));
+  await type(keys.down.repeat(items.indexOf(lab!)));
   expect(frame()).toMatch(new RegExp(` ${lab?.title} .* ${(lab?.minutes ?? 0) / 2} min\\n`));
   for (const item of items) student.complete(item);
   app.resize({ columns: 80, rows: 24 });
