@@ -2,7 +2,7 @@
 export type { ExamRecord, TaskRecord } from './examRecord.ts';
 export { findReservingExam, isUnseenExam, listOfferedLabs } from './reservedExams.ts';
 export { failedLabs } from './failed.ts';
-export { classifyMistakes, listExamTaskSlips, sumPointsLostTo } from './mistakes.ts';
+export { classifyMistakes, sumPointsLostTo } from './mistakes.ts';
 export {
   dailyMinutesRange,
   experienceLevels,

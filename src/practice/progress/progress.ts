@@ -113,9 +113,6 @@ export interface Opened {
   whyShown?: Record<string, number>;
   /** The last hint about the task's hidden fault has been shown. */
   isFaultShown?: true;
-  /** The slips that were proved so far, and the latest mistake of any kind that a diagnosis has named. */
-  slips?: readonly SavedSlip[];
-  mistake?: SlipSentence;
   /** The solution has been shown in this attempt. */
   helped?: true;
   /** When full points were first reached, on the clock that `shownAt` was read from. */
@@ -124,6 +121,9 @@ export interface Opened {
   away?: number;
   /** The time that was used in the test which this practice continues. */
   testTime?: number;
+  /** The slips that were proved so far, and the latest mistake of any kind that a diagnosis has named. */
+  slips?: readonly SavedSlip[];
+  mistake?: SlipSentence;
   /** The snapshot that `unchanged` checks compare with. */
   before: LabSnapshot;
   terminal?: SavedTerminalState;

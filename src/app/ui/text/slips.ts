@@ -63,7 +63,7 @@ export const renderSlipText = (text: string, { theme, width }: TextStyle): strin
 export const formatSlipCommand = ({ examples }: Pick<RecurringSlip, 'examples'>): string =>
   printable(examples.find(({ command }) => command)?.command ?? '').replace(/[\t\n]/g, ' ');
 
-export const formatCleared = (kinds: readonly SlipKind[], translations: Translations): string =>
+const formatCleared = (kinds: readonly SlipKind[], translations: Translations): string =>
   translations.format('slips.cleared', {
     slips: kinds.map((kind) => formatSlipText(translations, kind, 'title')).join(', '),
   });

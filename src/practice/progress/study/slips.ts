@@ -19,7 +19,7 @@ export interface Answer {
   slips: readonly SavedSlip[];
 }
 
-export interface SlipExample extends Omit<SavedSlip, 'kind'> {
+interface SlipExample extends Omit<SavedSlip, 'kind'> {
   answer: Answer;
 }
 

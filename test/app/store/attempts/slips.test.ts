@@ -21,7 +21,7 @@ const withCheck = (task: string, solution: string, check: object): Lab => ({
   ...offers,
   task,
   solution: `${solution}\n`,
-  checks: [{ id: 'goal', title: 'The goal is reached', weight: 100, ...check }] as Lab['checks'],
+  checks: [{ id: 'goal', title: 'The goal is reached', weight: 100, ...check }] as readonly object[] as Lab['checks'],
 });
 
 const hasData = (resource: string, that: string): object => ({
