@@ -10,6 +10,7 @@ import { selectAction } from '../../frame/list.tsx';
 import { panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { formatCheckCount, renderChecks } from '../lab/help.ts';
 import { listShownResults } from '../pager/checks.ts';
 import { type HelpPart, joinParts } from '../work/fit.ts';
@@ -29,6 +30,8 @@ interface TaskResultContent {
   checked?: LabScore;
   /** The points of the whole task, if they are not 100. */
   weight?: number;
+  /** Returns the rows below the summary. */
+  renderNotes?(style: TextStyle): string[];
   /** Returns what precedes the checks. */
   renderPreface?(): HelpPart[];
   hasPoints: boolean;
@@ -63,6 +66,11 @@ const findNotable = ({ commands, checks, slips, diagnosis }: AttemptReview): num
   slips[0]?.command ??
   commands.length;
 
+function renderTop(app: App, { summary, renderNotes }: TaskResultContent): string[] {
+  const notes = renderNotes?.(app.textStyle(app.size.columns - 4)) ?? [];
+  return [...renderSummary(app, summary), ...notes.slice(0, Math.floor(app.size.rows / 6))];
+}
+
 function TaskResult({ content, review }: { content: TaskResultContent; review: AttemptReview | undefined }) {
   const app = useApp();
   const { label, isGraded, title, results, hasPoints, weight = 100 } = content;
@@ -71,7 +79,7 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const next = useNextPanel(content.next, !selected);
   const { help, actions: hintActions } = useResultHint(content.hints);
   const style = app.textStyle(app.size.columns - 2);
-  const summary = renderSummary(app, content.summary);
+  const summary = renderTop(app, content);
   const shown = listShownResults({ ...content.checked, results }, style.translations);
   const hint = help?.render(style) ?? [];
   const checks = [
