@@ -34,7 +34,8 @@ class ProofsFirstSequencer extends BaseSequencer {
 const shared = {
   // Use all cores; the default leaves one free.
   maxWorkers: '100%',
-  tags: [longTag, ...allShares.map(shareTag)].map((name) => ({ name })),
+  // build/check.mjs selects the tiers itself. Any other runner, such as an editor's, gets the quick tier.
+  tags: [longTag, ...allShares.map(shareTag)].map((name) => ({ name, skip: !process.env.TEST_SELECTS_TIERS })),
   // Generous enough for slow or busy machines. The timeout is only meant to stop hung tests.
   testTimeout: 300_000,
   hookTimeout: 300_000,

@@ -17,6 +17,7 @@ import { Watchdog } from './watchdog.mjs';
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 // This variable adds 45 ms to every child process on Node 20, and the tests do not use the network.
 delete process.env.NODE_EXTRA_CA_CERTS;
+process.env.TEST_SELECTS_TIERS = '1';
 // A simulated cluster creates many short-lived objects. A larger semi-space halves the number of garbage collections in
 // test threads.
 setFlagsFromString('--max-semi-space-size=64');

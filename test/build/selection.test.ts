@@ -46,6 +46,15 @@ describe('tiers', () => {
     ]);
   });
 
+  it('Vitest on its own runs only the quick tier', ciTier, () => {
+    const { stdout } = spawnSync(
+      process.execPath,
+      ['node_modules/vitest/vitest.mjs', 'run', '--reporter=json', 'test/build/tierExamples'],
+      { cwd: root, encoding: 'utf8', env: { ...process.env, TEST_SELECTS_TIERS: '' } },
+    );
+    expect(JSON.parse(stdout)).toMatchObject({ numPassedTests: 1, numFailedTests: 0, numTotalTests: 5 });
+  });
+
   it('Vitest runs the tests of the selected tiers only', ciTier, () => {
     const { stdout } = spawnSync(
       process.execPath,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { forkCluster, recordScript } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import { expectMasked } from '../../masks.ts';
-import { ciTier, fullTier } from '../../sampling.ts';
+import { ciTier, fullTier, sampleByName } from '../../sampling.ts';
 import { describeWrongScripts, ScriptedTask } from './scripts.ts';
 import { provedTasks } from './tasks.ts';
 
@@ -13,10 +13,13 @@ for (const [i, { name, load }] of provedTasks.entries())
   });
 
 /** The solution of ca-csr-new-admin builds its answer file with several commands, which no other test in CI covers. */
-const isSampled = (name: string, index: number) => index % 50 === 0 || name === 'ca-csr-new-admin';
+const prefixTierOf = sampleByName(
+  provedTasks.map(({ name }) => name),
+  ['ca-csr-new-admin'],
+);
 
 for (const [i, { name, load }] of provedTasks.entries())
-  it(`${name}: no prefix of the solution gets an accusation`, isSampled(name, i) ? ciTier : fullTier(name), () => {
+  it(`${name}: no prefix of the solution gets an accusation`, i % 50 === 0 ? ciTier : prefixTierOf(name), () => {
     const task = new ScriptedTask(load());
     const accusations = task.listPrefixes().flatMap((work) => {
       const { diagnosis, text } = task.diagnoseWork(work, false);
