@@ -25,7 +25,7 @@ export interface ReplayTask {
   };
 }
 
-export interface TaskOptions {
+interface TaskOptions {
   /** The placeholders for version numbers, so that a task names images that the cluster has. */
   versions: PlaceholderValues;
   /** Incidents of different lanes have different names and node ports, so they can run together. */
