@@ -316,6 +316,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
     const replace = (fixed: Claim): string => script(deleteClaim(claim), applyClaim(fixed));
     const causes = paragraph(...faults.map((fault) => claimFaults[fault]), !claim.className && emptyClassNote);
     return {
+      hidesFault: true,
       namespace,
       docs: [volumeDocs('PersistentVolumeClaims')],
       setup: [
