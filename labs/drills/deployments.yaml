@@ -134,7 +134,7 @@ drills:
   - id: dr-set-env-from-cm
     skills: [configmaps, deployments]
     title: set env --from
-    par_seconds: 22
+    par_seconds: 24
     goal: In namespace `__SPACE__`, expose all keys of the ConfigMap `__NAME__` as environment variables in the container `app` of the Deployment `__APP__`.
     tip: '`--from` adds a reference for each key, so new Pods get the current values. It also takes `secret/NAME`.'
     files: *lens

@@ -107,7 +107,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     // Shows a hint and awards full points for the complete solution.
     expect(collapseWhitespace(type('cka-lab hint'))).toBe(
       collapseWhitespace(`Hint 1 of 2: where to look
-      You can do this with kubectl create rolebinding.`),
+      You can do this with \`kubectl create rolebinding\`.`),
     );
     type(
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
