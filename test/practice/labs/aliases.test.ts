@@ -30,7 +30,14 @@ prepare: ${JSON.stringify(prepare)}
   });
 
 const common = { id: 'one', title: 'One', weight: 100 };
-const unchanged = (fields: object) => ({ ...common, kind: 'unchanged', resource: 'pods', name: 'web', ...fields });
+const unchanged = (fields: object) => ({
+  ...common,
+  kind: 'unchanged',
+  resource: 'pods',
+  namespace: 'default',
+  name: 'web',
+  ...fields,
+});
 const probe = (fields: object) => ({ ...common, kind: 'probe', tries: [{ to: { host: 'web', port: 80 }, ...fields }] });
 
 describe.each([
