@@ -37,7 +37,6 @@ const labSteps: readonly Step[] = [
   ['\x1b[20~', /no ready endpoints.*Menu *$/s, 4],
   ['\x1b[17~', /:~\$ *\n.*Menu *$/s, 0],
   ['\x1bOQ', /Check ─.*● .*Menu *$/s, 5],
-  ['\x1bOR', /Hint: what differs ─.*Menu *$/s, 3],
   ['\x1bOR', /Hint: the repair ─.*Menu *$/s, 5],
   ...typeCommand('k -n arcade set selector svc hatter-svc shop=hatter', 'selector updated', 1),
   ['\x1bOQ', /Solved.*Your commands ─+ ! failed · Tab Select *\n.*F6 Home.*Menu *$/s, 5],
