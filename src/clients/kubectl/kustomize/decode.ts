@@ -34,8 +34,8 @@ interface Struct<T> extends Shape<T> {
 }
 
 function mismatch(value: unknown, goType: string, { errorPrefix, owner, path }: Location): CommandError {
-  // Having a fraction is the only reason to reject a number as such.
-  const kind = typeof value === 'number' && !Number.isInteger(value) ? `number ${value}` : jsonKind(value);
+  // Go quotes a number only if the field takes numbers, but not this one.
+  const kind = typeof value === 'number' && goType.startsWith('int') ? `number ${value}` : jsonKind(value);
   const place = path ? `struct field ${owner}.${path}` : 'value';
   return new CommandError(`${errorPrefix}json: cannot unmarshal ${kind} into Go ${place} of type ${goType}`);
 }

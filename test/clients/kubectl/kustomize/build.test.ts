@@ -136,6 +136,7 @@ const cases: Record<string, Record<string, string>> = {
   'a list of another type, in a type that is embedded': {
     'kustomization.yaml': 'secretGenerator: [{name: a, literals: {b: c}}]\n',
   },
+  'a fraction for a string': { 'kustomization.yaml': 'namePrefix: 1.5\n' },
   'a number that is not whole': {
     ...base,
     'kustomization.yaml': 'resources: [base]\nreplicas: [{name: web, count: 1.5}]\n',
