@@ -109,9 +109,8 @@ export class FollowingShell extends InteractiveShell implements CliProgramHost {
     { write }: TerminalWindow,
     run: () => Promise<number>,
   ): Promise<number> {
-    const { prompt } = this;
-    const hostOf = (text: string): string => text.replace(/:.*/s, '');
-    if (this.follow(write) && hostOf(this.prompt) !== hostOf(prompt)) {
+    const { promptHost } = this;
+    if (this.follow(write) && this.promptHost !== promptHost) {
       write('cka-lab: the command was not run, because another window has replaced the cluster of its host.\n');
       return 1;
     }

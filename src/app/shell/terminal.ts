@@ -80,6 +80,8 @@ export class InteractiveShell {
   login: { host: string; user: string } | undefined;
   prompt = '';
   innerPrompt = '';
+  /** The host of the shell that `prompt` belongs to. */
+  protected promptHost = '';
 
   constructor(
     lease: LabLease,
@@ -188,6 +190,7 @@ export class InteractiveShell {
   private notePrompts(): void {
     this.prompt = this.terminal.prompt;
     this.innerPrompt = this.terminal.innerPrompt;
+    this.promptHost = this.terminal.machine.hostname;
   }
 
   private scheduleSave(): void {
