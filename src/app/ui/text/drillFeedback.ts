@@ -5,7 +5,7 @@ import type { DrillResult, DrillRound, DrillRoundTotals, DrillView } from '#prac
 import { renderCorrection, renderSolution } from './drillCommands.ts';
 import { formatShortDuration } from './duration.ts';
 import { renderMark } from './glyphs.ts';
-import { formatSlipText, renderClearedSlips } from './slips.ts';
+import { describeSlip, formatSlipText, renderClearedSlips } from './slips.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
 import { formatDrillTitle, formatSkillTitle, translateContent } from './titles.ts';
 import { alignLeftRight } from './width.ts';
@@ -94,11 +94,13 @@ export function renderVerdict(view: DrillView, style: TextStyle): string[] {
 }
 
 export function renderNearMiss(
-  { missing, isRestored }: DrillView,
+  { missing, misplacement, isRestored }: DrillView,
   { width, theme, translations }: TextStyle,
 ): string[] {
   if (missing.length === 0) return [];
-  const lines = missing.slice(0, maxMissing).map((unmet) => describeUnmet(unmet, translations));
+  const lines = misplacement
+    ? [describeSlip(misplacement, translations)]
+    : missing.slice(0, maxMissing).map((unmet) => describeUnmet(unmet, translations));
   if (isRestored) lines.push(translations.format('drill.restored'));
   const heading = {
     text: `× ${translations.format(isRestored ? 'drill.wrong' : 'drill.notYet')}`,

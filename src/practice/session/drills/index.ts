@@ -37,7 +37,7 @@ import type { DrillRound, DrillSummary, DrillView } from './types.ts';
 import { createDrillInput, type StartRequest } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { planSkillRound } from './skillRound.ts';
-import { planSlipRound, saveDrillSlip } from './slips.ts';
+import { isMisplacement, planSlipRound, saveDrillSlip } from './slips.ts';
 import { scoreLab } from '../../runner/score.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 
@@ -125,6 +125,7 @@ export class DrillRunner {
       ...(round.name === sprintRound.name && { isSprint: true }),
       elapsed: result?.time ?? (isWaiting ? 0 : this.timeOf(running)),
       missing: running.isWrong ? running.unmet : [],
+      ...(running.isWrong && running.misplacement && { misplacement: running.misplacement }),
       ...(result ? { result } : {}),
     };
   }
@@ -353,7 +354,9 @@ export class DrillRunner {
       const score = scoreLab(lab, cluster, before, () => undefined);
       const isWrong = runCancelable(() => answers.add(line, effects, cluster.state, score));
       const slip = isWrong ? answers.slips.at(-1) : undefined;
-      if (slip) running.slips = mergeSlips(running.slips, [saveDrillSlip(slip, effects, cluster.state)]);
+      const saved = slip && saveDrillSlip(slip, effects, cluster.state);
+      if (saved) running.slips = mergeSlips(running.slips, [saved]);
+      running.misplacement = slip?.line === line && isMisplacement(slip.mistake) ? saved : undefined;
       return { passed: score.passed, unmet: listUnmetRequirements(lab.checks, score), isWrong };
     });
   }

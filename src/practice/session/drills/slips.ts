@@ -29,6 +29,10 @@ const slipKinds: Readonly<Record<DrillMistake['kind'], SlipKind>> = {
   unwanted: 'changed',
 };
 
+/** The requirements say only that the right place is unchanged, and not where the work went. */
+export const isMisplacement = ({ kind, found, expected }: DrillMistake): boolean =>
+  ['namespace', 'name', 'node', 'file'].includes(kind) && found !== undefined && expected !== undefined;
+
 function describeMistake({ kind, subject, field, found, expected }: DrillMistake): SlipSentence {
   if (kind === 'empty' || kind === 'unwanted') return slipSentence(kind, { subject });
   if (kind === 'missing' && field !== undefined) return slipSentence(kind, { subject, field });

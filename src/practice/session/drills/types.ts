@@ -1,6 +1,6 @@
 // The data that the drill runner gives to the app and the CLI.
 import type { DrillGroup, SolutionLine, UnmetRequirement } from '../../labs/index.ts';
-import type { SlipKind } from '../../labs/slips.ts';
+import type { SavedSlip, SlipKind } from '../../labs/slips.ts';
 import type { CountedSlip, DrillStanding } from '../../progress/study/index.ts';
 import type { DrillSlip } from './accuracy/index.ts';
 
@@ -84,6 +84,8 @@ export interface DrillView {
   remaining?: number;
   /** The unmet requirements, if the last command line was wrong. */
   missing: readonly UnmetRequirement[];
+  /** Set if that line wrote to the wrong namespace, name, node or file. */
+  misplacement?: SavedSlip;
   /** Set once the drill is solved or given up. */
   result?: DrillResult;
 }

@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
+import { renderNearMiss } from '#app/ui/text/drillFeedback.ts';
 import { renderSprint } from '#app/ui/text/sprint.ts';
 import { drawValues, fillPlaceholders } from '#practice/labs/index.ts';
 import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
@@ -139,6 +140,43 @@ it.each<[name: string, isRight: boolean, drill: string, ...lines: string[]]>([
   expect(store.readProgress().drills).toMatchObject([{ firstTry: isRight }]);
   const { due = 0 } = drills.offers().find((offer) => offer.id === `dr-${id}`)!;
   expect(due - now > 3_600_000).toBe(isRight);
+});
+
+it.each([
+  ['replaced', false, 'SOLUTION'],
+  [
+    'completed',
+    true,
+    'k get po -A --field-selector spec.nodeName=__NODE__ -o name | tail -n +2 >> /opt/drill/on-node.txt',
+  ],
+])('after the beginning of an answer is %s, the drill is right the first time: %s', (_, isRight, rest) => {
+  drills.start('field-selector');
+  const query = 'k get po -A --field-selector spec.nodeName=__NODE__ -o name | head -1 > /opt/drill/on-node.txt';
+  expect(type(query).missing).toEqual([]);
+  const { result } = type(rest);
+  expect([result?.done, result?.slips?.map(({ line }) => line)]).toEqual([
+    true,
+    isRight ? undefined : [fillPlaceholders(query, drawValues(findDrill('dr-field-selector'), 0))],
+  ]);
+});
+
+it('names the place to which a wrong line wrote', () => {
+  const style = { theme: plainTheme, translations: loadTranslations('en'), width: 100 };
+  const messages = [
+    ['cordon-drain', 'k cordon controlplane'],
+    ['jsonpath-pod-ip', "k get po __POD__ -n __SPACE__ -o jsonpath='{.status.podIP}' > /opt/drill/ip.txt"],
+    ['run-pod', 'k run __POD__ --image=nginx:1.29 -l tier=__TIER__'],
+  ].map(([id = '', line = '']) => {
+    drills.start(id);
+    return renderNearMiss(type(line), style).join('\n');
+  });
+  expect(messages).toMatchInlineSnapshot(`
+    [
+      "× Not yet. You used controlplane instead of node02.",
+      "× Not yet. You used /opt/drill/ip.txt instead of /opt/drill/out.txt.",
+      "× Not yet. Pod sextant was in namespace default, but it belongs in summit.",
+    ]
+  `);
 });
 
 it('records what was wrong, and corrects it in the spelling of the user', ciTier, () => {

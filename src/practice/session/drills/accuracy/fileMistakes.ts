@@ -1,6 +1,7 @@
 // Finds the mistake in the files that a command line wrote. A file that no check reads is a draft.
 import { diffArrays } from 'diff';
 import type { ClusterState } from '#cluster/index.ts';
+import type { FileAccess } from '#lib/effects.ts';
 import { fileAt, writeFile } from '#linux/host/index.ts';
 import { compareLines } from '../../../diagnosis/compare/values.ts';
 import { baseNameOf, findHost, maxComparedLength } from '../../../diagnosis/files.ts';
@@ -8,7 +9,7 @@ import { forkCluster } from '../../../diagnosis/scripts.ts';
 import type { CheckSpec } from '../../../labs/checks/kind.ts';
 import { isSamePath, isUserFile } from './steps.ts';
 import { listFailedChecks, loadRightAnswer } from './trial.ts';
-import type { AnswerStep, DrillMistake, DrillTask, HostPath } from './types.ts';
+import type { AnswerStep, DrillMistake, DrillSlip, DrillTask, HostPath } from './types.ts';
 
 export function readText(state: ClusterState, { host, path }: HostPath): string | undefined {
   const machine = findHost(state, host);
@@ -100,4 +101,27 @@ export function findFileMistake(task: DrillTask, step: AnswerStep, hasGained: bo
       ? written.map((file) => (isAccepted(file) ? undefined : judgeAnswerFile(task, step, file)))
       : step.files.flatMap((file) => answers.map((answer) => findMisplacedAnswer(task, step, file, answer)));
   return mistakes.find(Boolean);
+}
+
+/**
+ * The output of a query can be the beginning of the answer by chance, as it is without `-A`. If this line replaces it
+ * instead of adding to it, the line that wrote it was no first half after all.
+ */
+export function findReplacedAnswer(
+  task: DrillTask,
+  step: AnswerStep,
+  earlier: readonly AnswerStep[],
+): DrillSlip | undefined {
+  const { filesRead, filesWritten } = step.effects;
+  const isAmong = (file: HostPath, files: readonly FileAccess[]): boolean =>
+    files.some(({ host, path }) => host === file.host && path === file.path);
+  for (const file of step.files.filter((each) => isAmong(each, filesWritten) && !isAmong(each, filesRead))) {
+    const query = earlier.findLast(({ files }) => isAmong(file, files));
+    const text = readText(step.before, file);
+    if (!query?.effects.kubectl.length || !text?.trim() || readText(task.start, file)) continue;
+    const isReplaced = text !== readText(step.after, file) && text !== readText(loadRightAnswer(task).state, file);
+    if (isReplaced && isAmong(file, listAnswerFiles(task)))
+      return { line: query.line, mistake: { kind: 'value', subject: file.path } };
+  }
+  return undefined;
 }

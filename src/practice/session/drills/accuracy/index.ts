@@ -4,6 +4,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import type { CommandEffects } from '#lib/effects.ts';
 import type { LabScore } from '../../../labs/index.ts';
 import { findRightLine } from './correction.ts';
+import { findReplacedAnswer } from './fileMistakes.ts';
 import { findMistake, findRetractedLine, findSurplusChange, isUnsolvable } from './rule.ts';
 import { hasWritten, listAcceptedWrites, listWrittenFiles } from './steps.ts';
 import type { AnswerStep, DrillSlip, DrillTask } from './types.ts';
@@ -35,7 +36,9 @@ export class AnswerHistory {
     const step = { line, effects, files, before, after: passed ? state : copyClusterState(state), failed };
     const mayBeSurplus = listAcceptedWrites(effects).length > 1;
     const mistake = passed ? mayBeSurplus && findSurplusChange(task, step) : findMistake(task, step, earlier.at(-1));
-    const slip = mistake ? { line, mistake } : !passed && slips.length === 0 && findRetractedLine(task, step, earlier);
+    const findEarlierSlip = (): DrillSlip | undefined =>
+      findReplacedAnswer(task, step, earlier) ?? (passed ? undefined : findRetractedLine(task, step, earlier));
+    const slip = mistake ? { line, mistake } : slips.length === 0 && findEarlierSlip();
     this.steps.push(step);
     if (slip && !slips.some((known) => known.line === slip.line)) slips.push(slip);
     return Boolean(slip);
