@@ -47,7 +47,7 @@ function explainClientError(trace: CommandTrace, { cluster }: WhyContext): Answe
 /** Returns the lines from the first error up to the usage text, or else the end of the output. */
 function listErrorLines({ output, effects }: CommandTrace): string[] {
   const lines = output.split('\n').filter((line) => line.trim() && !line.startsWith('command terminated'));
-  const marked = lines.findIndex((line) => /^(error\b|\s*\[ERROR )/i.test(line));
+  const marked = lines.findIndex((line) => /^(error\b|\s*\[ERROR |\*\* server can't find )/i.test(line));
   const reported = marked >= 0 ? marked : lines.findIndex((line) => line.trim() === effects?.error?.text);
   // kubectl only reports that a container has failed. The reason is in what the container printed before.
   const isRelayed = marked < 0 && effects?.kubectl.some(({ verb, status }) => verb === 'run' && status !== 0);
@@ -73,7 +73,7 @@ export function explainOutput(trace: CommandTrace, context: WhyContext): Answer 
   const lines = listErrorLines(trace);
   const [first] = lines;
   if (!command || first === undefined || status === undefined) return { steps: [] };
-  const line = quoteMessage(lines.join(' '), maxErrorLength);
+  const line = quoteMessage([...new Set(lines)].join(' '), maxErrorLength);
   const program = findFailedProgram(trace, line);
   const text = program ? sentence('requests.fails', { program, line }) : sentence('requests.prints', { line });
   // Times and process IDs differ in the next run.
