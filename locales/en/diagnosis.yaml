@@ -22,7 +22,7 @@ subject:
 state:
   missing: '{subject} does not exist'
   missingKind: A suitable {kind} is missing
-  missingFile: '{subject} lacks a file for this setting'
+  missingFile: A suitable file is missing in {subject}
   notEnabled: '{subject} is not enabled'
   exists: '{subject} exists'
   orphaned: '{subject} no longer belongs to its controller'
@@ -48,11 +48,15 @@ state:
   newContent: '{subject} has other content'
   permissions: '{subject} has the mode {mode} and the owner {owner}'
   chartVersion: '{subject} uses version {version} of its chart'
+  history: '{subject} has another history of revisions'
+  credentials: '{subject} has other credentials'
   notInstalled: The package {subject} is not installed
   version: The package {subject} has version {version}
   held: The package {subject} is on hold
   notHeld: The package {subject} is not on hold
   swap: '{host} still has swap turned on'
+  rule: The firewall of {host} has the rule {rule}
+  otherRules: The firewall of {host} no longer has its original rules
   running: '{subject} is still running'
   stopped: '{subject} is not running'
   staleUnit: '{subject} needs a restart'
@@ -97,6 +101,7 @@ step:
 # Facts from the record of the commands.
 origin:
   set: You set it {action}.
+  setBoth: You set them {action}.
   viaFile: You wrote that in {file} {action}, and {step} read the file.
   result: This comes from {step}.
   created: You created it {action}.
@@ -106,12 +111,14 @@ origin:
   drainedInstead: You drained {name} instead, {action}.
   cordonedInstead: You cordoned {name} instead, {action}.
   reconfigured: You changed {subject} {action}.
+  enabled: You enabled it {action}.
   error: '{step} failed: {error}'
   failed: '{step} failed.'
   namespace: It looked in namespace {found}, and not in {wanted}.
   warning: '{step} warned: {warning}'
   dryRun: '{step} was only a dry run.'
   ineffective: '{step} ran without an error, but left this undone.'
+  otherHost: '{step} ran on {found}, and not on {wanted}.'
   onlyDefined: Your file {file} defines it, but you have not applied the file.
   unapplied: You have corrected this in {file}, but you have not applied that version.
 # The rules behind common traps. text/lessons.ts selects them.
@@ -138,6 +145,7 @@ lesson:
   toleration: 'Each taint needs a toleration that matches its key, value and effect. `operator: Exists` matches any value.'
   providers: The first provider encrypts new data. The others only read existing data.
   namespace: Without `-n` or `metadata.namespace`, a command uses the namespace of the current context.
+  enable: '`systemctl enable` starts a unit only at the next boot, unless you add `--now`.'
   daemonReload: A restart uses a changed unit file only after `systemctl daemon-reload`.
   environment: A container gets its environment variables when it starts, and most programs read their files only then.
   manifestCopy: The kubelet reads every file in this directory whose name does not start with a dot, so keep backups elsewhere.
@@ -156,7 +164,7 @@ repair:
 check:
   others:
     one: There is another mistake, which the next check names once you have corrected this one.
-    other: There are {count} more mistakes. Each check names one.
+    other: There are {count} more mistakes. Correct this one, and check again to see the next.
   unexplained:
     one: There is more to do. After you correct this, one check still fails.
     other: There is more to do. After you correct this, {count} checks still fail.

@@ -21,7 +21,7 @@ subject:
 state:
   missing: '{subject}이(가) 없습니다'
   missingKind: 알맞은 {kind} 오브젝트가 없습니다
-  missingFile: '{subject} 디렉터리에 이 설정을 담은 파일이 없습니다'
+  missingFile: '{subject} 디렉터리에 알맞은 파일이 없습니다'
   notEnabled: '{subject} 유닛이 활성화(enable)되어 있지 않습니다'
   exists: '{subject}이(가) 있습니다'
   orphaned: '{subject}이(가) 더 이상 컨트롤러에 속하지 않습니다'
@@ -47,11 +47,15 @@ state:
   newContent: '{subject} 파일의 내용이 다릅니다'
   permissions: '{subject} 파일의 모드는 {mode}, 소유자는 {owner}입니다'
   chartVersion: '{subject}의 차트 버전은 {version}입니다'
+  history: '{subject}의 리비전 기록이 다릅니다'
+  credentials: '{subject} 파일에 다른 자격 증명이 들어 있습니다'
   notInstalled: '{subject} 패키지가 설치되어 있지 않습니다'
   version: '{subject} 패키지의 버전은 {version}입니다'
   held: '{subject} 패키지가 hold 상태입니다'
   notHeld: '{subject} 패키지가 hold 상태가 아닙니다'
   swap: '{host}에서 스왑이 아직 켜져 있습니다'
+  rule: '{host}의 방화벽에 {rule} 규칙이 있습니다'
+  otherRules: '{host}의 방화벽 규칙이 처음과 다릅니다'
   running: '{subject} 서비스가 아직 실행 중입니다'
   stopped: '{subject} 서비스가 실행 중이 아닙니다'
   staleUnit: '{subject} 서비스를 재시작해야 합니다'
@@ -95,6 +99,7 @@ step:
   inEditor: '{time}에 편집기에서'
 origin:
   set: '{action} 설정했습니다.'
+  setBoth: '{action} 두 값을 설정했습니다.'
   viaFile: '{action} {file} 파일에 이 값을 썼고, {step}이 그 파일을 읽었습니다.'
   result: '{step}의 결과입니다.'
   created: '{action} 생성했습니다.'
@@ -104,12 +109,14 @@ origin:
   drainedInstead: 대신 {action} {name} 노드를 drain했습니다.
   cordonedInstead: 대신 {action} {name} 노드를 cordon했습니다.
   reconfigured: '{action} {subject}을(를) 변경했습니다.'
+  enabled: '{action} 활성화(enable)했습니다.'
   error: '{step}이 실패했습니다: {error}'
   failed: '{step}이 실패했습니다.'
   namespace: 이 명령은 {wanted} 네임스페이스가 아닌 {found} 네임스페이스에서 찾았습니다.
   warning: '{step}이 경고를 출력했습니다: {warning}'
   dryRun: '{step}은 dry run이어서 아무것도 변경하지 않았습니다.'
   ineffective: '{step}은 오류 없이 끝났지만, 이 부분은 처리하지 않았습니다.'
+  otherHost: '{step}은 {wanted}이(가) 아니라 {found}에서 실행되었습니다.'
   onlyDefined: '{file} 파일에 정의되어 있지만, 이 파일을 아직 적용하지 않았습니다.'
   unapplied: '{file} 파일에는 이 변경이 있지만, 그 내용을 아직 적용하지 않았습니다.'
 lesson:
@@ -135,6 +142,7 @@ lesson:
   toleration: '테인트마다 키, 값, 효과가 일치하는 톨러레이션이 필요합니다. `operator: Exists`는 모든 값과 일치합니다.'
   providers: 새 데이터는 첫 번째 프로바이더가 암호화합니다. 나머지는 기존 데이터를 읽는 데만 쓰입니다.
   namespace: '`-n`이나 `metadata.namespace`가 없으면 현재 컨텍스트의 네임스페이스가 사용됩니다.'
+  enable: '`systemctl enable`은 `--now`를 붙이지 않으면 다음 부팅 때에야 유닛을 시작합니다.'
   daemonReload: 변경한 유닛 파일은 `systemctl daemon-reload`를 실행한 뒤에 재시작해야 적용됩니다.
   environment: 컨테이너의 환경 변수는 시작할 때 정해지며, 대부분의 프로그램은 파일도 그때만 읽습니다.
   manifestCopy: kubelet은 이 디렉터리에서 이름이 점으로 시작하지 않는 파일을 모두 읽으므로, 백업은 다른 곳에 두세요.

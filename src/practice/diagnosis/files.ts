@@ -31,6 +31,10 @@ export const maxComparedLength = 30_000;
 export const isEditable = (path: string, text: string): boolean =>
   text.length < maxComparedLength && !/-----BEGIN|\0/.test(text) && !/(\.db|\/db)$|\/s?bin\//.test(path);
 
+/** Whether this is the link that `systemctl enable` creates. */
+export const isEnablement = ({ host, subject }: Place): boolean =>
+  host !== undefined && subject.includes('.target.wants/');
+
 export const isKubeconfig = (text: string): boolean => /^kind: Config$/m.test(text);
 
 /** A file in the user's directory has a relative name, which is also right on the user's own computer. */
@@ -70,6 +74,7 @@ export const isAnswerFile = (task: DiagnosedTask, { host, subject: path }: Place
     task.lab.checks.some(
       (spec) =>
         isFileCheck(spec) &&
+        spec.as !== 'kustomization' &&
         (spec.host ?? workHostOf(task.start).name) === host &&
         (path === spec.path || path === `${candidateHome}/${spec.path.replace(/^\.\//, '')}`),
     ));

@@ -4,6 +4,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
+import { updateYamlText } from '#lib/yaml/yamlEdit.ts';
 import { fileAt, removeFile } from '#linux/host/index.ts';
 import { listResetCommands } from './compare/bootstrap.ts';
 import { type CheckResult, givenFilesOf, type LabCluster } from '../labs/index.ts';
@@ -47,12 +48,13 @@ export function listStaticReaders(state: ClusterState, edit: Difference): string
 /** Returns the text of a file after these edits. */
 export function editText(text: string, edits: readonly PartDifference[]): string {
   const [first] = edits;
-  return first?.path.length
-    ? writePatchedText(text, applyValues(parseDocument(first.subject, text), edits), '')
-    : applyLines(
-        text,
-        edits.filter((each) => each.type === 'lines'),
-      );
+  if (!first?.path.length)
+    return applyLines(
+      text,
+      edits.filter((each) => each.type === 'lines'),
+    );
+  const document = applyValues(parseDocument(first.subject, text), edits);
+  return updateYamlText(text, document) ?? writePatchedText(text, document, '');
 }
 
 function changeHost(cluster: Cluster, name: string, edits: readonly Difference[]): void {

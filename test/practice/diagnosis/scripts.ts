@@ -29,12 +29,16 @@ const listKeys = ({ key, params }: Phrase): string[] => [
   ...Object.values(params).flatMap((value) => (typeof value === 'object' ? listKeys(value) : [])),
 ];
 
+/** Keys are random. */
+const maskEncoded = (text: string): string =>
+  text.replace(/[\w+/]{43,}=*/g, (word) => (/[A-Z]/.test(word) && /\d/.test(word) ? '<encoded>' : word));
+
 /** The kind, the sentences, the repair, and the keys of their messages. */
 export function formatDiagnosis(diagnosis: Diagnosis | undefined): string {
   if (!diagnosis) return 'none';
   const { isHidden, kind, command = '-', what, repair } = diagnosis;
   const words = loadTranslations('en');
-  const steps = formatRepairMarkdown(repair, words)
+  const steps = maskEncoded(formatRepairMarkdown(repair, words))
     .replace(/^```\w*$/gm, '')
     .split('\n')
     .filter(Boolean);
@@ -103,10 +107,8 @@ export function describeWrongScripts(lab: Lab, prepared = prepareLabCached(lab))
     const steps = [...notes, ...repair.flatMap(formatStep)].map((line) => `  ${line}`.trimEnd());
     return [`${name}: ${isHidden ? 'hidden ' : ''}${kind}: ${text}`, ...steps];
   });
-  // Times and numbers of commands would change with each line that a script gains. Keys are random.
-  return lines
-    .join('\n')
+  // Times and numbers of commands would change with each line that a script gains.
+  return maskEncoded(lines.join('\n'))
     .replace(/\bat \d+(:\d\d)+\b/g, 'at <time>')
-    .replace(/--retry \d+/g, '--retry <n>')
-    .replace(/[\w+/]{43,}=*/g, (word) => (/[A-Z]/.test(word) && /\d/.test(word) ? '<encoded>' : word));
+    .replace(/--retry \d+/g, '--retry <n>');
 }

@@ -89,6 +89,12 @@ Ingress:
     an exact path: ['*', '']
     the port of the container: [':80', ':8080']
 
+two ports:
+  solution: kubectl create service clusterip web --tcp=80:8080
+  read: kubectl get service web -o jsonpath='{.spec.ports[0].port} {.spec.ports[0].targetPort}'
+  mistakes:
+    swapped in a flag: ['80:8080', '8080:80']
+
 NetworkPolicy:
   solution: |
     kubectl create -f - <<EOF
@@ -222,6 +228,37 @@ unit:
     no reload: [sudo systemctl daemon-reload;, '']
     no file: ssh node01 sudo mkdir -p /etc/systemd/system/kubelet.service.d
 
+stopped unit:
+  prepare:
+    - ssh node01 systemctl disable --now kubelet
+  solution: ssh node01 sudo systemctl enable --now kubelet
+  read: ssh node01 systemctl is-active kubelet
+  mistakes:
+    no start: [--now, '']
+    another host: [node01, controlplane]
+
+firewall:
+  prepare:
+    - ssh node01 iptables -A INPUT -p tcp --dport 23 -j DROP
+  solution: kubectl create configmap web
+  read: ssh node01 sudo iptables -S INPUT | grep -v KUBE
+  mistakes:
+    another rule: ssh node01 sudo iptables -I INPUT -p udp --dport 53 -j ACCEPT
+    no rules: ssh node01 sudo iptables -F INPUT
+
+kubeconfig:
+  solution: kubectl create configmap web
+  read: ssh node01 sudo grep client- /etc/kubernetes/kubelet.conf
+  mistakes:
+    the credentials of the administrator: ssh controlplane sudo cat /etc/kubernetes/admin.conf | ssh node01 sudo tee /etc/kubernetes/kubelet.conf
+
+kustomization:
+  solution: |
+    ssh node01 "printf 'resources: [a.yaml, b.yaml] # the base\nlabels:\n  - pairs: {tier: front}\nnamePrefix: web-\n' | sudo tee /etc/kustomization.yaml"
+  read: ssh node01 grep -c namePrefix /etc/kustomization.yaml
+  mistakes:
+    a missing field: ['namePrefix: web-\n', '']
+
 package:
   solution: |
     ssh node01 sudo apt-mark unhold kubeadm
@@ -249,6 +286,14 @@ Helm history:
   read: helm list --uninstalled -q
   mistakes:
     no history: [--keep-history, '']
+
+Helm revisions:
+  prepare:
+    - ssh controlplane "helm create web; helm install web ./web --set replicaCount=0"
+  solution: helm rollback web 1
+  read: helm history web | grep -c Rollback
+  mistakes:
+    two rollbacks: helm rollback web 1; helm rollback web 1
 
 one-time task:
   solution: kubectl create configmap web

@@ -28,6 +28,18 @@ export const hasError = ({ hasFailed, effects }: WorkStep): boolean =>
 const listWrites = ({ effects }: WorkStep): KubectlInvocation[] =>
   effects?.kubectl.filter(({ isWrite }) => isWrite) ?? [];
 
+/** Returns the host of a line whose programs all ran there, and could not act on another one. */
+export function findOnlyHost({ effects }: WorkStep): string | undefined {
+  const runs = effects?.programs.filter(({ argv }) => !/^(ssh|sleep|clear)$/.test(argv[0] ?? '')) ?? [];
+  const [host, ...others] = new Set(runs.map((run) => run.host));
+  return others.length > 0 || runs.some(({ argv }) => /^(kubectl|helm|scp)$/.test(argv[0] ?? '')) ? undefined : host;
+}
+
+function isOnOtherHost(a: WorkStep, b: WorkStep): boolean {
+  const [first, second] = [findOnlyHost(a), findOnlyHost(b)];
+  return first !== undefined && second !== undefined && first !== second;
+}
+
 /** A dry run that prints a manifest is a way to write one. */
 export function isPlainDryRun(step: WorkStep): boolean {
   const writes = listWrites(step);
@@ -157,7 +169,10 @@ export class Attempts {
   hasRun({ line }: ScriptStep): boolean {
     return [...this.intents].some(
       ([step, { command, resemblance }]) =>
-        command.line === line && resemblance === 1 && hasError(step) === hasError(command),
+        command.line === line &&
+        resemblance === 1 &&
+        hasError(step) === hasError(command) &&
+        !isOnOtherHost(step, command),
     );
   }
 

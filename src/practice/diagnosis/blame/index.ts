@@ -66,10 +66,15 @@ export interface BlameContext {
   comparison: Comparison;
 }
 
+/** Such as the export of an object to edit. Nobody expects it to change the cluster. */
+const onlyReadsCluster = ({ effects }: WorkStep): boolean =>
+  !!effects?.kubectl.length && !effects.kubectl.some(({ isWrite }) => isWrite);
+
 /** Of several attempts, the oldest one may explain the others. */
 export function traceAttempts({ steps }: Work, attempts: readonly WorkStep[]): Origin | undefined {
   const sorted = steps.filter((step) => attempts.includes(step));
-  const step = sorted.find((each) => hasError(each) || isPlainDryRun(each)) ?? sorted[0];
+  const step =
+    sorted.find((each) => hasError(each) || isPlainDryRun(each)) ?? sorted.find((each) => !onlyReadsCluster(each));
   return step && toOrigin({ kind: hasError(step) ? 'failed' : isPlainDryRun(step) ? 'dryRun' : 'ineffective', step });
 }
 
@@ -97,9 +102,11 @@ function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | 
 
 function traceMisplaced({ work, comparison }: BlameContext, edit: Difference): Origin | undefined {
   const { differences, isPending } = comparison;
-  const actual = differences.find(
+  const candidates = differences.filter(
     (own) => (isPending(edit) || (isMissing(edit) && isExtra(own))) && isMisplaced(edit, own) && !isPending(own),
   );
+  // A file on another host may be only the draft that the user has copied.
+  const actual = candidates.find(({ host }) => host === edit.host) ?? candidates[0];
   const origin = actual && traceWriter(work, actual);
   if (!actual || origin?.kind !== 'wrote') return origin;
   const step = origin.via?.reader ?? origin.step;

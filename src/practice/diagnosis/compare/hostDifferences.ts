@@ -4,6 +4,7 @@ import { fileAt, type HostState } from '#linux/host/index.ts';
 import { findHost, hadFile, isAnswerFile, isEditable, isKubeconfig, isScratchFile, parseDocument } from '../files.ts';
 import type { DiagnosedTask } from '../types.ts';
 import { compareBootstrap } from './bootstrap.ts';
+import { joinCredentials } from './credentials.ts';
 import type { Difference } from './difference.ts';
 import { adoptVolumeNames } from './objectDifferences.ts';
 import { compareLines, compareValues } from './values.ts';
@@ -48,8 +49,10 @@ function compareFiles(task: DiagnosedTask, mine: HostState, reference: HostState
     const isOwnLayout =
       !hadFile(task, mine.name, subject) || subject.endsWith('/kustomization.yaml') || isKubeconfig(own.text);
     const [first, second] = isOwnLayout ? [own, other].map(({ text }) => parseDocument(subject, text)) : [];
-    if (first && second)
-      return compareValues(first, adoptVolumeNames(task, first, second)).map((field) => ({ ...place, ...field }));
+    if (first && second) {
+      const fields = compareValues(first, adoptVolumeNames(task, first, second));
+      return (isKubeconfig(own.text) ? joinCredentials(first, fields) : fields).map((each) => ({ ...place, ...each }));
+    }
     return compareLines(own.text, other.text).map((hunk) => ({ type: 'lines', path: [], ...place, ...hunk }));
   });
 }

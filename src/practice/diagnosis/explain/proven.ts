@@ -30,7 +30,7 @@ import { typeRepair } from '../repair/index.ts';
 import { isWrittenByTool, listNecessaryChanges, type Repair } from '../search/commands.ts';
 import { addTypes } from '../search/edits.ts';
 import { addPreparation } from '../search/preparation.ts';
-import { narrowAnswer } from '../text/answers.ts';
+import { findOwnCredentialLine, narrowAnswer } from '../text/answers.ts';
 import { findConcept } from '../text/concepts.ts';
 import { findLesson } from '../text/lessons.ts';
 import { describeOrigin } from '../text/origins.ts';
@@ -38,7 +38,7 @@ import { findEvidence } from '../text/patterns.ts';
 import { type DescribedState, hasFreeName, namePlace } from '../text/places.ts';
 import { describeNecessary, describeRecreation, describeSwap, describeWrongNamespace } from '../text/verdicts.ts';
 import { creationOrderOf } from '../trial.ts';
-import type { Phrase } from '../types.ts';
+import type { Phrase, WorkStep } from '../types.ts';
 import type { Necessary, TypedRepair, Verifier } from '../verifier.ts';
 import { countOtherMistakes } from './otherMistakes.ts';
 import { nameRequirement, type Statement } from './statement.ts';
@@ -70,7 +70,8 @@ function rankOf({ task, work }: BlameContext, { necessary, edit, origin, isRecre
 function traceKubeconfigLine({ work }: BlameContext, edit: Difference): Origin | undefined {
   if (edit.type !== 'file' || !edit.mine || !edit.reference || !isKubeconfig(edit.mine.text)) return undefined;
   const [own = [], wanted = []] = [edit.mine, edit.reference].map(({ text }) => text.split('\n'));
-  const mine = subtract(own, wanted).slice(0, 1);
+  const credential = findOwnCredentialLine(edit.mine.text, edit.reference.text);
+  const mine = credential ? [credential] : subtract(own, wanted).slice(0, 1);
   return mine.length > 0
     ? traceWriter(work, { ...edit, type: 'lines', path: [], line: 0, mine, reference: [] })
     : undefined;
@@ -122,7 +123,11 @@ function describeEdit(view: DescribedState, [first, ...others]: readonly TracedE
   if (!first) return [];
   const { necessary, edit, isRecreation } = first;
   const partner = others.find((other) => isSwap(edit, other.edit));
-  if (partner) return [describeSwap(view, necessary, partner.necessary), ...describeOrigin(view, origin, edit)];
+  if (partner) {
+    const toPlural = (each: Phrase): Phrase =>
+      each.key === 'origin.set' ? phrase('origin.setBoth', each.params) : each;
+    return [describeSwap(view, necessary, partner.necessary), ...describeOrigin(view, origin, edit).map(toPlural)];
+  }
   if (origin.kind === 'misplaced') {
     const moved = describeWrongNamespace(necessary, origin.actual);
     if (moved) return [moved, ...describeOrigin(view, origin.writer, origin.actual)];
@@ -130,7 +135,8 @@ function describeEdit(view: DescribedState, [first, ...others]: readonly TracedE
   const verdict = isRecreation
     ? describeRecreation(view, necessary)
     : describeNecessary(view, necessary, edit, origin.kind === 'wrote');
-  return [verdict, ...describeOrigin(view, origin, edit)];
+  // The command that created an object has not left its recreation undone.
+  return isRecreation && origin.kind === 'ineffective' ? [verdict] : [verdict, ...describeOrigin(view, origin, edit)];
 }
 
 /** One group has the edits for one command or one object. A restart joins the first group that may need it. */
@@ -173,10 +179,20 @@ export function typeProvenRepair(
   );
 }
 
+/** If a host needs an edit, a failure on that host explains a later one elsewhere, as that of a join does a missing Node. */
+function traceEarlierFailure({ work, attempts }: BlameContext, origin: Origin, edit: Difference | undefined): Origin {
+  const isOnHost = ({ effects }: WorkStep): boolean => effects?.error?.program?.host === edit?.host;
+  if (origin.kind !== 'failed' || edit?.host === undefined || isOnHost(origin.step)) return origin;
+  const earlier = work.steps.slice(0, work.steps.indexOf(origin.step));
+  const failures = attempts.listRelevantFailures().filter((step) => earlier.includes(step) && isOnHost(step));
+  return traceAttempts(work, failures) ?? origin;
+}
+
 export function explainRepair(verifier: Verifier, context: BlameContext, repair: Repair): Statement {
   const traced = traceEdits(verifier, context, repair);
   const [first] = traced;
-  const linked = traceCommands(context, repair, first?.origin) ?? first?.origin ?? untouched();
+  const nearest = traceCommands(context, repair, first?.origin) ?? first?.origin ?? untouched();
+  const linked = traceEarlierFailure(context, nearest, first?.edit);
   const isWrong = isMistake(linked);
   // A failure that is not linked to the repair is worth knowing, but it is not called the mistake.
   const failures = context.attempts.listRelevantFailures().filter(({ at }) => at > (linked.step?.at ?? -1));

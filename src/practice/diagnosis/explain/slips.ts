@@ -5,7 +5,7 @@ import type { Origin } from '../blame/index.ts';
 import { findLastChange, findOwnValue } from '../blame/writers.ts';
 import { type Difference, isPart, isSameSubject } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
-import { findFile, shortenPath } from '../files.ts';
+import { findFile, isEnablement, shortenPath } from '../files.ts';
 import { asCode, toSlipSentence } from '../phrases.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { type DescribedState, nameSubject } from '../text/places.ts';
@@ -94,6 +94,7 @@ function classify(view: DescribedState, work: Work, origin: Origin, needed?: Nee
     case 'dryRun':
       return { kind: 'unapplied', step: origin.step, sentence: slipSentence('dryRun') };
     case 'reconfigured': {
+      if (isEnablement(origin.configuration)) return undefined;
       const subject = toSlipSentence(nameSubject(view, origin.configuration));
       return { kind: 'unapplied', step: origin.step, sentence: slipSentence('notRestarted', { subject }) };
     }

@@ -2,6 +2,7 @@
 import { groupBy } from '#lib/groupBy.ts';
 import { kubectlCommand, namespaceFlag } from '../../why/steps.ts';
 import { findSource, findWriter, listScriptWriters } from '../blame/writers.ts';
+import { needsEncodedCredentials } from '../compare/credentials.ts';
 import {
   type Difference,
   type FileDifference,
@@ -164,9 +165,10 @@ export class RepairDraft {
     const { work, script } = this.context;
     const answer = this.editAnswer(first);
     if (answer.length > 0) return answer;
+    const writers = script ? edits.flatMap((edit) => listScriptWriters(script, edit)) : [];
+    if (edits.some(needsEncodedCredentials)) return this.borrow(writers);
     const own = first.host ? changeHost(work.state, first, edits) : this.changeObject(first, edits.filter(isPart));
     if (own.length > 0) return own;
-    const writers = script ? edits.flatMap((edit) => listScriptWriters(script, edit)) : [];
     // An editor would show every line of a long file as a diff.
     if (first.type === 'file' && writers.length > 0 && (first.mine?.text.length ?? 0) > maxComparedLength)
       return this.borrow(writers, true);

@@ -12,7 +12,7 @@ import {
   type Place,
 } from '../compare/difference.ts';
 import { subtract } from '../compare/values.ts';
-import { shortenPath } from '../files.ts';
+import { baseNameOf, shortenPath } from '../files.ts';
 import { phrase } from '../phrases.ts';
 import { editText, listStaticReaders } from '../trial.ts';
 import type { DraftStep } from '../typing.ts';
@@ -66,6 +66,8 @@ function editFile(state: ClusterState, first: PartDifference, edits: readonly Pa
 function listFileCommands(state: ClusterState, edit: FileDifference): string[] {
   const { mine, reference } = edit;
   const path = quotePath(state, edit);
+  if (!reference && mine?.link === '/dev/null' && edit.subject.includes('/systemd/'))
+    return [`systemctl unmask ${quoteWord(baseNameOf(edit.subject))}`];
   if (!reference) return [mine?.link || mine?.size ? `rm ${path}` : `mv ${path} /tmp/`];
   if (mine?.text !== reference.text) return [];
   return [

@@ -117,7 +117,7 @@ export function searchEdits(verifier: Verifier, comparison: Comparison): ProvenR
 export function addTypes(edits: readonly Difference[], { differences }: Comparison): Difference[] {
   const isTypeOf = (type: Difference, edit: Difference): boolean =>
     isSameSubject(type, edit) &&
-    pathOf(edit).at(-1) === 'value' &&
+    /^(value|averageValue|averageUtilization)$/.test(String(pathOf(edit).at(-1))) &&
     deepEqual(pathOf(type), pathOf(edit).with(-1, 'type'));
   return [...new Set([...edits, ...differences.filter((type) => edits.some((edit) => isTypeOf(type, edit)))])];
 }

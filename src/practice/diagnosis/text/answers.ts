@@ -4,9 +4,10 @@ import { catchApiErrors } from '../../labs/checks/apiErrors.ts';
 import { normalizeLines } from '../../labs/checks/file.ts';
 import { getCheckKind } from '../../labs/checks/index.ts';
 import { createLabWorld } from '../../runner/world.ts';
+import { isCredentialLine } from '../compare/credentials.ts';
 import type { Difference } from '../compare/difference.ts';
-import { applyLines, compareLines, type Hunk, subtract } from '../compare/values.ts';
-import { baseNameOf, isAnswerFile, isFileCheck, maxComparedLength } from '../files.ts';
+import { applyLines, compareLines, type Hunk, subtract, valueAt } from '../compare/values.ts';
+import { baseNameOf, isAnswerFile, isFileCheck, isKubeconfig, maxComparedLength, parseDocuments } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
 import type { Phrase } from '../types.ts';
@@ -14,11 +15,20 @@ import type { DescribedState } from './places.ts';
 
 const isPem = (text: string): boolean => text.startsWith('-----BEGIN ');
 
+const countUsers = (kubeconfig: string): number => [valueAt(parseDocuments(kubeconfig), [0, 'users'])].flat().length;
+
+/** Returns a line of a kubeconfig's credentials if they differ. The names of its entries are the user's choice. */
+export const findOwnCredentialLine = (text: string, expected: string): string | undefined =>
+  isKubeconfig(text) && countUsers(text) === countUsers(expected)
+    ? subtract(text.split('\n'), expected.split('\n')).find(isCredentialLine)
+    : undefined;
+
 export function describeAnswer(text: string, expected: string, subject: Phrase): Phrase {
   const [mine, reference] = [normalizeLines(text), normalizeLines(expected)];
   const [extra, missing] = [subtract(mine, reference), subtract(reference, mine)];
   const params = { subject, line: asCode(extra[0] ?? '') };
   if (mine.length === 0) return phrase('answer.empty', params);
+  if (findOwnCredentialLine(text, expected)) return phrase('state.credentials', params);
   if (isPem(text) && extra.length > 1) return phrase('answer.otherPem', params);
   if (extra.length === 1) return phrase(mine.length === 1 ? 'answer.value' : 'state.line', params);
   if (extra.length > 1) return phrase('answer.lines', params);
@@ -55,14 +65,23 @@ export function narrowAnswer({ task, state }: DescribedState, difference: Differ
   const { lab, before } = task;
   const checks = lab.checks.filter((spec) => isFileCheck(spec) && baseNameOf(spec.path) === baseNameOf(subject));
   const lines = normalizeLines(mine.text);
-  if (checks.length === 0 || lines.length < 2 || subtract(lines, normalizeLines(reference.text)).length === 0)
-    return difference;
+  const wanted = normalizeLines(reference.text);
+  const hasExtraLines = subtract(lines, wanted).length > 0;
+  const sorted = wanted.filter((line) => lines.includes(line));
+  if (checks.length === 0 || lines.length < 2 || (!hasExtraLines && sorted.join() === lines.join())) return difference;
   const world = createLabWorld(forkCluster(state));
   const accepts = (text: string): boolean => {
     spendWork(workOfGrading + lines.length);
     const context = { world, before, files: lab.files, readFile: () => text };
     return checks.every((spec) => catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context)).length === 0);
   };
+  // A missing line, such as a header, may be optional, so that only the order is wrong.
+  if (!hasExtraLines) {
+    const text = `${sorted.join('\n')}\n`;
+    return sorted.length < wanted.length && accepts(text)
+      ? { ...difference, reference: { ...reference, text } }
+      : difference;
+  }
   const passes = (changes: readonly Hunk[]): boolean => accepts(applyLines(mine.text, changes));
   const adopted = adoptSpelling(lines, reference.text, accepts);
   if (subtract(lines, normalizeLines(adopted)).length === 0)

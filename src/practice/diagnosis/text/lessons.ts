@@ -2,6 +2,7 @@
 import type { Origin } from '../blame/index.ts';
 import { type Difference, isExtra, isMissing, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
+import { isEnablement } from '../files.ts';
 import { phrase } from '../phrases.ts';
 import type { Phrase } from '../types.ts';
 import { findReleaseChange, formatValue } from './states.ts';
@@ -46,7 +47,7 @@ const isInDefault = ({ edit, origin }: TrapFacts): boolean =>
   origin.kind === 'misplaced' &&
   !hasArgument(origin, 'default') &&
   origin.actual.subject.includes('/default/') &&
-  !edit.subject.includes('/default/');
+  (parseObjectId(edit.subject).namespace || 'default') !== 'default';
 
 /** The first row that applies is used. */
 const traps: Readonly<Record<string, Trap>> = {
@@ -75,6 +76,7 @@ const traps: Readonly<Record<string, Trap>> = {
   toleration: [/\.tolerations(\.(effect|value))?$/],
   providers: [/ resources\.providers$/],
   namespace: [/^(object|release) /, isInDefault],
+  enable: [/^restart /, ({ origin }) => origin.kind === 'reconfigured' && isEnablement(origin.configuration)],
   daemonReload: [/^restart /, followsChangeOf(/\/systemd\//)],
   environment: [/^restart /, followsChangeOf(/^(ConfigMap|Secret)\//)],
   manifestCopy: [/^file \/etc\/kubernetes\/manifests\//, ({ edit }) => isExtra(edit)],

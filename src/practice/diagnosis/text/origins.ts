@@ -5,13 +5,13 @@ import { printable } from '#lib/formats/printable.ts';
 import { splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { shortenText } from '../../labs/checks/differences.ts';
-import { hasError } from '../blame/attempts.ts';
+import { findOnlyHost, hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
 import { findOwnValue } from '../blame/writers.ts';
 import { type Difference, isExtra, isMissing, isPart, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { hasOwnedObject, parseObjectId } from '../compare/objects.ts';
-import { baseNameOf, isAnswerFile, shortenPath } from '../files.ts';
+import { baseNameOf, isAnswerFile, isEnablement, shortenPath } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase, WorkStep } from '../types.ts';
 import { hasValue } from '../words.ts';
@@ -23,7 +23,9 @@ const maxLengths = { line: 50, pipeline: 70, query: 120, argument: 45, message: 
 function unwrapSsh(line: string): string {
   const [program, host = '', ...rest] = splitShellWords(line);
   if (program !== 'ssh' || host.startsWith('-') || rest.length === 0 || rest[0]?.startsWith('<')) return line;
-  return rest.length === 1 ? unwrapSsh(unquoteWord(rest.join())) : line.replace(/^ssh +\S+ +/, '');
+  const [first = '', ...others] = rest;
+  if (others.length === 0) return unwrapSsh(unquoteWord(first));
+  return /^["']/.test(first) ? [unquoteWord(first), ...others].join(' ') : line.replace(/^ssh +\S+ +/, '');
 }
 
 const listRuns = ({ effects }: WorkStep): ProgramRun[] =>
@@ -63,7 +65,11 @@ function quoteLine(step: WorkStep, value = '', maxLength = maxLengths.line): str
   const index = words.findLastIndex((word) => hasValue(word, value) && word.length <= maxLengths.argument);
   if (index < 0 || hasValue(program, value)) return asCode(program, maxLengths.query);
   const hasFlag = /^(-[\w-]+|>>?)$/.test(words[index - 1] ?? '') && !words[index]?.startsWith('-');
-  return asCode(`${program.replace(/ … .*/, '')} … ${words.slice(index - Number(hasFlag), index + 1).join(' ')}`, 100);
+  const argument = words
+    .slice(index - Number(hasFlag), index + 1)
+    .join(' ')
+    .replace(/;$/, '');
+  return asCode(`${program.replace(/ … .*/, '')} … ${argument}`, 100);
 }
 
 function paramsOf(step: WorkStep, value?: string, maxLength?: number): Phrase['params'] {
@@ -169,6 +175,13 @@ function describeNamespace({ effects }: WorkStep, edit: Difference | undefined):
   return isElsewhere ? [phrase('origin.namespace', { found: printable(found), wanted })] : [];
 }
 
+function describeIneffective(step: WorkStep, edit: Difference | undefined): Phrase {
+  const found = findOnlyHost(step);
+  return edit?.host && found && found !== edit.host
+    ? phrase('origin.otherHost', { step: nameStep(step), found, wanted: edit.host })
+    : phrase('origin.ineffective', { step: nameStep(step) });
+}
+
 /** `edit` is undefined if only a missing command is known, and no place. */
 export function describeOrigin(view: DescribedState, origin: Origin, edit: Difference | undefined): Phrase[] {
   switch (origin.kind) {
@@ -186,8 +199,9 @@ export function describeOrigin(view: DescribedState, origin: Origin, edit: Diffe
     case 'dryRun':
       return [phrase('origin.dryRun', { step: nameStep(origin.step) })];
     case 'ineffective':
-      return [phrase('origin.ineffective', { step: nameStep(origin.step) }), ...describeWarning(origin.step)];
+      return [describeIneffective(origin.step, edit), ...describeWarning(origin.step)];
     case 'reconfigured':
+      if (isEnablement(origin.configuration)) return [phrase('origin.enabled', { action: nameAction(origin.step) })];
       return [
         phrase('origin.reconfigured', {
           subject: nameSubject(view, origin.configuration),

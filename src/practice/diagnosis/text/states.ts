@@ -3,6 +3,7 @@ import { deepEqual, isObject } from '#lib/json.ts';
 import type { HostState } from '#linux/host/state.ts';
 import { hasChangedOnDisk, readUnitDefinition } from '#linux/host/unitFiles.ts';
 import { diffEdit } from '../../walkthrough/editDiff.ts';
+import { isCredentials } from '../compare/credentials.ts';
 import {
   type Difference,
   type FieldChange,
@@ -17,12 +18,12 @@ import {
 import { readDocument } from '../compare/index.ts';
 import { hasOwnedObject, objectsOf, parseObjectId } from '../compare/objects.ts';
 import { applyLines, compareValues, listScalars, subtract, valueAt } from '../compare/values.ts';
-import { baseNameOf, findFile, findHost, isAnswerFile } from '../files.ts';
+import { baseNameOf, findFile, findHost, isAnswerFile, isEnablement } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { DiagnosedTask, Phrase } from '../types.ts';
 import { hasValue } from '../words.ts';
 import { describeAnswer } from './answers.ts';
-import { type DescribedState, formatPath, hasFreeName, namePlace, nameSubject } from './places.ts';
+import { type DescribedState, formatPath, hasFreeName, labelOf, namePlace, nameSubject } from './places.ts';
 
 const maxValueLength = 100;
 
@@ -63,7 +64,9 @@ function describeList(
         .join(', '),
     });
   if (extra.length > 0) return undefined;
-  const stated = subtract(listScalars(reference), listScalars(mine)).find((value) => isStated(task, value));
+  const values = subtract(listScalars(reference), listScalars(mine));
+  const labels = reference.map(labelOf).filter((label) => label !== undefined && values.includes(label));
+  const stated = [...labels, ...values].find((value) => isStated(task, value));
   return stated ? phrase('state.noEntryFor', { ...params, value: asCode(stated) }) : undefined;
 }
 
@@ -104,6 +107,7 @@ function describeField(view: DescribedState, difference: FieldDifference): Phras
   const { task, state } = view;
   const { path, reference } = difference;
   const [subject, document] = [nameSubject(view, difference), readDocument(state, difference)];
+  if (isCredentials(difference)) return phrase('state.credentials', { subject });
   const { kind, name } = parseObjectId(difference.subject);
   // The comparison leaves out what the cluster has allocated, but kubectl shows it.
   const stored = valueAt(objectsOf(state).get(difference.subject), path);
@@ -151,7 +155,7 @@ function describePresence(view: DescribedState, difference: Difference, subject:
       subject,
     });
   const nameOnHost = (name: string): Phrase => nameSubject(view, { ...difference, subject: name });
-  if (host && id.includes('.target.wants/')) return phrase('state.notEnabled', { subject: nameOnHost(baseNameOf(id)) });
+  if (isEnablement(difference)) return phrase('state.notEnabled', { subject: nameOnHost(baseNameOf(id)) });
   if (!hasFreeName(view, difference)) return phrase('state.missing', { subject });
   return host
     ? phrase('state.missingFile', { subject: nameOnHost(id.slice(0, id.lastIndexOf('/') + 1)) })
@@ -178,6 +182,7 @@ function describeRelease(view: DescribedState, difference: ReleaseDifference, su
   if (!change) return describePresence(view, difference, subject);
   if (change.path[0] === 'chartVersion')
     return phrase('state.chartVersion', { subject, version: quoteValue(change.mine) });
+  if (change.path[0] === 'revision') return phrase('state.history', { subject });
   return describeValue(view.task, difference.mine, change, subject);
 }
 
@@ -188,11 +193,21 @@ const needsReload = (host: HostState, unit: string): boolean =>
 
 function describeRestart({ state }: DescribedState, { method, host, subject: id }: Restart, subject: Phrase): Phrase {
   const machine = findHost(state, host);
+  if (method === 'unit' && machine?.units[id]?.active === 'inactive') return phrase('state.stopped', { subject });
   if (method === 'unit')
     return phrase(machine && needsReload(machine, id) ? 'state.staleUnitFile' : 'state.staleUnit', { subject });
   return phrase(method === 'recreate' || /^(Pod|Job)\//.test(id) ? 'state.staleObject' : 'state.stalePods', {
     subject,
   });
+}
+
+const ruleFlags = { chain: '-A', source: '-s', destination: '-d', protocol: '-p', port: '--dport', target: '-j' };
+
+/** `mine` is one rule only if the others are the same. */
+function describeFirewall(mine: unknown, host: string): Phrase {
+  if (!isObject(mine) || !mine.chain) return phrase('state.otherRules', { host });
+  const words = Object.entries(ruleFlags).flatMap(([key, flag]) => (mine[key] ? [flag, mine[key]] : []));
+  return phrase('state.rule', { host, rule: asCode(words.join(' '), maxValueLength) });
 }
 
 export function describeState(view: DescribedState, difference: Difference): Phrase {
@@ -216,6 +231,7 @@ export function describeState(view: DescribedState, difference: Difference): Phr
     case 'kernel': {
       if (difference.subject === 'swaps' && listScalars(difference.mine ?? []).length > 0)
         return phrase('state.swap', { host });
+      if (difference.subject === 'filter') return describeFirewall(difference.mine, host);
       const path = difference.path.slice(difference.path[0] === 'parameters' ? 1 : 0);
       return describeValue(view.task, {}, { ...difference, type: 'field', path }, phrase('subject.kernel', { host }));
     }

@@ -26,15 +26,26 @@ function findNewValue(edit: Difference): unknown {
   if (!Array.isArray(mine) || !Array.isArray(reference)) return reference;
   const [own, wanted] = [splitSettings(mine), splitSettings(reference)];
   const [added, ...others] = subtract(wanted, own);
-  return others.length === 0 && subtract(own, wanted).length > 0 && !isMissing(edit) ? added : undefined;
+  return others.length === 0 && subtract(own, wanted).length === 1 && !isMissing(edit) ? added : undefined;
 }
+
+/** Whether the task lists the two values as choices, such as "`a`, `b` or `c`". */
+function areChoices({ lab }: DiagnosedTask, values: readonly unknown[]): boolean {
+  const lists = lab.task.match(/`[^`]+`(?:(?:,|,?\s+(?:or|and))\s+`[^`]+`)+/g) ?? [];
+  return lists.some((list) => values.every((value) => list.includes(`\`${value}\``)));
+}
+
+/** The value of a label is often also the name of an object, so the task states it only together with its key. */
+const isUnstatedLabel = (task: DiagnosedTask, edit: Difference): boolean =>
+  /^(selector|matchLabels)$/.test(String(pathOf(edit).at(-2))) && !isStated(task, keyOf(edit));
 
 function findStatedValue(task: DiagnosedTask, edit: Difference): string | undefined {
   const value = findNewValue(edit);
   // A task can mention the original value of a line without asking for it.
   const original = findFile(task.start, edit)?.text ?? String(valueAt(readDocument(task.start, edit), pathOf(edit)));
   const isOriginal = edit.type === 'lines' && subtract(edit.reference, original.split('\n')).length === 0;
-  if (isOriginal || !isStated(task, value)) return undefined;
+  if (isOriginal || !isStated(task, value) || isUnstatedLabel(task, edit)) return undefined;
+  if (edit.type === 'field' && pathOf(edit).at(-1) === 'name' && areChoices(task, [edit.mine, value])) return undefined;
   return typeof value === 'number' ? String(value) : asCode(String(value));
 }
 
@@ -49,7 +60,7 @@ function findTypo(edit: Difference): string | undefined {
 
 /** These clauses do not show by themselves that something is left to do. */
 const neutralStates =
-  /^(state\.(field|entry|secret|line|version|chartVersion|permissions|nowCordoned)|answer\.(value|lines))$/;
+  /^(state\.(field|entry|secret|line|version|chartVersion|credentials|rule|permissions|nowCordoned)|answer\.(value|lines))$/;
 
 /** `shown` is the edit, or the part of it that matters. */
 export function describeNecessary(
