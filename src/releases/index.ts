@@ -14,7 +14,7 @@ export const releases: readonly Release[] = [v1_35, v1_36, v1_37];
 /** Its API includes the kinds and fields of the others, so code that handles objects of any release can use it. */
 export const newestRelease = releases.at(-1) as Release;
 
-/** The release of the exam, which `kubernetes: current` selects. */
+/** The default release, which `kubernetes: current` selects. */
 export const currentRelease: Release = v1_37;
 
 /** The release of everything that names none: older saved data, labs without the `kubernetes` key, and recordings. */

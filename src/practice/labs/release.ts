@@ -14,7 +14,7 @@ import type { VersionedContent } from './versionedContent.ts';
 const names = selectableReleases.map(({ name }) => name);
 
 export const kubernetesField: JsonSchema = {
-  description: `The Kubernetes version; \`current\` follows the exam. Defaults to ${baselineRelease.name}`,
+  description: `The Kubernetes version; \`current\` is the one that cka-lab uses by default. A lab without this key runs on ${baselineRelease.name}`,
   // YAML reads an unquoted version as a number.
   anyOf: [
     { type: 'string', enum: ['current', ...names] },

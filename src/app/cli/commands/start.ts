@@ -205,7 +205,7 @@ export const start: AddCommand = (program) => {
     .addOption(
       new Option(
         '--level <level>',
-        'generated task: warm-up, exam level (default), or harder; incident: one fault (default), two, or more',
+        'generated task: warm-up, exam level (default), or challenge; incident: one fault (default), two, or more',
       ).choices(['1', '2', '3']),
     )
     .addOption(new Option('--layer <layer>', 'incident: include a fault in this layer').choices(faultLayerNames))
