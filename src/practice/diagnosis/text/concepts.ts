@@ -19,6 +19,9 @@ const maxScriptWork = 25_000;
 const listFlags = (step: WorkStep | undefined): string[] =>
   splitWords(step?.line.match(/(?<=\s)--?\w[\w-]*/g)).filter((flag) => flag !== 'n' && flag !== 'namespace');
 
+const listPrograms = (step: WorkStep | undefined): string[] =>
+  step?.effects?.programs.flatMap(({ argv: [name = ''] }) => (/^(ssh|sudo)$/.test(name) ? [] : name)) ?? [];
+
 /** Counts the words that a script shares with the user's work but not with the solution, and those that both leave out. */
 function measureResemblance(script: string, mine: readonly string[], reference: readonly string[]): number {
   const words = splitWords(script);
@@ -28,7 +31,7 @@ function measureResemblance(script: string, mine: readonly string[], reference: 
 
 /** `edits` are those of the whole repair. */
 export function findConcept(
-  { task, comparison }: BlameContext,
+  { task, work, comparison }: BlameContext,
   edit: Difference,
   origin: Origin,
   edits: readonly Difference[],
@@ -62,9 +65,13 @@ export function findConcept(
     const same = traces.flatMap((trace) => others.find((each) => signatureOf(each) === signatureOf(trace)) ?? []);
     if (same.length === 0 || same.length < traces.length) return false;
     // Many commands write the same answer, such as an empty one.
-    const flags = listFlags(listScriptWriters(run, edit).at(-1));
-    if (isAnswerFile(task, edit) && intended.some((flag) => flags.includes(flag) !== typed.includes(flag)))
-      return false;
+    const writer = listScriptWriters(run, edit).at(-1);
+    const flags = listFlags(writer);
+    const hasOtherFlags = intended.some((flag) => flags.includes(flag) !== typed.includes(flag));
+    // The sentence says how the answer was obtained, and the user may only have guessed it.
+    const [program] = listPrograms(writer);
+    const isGuessed = program !== undefined && !work.steps.some((step) => listPrograms(step).includes(program));
+    if (isAnswerFile(task, edit) && (hasOtherFlags || isGuessed)) return false;
     if (subtract(others.map(signatureOf), differences.map(signatureOf)).length === 0) return true;
     return listFailures(task, applyEdits(run.state, [...same, ...edits.filter(isRestart)]).cluster).length === 0;
   };
