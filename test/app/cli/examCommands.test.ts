@@ -168,7 +168,7 @@ candidate@base:~$ k uncordon controlplane
 node/controlplane already uncordoned
 candidate@base:~$ k cordon node01
 node/node01 cordoned
-× Not yet. Node node02: Expected: a schedulable node. Found: node02 is cordoned (spec.unschedulable is true).
+× Not yet. You used node01 instead of node02.
 candidate@base:~$ ?
 Skipped. Type the solution once to continue:
   k uncordon node02
