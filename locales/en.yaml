@@ -154,7 +154,7 @@ home:
     weak-skill: 'Trains {skill}'
     missing-domain: 'Tests {domain}'
     failed-lab: 'Not solved {when}'
-    exam-slips: Slips cost points in your exam
+    exam-slips: Finished answers lost points
     copied-lab: Now without the solution
     practiced-skill: 'Can prove {skill}'
     failed-skill: 'Can prove {skill}'
@@ -347,9 +347,7 @@ slips:
   title: Your slips
   times: '{count} times'
   share: '{count} times in your last {answers} answers'
-  points:
-    one: '{count} point'
-    other: '{count} points'
+  points: '{count}% of the points'
   today: Today
   sprint: Sprint
   ordinals: second third fourth fifth sixth seventh eighth ninth tenth
@@ -365,7 +363,7 @@ slips:
     otherTask: Your change to {target} went to {host}, which belongs to task {task}.
     used: You used {found} instead of {expected}.
     field: '{subject} had {found} in {field}, but the task asked for {expected}.'
-    missing: '{subject} lacked {field}.'
+    missing: '{subject} lacked a value for {field}.'
     differs: '{subject} differed from the task.'
     empty: '{subject} was empty.'
     unwanted: '{subject} was changed, although the task did not ask for it.'
@@ -1987,7 +1985,7 @@ estimate:
     withdrawn: depends on disputes
     ready: likely to pass
   next:
-    score: 'To be likely to pass, raise the {low} to {pass}.'
+    score: 'To be likely to pass, raise the low end to {pass}.'
     withdrawn: 'With your withdrawn results, it could be below {pass}.'
     exam-minutes: To be likely to pass, take a timed exam.
     exam-score: To be likely to pass, pass a timed exam.

@@ -315,7 +315,7 @@ slips:
   title: 나의 실수
   times: '{count}회'
   share: '최근 답안 {answers}개 중 {count}회'
-  points: '{count}점'
+  points: '점수의 {count}%'
   today: 오늘
   sprint: 스프린트
   ordinals: 두 세 네 다섯 여섯 일곱 여덟 아홉 열
@@ -330,7 +330,7 @@ slips:
     otherTask: '{target} 변경을 {task}번 문제의 호스트인 {host}에서 했습니다.'
     used: '{expected} 대신 {found} 값을 사용했습니다.'
     field: '{subject}의 {field} 값이 {found}였지만, 문제가 요구한 값은 {expected}입니다.'
-    missing: '{subject}에 {field} 필드가 없었습니다.'
+    missing: '{subject}의 {field} 필드에 빠진 값이 있었습니다.'
     differs: '{subject}의 내용이 문제와 달랐습니다.'
     empty: '{subject} 파일이 비어 있었습니다.'
     unwanted: '문제가 요구하지 않은 변경: {subject}.'
@@ -1868,7 +1868,7 @@ estimate:
     withdrawn: 이의 제기에 따라 다름
     ready: 합격 유력
   next:
-    score: '합격권에 들려면 {low}점을 {pass}점으로 올리세요.'
+    score: '합격권에 들려면 하한을 {pass}점으로 올리세요.'
     withdrawn: '철회한 결과를 포함하면 {pass}점 미만일 수 있습니다.'
     exam-minutes: 합격권에 들려면 시간제한 시험을 치르세요.
     exam-score: 합격권에 들려면 시간제한 시험에 합격하세요.

@@ -56,9 +56,9 @@ slips:
     mistake: 필요 이상의 권한을 부여했습니다
     habit: '`kubectl auth can-i --as`로 다른 작업이 거부되는지 확인하세요.'
   value:
-    title: 잘못된 값
+    title: 틀리거나 빠진 값
     mistake: 값이 문제와 달랐습니다
-    habit: 'Enter를 누르기 전에 값을 하나씩 문제와 비교하세요.'
+    habit: 'Enter를 누르기 전에 문제의 값을 하나씩 명령과 비교하세요.'
   unapplied:
     title: 적용하지 않은 수정
     mistake: 수정한 내용을 적용하지 않았거나 재시작하지 않았습니다

@@ -74,9 +74,9 @@ const descriptions = {
     isOmission: true,
   },
   value: {
-    title: 'Wrong value',
+    title: 'Wrong or missing value',
     mistake: 'A value differed from the task',
-    habit: 'Compare each value with the task before you press Enter.',
+    habit: 'Find each value of the task in your command before you press Enter.',
     isInDrills: true,
   },
   unapplied: {

@@ -11,7 +11,7 @@ import { translateRoundTitle } from '../../text/drillFeedback.ts';
 import { describeSlip, formatSlipCommand, formatSlipText, renderSlipText } from '../../text/slips.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatDrillTitle, formatTaskTitle } from '../../text/titles.ts';
-import { alignLeftRight, fitToWidth, widthOf } from '../../text/width.ts';
+import { alignLeftRight, fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { openPlanItem } from './today.ts';
 
@@ -35,8 +35,9 @@ function renderExample(snapshot: ProgressSnapshot, slip: RecurringSlip, index: n
   const cost = points > 0 ? theme.quiet(translations.format('slips.points', { count: points })) : '';
   const command = formatSlipCommand({ examples: [example] });
   const sentence = describeSlip({ ...example, kind: slip.kind }, translations);
+  const [first = '', ...rest] = wrapText(command, width - 2);
   const details = [
-    ...(command ? wrapText(command, width - 2).slice(0, 2) : []),
+    ...[first, truncateToWidth(rest.join(' '), width - 2)].filter(Boolean),
     ...renderSlipText(sentence, { ...style, width: width - 2 }).map(theme.quiet),
   ];
   const heading = theme.strong(`${formatAnswerDay(day, snapshot.today, style)}, ${printable(name)}`);

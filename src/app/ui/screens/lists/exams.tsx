@@ -37,7 +37,9 @@ function offerRow(app: App, item: ExamSummary): ListRow<Item> {
   const time = app.translate('app.minutes', { count: minutes });
   if (id === 'generated') return { cells: [formatExamTitle(app.deps.translations, item), '', time], item };
   const state =
-    unseen || best !== undefined ? app.translate(`exam.list.${unseen ? 'unseen' : 'best'}`, { best: best ?? 0 }) : '';
+    unseen || best !== undefined
+      ? app.translate(`exam.list.${unseen ? 'unseen' : 'best'}`, { best: Math.floor(best ?? 0) })
+      : '';
   return { cells: [formatExamTitle(app.deps.translations, item), state, time], item };
 }
 
