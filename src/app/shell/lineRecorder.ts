@@ -4,6 +4,7 @@ import type { EffectLog } from '#lib/effects.ts';
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
+import type { SavedShell } from '#practice/terminal/index.ts';
 import type { StepOrigin } from '#practice/review/record.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
@@ -15,6 +16,10 @@ import { type RecordedLease, recordStep, type StepRecorder } from '../store/atte
 export interface RecordedLine {
   line: string;
   isLocal?: boolean;
+  /** The shell that has read the line from a pipe. */
+  shell?: SavedShell;
+  /** The line runs the commands on its standard input, which are recorded as steps of their own. */
+  readsScript?: boolean;
   /** The line that runs on the base host for a local one. */
   simulatedLine?: string;
   /** Receives what the line does on a cluster that belongs to no attempt, such as that of a drill. */
@@ -26,11 +31,12 @@ export interface RecordedLine {
 /** Longer standard input is not saved for `why`. */
 const maxInputLength = 256 * 1024;
 
-function originOf({ state, machine, hasBackground }: UserTerminal, { line, isLocal }: RecordedLine): StepOrigin {
-  const current = state.shells.at(-1);
+function originOf({ state, machine, hasBackground }: UserTerminal, recorded: RecordedLine): StepOrigin {
+  const { line, isLocal, shell: current = state.shells.at(-1) } = recorded;
   if (isLocal || !current) return { kind: 'command', line };
   const { history: _, typed: __, ...shell } = current;
-  return { kind: 'command', line, host: machine.hostname, shell, hasBackgroundJobs: hasBackground || undefined };
+  const host = recorded.shell?.host ?? machine.hostname;
+  return { kind: 'command', line, host, shell, hasBackgroundJobs: hasBackground || undefined };
 }
 
 /** Returns the text that a pager or an editor is about to show. */
@@ -108,12 +114,9 @@ export function* recordLine(
   const isWork = !/^\s*(#.*|cka-lab\b(?! +(?:kubectl|helm|ssh)\b)[\w -]*)?$/.test(recorded.line);
   const recorder = isWork ? recordStep(lease, () => originOf(terminal, recorded)) : undefined;
   if (recorder) recorded.onRecord?.(recorder);
-  // A script on standard input can do anything, whatever the line says.
-  const mayChange =
-    (isWork && !isReadOnly(recorded.line, { isCertain: true })) ||
-    (recorded.isLocal && /^ssh \S+$/.test(recorded.line));
+  const mayChange = recorded.readsScript || (isWork && !isReadOnly(recorded.line, { isCertain: true }));
   const background = terminal.hasBackground && !mayChange ? recordBackgroundStep(lease, terminal) : undefined;
-  const [shell] = terminal.state.shells.slice(-1);
+  const shell = recorded.shell ?? terminal.state.shells.at(-1);
   let output = '';
   let input = '';
   const program = begin((text) => {
@@ -126,7 +129,7 @@ export function* recordLine(
     const from = Date.now();
     return (result) => {
       if (wait.for === 'editing' || wait.for === 'editor') recorder?.recordEditor(from);
-      else if (recorded.isLocal && typeof result === 'string') {
+      else if (recorded.isLocal && !recorded.readsScript && typeof result === 'string') {
         if (input.length <= maxInputLength) input += result;
         if (recorder) recordLocalInput(recorder, '-', result);
       }

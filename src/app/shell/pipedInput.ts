@@ -1,11 +1,42 @@
 // Passes this process's standard input to a command on a simulated host when it does not run in the app's terminal.
-import { type ShellProgram, TextSource } from '#linux/shell/index.ts';
+import { type DriverWait, type Shell, type ShellProgram, TextSource } from '#linux/shell/index.ts';
+import type { SavedShell } from '#practice/terminal/index.ts';
 import { readStdinChunk } from '../system/stdio.ts';
 
+/** A command that a shell has read from the pipe. */
+export interface PipedCommand {
+  line: string;
+  shell: SavedShell;
+  /** It is 0 while the command runs, as it does if it has started the shell that reads the next one. */
+  status: number;
+}
+
+/** The further commands of a script are recorded together, which limits the size of its record. */
+const maxSeparateCommands = 200;
+
+/** Returns the command that is about to run, if the wait only announces one. */
+export const findAnnouncedCommand = (wait: DriverWait & { piped?: PipedCommand }): PipedCommand | undefined =>
+  wait.piped;
+
 export class PipedInput extends TextSource {
+  private commandCount = 0;
+
   /** The driver resumes the wait with the next chunk from `stdinChunks`. */
   override *read(): ShellProgram<string | undefined> {
     return (yield* super.read()) ?? ((yield { for: 'line' }) as string | undefined);
+  }
+
+  *runCommand(text: string, shell: Shell, program: ShellProgram<number>): ShellProgram<number> {
+    if (++this.commandCount > maxSeparateCommands) return yield* program;
+    const { machine, cwd, status: previousStatus } = shell;
+    const line = this.commandCount === maxSeparateCommands ? 'bash -s' : text.replace(/^([ \t]*(#.*)?\n)+/, '').trim();
+    const piped = { line, shell: { host: machine.hostname, user: machine.user, cwd }, status: 0 };
+    const announcement = { for: 'callback', run: () => undefined, piped } as const;
+    yield announcement;
+    const status = yield* program;
+    // A shell exits with the status of its previous command, which is no failure of `exit`.
+    if (!shell.ended || status !== previousStatus) piped.status = status;
+    return status;
   }
 }
 

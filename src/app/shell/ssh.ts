@@ -83,8 +83,9 @@ async function run(
     writeError(text);
   };
   const streams = { out: restrict(writeOut, isStdoutTerminal), err: restrict(collectError, isStderrTerminal) };
-  const input = command && scriptCommand.test(command.join(' ')) ? createScriptReader() : stdinChunks;
-  const status = await shell.script(line, streams, stdioWindow, recorded, input);
+  const readsScript = command !== undefined && scriptCommand.test(command.join(' '));
+  const input = readsScript ? createScriptReader() : stdinChunks;
+  const status = await shell.script(line, streams, stdioWindow, { ...recorded, readsScript }, input);
   if (command && status !== 0) writeError(explainPowerShellChanges(command, errors));
   return brokenPipeExitStatus() ?? status;
 }

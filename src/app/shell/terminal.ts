@@ -29,7 +29,7 @@ import { createLabCommand, type LabCommandHandler } from './labCommand.ts';
 import { LineInputBuffer } from './lineInputBuffer.ts';
 import { recordBackgroundJobs, type RecordedLine } from './lineRecorder.ts';
 import { writeHomeFile } from './homeFile.ts';
-import { recordLineInEachCluster } from './splitRecording.ts';
+import { recordLineAsSteps } from './splitRecording.ts';
 import type { CommandLineContext } from './waits.ts';
 
 /** A handle to a running command line. */
@@ -333,7 +333,7 @@ export class InteractiveShell {
     return this.driver.drive(
       (emit) =>
         this.terminal.thenReportSettings(
-          recordLineInEachCluster(this.lease, this.terminal, recorded, (show) =>
+          recordLineAsSteps(this.lease, this.terminal, recorded, (show) =>
             begin((write, text) => {
               show(text);
               emit(write, text);

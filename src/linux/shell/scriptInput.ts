@@ -30,7 +30,8 @@ export function* runScriptFromInput(shell: Shell, io: ShellIo): ShellProgram<num
       if (lines.length === 0) break;
     } else {
       const text = `${lines.join('\n')}\n`;
-      shell.status = yield* shell.guarded(padding + text, io);
+      const program = shell.guarded(padding + text, io);
+      shell.status = yield* io.input.runCommand?.(text, shell, program) ?? program;
       if (findSyntaxError(text)) break;
     }
     padding += '\n'.repeat(lines.length);

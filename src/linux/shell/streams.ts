@@ -1,6 +1,7 @@
 // The streams between commands: pipes, files and the terminal. Reads and writes are generators because both can block.
 import { spendWork, workCosts } from '#lib/sim/index.ts';
 import type { ShellProgram } from './program.ts';
+import type { Shell } from './types.ts';
 
 /** Thrown on a write to a pipe without a reader. Ends the program as SIGPIPE does. */
 export class BrokenPipe extends Error {}
@@ -21,6 +22,8 @@ export interface InputSource {
   isSilent?: boolean;
   /** The input is a regular file, so its size is known in advance. */
   isFile?: boolean;
+  /** Runs each command of a shell that reads its script from this input. */
+  runCommand?: ((text: string, shell: Shell, program: ShellProgram<number>) => ShellProgram<number>) | undefined;
 }
 
 /** A command's output stream. */

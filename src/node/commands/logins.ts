@@ -142,6 +142,7 @@ function withoutTerminal(call: CommandCall): CommandCall {
       unread: (text) => input.unread(text),
       close: () => input.close(),
       terminal: false,
+      runCommand: input.runCommand?.bind(input),
     },
     out: sink(call.out),
     err: sink(call.err),

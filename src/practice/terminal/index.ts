@@ -36,7 +36,7 @@ import { type HistoryExpansionResult, expandHistory } from './historyExpansion.t
 import { expandPrompt } from './prompt.ts';
 import { createCommandEnvironment, withHostPrograms } from './commandEnvironment.ts';
 import { withFileWatch, runWithFileWatch } from './hostFileWatcher.ts';
-import { LineObserver } from './lineObserver.ts';
+import { createErrorSink, LineObserver } from './lineObserver.ts';
 import { applyShellChanges, loginOf, returnHome } from './login.ts';
 import { newTerminal, type SavedShell, type TerminalState } from './savedState.ts';
 import { runInstantly } from './scripts/unattended.ts';
@@ -199,7 +199,9 @@ export class UserTerminal {
     if (text.trim() !== '' && !text.startsWith(' ')) this.typed.add(this.shell, text);
     const { shell } = this;
     const out = new CallbackSink(write, true);
-    const io: ShellIo = { input: new TerminalSource(), out, err: this.errorSink(write, true), more: new Map() };
+    const { effects } = this.machine;
+    const err = createErrorSink(write, () => effects, true);
+    const io: ShellIo = { input: new TerminalSource(), out, err, more: new Map() };
     // The requests of an earlier background job must not get this line's label.
     const label = this.hasBackground ? '' : text;
     const status = yield* this.observer.label(label, runWithFileWatch(this.cluster, shell.run(text, io)));
@@ -265,7 +267,10 @@ export class UserTerminal {
     write: { out(text: string): void; err(text: string): void },
     input: InputSource = new TextSource(),
   ): DriverProgram<number> {
-    const io: ShellIo = { input, out: new CallbackSink(write.out), err: this.errorSink(write.err), more: new Map() };
+    const { machine } = this;
+    // Each command of a piped script has a log of its own.
+    const err = createErrorSink(write.err, () => machine.effects);
+    const io: ShellIo = { input, out: new CallbackSink(write.out), err, more: new Map() };
     return yield* runWithFileWatch(this.cluster, this.shell.run(text, io));
   }
 
@@ -273,14 +278,6 @@ export class UserTerminal {
   complete(line: string): LineCompletions {
     const { cluster, connect } = this.surroundings;
     return completeLine(this.shell, line, createCompletionRunner(this.shell, cluster(), connect));
-  }
-
-  private errorSink(write: (text: string) => void, isTerminal = false): CallbackSink {
-    const { effects } = this.machine;
-    return new CallbackSink((text) => {
-      effects?.errorOutput.add(text);
-      write(text);
-    }, isTerminal);
   }
 
   private environment(): CommandEnvironment {

@@ -1,11 +1,22 @@
 // Attributes what happens on the hosts of a terminal to the command line that is running in it.
 import type { Transport } from '#kubernetes/client/index.ts';
 import type { EffectLog } from '#lib/effects.ts';
-import type { DriverProgram } from '#linux/shell/index.ts';
+import { CallbackSink, type DriverProgram } from '#linux/shell/index.ts';
 import { logRequest } from './requestEffects.ts';
 
 /** Live shows one line of the command that sent a request. */
 const maxCaptionLength = 160;
+
+/** Returns the standard error of a line, which also goes to its log. */
+export const createErrorSink = (
+  write: (text: string) => void,
+  getLog: () => EffectLog | undefined,
+  isTerminal = false,
+): CallbackSink =>
+  new CallbackSink((text) => {
+    getLog()?.errorOutput.add(text);
+    write(text);
+  }, isTerminal);
 
 export class LineObserver {
   /** Set only while the line computes, so that an editor or a completion during one of its waits does not count. */

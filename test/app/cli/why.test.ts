@@ -130,7 +130,7 @@ it('explains a notice in a script that was piped to ssh, although the script suc
   const { type } = openHome();
   type('cka-lab ssh node01', 'git status | cat\n');
   expect(type('cka-lab why')).toMatchInlineSnapshot(`
-    "This command failed: ssh node01
+    "This command failed: git status | cat
     Cause: This is a limit of the lab, which does not simulate git. Clone the repository on your computer, and
            copy it with "cka-lab scp -r".
     Where: the simulator
@@ -146,4 +146,23 @@ it('does not repeat an earlier script that has caused a fault, once that is repa
   expect(setPort(6443, 6444)).toContain('refused');
   expect(setPort(6444, 6443)).toContain('Ready');
   expect(type('cka-lab why')).toBe(healthy);
+});
+
+it('records each command of a piped script, and blames the one that made the mistake', () => {
+  const { type } = openHome();
+  type('cka-lab start ca-rbac-node-viewers');
+  const [role = '', binding = ''] = type('cka-lab solution --script').match(/^kubectl create cluster.*/gm) ?? [];
+  const lines = ['kubectl craete ns notes', role.replace(',watch', ''), 'ssh controlplane', binding, 'exit'];
+  type('cka-lab shell --simulated', `${lines.join('\n')}\n`);
+  const check = type('cka-lab check').replace(/\s+/g, ' ');
+  expect(/This comes from your `.*?`/.exec(check)?.[0]).toBe('This comes from your `kubectl create clusterrole`');
+  const rows = [...type('cka-lab review').matchAll(/^\d +\d:\d\d +(\S+) +(\S+(?: \S+){0,2}).*?(!)?$/gm)];
+  expect(rows.map((row) => row.slice(1).join(' ').trim())).toEqual([
+    'local ssh base',
+    'base kubectl craete ns !',
+    'base kubectl create clusterrole',
+    'base ssh controlplane',
+    'controlplane kubectl create clusterrolebinding',
+    'controlplane exit',
+  ]);
 });
