@@ -290,6 +290,13 @@ kubectl create configmap settings --from-literal=MODE=other`,
     `${toWeb('{from: [{podSelector: {}}]}')}\nkubectl run guest -n kube-public --image=busybox:1.37 -- sleep infinity`,
     run('kubectl exec guest -n kube-public -- wget -qO- -T 2 web.default:8080'),
   ],
+  'a wrong target port behind a policy that allows the right one': [
+    `${toWeb('{ports: [{port: 80}]}')}\n${patchService('"ports": [{"port": 8080, "targetPort": 8080}]')}`,
+    run(get('web:8080')),
+  ],
+  'an invalid copy of a valid manifest': [
+    onHost('controlplane', "cd /etc/kubernetes/manifests; sed 's/^spec:/spec/' etcd.yaml > etcd.yaml.bak"),
+  ],
   'a policy that allows only DNS': [
     policy('podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 53, protocol: UDP}]}]'),
     run(get('web:8080')),

@@ -160,9 +160,11 @@ export function explainEmptyDatabase(host: HostState, { cluster, client }: WhyCo
   if (!manifest || !container || directory === undefined) return undefined;
   const mounted = locateMountedFile(host, manifest.pod, container, directory);
   const used = mounted && 'path' in mounted ? mounted.path : undefined;
-  const others = Object.keys(host.files)
+  const unused = Object.keys(host.files)
     .flatMap((path) => /^(.*)\/member\/snap\/db$/.exec(path)?.[1] ?? [])
     .filter((path) => path !== used);
+  // If the flag names a directory that is not mounted, that is the one that was meant.
+  const others = !used && unused.includes(directory) ? [directory] : unused;
   if (others.length === 0) return undefined;
   const params = { directory, used: used ?? directory, others: others.join(', ') };
   return {

@@ -13,7 +13,9 @@ import { locateInUnit, locateKubeletSetting } from './locations.ts';
 import { explainRestart } from './units.ts';
 
 /** Lists the files in the kubelet's static Pod directory that it cannot load. */
-export function listInvalidManifests(host: HostState): { path: string; name: string; error: string }[] {
+export function listInvalidManifests(
+  host: HostState,
+): { path: string; name: string; podName: string; error: string }[] {
   const directory = manifestDirectory(host);
   return ((directory && listDirectory(host, directory)) || []).flatMap((file) => {
     const path = `${directory}/${file}`;
@@ -23,6 +25,7 @@ export function listInvalidManifests(host: HostState): { path: string; name: str
           {
             path,
             name: file.replace(/\.[^.]*$/, ''),
+            podName: readFile(host, path)?.match(/\bname: *["']?([\w.-]+)/)?.[1] ?? '',
             error: error.replace(/^.*?couldn't parse as pod\((.*)\), please check config file$/s, '$1'),
           },
         ]

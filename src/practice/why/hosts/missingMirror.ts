@@ -17,9 +17,7 @@ function explainManifests(host: HostState, name: string): Answer {
   const paths = Object.keys(host.files).filter(
     (path) => readFile(host, path)?.includes(name) && loadManifest(host, path)?.pod?.metadata.name === podName,
   );
-  const invalid = listInvalidManifests(host).find(
-    (each) => each.name === name || readFile(host, each.path)?.match(/\bname: *["']?([\w.-]+)/)?.[1] === name,
-  );
+  const invalid = listInvalidManifests(host).find((each) => each.name === name || each.podName === name);
   if (isLoaded || paths.includes(`${standardManifestDirectory}/${name}.yaml`))
     return { steps: [], next: { about: 'staticPod', host: host.name, name } };
   if (invalid) return { steps: [], next: { about: 'staticPod', host: host.name, name: invalid.name } };

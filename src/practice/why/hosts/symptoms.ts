@@ -1,6 +1,6 @@
 // Lists what is unhealthy on the hosts and in the control plane, from the lowest layer up.
-import { isMirror } from '#node/kubelet/staticPods.ts';
-import { findHostOfNode, nodeNameOf } from '#linux/host/index.ts';
+import { isMirror, staticPodsOf } from '#node/kubelet/staticPods.ts';
+import { findHostOfNode, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import type { Symptom, WhyContext } from '../types.ts';
 import { explainComponent, listControlPlaneHosts } from './components.ts';
 import { explainEmptyDatabase } from './etcd.ts';
@@ -12,12 +12,16 @@ import { explainMirrorPod, explainStaticPod } from './staticPod.ts';
 
 const leaders = ['kube-controller-manager', 'kube-scheduler'] as const;
 
+/** An invalid copy of a valid manifest does no harm. */
+const hasStaticPod = (host: HostState, name: string): boolean =>
+  staticPodsOf(host).some(({ pod }) => pod.metadata.name === `${name}-${nodeNameOf(host)}`);
+
 function listStaticPodSymptoms(context: WhyContext): Symptom[] {
   const controlPlane = listControlPlaneHosts(context);
   const expected = context.cluster.state.hosts.flatMap((host) => {
     const names = [
       ...(controlPlane.includes(host) ? ['kube-apiserver', ...leaders] : []),
-      ...listInvalidManifests(host).map(({ name }) => name),
+      ...listInvalidManifests(host).flatMap(({ name, podName }) => (hasStaticPod(host, podName) ? [] : name)),
       ...(controlPlane.includes(host) ? [] : listIgnoredManifests(host)),
     ];
     return names.map((name) => ({

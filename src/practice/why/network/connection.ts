@@ -132,17 +132,15 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
   const { ip, port } = flow.server ?? flow.asked;
   const client = question.pod ?? findPodAt(flow.client, context);
   const server = ip.startsWith('127.') ? client : findPodAt(ip, context);
-  if (flow.stoppedBy === 'Ingress' || flow.stoppedBy === 'Egress')
-    return explainPolicyDenial(
-      {
-        from: { ip: flow.client, pod: client },
-        to: { ip, pod: server },
-        port,
-        protocol: flow.protocol,
-        servicePort: flow.server ? flow.asked.port : findOnly(service?.spec.ports ?? [])?.port,
-      },
-      context,
-    );
+  if (flow.stoppedBy === 'Ingress' || flow.stoppedBy === 'Egress') {
+    // Allowing a port on which nothing listens would not help.
+    const isForwarded = service && server && flow.protocol === 'TCP' && podExists(server, context);
+    const closed = isForwarded ? explainClosedPort(server, port, service, context) : undefined;
+    if (closed?.cause?.text.key === 'network.targetPort') return closed;
+    const servicePort = flow.server ? flow.asked.port : findOnly(service?.spec.ports ?? [])?.port;
+    const peers = { from: { ip: flow.client, pod: client }, to: { ip, pod: server } };
+    return explainPolicyDenial({ ...peers, port, protocol: flow.protocol, servicePort }, context);
+  }
   if (isTlsRefused(flow))
     return {
       steps: [],
