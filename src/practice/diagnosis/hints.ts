@@ -98,7 +98,9 @@ export function listChainHints(
   words: Translations,
 ): HintSeries {
   const links = steps.filter(({ text }) => text !== cause?.text);
-  const say = ({ text }: Pick<Step, 'text'>): string => escapeText(formatSentence(text, words));
+  // A sentence can end with a quoted message, and another one follows it here.
+  const say = ({ text }: Pick<Step, 'text'>): string =>
+    escapeText(formatSentence(text, words).replace(/(?<![.?!]["']?)$/, '.'));
   const formatLink = ({ host, command }: HintLink, text: string): string =>
     joinParagraphs([
       words.format(host === base ? 'why.hints.link' : 'why.hints.linkOnHost', { text, host }).trim(),

@@ -1,6 +1,7 @@
 // In an incident, the diagnosis names the user's own harmful change, and never a fault that they have not touched.
 // @module-tag long
 import { expect, it } from 'vitest';
+import { readIncidentCatalog } from '#app/content/labs.ts';
 import { splitScript } from '#practice/diagnosis/scripts.ts';
 import { expectMasked } from '../../masks.ts';
 import { createIncident, createIncidentWith, prepareIncident } from '../labs/incidents/proof.ts';
@@ -53,6 +54,21 @@ it('says that a repair is only partial', () => {
   const [first = ''] = splitScript(lab.incident.faults[0]?.repair ?? '');
   const { diagnosis } = new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(`${first}\nsleep 60`);
   expectMasked(formatDiagnosis(diagnosis)).toMatchSnapshot();
+});
+
+it('says nothing about a complete repair of one of several faults', () => {
+  const lab = createIncident({ level: 3, seed: 9607 });
+  const [{ repair = '' } = {}] = lab.incident.faults;
+  expect(new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(`${repair}\nsleep 60`).text).toBe('');
+});
+
+it('finds the repair of every fault in the solution, as consecutive commands', () => {
+  const join = (script: string): string => splitScript(script.trim()).join('\n');
+  const missing = readIncidentCatalog().faults.filter(({ id }) => {
+    const { solution, incident } = createIncidentWith(id);
+    return incident.faults.some(({ repair }) => !join(solution).includes(join(repair)));
+  });
+  expect(missing.map(({ id }) => id)).toEqual([]);
 });
 
 it('says nothing about a harmless change of the faulty object', () => {

@@ -5,7 +5,7 @@ import { type Difference, isRestart, isSameSubject, pathOf } from '../compare/di
 import { listStateDifferences } from '../compare/index.ts';
 import { splitWords } from '../words.ts';
 import { baseNameOf } from '../files.ts';
-import { recordReference, type ScriptRun } from '../scripts.ts';
+import { recordReference, type ScriptRun, splitScript } from '../scripts.ts';
 import type { DiagnosedTask } from '../types.ts';
 
 export interface TouchedFault {
@@ -33,7 +33,10 @@ function touches(change: Difference, repair: Difference): boolean {
 }
 
 function findStatesAround({ steps }: ScriptRun, { repair }: PlannedFault): [ClusterState, ClusterState] | undefined {
-  const own = steps.filter(({ line, effects }) => effects && repair.includes(line));
+  const lines = splitScript(repair);
+  // Other parts of the solution can have some of the same lines, such as a wait.
+  const start = steps.findIndex((_, i) => lines.every((line, j) => steps[i + j]?.line.trim() === line.trim()));
+  const own = start < 0 ? [] : steps.slice(start, start + lines.length).filter(({ effects }) => effects);
   const [before, after] = [own[0]?.loadBefore(), own.at(-1)?.after];
   return before && after && [before, after];
 }
