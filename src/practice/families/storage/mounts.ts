@@ -135,7 +135,7 @@ function createMountChecks(spec: MountSpec): TaskCheck[] {
         app,
         mountPath,
         `${that} && m.subPath == "${subPath}" && !m.readOnly`,
-        'the volume that the task describes, writable,',
+        `${subPath && `the directory ${subPath} of `}the volume that the task describes, writable,`,
       ),
       i === 0 && expectNone(otherMounts, 'no other mounts'),
     ),
