@@ -166,10 +166,13 @@ export class ShellUser {
 
   private async editInVim(edit: (text: string) => string): Promise<void> {
     const [opened, edited] = [join(this.root, 'tmp', 'opened'), join(this.root, 'tmp', 'edited')];
-    rmSync(`${opened}.done`, { force: true });
     await this.waitUntil(() => this.screen.buffer.active.type === 'alternate');
-    this.child?.write(`:call writefile(getline(1, '$'), '${opened}') | call writefile([], '${opened}.done')\r`);
-    await this.waitUntil(() => existsSync(`${opened}.done`));
+    this.child?.write(`:call writefile(getline(1, '$'), '${opened}') | echo toupper('written')\r`);
+    // Vim's queries precede this output. A response that is sent after Vim has exited would go to the shell.
+    const { alternate } = this.screen.buffer;
+    const showsWord = (_: unknown, y: number): boolean =>
+      !!alternate.getLine(y)?.translateToString().includes('WRITTEN');
+    await this.waitUntil(() => Array.from({ length: alternate.length }).some(showsWord));
     writeFileSync(edited, edit(readFileSync(opened, 'utf8').replace(/^\n$/, '')));
     this.child?.write(`:silent %delete | call setline(1, readfile('${edited}')) | wq\r`);
     await this.waitUntil(() => this.screen.buffer.active.type === 'normal');
