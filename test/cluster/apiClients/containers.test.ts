@@ -123,6 +123,13 @@ it('metrics-server accepts the names that the API server has ever published', as
   expect(await run(available)).toBe('all checks passed\n');
 });
 
+it('the logs of a node can be listed after metrics-server was evicted from it', async () => {
+  const { run, open } = await createSession();
+  const node = await open(await run(`${system} get pods -l k8s-app=metrics-server -o jsonpath={..nodeName}`));
+  await node('systemctl stop kubelet; sleep 480');
+  expect(await node('ls /var/log/pods | grep -c metrics-server')).toBe('1\n');
+});
+
 it('etcd logs its lost peers and elections until it has a quorum again', async () => {
   const { run, open } = await createSession('ha');
   const peers = [await open('controlplane2'), await open('controlplane3')];

@@ -2,6 +2,7 @@
 import { formatGoDuration, parseGoDuration } from '#lib/go/duration.ts';
 import type { DeclaredFlags } from '#lib/settings/index.ts';
 import { resolveShellPath } from '#linux/shell/index.ts';
+import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import { readMetricsServerFlags } from '#kubernetes/client/metricsServerFlags.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import type { ProgramLogLine, ContainerStartContext } from '../program.ts';
@@ -27,10 +28,10 @@ function listNodes(start: ContainerStartContext, at: number): { name: string; ad
   const { env, file, api } = start;
   if (api?.error) return [];
   const network = start.network?.unseen ?? start.network;
-  const nodes =
-    createInClusterClient({ start, clock: at, textOf: file, network: () => network }, env, 'metrics-server')?.list(
-      'nodes',
-    ) ?? [];
+  const world = { start, clock: at, textOf: file, network: () => network };
+  const client = createInClusterClient(world, env, 'metrics-server');
+  // On a node whose kubelet is down, the program outlives the token of its evicted Pod.
+  const nodes = ignoreApiError('Unauthorized', () => ignoreApiError('Forbidden', () => client?.list('nodes'))) ?? [];
   return nodes.map(({ metadata, status }) => ({
     name: metadata.name,
     address: status?.addresses?.find((each: { type: string }) => each.type === 'InternalIP')?.address ?? metadata.name,
