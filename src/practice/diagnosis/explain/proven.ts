@@ -1,6 +1,7 @@
 // States the first mistake that a proven repair corrects, or else the next piece of work.
 import { printable } from '#lib/formats/printable.ts';
 import { groupBy } from '#lib/groupBy.ts';
+import { findOnlyHost } from '../blame/attempts.ts';
 import {
   type BlameContext,
   isMistake,
@@ -55,7 +56,15 @@ interface TracedEdit {
 
 /** The oldest mistake comes first, because later ones may follow from it. Remaining work is in the order of the checks. */
 function rankOf({ task, work }: BlameContext, { necessary, edit, origin, isRecreation }: TracedEdit): number[] {
-  const signs = [origin.kind !== 'misplaced', isRecreation || isRestart(edit), isAnswerFile(task, edit)];
+  // What a command has changed on its own host matters more than what it has left undone on another one.
+  const isElsewhere =
+    origin.kind === 'ineffective' && edit.host && (findOnlyHost(origin.step) ?? edit.host) !== edit.host;
+  const signs = [
+    isElsewhere === true,
+    origin.kind !== 'misplaced',
+    isRecreation || isRestart(edit),
+    isAnswerFile(task, edit),
+  ];
   return [
     origin.step && origin.kind !== 'reconfigured' ? work.steps.indexOf(origin.step) : work.steps.length,
     ...signs.map(Number),

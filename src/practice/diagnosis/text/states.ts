@@ -107,7 +107,10 @@ function describeField(view: DescribedState, difference: FieldDifference): Phras
   const { task, state } = view;
   const { path, reference } = difference;
   const [subject, document] = [nameSubject(view, difference), readDocument(state, difference)];
-  if (isCredentials(difference)) return phrase('state.credentials', { subject });
+  if (isCredentials(difference)) {
+    const isOld = deepEqual(valueAt(readDocument(task.start, difference), path), difference.mine);
+    return phrase(isOld ? 'state.oldContent' : 'state.credentials', { subject });
+  }
   const { kind, name } = parseObjectId(difference.subject);
   // The comparison leaves out what the cluster has allocated, but kubectl shows it.
   const stored = valueAt(objectsOf(state).get(difference.subject), path);
