@@ -87,12 +87,17 @@ checks:
       - that: size(value.filter(l, !l.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$")).distinct()) > 3
         expect: a line for each Warning event
         found: '"distinct lines: " + string(size(value.distinct()))'
+      # Events can share an object and a reason, so a line has no single creation time. The pattern has a group for each
+      # creation time, oldest first, which matches the lines of its Events in any order.
       - that: >-
-          value.filter(l, !l.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$")).map(l, events.filter(e, e.type == "Warning" &&
-          e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason == l)[0].metadata.creationTimestamp).isSorted()
+          [events.filter(e, e.type == "Warning")].all(warnings,
+          value.filter(l, !l.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$")).map(l, l + ";").join("").matches("^" +
+          warnings.map(e, e.metadata.creationTimestamp).distinct().sort()
+          .map(t, warnings.filter(e, e.metadata.creationTimestamp == t).map(e, e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason + ";"))
+          .map(lines, "(?:" + lines.distinct().join("|") + "){0," + string(size(lines)) + "}").join("") + "$"))
         expect: the Warning events sorted by creation time, oldest first
         main: true
-        found: 'value.filter(l, !l.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$")).all(l, events.exists(e, e.type == "Warning" && e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason == l)) ? "a newer event is listed before an older one" : "lines that match no Warning event"'
+        found: 'value.filter(l, !l.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$")).all(l, size(events.filter(e, e.type == "Warning" && e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason == l)) >= size(value.filter(m, m == l))) ? "a newer event is listed before an older one" : "lines that match no Warning event"'
   - id: count
     kind: file
     title: warn-count.txt contains the number of objects
