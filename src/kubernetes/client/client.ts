@@ -37,6 +37,13 @@ const errorFromPlainText = (code: number, text: string): ApiError =>
     ? noSuchPath()
     : createApiError(code, 'InternalError', text.trim().split('\n')[0] || `the server answered with status ${code}`);
 
+/** A real API server omits `apiVersion` and `kind` from the items of a built-in type's list. */
+function withItemKinds<List extends KubeList<Json>>(list: List): List {
+  if (!list.items?.[0] || list.items[0].kind) return list;
+  const type = { apiVersion: list.apiVersion, kind: list.kind.replace(/List$/, '') };
+  return { ...list, items: list.items.map((item) => ({ ...type, ...item })) };
+}
+
 export class ApiClient implements Client {
   /**
    * If `informer` is set, reads behave like a component's informer cache: they are list requests made with that
@@ -91,7 +98,8 @@ export class ApiClient implements Client {
     const query: Record<string, string> = {};
     if (labelSelector) query.labelSelector = labelSelector;
     if (fieldSelector) query.fieldSelector = fieldSelector;
-    return this.send('GET', this.path(resource, namespace), { query, credential: this.informer ?? this.credential });
+    const credential = this.informer ?? this.credential;
+    return withItemKinds(this.send('GET', this.path(resource, namespace), { query, credential }));
   }
 
   create<R extends string>(

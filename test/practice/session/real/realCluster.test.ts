@@ -1,6 +1,7 @@
 // Tests labs on a user's real cluster, represented by a second simulated one: object creation, refusals and cleanup.
 // @module-tag long
 import { beforeEach, describe, expect, it } from 'vitest';
+import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
@@ -132,9 +133,9 @@ beforeEach(() => {
           !request.path.includes('authentication')
         )
           written.push(`${request.method} ${request.path}`);
-        return (
-          refuse(request) ?? (there.transport as RealServer['transport']).request({ ...request, credential: admin })
-        );
+        const response =
+          refuse(request) ?? (there.transport as RealServer['transport']).request({ ...request, credential: admin });
+        return { ...response, body: toWireFormat(response.body) };
       },
     },
   };
@@ -202,6 +203,27 @@ describe('a lab from confirmation to cleanup', () => {
     expect(labs.isOpen).toBe(false);
   });
 
+  it('does not blame the user for what the cluster fills in', () => {
+    const objects = [{ resource: 'pods', namespace: 'shop' }];
+    open({
+      ...lab,
+      prepare: [
+        ...lab.prepare,
+        `kubectl run late -n shop --image=nginx:1.29 --overrides='{"spec": {"nodeSelector": {"disk": "ssd"}}}'`,
+      ],
+      checks: [
+        ...lab.checks.filter(({ id }) => id === 'role'),
+        { id: 'kept', kind: 'unchanged', title: 'The same Pods', weight: 80, objects },
+      ] as object[] as Lab['checks'],
+    });
+    labs.prepare(labs.plan('tills', server), server, report);
+    type('kubectl create clusterrole till-reader --verb=get --resource=pods');
+    type('kubectl label node node01 disk=ssd');
+    server.sleep(10_000);
+    expect(type('kubectl get pod late -n shop -o jsonpath={.spec.nodeName}')).toBe('node01');
+    expect(lines(session.check(labs.graded(server, report)))).toEqual(['20', '80']);
+  });
+
   it('is independent of a lab open on the simulated cluster', () => {
     labs.prepare(labs.plan('tills', server), server, report);
     const here = new Session(store);
@@ -254,7 +276,7 @@ describe('the setup waits', () => {
       return {
         code: 200,
         warnings: [],
-        body: { metadata: {}, items: [{ metadata: {}, involvedObject, reason: 'Pulling' }] },
+        body: { kind: 'EventList', metadata: {}, items: [{ metadata: {}, involvedObject, reason: 'Pulling' }] },
       };
     };
     expect(prepareWith('readinessProbe: {tcpSocket: {port: 81}}')).toBeGreaterThan(120);
