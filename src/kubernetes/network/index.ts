@@ -170,8 +170,10 @@ class ClusterNetworkClient implements NetworkClient {
     if (rule.endpoints.length === 0) return { found: { outcome: 'refused' }, stoppedBy: 'Service', rule };
     const isLocal = rule.clusterIP === ip ? rule.internalLocal : rule.externalLocal;
     const gate = this.gate(rule, ip, isLocal);
-    // For clients inside the cluster, a load balancer IP behaves like any other Service IP.
-    const all = isLocal && gate ? rule.endpoints.filter(({ node }) => node === gate.metadata.name) : rule.endpoints;
+    // `externalTrafficPolicy` does not restrict Pods, or the node at which the traffic enters.
+    const isFromInside = (this.own.pod && !this.own.pod.spec.hostNetwork) || gate?.metadata.name === this.node;
+    const isRestricted = isLocal && gate && (rule.clusterIP === ip || !isFromInside);
+    const all = isRestricted ? rule.endpoints.filter(({ node }) => node === gate.metadata.name) : rule.endpoints;
     const chosen = all[this.choice(rule, at, sequence, all.length)];
     if (!chosen) return { found: { outcome: 'timeout' }, stoppedBy: 'Service', rule };
     const route = {

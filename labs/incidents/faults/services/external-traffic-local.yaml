@@ -28,4 +28,5 @@ candidates:
     right: The default policy is Cluster.
 explanation: >-
   With `externalTrafficPolicy: Local`, a node forwards only to its own Pods. Clients connect to `controlplane`, which
-  runs none, so their traffic is dropped.
+  runs none, so their traffic is dropped. The policy does not apply to a request from that node itself, so test from
+  another host.
