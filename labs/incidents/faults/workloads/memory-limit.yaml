@@ -35,4 +35,5 @@ candidates:
     wrong: A container without a limit can use all memory of its node.
 explanation: >-
   The kernel kills the container as soon as it exceeds 2Mi, so the logs show no error. Raise the limit instead of
-  removing it.
+  removing it. On a real node, a limit this low can already kill the Pod's sandbox. The Pod then stays in
+  `ContainerCreating`, and its Events report `container init was OOM-killed`.

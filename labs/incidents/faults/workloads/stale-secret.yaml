@@ -11,7 +11,7 @@ inject:
     kubectl patch secret __BACK__-token -n __NS__ -p '{"stringData": {"token": "c04be6179a35"}}'
   - kubectl delete pods -n __NS__ -l app=__BACK__ --wait=false
 evidence:
-  run: for app in __FRONT__ __BACK__; do kubectl exec -n __NS__ deployment/$app -- printenv API_TOKEN; done
+  run: for app in __FRONT__ __BACK__; do kubectl exec -n __NS__ deployment/$app -c $app -- printenv API_TOKEN; done
   pattern: ^7f3a9c1e52d8\nc04be6179a35
 investigation: |
   # Compare the token in both tiers with the Secret
