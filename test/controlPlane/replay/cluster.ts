@@ -10,7 +10,7 @@ import { runProvisioner } from '../provisioner.ts';
 import { prepareHosts, restoreHosts } from './hosts.ts';
 import { controlPlaneNode, Nodes } from './nodes.ts';
 import type { ReplayOptions } from './options.ts';
-import { deleteNamespaces, listObjects, restoreObjects } from './reset.ts';
+import { deleteNamespaces, findLostNode, listObjects, restoreObjects } from './reset.ts';
 
 /** A task has left the cluster in a state from which it cannot be reset. */
 export class ClusterLostError extends Error {}
@@ -18,14 +18,22 @@ export class ClusterLostError extends Error {}
 const differentClusters = 'The node command and the kubeconfig reach different clusters.';
 const storageClasses = 'storageclasses.storage.k8s.io';
 
-async function readVersions(api: RealApi): Promise<PlaceholderValues> {
+async function readVersions(api: RealApi, nodes: Nodes): Promise<PlaceholderValues> {
   const images: string[] = (await api.list('pods', 'kube-system')).map(({ spec }) => spec.containers[0].image);
+  images.push(
+    await nodes.require(controlPlaneNode, `containerd config dump | grep -m 1 -o '/pause:[0-9.]*' | tr -d '\\n'`),
+  );
   const tagOf = (name: string): string =>
     images
       .find((image) => image.includes(`/${name}:`))
       ?.split(':')
       .at(-1) ?? '';
-  return { k8s_version: tagOf('kube-apiserver').slice(1), k8s_etcd: tagOf('etcd'), k8s_coredns: tagOf('coredns') };
+  return {
+    k8s_version: tagOf('kube-apiserver').slice(1),
+    k8s_etcd: tagOf('etcd'),
+    k8s_coredns: tagOf('coredns'),
+    k8s_pause: tagOf('pause'),
+  };
 }
 
 /** Throws unless the node command reaches the cluster of the kubeconfig. */
@@ -70,7 +78,7 @@ async function prepareCluster(api: RealApi, nodes: Nodes, tools: string | undefi
   const state = {
     identity: api.identity,
     nodeNames,
-    versions: await readVersions(api),
+    versions: await readVersions(api, nodes),
     objects: [...(await listObjects(api))],
   };
   await nodes.require(controlPlaneNode, `cat > ${initialStateFile}`, JSON.stringify(state));
@@ -118,7 +126,10 @@ export class DisposableCluster {
     if (changes.includes('etcd.yaml differ')) throw new ClusterLostError('The last task changed etcd.');
     // The old API server can still respond after its manifest was restored.
     if (changes.includes('kube-apiserver.yaml')) await sleep(20_000);
-    await restoreObjects(this.api, new Map(this.initial.objects), kept).catch((error) => {
+    const saved = new Map(this.initial.objects);
+    const lostNode = await findLostNode(this.api, saved);
+    if (lostNode) throw new ClusterLostError(`The last task deleted the Node ${lostNode}.`);
+    await restoreObjects(this.api, saved, kept).catch((error) => {
       throw new ClusterLostError(errorMessage(error));
     });
   }

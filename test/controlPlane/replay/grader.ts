@@ -1,5 +1,6 @@
 // Grades a replayed task with the code of `cka-lab check`. Its requests block, so each task has its own process.
 import { openRealServer } from '#app/remote/labs.ts';
+import type { ObjectSelection, RecordedHistory } from '#kubernetes/client/index.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import { listInOwnNamespaces } from '#practice/labs/checks/scope.ts';
@@ -23,6 +24,8 @@ export class RealGrader {
   private readonly world: RealClusterWorld;
   private lab: Lab;
   private before: LabSnapshot = { objects: {}, files: {} };
+  /** Stands in for the simulator's history, which some checks need. It has only the start and the end. */
+  private past: RecordedHistory | undefined;
 
   constructor(
     task: ReplayTask & { kubeconfig: string },
@@ -31,7 +34,17 @@ export class RealGrader {
     const server = openRealServer(task.kubeconfig);
     const own = estimateFootprint(task).namespaces.map((name) => ({ resource: 'namespaces', name }));
     this.world = realWorld(server, server.transport, () => own);
+    this.world.record = (watched) => {
+      this.past = { since: this.world.now, watched, begin: this.listVersions(watched), later: [] };
+    };
     this.lab = { ...task.lab, checks: selectRealClusterChecks(task.lab).graded };
+  }
+
+  private listVersions(watched: readonly ObjectSelection[]): RecordedHistory['begin'] {
+    const { client, now } = this.world;
+    return watched.flatMap(({ resource, namespace }) =>
+      client.list(resource, { namespace }).map((object) => ({ at: now, resource, object })),
+    );
   }
 
   settle(): void {
@@ -59,8 +72,9 @@ export class RealGrader {
 
   /** Returns a line for each failed check. */
   grade(readUserFile: (path: string) => string | undefined): string[] {
+    const past = this.past && { ...this.past, later: this.listVersions(this.past.watched) };
     // Every check gets its whole time, because the Pods of the task's namespaces are not all that it waits for.
-    const world = Object.create(this.world, { isMoving: { value: () => true } });
+    const world = Object.create(this.world, { isMoving: { value: () => true }, past: { value: past } });
     const { results } = gradeOnRealCluster(this.lab, world, this.before, readUserFile, () => {});
     this.log(`Graded checks: ${results.map(({ id }) => id).join(', ') || 'none'}`);
     return results.flatMap(({ id, findings: [first] }) =>

@@ -64,6 +64,18 @@ const isPod = (path: string): boolean => /^\/api\/v1\/namespaces\/[^/]+\/pods\//
 const isDefaultClass = ({ metadata }: KubeObject): string | undefined =>
   metadata.annotations?.['storageclass.kubernetes.io/is-default-class'];
 
+const hasLostDaemonSet = ({ metadata: { namespace, ownerReferences = [] } }: KubeObject, all: ObjectsByPath): boolean =>
+  ownerReferences.some(
+    ({ kind, name }) => kind === 'DaemonSet' && !all.has(`${pathOf('daemonsets.apps', namespace)}/${name}`),
+  );
+
+/** A deleted Node does not register again, and a recreated one cannot get its Pod CIDR back. */
+export async function findLostNode(api: RealApi, saved: ObjectsByPath): Promise<string | undefined> {
+  const nodes = await api.list('nodes').catch(() => undefined);
+  const isLost = ({ metadata: { uid } }: KubeObject) => nodes?.every(({ metadata }) => metadata.uid !== uid);
+  return [...saved].find(([path, object]) => isNode(path) && isLost(object))?.[1].metadata.name;
+}
+
 /** A controller can delete or change an object between the list and the write. */
 function ignoreRace(error: unknown): void {
   if (!(error instanceof StatusError && [404, 409].includes(error.code))) throw error;
@@ -90,7 +102,8 @@ async function restoreOnce(api: RealApi, saved: ObjectsByPath, kept: readonly st
     const owner = namespace ?? object.spec?.claimRef?.namespace;
     if (kept.some((name) => name === owner || path === `/api/v1/namespaces/${name}`)) continue;
     if (isPod(path) && namespace === 'kube-system' && ownerReferences) {
-      if (!isReady(object) || deletionTimestamp) pending.push(path);
+      if (deletionTimestamp || hasLostDaemonSet(object, current)) await change(path, deleteObject(api, path, object));
+      else if (!isReady(object)) pending.push(path);
     } else if (!original) await change(path, deleteObject(api, path, object));
     else if (
       !isDeepStrictEqual(selectIntent(object), selectIntent(original)) ||

@@ -27,7 +27,10 @@ function runWorker(request: TaskRequest): Promise<TaskOutcome> {
 
 export class ReplayScheduler {
   private readonly progress: ReplayProgress;
-  /** For each item, the ways in which it can run. Those that can share the cluster come first, because they are quick. */
+  /**
+   * For each item, the ways in which it can run. Those that can share the cluster come first, because they are quick, and
+   * then those that a run on a single node cannot take over.
+   */
   private readonly candidates: readonly Job[];
   /** These differed while others were running. */
   private readonly repeats: Job[] = [];
@@ -51,7 +54,7 @@ export class ReplayScheduler {
         if (nodeNames.length === 1 ? job.needsWorkers : job.task.lab.profile === 'solo') return [];
         return job.task.fault && !job.isExclusive ? lanes.map((lane) => createJob(item, lane)) : [job];
       })
-      .sort((a, b) => Number(a.isExclusive) - Number(b.isExclusive));
+      .sort((a, b) => Number(a.isExclusive) - Number(b.isExclusive) || Number(b.needsWorkers) - Number(a.needsWorkers));
   }
 
   /** Returns the exit status. */

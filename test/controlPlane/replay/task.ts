@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { ExpectedOutput } from '#practice/labs/incidents/types.ts';
 import { givenFilesOf, type Lab } from '#practice/labs/index.ts';
+import { candidateHome } from '#practice/runner/userFiles.ts';
 import { outlineScript } from '#practice/walkthrough/outline.ts';
 import { selectOutput } from '#practice/walkthrough/output.ts';
 import { sourceOf } from '#practice/walkthrough/syntax.ts';
@@ -44,8 +45,8 @@ function expectSolutionResult(lab: Lab, commands: readonly string[], patterns: r
   return (result) => {
     const [unmatched] = selectOutput(result.output, patterns).unmatched;
     if (unmatched) return `prints no line that matches /${unmatched}/ (${lastLineOf(result.output)})`;
-    if (result.status === 0 || !showsErrors) return expectSuccess(result);
-    if (patterns.length > 0) return undefined;
+    if (result.status === 0 || (showsErrors && patterns.length > 0)) return undefined;
+    // A command can also fail without an error message, as `systemctl status` does for a stopped unit.
     simulatedStatus ??= simulateCommands(lab, commands);
     return result.status === simulatedStatus ? undefined : expectSuccess(result);
   };
@@ -196,7 +197,10 @@ export class TaskReplay {
       for (const command of commands) {
         const source = `${sourceOf(command)}${command.isBackground ? ' &' : ''}`;
         sources.push(source);
-        await this.expect(source, expectSolutionResult(lab, sources, command.patterns));
+        // The patterns of an assignment describe the output that it captures.
+        const [, variable] = (command.patterns.length > 0 && /^(\w+)=\$\(.*\)$/s.exec(source)) || [];
+        const shown = variable ? `${source} && echo "$${variable}"` : source;
+        await this.expect(shown, expectSolutionResult(lab, sources, command.patterns));
       }
     }
   }
@@ -206,11 +210,19 @@ export class TaskReplay {
       await this.expectOutput(this.request.fault.request);
       return;
     }
-    const archive = await this.nodes.require(
-      controlPlaneNode,
-      `cd ${this.shell.home}; find . -type f -size -1000k -not -path './.*' -printf '%P\\0' -exec cat {} \\; -printf '\\0'`,
-    );
-    const files = new Map([...archive.matchAll(/([^\0]*)\0([^\0]*)\0/g)].map(([, name, text]) => [name, text]));
+    const { host } = this.request.lab;
+    const files = new Map([
+      ...(await this.readFiles(controlPlaneNode, this.shell.home)),
+      ...(host ? await this.readFiles(host, candidateHome) : []),
+    ]);
     for (const difference of this.grader.grade((path) => files.get(path.replace(/^\.\//, '')))) this.report(difference);
+  }
+
+  private async readFiles(node: string, directory: string): Promise<[name: string, text: string][]> {
+    const archive = await this.nodes.require(
+      node,
+      `cd ${directory}; find . -type f -size -1000k -not -path './.*' -printf '%P\\0' -exec cat {} \\; -printf '\\0'`,
+    );
+    return [...archive.matchAll(/([^\0]*)\0([^\0]*)\0/g)].map(([, name = '', text = '']) => [name, text]);
   }
 }
