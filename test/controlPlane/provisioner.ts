@@ -3,6 +3,8 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { localPathProvisionerName } from '#kubernetes/controllers/localpath/index.ts';
 import type { RealApi } from './api.ts';
 
+export const volumesDirectory = '/opt/local-path-provisioner';
+
 export const provisionedBy = 'pv.kubernetes.io/provisioned-by';
 export const requestedProvisioner = 'volume.kubernetes.io/storage-provisioner';
 const selectedNode = 'volume.kubernetes.io/selected-node';
@@ -31,7 +33,7 @@ export async function runProvisioner(api: RealApi): Promise<void> {
         storageClassName: spec.storageClassName,
         persistentVolumeReclaimPolicy: classes.find((each) => each.metadata.name === spec.storageClassName)
           ?.reclaimPolicy,
-        hostPath: { path: `/opt/local-path-provisioner/pvc-${uid}_${namespace}_${name}`, type: 'DirectoryOrCreate' },
+        hostPath: { path: `${volumesDirectory}/pvc-${uid}_${namespace}_${name}`, type: 'DirectoryOrCreate' },
         nodeAffinity: {
           required: {
             nodeSelectorTerms: [

@@ -53,7 +53,9 @@ export function estimateFootprint(task: ReplayTask): Footprint {
     claims: [...namespaces, ...shared, ...nodePorts],
     lastingClaims: ['default', ...shared],
     isExclusive: exclusivePattern.test(text) || task.lab.hostFiles !== undefined,
-    needsWorkers: task.lab.profile !== 'solo' && workersPattern.test(text),
+    needsWorkers:
+      task.lab.profile !== 'solo' &&
+      (workersPattern.test(text) || (!task.fault && /node0\d/.test(JSON.stringify(task.lab.checks)))),
   };
 }
 

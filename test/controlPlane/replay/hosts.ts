@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageDirectory } from '#app/content/packageFolder.ts';
+import { volumesDirectory } from '../provisioner.ts';
 import { controlPlaneNode, type Nodes } from './nodes.ts';
 
 const standInsDirectory = (): string => join(packageDirectory(), 'test/controlPlane/replay/standIns');
@@ -51,7 +52,10 @@ const configurationPaths = [
 
 const dataPaths = '/srv /mnt /data /opt /root /home /var/backups /etc/resolv.conf';
 
-/** Makes each path equal to its saved copy without replacing directories, which containers may have mounted. */
+/**
+ * Makes each path equal to its saved copy without replacing directories, which containers may have mounted. Provisioned
+ * volumes stay, because an application can outlive a task.
+ */
 const restoreFunction = `
 restore() {
   local path file changed=1
@@ -59,7 +63,7 @@ restore() {
     [ -e $path ] || [ -e ${savedDirectory}$path ] || continue
     diff -rq --no-dereference ${savedDirectory}$path $path 2>&1 && continue
     changed=0
-    find $path -depth 2> /dev/null | while read -r file; do
+    find $path -depth -not -path '${volumesDirectory}*' 2> /dev/null | while read -r file; do
       [ -e "${savedDirectory}$file" ] || [ -L "${savedDirectory}$file" ] || rm -rf "$file"
     done
     [ ! -e ${savedDirectory}$path ] || cp -aT --remove-destination ${savedDirectory}$path $path
