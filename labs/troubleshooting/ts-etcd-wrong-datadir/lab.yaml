@@ -78,4 +78,5 @@ checks:
 explanation: |
   If its data directory is empty, etcd initializes a new cluster without reporting an error. The API server then
   recreates only its built-in objects, and not those that kubeadm created. Any objects created in the empty cluster
-  are gone once you switch back.
+  are gone once you switch back. On a real cluster, `Forbidden` appears only after the API server has restarted. Until
+  then, kubectl prints `No resources found`.
