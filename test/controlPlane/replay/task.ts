@@ -138,7 +138,9 @@ export class TaskReplay {
   private async prepare(): Promise<void> {
     const { lab, fault } = this.request;
     const { home } = this.shell;
-    await this.writeFiles(`${home}.files`, { ...lab.files, 'application.yaml': lab.incident?.manifest ?? '' });
+    await this.writeFiles(`${home}.files`, { 'application.yaml': lab.incident?.manifest ?? '', ...lab.files });
+    for (const { file, host, path } of lab.hostFiles ?? [])
+      await this.nodes.require(host, `mkdir -p "$(dirname ${quote(path)})"; cat > ${quote(path)}`, lab.files[file]);
     await this.writeFiles(home, givenFilesOf(lab));
     await this.nodes.require(
       controlPlaneNode,
