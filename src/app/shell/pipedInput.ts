@@ -1,5 +1,5 @@
 // Passes this process's standard input to a command on a simulated host when it does not run in the app's terminal.
-import { type DriverWait, type Shell, type ShellProgram, TextSource } from '#linux/shell/index.ts';
+import { type DriverWait, type ReadingShell, type ShellProgram, TextSource } from '#linux/shell/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { readStdinChunk } from '../system/stdio.ts';
 
@@ -26,7 +26,7 @@ export class PipedInput extends TextSource {
     return (yield* super.read()) ?? ((yield { for: 'line' }) as string | undefined);
   }
 
-  *runCommand(text: string, shell: Shell, program: ShellProgram<number>): ShellProgram<number> {
+  *runCommand(text: string, shell: ReadingShell, program: ShellProgram<number>): ShellProgram<number> {
     if (++this.commandCount > maxSeparateCommands) return yield* program;
     const { machine, cwd, status: previousStatus } = shell;
     const line = this.commandCount === maxSeparateCommands ? 'bash -s' : text.replace(/^([ \t]*(#.*)?\n)+/, '').trim();

@@ -33,6 +33,7 @@ export {
   readLine,
   type OutputSink,
   type InputSource,
+  type ReadingShell,
   TerminalSource,
   TextSource,
   write,

@@ -1,13 +1,20 @@
 // The streams between commands: pipes, files and the terminal. Reads and writes are generators because both can block.
 import { spendWork, workCosts } from '#lib/sim/index.ts';
 import type { ShellProgram } from './program.ts';
-import type { Shell } from './types.ts';
 
 /** Thrown on a write to a pipe without a reader. Ends the program as SIGPIPE does. */
 export class BrokenPipe extends Error {}
 
 /** The exit status for a broken pipe: 128 + SIGPIPE. */
 export const sigpipe = 141;
+
+/** The state of a shell that reads its script from an input stream. */
+export interface ReadingShell {
+  readonly machine: { readonly hostname: string; readonly user: string };
+  readonly cwd: string;
+  readonly status: number;
+  readonly ended: boolean;
+}
 
 /** A command's input stream. */
 export interface InputSource {
@@ -23,7 +30,7 @@ export interface InputSource {
   /** The input is a regular file, so its size is known in advance. */
   isFile?: boolean;
   /** Runs each command of a shell that reads its script from this input. */
-  runCommand?: ((text: string, shell: Shell, program: ShellProgram<number>) => ShellProgram<number>) | undefined;
+  runCommand?: ((text: string, shell: ReadingShell, program: ShellProgram<number>) => ShellProgram<number>) | undefined;
 }
 
 /** A command's output stream. */
