@@ -61,6 +61,9 @@ checks:
       - that: 'host.processes.etcd.flags["key-file"] == "/etc/kubernetes/pki/etcd/server.key" && host.processes.etcd.flags["cert-file"] == "/etc/kubernetes/pki/etcd/server.crt" && host.processes.etcd.flags["trusted-ca-file"] == "/etc/kubernetes/pki/etcd/ca.crt"'
         expect: etcd running with its server certificate, key and CA from /etc/kubernetes/pki/etcd
         found: '"etcd" in host.processes ? ["cert-file", "key-file", "trusted-ca-file"].map(f, "--" + f + "=" + host.processes.etcd.flags[?f].orValue("(not set)")).join(" ") : "etcd is not running"'
+      - that: 'host.files[?"/etc/kubernetes/pki/ca.crt"].?certificates.orValue([]).exists(ca, ca.subject.CN == "kubernetes")'
+        expect: the cluster CA still in /etc/kubernetes/pki/ca.crt
+        found: '"/etc/kubernetes/pki/ca.crt" in host.files ? "the certificate of a different CA" : "the file does not exist"'
   - id: asked
     kind: host
     title: etcd requires client certificates
