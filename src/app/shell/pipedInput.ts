@@ -7,11 +7,11 @@ import { readStdinChunk } from '../system/stdio.ts';
 export interface PipedCommand {
   line: string;
   shell: SavedShell;
-  /** It is 0 while the command runs, as it does if it has started the shell that reads the next one. */
+  /** The exit status. It stays 0 for a command that is still running, such as a `sudo -i` that reads the next lines. */
   status: number;
 }
 
-/** The further commands of a script are recorded together, which limits the size of its record. */
+/** From this command on, the rest of a script is recorded as one step, which limits the size of its record. */
 const maxSeparateCommands = 200;
 
 /** Returns the command that is about to run, if the wait only announces one. */
@@ -34,7 +34,7 @@ export class PipedInput extends TextSource {
     const announcement = { for: 'callback', run: () => undefined, piped } as const;
     yield announcement;
     const status = yield* program;
-    // A shell exits with the status of its previous command, which is no failure of `exit`.
+    // A plain `exit` returns the status of the previous command, so it has not failed itself.
     if (!shell.ended || status !== previousStatus) piped.status = status;
     return status;
   }

@@ -29,7 +29,7 @@ const slipKinds: Readonly<Record<DrillMistake['kind'], SlipKind>> = {
   unwanted: 'changed',
 };
 
-/** The requirements say only that the right place is unchanged, and not where the work went. */
+/** Whether the user changed the wrong target. An unmet requirement cannot name it, because it reads only the right one. */
 export const isMisplacement = ({ kind, found, expected }: DrillMistake): boolean =>
   ['namespace', 'name', 'node', 'file'].includes(kind) && found !== undefined && expected !== undefined;
 

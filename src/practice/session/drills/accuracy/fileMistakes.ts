@@ -104,8 +104,8 @@ export function findFileMistake(task: DrillTask, step: AnswerStep, hasGained: bo
 }
 
 /**
- * The output of a query can be the beginning of the answer by chance, as it is without `-A`. If this line replaces it
- * instead of adding to it, the line that wrote it was no first half after all.
+ * A wrong query, such as one without `-A`, can write the beginning of the right answer, and so look like unfinished
+ * work. If `step` overwrites that output instead of appending to it, this returns the earlier query as a slip.
  */
 export function findReplacedAnswer(
   task: DrillTask,
