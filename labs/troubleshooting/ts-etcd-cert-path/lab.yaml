@@ -61,7 +61,7 @@ checks:
       - that: 'host.processes.etcd.flags["key-file"] == "/etc/kubernetes/pki/etcd/server.key" && host.processes.etcd.flags["cert-file"] == "/etc/kubernetes/pki/etcd/server.crt" && host.processes.etcd.flags["trusted-ca-file"] == "/etc/kubernetes/pki/etcd/ca.crt"'
         expect: etcd running with its server certificate, key and CA from /etc/kubernetes/pki/etcd
         found: '"etcd" in host.processes ? ["cert-file", "key-file", "trusted-ca-file"].map(f, "--" + f + "=" + host.processes.etcd.flags[?f].orValue("(not set)")).join(" ") : "etcd is not running"'
-      - that: 'host.files[?"/etc/kubernetes/pki/ca.crt"].?certificates.orValue([]).exists(ca, ca.subject.CN == "kubernetes")'
+      - that: 'host.files[?"/etc/kubernetes/pki/ca.crt"].?certificates.orValue([]).exists(ca, ca.isCA && ca in host.files[?"/etc/kubernetes/admin.conf"].?certificates.orValue([]))'
         expect: the cluster CA still in /etc/kubernetes/pki/ca.crt
         found: '"/etc/kubernetes/pki/ca.crt" in host.files ? "the certificate of a different CA" : "the file does not exist"'
   - id: asked
