@@ -42,7 +42,7 @@ checks:
     kind: converge
     title: The API server is available
     why: Without the API server, running Pods continue, but nothing can be changed and failed Pods are not replaced.
-    weight: 50
+    weight: 40
     resource: nodes
     name: controlplane
     within: 120
@@ -51,6 +51,19 @@ checks:
       - that: hasCondition(object, "Ready")
         expect: node controlplane is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
+  - id: kubectl
+    kind: host
+    title: kubectl works on controlplane
+    why: An API server that trusts another CA still runs, but rejects the administrator and every component.
+    weight: 10
+    host: controlplane
+    within: 120
+    run:
+      nodes: kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes
+    conditions:
+      - that: host.name == "controlplane" && nodes.status == 0
+        expect: the administrator can list the nodes
+        found: '"kubectl get nodes fails"'
   - id: rules
     kind: host
     title: Both admission rules are enforced
@@ -78,7 +91,7 @@ checks:
         expect: only the log line that reports why kube-apiserver exited
         found: 'size(value) == 1 ? value[0] : string(size(value)) + " lines"'
 exemptions:
-  - {proof: findings, scripts: [flag-removed.sh], reason: Naming the setting would give away the cause.}
+  - {proof: findings, scripts: [client-ca.sh, flag-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   kube-apiserver exits if `--enable-admission-plugins` names an unknown plugin. Removing the flag also lets it start,
   but neither `NodeRestriction` nor `DenyServiceExternalIPs` is enabled by default, so neither rule would be enforced.

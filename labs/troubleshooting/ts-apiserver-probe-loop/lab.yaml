@@ -39,7 +39,7 @@ checks:
     kind: converge
     title: kube-apiserver runs for ten minutes without a restart
     why: Each restart aborts the requests in progress and forces every component to reconnect.
-    weight: 60
+    weight: 50
     resource: pods
     namespace: kube-system
     name: kube-apiserver-controlplane
@@ -92,6 +92,22 @@ checks:
           [host.files["/etc/kubernetes/manifests/kube-apiserver.yaml"].yaml.spec.containers[0]].map(c,
           ["livenessProbe", "readinessProbe", "startupProbe"].map(name, name + (name in c ?
           c[name].filter(k, k.endsWith("Seconds") || k == "failureThreshold").map(k, " " + k + "=" + string(c[name][k])).join("") : " removed")))[0]
+  - id: kubectl
+    kind: host
+    title: kubectl works on controlplane
+    why: An API server that trusts another CA still runs, but rejects the administrator and every component.
+    weight: 10
+    host: controlplane
+    kept: true
+    within: 120
+    run:
+      nodes: kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes
+    conditions:
+      - that: host.name == "controlplane" && nodes.status == 0
+        expect: the administrator can list the nodes
+        found: '"kubectl get nodes fails"'
+exemptions:
+  - {proof: findings, scripts: [client-ca.sh], reason: The check sees only that kubectl is rejected and not why.}
 explanation: |
   The kubelet kills a container after its liveness probe fails `failureThreshold` times in a row, even if the process
   is healthy. The delay before each restart doubles up to five minutes, which is why the outages got longer. Removing
