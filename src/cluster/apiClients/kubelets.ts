@@ -1,6 +1,4 @@
 // Connects the kubelets to the API server with the kubeconfig and the client certificate that each loaded at startup.
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import type { ApiServer } from '#kubernetes/apiserver/index.ts';
 import { ApiClient } from '#kubernetes/client/index.ts';
 import { credentialFromKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import { tryOr } from '#lib/errors.ts';
@@ -40,23 +38,13 @@ function describeClient(host: HostState, client: KubeletClient, now: Instant): A
   };
 }
 
-/** Returns the error of an attempt to create the Node, which admission may refuse although it is authorized. */
+/** A kubelet that may not create its Node tries to get it, and reports the error of that request. */
 function findRegistrationError(
-  { host, access, credential }: ApiClientConfig,
-  { layer, cause }: ApiConnectionError,
-  server: ApiServer,
+  { access }: ApiClientConfig,
+  { layer, cause, requests }: ApiConnectionError,
 ): string | undefined {
-  if (layer === 'authentication') return cause;
-  if (layer !== 'authorization') return `Post "${access?.server}/api/v1/nodes": ${cause}`;
-  const body = { apiVersion: 'v1', kind: 'Node', metadata: { name: nodeNameOf(host) } };
-  const response = server.request({
-    method: 'POST',
-    path: '/api/v1/nodes',
-    query: { dryRun: 'All' },
-    credential,
-    body,
-  });
-  return response.code === 403 ? new ApiError(response.body).message : undefined;
+  if (layer === 'authorization') return requests.nodes;
+  return layer === 'authentication' ? cause : `Post "${access?.server}/api/v1/nodes": ${cause}`;
 }
 
 /** Hosts that an older version saved have no client, so it is loaded from the current files. */
@@ -88,7 +76,7 @@ export function syncKubeletClient(host: HostState, { state, server, components, 
   }
   const isRegistering = error.requests.leases !== undefined && host.registeredStart !== host.units.kubelet?.since;
   const isKnown = client.isChecked && before?.cause === error.cause;
-  const registration = isKnown ? before.registration : isRegistering && findRegistrationError(config, error, server);
+  const registration = isKnown ? before.registration : isRegistering && findRegistrationError(config, error);
   // The last heartbeats can be written only while an API server is serving.
   const isRecorded = before?.isRecorded ?? isServing(hosts);
   host.apiError = { ...error, ...(isRecorded ? { isRecorded } : {}), ...(registration ? { registration } : {}) };

@@ -23,7 +23,7 @@ export interface HostKubeletState {
   kubeletClient?: KubeletClient;
   /**
    * Set while the kubelet cannot use the API server. `isRecorded` means that its last heartbeats have been written to
-   * its Lease, and `registration` is the response to its attempts to create its Node.
+   * its Lease, and `registration` is the error of its attempts to register its Node.
    */
   apiError?: ApiConnectionError & { isRecorded?: true; registration?: string };
   /** What older versions stored instead of `apiError`. `lostServer` is the address that the kubelet read at startup. */

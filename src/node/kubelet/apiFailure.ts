@@ -10,7 +10,7 @@ const statusUpdateIntervalMs = 10_000;
 
 export function logApiFailure(host: HostState, now: Instant): void {
   if (!host.apiError) return;
-  const { requests, registration } = host.apiError;
+  const { layer, requests, registration } = host.apiError;
   const { nodes, leases, certificatesigningrequests } = requests;
   const node = nodeNameOf(host);
   const log = (every: number, source: string, message: string, values: Record<string, string>): void =>
@@ -24,12 +24,13 @@ export function logApiFailure(host: HostState, now: Instant): void {
         err: `cannot create certificate signing request: ${certificatesigningrequests}`,
       },
     );
-  if (registration)
-    log(backoffMs.registration, 'kubelet_node_status.go:106', 'Unable to register node with API server', {
+  if (registration) {
+    const [line, detail] = layer === 'authorization' ? [113, ', error getting existing node'] : [106, ''];
+    log(backoffMs.registration, `kubelet_node_status.go:${line}`, `Unable to register node with API server${detail}`, {
       err: registration,
       node,
     });
-  else if (nodes)
+  } else if (nodes)
     log(statusUpdateIntervalMs, 'kubelet_node_status.go:548', 'Error updating node status, will retry', {
       err: `error getting node "${node}": ${nodes}`,
     });

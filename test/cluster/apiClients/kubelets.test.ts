@@ -34,7 +34,7 @@ it('checks the address, TLS, authentication and authorization in that order', as
   `);
   expect(await on(`cat good.pem > ${certificate}; ${restart}`)).toMatchInlineSnapshot(`
     " "Failed to ensure lease exists, will retry" err="leases.coordination.k8s.io \\"worker1\\" is forbidden: User \\"system:node:node01\\" cannot get resource \\"leases\\" in API group \\"coordination.k8s.io\\" in the namespace \\"kube-node-lease\\": can only access node lease with the same name as the requesting node" interval="7s"
-     "Unable to register node with API server" err="nodes \\"worker1\\" is forbidden: node \\"node01\\" is not allowed to modify node \\"worker1\\"" node="worker1"
+     "Unable to register node with API server, error getting existing node" err="nodes \\"worker1\\" is forbidden: User \\"system:node:node01\\" cannot get resource \\"nodes\\" in API group \\"\\" at the cluster scope: node 'node01' cannot read 'worker1', only its own Node object" node="worker1"
     "
   `);
   expect(await run(nodeStatuses)).toBe('Ready NotReady Ready\n');

@@ -240,4 +240,17 @@ describe('an authorization denial reports', () => {
     expect(it.said('GET', secret, undefined, node)).toBe('200');
     expect(it.said('GET', '/api/v1/namespaces/default/secrets', undefined, node)).toMatch(/No Object name found$/);
   });
+
+  test('that a kubelet may read only its own Node', () => {
+    const it = new ApiServerFixture();
+    const node = as('system:node:node01', ['system:nodes']);
+    it.post('/api/v1/nodes', { apiVersion: 'v1', kind: 'Node', metadata: { name: 'node01' } });
+    const refused = (verb: string) =>
+      `is forbidden: User "system:node:node01" cannot ${verb} resource "nodes" in API group "" at the cluster scope: node 'node01' cannot read`;
+    expect(['/node01', '/node02', ''].map((name) => it.said('GET', `/api/v1/nodes${name}`, undefined, node))).toEqual([
+      '200',
+      `403 nodes "node02" ${refused('get')} 'node02', only its own Node object`,
+      `403 nodes ${refused('list')} all nodes, only its own Node object`,
+    ]);
+  });
 });

@@ -13,7 +13,7 @@ inject:
       systemctl restart kubelet
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
-  pattern: is not allowed to modify node
+  pattern: only its own Node object
 investigation: |
   # Read the Ready condition
   # `Unknown` means that the kubelet no longer reports to the API server.
@@ -28,7 +28,7 @@ investigation: |
   # Read the kubelet's journal
   # It registers under another name than the one in its certificate.
   ssh __NODE__ sudo journalctl -u kubelet -n 10 --no-pager
-  #> is not allowed to modify node
+  #> (node '\S+' cannot read 'worker-b', only its own Node object)
 
   # Find the file that sets it
   # `systemctl cat kubelet` lists the files from which the kubelet gets its flags.
@@ -45,5 +45,5 @@ candidates:
   delete-line:
     right: The line has no other argument.
 explanation: >-
-  The kubelet tries to register as `worker-b`, but its certificate identifies it as `__NODE__`, and a kubelet may change
+  The kubelet tries to register as `worker-b`, but its certificate identifies it as `__NODE__`, and a kubelet may access
   only its own Node. The flag is in `/etc/default/kubelet`.

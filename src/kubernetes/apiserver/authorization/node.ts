@@ -92,18 +92,20 @@ const podReferencesByResource: Readonly<
 };
 
 /**
- * Returns the reason to deny a read of an object that no Pod on the node references, or undefined if the read is not
- * restricted.
+ * Returns the reason to deny a read of another Node, or of an object that no Pod on the node references. Returns
+ * undefined if the read is not restricted.
  */
 function checkNodeRelationship(
   { user, resource, namespace, name, subresource }: AuthorizationAttributes,
   objects: AuthorizerObjectLister,
 ): string | undefined {
+  const node = user.name.slice(nodePrefix.length);
+  if (resource === 'nodes' && name !== node)
+    return `node '${node}' cannot read ${name ? `'${name}'` : 'all nodes'}, only its own Node object`;
   const names = podReferencesByResource[resource];
   if (!names) return undefined;
   if (subresource) return 'cannot read subresource';
   if (!name) return 'No Object name found';
-  const node = user.name.slice(nodePrefix.length);
   return objects('pods', namespace).some((pod) => pod.spec.nodeName === node && names(pod, objects).includes(name))
     ? undefined
     : `no relationship found between node '${node}' and this object`;
