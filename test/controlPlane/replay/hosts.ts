@@ -34,6 +34,10 @@ printf 'StrictHostKeyChecking no\\nLogLevel ERROR\\n' > config
 chown -R candidate: /home/candidate
 echo 'runtime-endpoint: unix:///run/containerd/containerd.sock' > /etc/crictl.yaml
 [ -f /etc/sysctl.d/k8s.conf ] || echo 'net.ipv4.ip_forward = 1' > /etc/sysctl.d/k8s.conf
+# If the node is a container, "sysctl --system" would fail on the keys that are read-only.
+for file in /usr/lib/sysctl.d/*.conf; do sysctl -qp $file 2> /dev/null || rm -f $file; done
+# The file in which systemd-resolved lists its upstream servers.
+[ -e /run/systemd/resolve/resolv.conf ] || install -D -m 644 /etc/resolv.conf /run/systemd/resolve/resolv.conf
 ${installKubeletUnit}`;
 
 /** What the kubelet and containerd read when they start. */
