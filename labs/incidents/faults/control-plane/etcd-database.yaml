@@ -14,8 +14,8 @@ inject:
       echo 0000 > /var/lib/etcd/member/snap/db
       crictl stop $(crictl ps -q --name etcd)
 evidence:
-  run: ssh controlplane 'sudo crictl logs --tail=5 $(sudo crictl ps -aq --name etcd | head -n 1)'
-  pattern: failed to open database
+  run: ssh controlplane 'sudo crictl logs $(sudo crictl ps -aq --name etcd | head -n 1) 2>&1 | grep panic'
+  pattern: open database
 investigation: |
   # List the containers of the control plane
   # Both have exited. Start with etcd, because the API server depends on it.
@@ -24,8 +24,9 @@ investigation: |
 
   # Read the log of etcd
   # The inner command prints the ID of its newest container. You can also copy the ID from the list.
-  ssh controlplane 'sudo crictl logs --tail=10 $(sudo crictl ps -aq --name etcd | head -1)' 2>&1
-  #> failed to open database
+  # On a real cluster, a long stack trace follows a panic, so search the log instead of reading its end.
+  ssh controlplane 'sudo crictl logs $(sudo crictl ps -aq --name etcd | head -1) 2>&1 | grep panic'
+  #> ^panic: .*open database
 
   # Look for a snapshot
   # The database is damaged, so it must be restored.
