@@ -24,8 +24,7 @@ export function prepareDrill(lab: Lab, initialState: ClusterState): PreparedLabC
   return prepareLabCluster(lab, initialState);
 }
 
-function prepareGradedDrill(lab: Lab, initialState: ClusterState): Omit<PreparedStart, 'origin' | 'aging'> {
-  const { state, before } = prepareDrill(lab, initialState);
+function gradeDrillStart(lab: Lab, { state, before }: PreparedLabCluster): Omit<PreparedStart, 'origin' | 'aging'> {
   const score = scoreLab(lab, new Cluster(state, false), before, () => undefined);
   return { state, before, unmet: listUnmetRequirements(lab.checks, score) };
 }
@@ -43,25 +42,25 @@ export function runStartSetup(store: SessionStore, { lab, isDrill, exam }: Start
   const created = store.createCluster(profile, release);
   const state = exam ? withTaskHosts(created, exam, exam.task) : created;
   const [origin, { pki }] = [originOf(state), state];
-  const prepared = isDrill ? prepareGradedDrill(lab, state) : prepareLabCluster(lab, state);
+  const prepared = isDrill ? gradeDrillStart(lab, prepareDrill(lab, state)) : prepareLabCluster(lab, state);
   // Third-party scripts can store the time in any form, and an incident's baselines are those of an earlier state.
   const canShift = !lab.source && !lab.steps && !incident && prepared.state.pki === pki;
   return { ...prepared, origin, aging: canShift ? 'shift' : 'none' };
 }
 
-/** Baselines contain hashes, which cannot be shifted. */
-function withCurrentBaselines(lab: Lab, start: PreparedStart): PreparedStart {
-  const { isShifted, state, before } = start;
-  if (!isShifted || !before.baselines) return start;
-  const baselines = runCancelable(() => captureBaselines(lab, createLabWorld(new Cluster(state, false))));
-  return { ...start, before: { ...before, baselines } };
+/** Recomputes what cannot be shifted: baselines contain hashes, and a drill's findings can quote an expiration date. */
+function refreshShiftedStart(lab: Lab, start: PreparedStart): PreparedStart {
+  const { state, unmet } = start;
+  const baselines = start.before.baselines && captureBaselines(lab, createLabWorld(new Cluster(state, false)));
+  const before = { ...start.before, ...(baselines && { baselines }) };
+  return { ...start, before, ...(unmet && gradeDrillStart(lab, { state, before })) };
 }
 
 /** Returns a state that the caller may mutate. Only the cache changes, so this can be canceled. */
 export function loadOrPrepareStart(store: SessionStore, requested: StartInput): PreparedStart {
   const input = { ...requested, lab: withoutAnswerFiles(requested.lab) };
   const cached = store.starts?.load(input);
-  if (cached) return withCurrentBaselines(input.lab, cached);
+  if (cached) return cached.isShifted ? runCancelable(() => refreshShiftedStart(input.lab, cached)) : cached;
   const start = runStartSetup(store, input);
   store.starts?.save(input, start);
   return start;
