@@ -40,4 +40,5 @@ repair: |
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
 explanation: >-
-  The kubelet exits because `systemReserved` is 256Gi instead of 256Mi, which is more than the node's capacity.
+  The kubelet exits because `systemReserved` is 256Gi instead of 256Mi, which is more than the node's capacity. On a real
+  cluster, the node can stay Ready, because the kubelet renews its Lease each time before it exits.
