@@ -36,6 +36,8 @@ echo 'runtime-endpoint: unix:///run/containerd/containerd.sock' > /etc/crictl.ya
 [ -f /etc/sysctl.d/k8s.conf ] || echo 'net.ipv4.ip_forward = 1' > /etc/sysctl.d/k8s.conf
 # If the node is a container, "sysctl --system" would fail on the keys that are read-only.
 for file in /usr/lib/sysctl.d/*.conf; do sysctl -qp $file 2> /dev/null || rm -f $file; done
+# Debian installs runc in /usr/sbin, and only links to it from /usr/bin.
+[ ! -L /usr/bin/runc ] || mv "$(readlink -f /usr/bin/runc)" /usr/bin/runc
 # The file in which systemd-resolved lists its upstream servers.
 [ -e /run/systemd/resolve/resolv.conf ] || install -D -m 644 /etc/resolv.conf /run/systemd/resolve/resolv.conf
 ${installKubeletUnit}`;
