@@ -30,4 +30,5 @@ repair: |
   kubectl set selector service kube-dns -n kube-system k8s-app=kube-dns
 explanation: >-
   The CoreDNS Pods are healthy, but they are labeled `k8s-app=kube-dns` for historical reasons, so the Service has no
-  endpoints.
+  endpoints. On a real cluster, a program that keeps its UDP socket open, as nginx does, can still reach CoreDNS until
+  it restarts.

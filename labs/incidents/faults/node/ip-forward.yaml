@@ -12,7 +12,7 @@ inject:
       sed -i 's/ip_forward = 1/ip_forward = 0/' /etc/sysctl.d/k8s.conf
       sysctl --system
 evidence:
-  run: ssh __NODE__ sysctl net.ipv4.ip_forward
+  run: ssh __NODE__ sudo sysctl net.ipv4.ip_forward
   pattern: '= 0'
 investigation: |
   # Call a Pod on another node by its IP address
@@ -25,7 +25,7 @@ investigation: |
 
   # Check that the node forwards packets
   # Traffic between a Pod and another node is routed through the host.
-  ssh __NODE__ sysctl net.ipv4.ip_forward
+  ssh __NODE__ sudo sysctl net.ipv4.ip_forward
   ssh __NODE__ grep -r ip_forward /etc/sysctl.d
 repair: |
   # Enable forwarding in the file, and load it
@@ -40,4 +40,5 @@ temporary:
   - ssh __NODE__ sudo sysctl -w net.ipv4.ip_forward=1
 explanation: >-
   A node routes the traffic of its Pods, so without forwarding they cannot reach other nodes. `sysctl -w` lasts only
-  until the next boot, so correct the file in `/etc/sysctl.d`.
+  until the next boot, so correct the file in `/etc/sysctl.d`. On a real cluster, the CNI plugin `bridge` turns
+  forwarding on again whenever a Pod starts, which can hide this fault.
