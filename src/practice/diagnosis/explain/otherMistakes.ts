@@ -28,13 +28,18 @@ function areSeparateValues(a: Mistake, b: Mistake): boolean {
   return !first.includes(second) && !second.includes(first) && !isOneEntry;
 }
 
-/** A command can fail because of an object, a file or a host that an earlier one has left in another state. */
-function mayDependOn({ effects, line }: WorkStep, { edit, origin }: Mistake): boolean {
+/** Undefined if the step has no record of the files that it read. */
+function readsOutput({ effects }: WorkStep, { origin }: Mistake): boolean | undefined {
   const written = origin.step?.effects?.filesWritten.map(({ path }) => path) ?? [];
-  const readsOutput = effects?.filesRead.some(({ path }) => written.includes(path)) ?? true;
+  return effects?.filesRead.some(({ path }) => written.includes(path));
+}
+
+/** A command can fail because of an object, a file or a host that an earlier one has left in another state. */
+function mayDependOn(step: WorkStep, earlier: Mistake): boolean {
+  const { edit } = earlier;
   const { kind, name } = parseObjectId(edit.subject);
   const isFoundation = edit.host !== undefined || /^(Namespace|CustomResourceDefinition)$/.test(kind);
-  return readsOutput || isFoundation || hasValue(line, name);
+  return (readsOutput(step, earlier) ?? true) || isFoundation || hasValue(step.line, name);
 }
 
 function isIndependent({ task }: BlameContext, earlier: Mistake, later: Mistake): boolean {
@@ -43,6 +48,8 @@ function isIndependent({ task }: BlameContext, earlier: Mistake, later: Mistake)
   if (step === earlier.origin.step) return areSeparateValues(earlier, later);
   // An answer reports a state, and a value that was not typed may have been copied from the earlier mistake.
   if (isAnswerFile(task, later.edit) && !isAnswerFile(task, earlier.edit)) return false;
+  // A file that is generated from the output of a failed command has values that nobody typed.
+  if (earlier.origin.kind === 'failed' && readsOutput(step, earlier)) return false;
   if (kind === 'failed')
     return isAnswerFile(task, earlier.edit) ? !isSameSubject(earlier.edit, later.edit) : !mayDependOn(step, earlier);
   return findTypedValue(later) !== undefined || isAnswerFile(task, later.edit) || !mayDependOn(step, earlier);
