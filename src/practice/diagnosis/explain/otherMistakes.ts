@@ -34,11 +34,14 @@ function readsOutput({ effects }: WorkStep, { origin }: Mistake): boolean | unde
   return effects?.filesRead.some(({ path }) => written.includes(path));
 }
 
+const isPrerequisite = ({ subject }: Difference): boolean =>
+  /^(Namespace|CustomResourceDefinition)$/.test(parseObjectId(subject).kind);
+
 /** A command can fail because of an object, a file or a host that an earlier one has left in another state. */
 function mayDependOn(step: WorkStep, earlier: Mistake): boolean {
   const { edit } = earlier;
-  const { kind, name } = parseObjectId(edit.subject);
-  const isFoundation = edit.host !== undefined || /^(Namespace|CustomResourceDefinition)$/.test(kind);
+  const { name } = parseObjectId(edit.subject);
+  const isFoundation = edit.host !== undefined || isPrerequisite(edit);
   return (readsOutput(step, earlier) ?? true) || isFoundation || hasValue(step.line, name);
 }
 
@@ -62,8 +65,11 @@ export function countOtherMistakes(
   origin: Origin,
 ): number {
   const counted: Mistake[] = first ? [{ edit: first.edit, origin }] : [];
+  // Leaving out a prerequisite is not a mistake, but it makes later commands fail.
+  const lacksPrerequisite = rest.some((each) => isPrerequisite(each.edit) && !isMistake(each.origin));
   for (const later of rest)
     if (
+      !(lacksPrerequisite && later.origin.kind === 'failed') &&
       isMistake(later.origin) &&
       !isRestart(later.edit) &&
       counted.every((each) => isIndependent(context, each, later))
