@@ -39,7 +39,7 @@ prepare:
     ssh __NODE__ 'cd /var/lib/kubelet/pki; export KUBECONFIG=/etc/kubernetes/kubelet.conf;
     openssl req -new -newkey rsa:2048 -nodes -keyout key -subj /O=system:nodes/CN=system:node:__NODE__ -out request 2> /dev/null;
     printf "{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: short}, spec: {request: %s, signerName: kubernetes.io/kube-apiserver-client-kubelet, expirationSeconds: 600, usages: [digital signature, client auth]}}" $(base64 -w0 request) | kubectl create -f -;
-    sleep 5; kubectl get csr short -o jsonpath={.status.certificate} | base64 -d | cat - key > kubelet-client-current.pem; rm key request; systemctl stop kubelet'
+    sleep 5; kubectl get csr short -o jsonpath={.status.certificate} | base64 -d | cat - key > pair; cat pair > kubelet-client-current.pem; rm key request pair; systemctl stop kubelet'
   - kubectl delete csr short
   - sleep 1200
   - ssh __NODE__ systemctl start kubelet
