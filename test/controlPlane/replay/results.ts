@@ -13,12 +13,6 @@ export interface ReplayResult {
 
 export const resultsFile = 'test/controlPlane/replay/results.txt';
 
-/** The reason of an item that can run, but has not. */
-const pendingReason = 'the replay ran out of time before this item';
-
-export const isImpossible = (result: ReplayResult | undefined): boolean =>
-  result?.verdict === 'not run' && result.reason !== pendingReason;
-
 export function readResults(file: string): Map<string, ReplayResult> {
   const lines = readFileSync(file, 'utf8').split(/\r?\n/).filter(Boolean);
   return new Map(

@@ -3,12 +3,12 @@ import { errorMessage } from '#lib/errors.ts';
 import { ClusterLostError, DisposableCluster } from './cluster.ts';
 import { listReplayItems, type ReplayItem } from './items.ts';
 import { parseReplayOptions, type ReplayOptions, usage } from './options.ts';
-import { isImpossible, readResults } from './results.ts';
+import { readResults } from './results.ts';
 import { ReplayScheduler } from './scheduler.ts';
 
 function selectItems({ ids, results }: ReplayOptions): ReplayItem[] {
   const [items, known] = [listReplayItems(), readResults(results)];
-  const isRunnable = ({ id }: ReplayItem): boolean => !isImpossible(known.get(id));
+  const isRunnable = ({ id }: ReplayItem): boolean => known.get(id)?.verdict !== 'not run';
   if (ids.length === 0) return items.filter(isRunnable);
   return ids.flatMap((name) => {
     const isPrefix = name.endsWith('*');
