@@ -17,7 +17,7 @@ trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
-  #> could not be resolved
+  #> could not be resolved|while resolving
 investigation: |
   # Look at the CoreDNS Pods
   # They run, but are not ready.

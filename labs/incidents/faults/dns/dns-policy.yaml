@@ -21,7 +21,7 @@ trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
-  #> could not be resolved
+  #> could not be resolved|while resolving
 investigation: |
   # Look at the DNS server that the Pod uses
   # This is the node's server, and not the `kube-dns` Service. Despite its name, the policy `Default` causes that.

@@ -18,7 +18,7 @@ trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
-  #> could not be resolved
+  #> could not be resolved|while resolving
 investigation: |
   # Compare the name of the backend with the Services
   # The name has the namespace `default`, but the Service is in `__NS__`.

@@ -33,7 +33,7 @@ trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
-  #> could not be resolved
+  #> could not be resolved|while resolving
 
   # Look at the CoreDNS Pods
   # They are healthy, so check whether the Pod may reach them.

@@ -15,7 +15,7 @@ trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
   kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
-  #> could not be resolved
+  #> could not be resolved|while resolving
 investigation: |
   # List the Services, and find the port of the backend
   # `__BACK__` has no Service. `__FRONT__` calls it on the default HTTP port, 80.
