@@ -1,4 +1,5 @@
 // Tests lock wait timeouts, using a fake clock that each wait advances, and the file systems of Windows.
+import { spawnSync } from 'node:child_process';
 import fs, { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -50,14 +51,14 @@ it.each([
   expect(seconds).toBe(waited);
 });
 
-it.skipIf(process.platform === 'win32')(
-  'asks the real ps whether a process ID was reused, as it must without /proc',
-  () => {
-    const second = Math.round(Date.now() / 1000 - process.uptime());
-    const isAlive = (started: number) => ownerIsAlive({ ...currentOwner(), started: `second ${started}` }, 2000);
-    expect([isAlive(second), isAlive(second + 30)]).toEqual([true, false]);
-  },
-);
+// Windows has no such ps. Neither has BusyBox, but its systems have /proc.
+const hasStartTimes = spawnSync('ps', ['-o', 'lstart=', '-p', String(process.pid)]).status === 0;
+
+it.runIf(hasStartTimes)('asks the real ps whether a process ID was reused, as it must without /proc', () => {
+  const second = Math.round(Date.now() / 1000 - process.uptime());
+  const isAlive = (started: number) => ownerIsAlive({ ...currentOwner(), started: `second ${started}` }, 2000);
+  expect([isAlive(second), isAlive(second + 30)]).toEqual([true, false]);
+});
 
 it.each([
   ['without hard links', 'linkSync', 'EISDIR'],
