@@ -236,7 +236,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
 describe.skipIf(!pty || process.platform === 'win32')('in the background', () => {
   /** Returns the IDs of the processes that work for the app. A zombie has no arguments. */
   const listWorkers = (pid: number): number[] =>
-    String(spawnSync('ps', ['-A', '-ww', '-o', 'pid=,args=']).stdout)
+    String(spawnSync('ps', ['-A', '-o', 'pid,args'], { env: { ...process.env, COLUMNS: '4096' } }).stdout)
       .split('\n')
       .filter((line) => line.endsWith(` background ${pid}`))
       .map((line) => Number.parseInt(line, 10));
