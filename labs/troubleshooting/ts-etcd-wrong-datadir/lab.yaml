@@ -43,7 +43,7 @@ checks:
     kind: converge
     title: The original data is recovered and globe is available
     why: Recreating objects by hand loses everything that was not documented, such as Secrets and RBAC bindings.
-    weight: 60
+    weight: 50
     resource: deployments.apps
     namespace: atlas
     name: globe
@@ -75,6 +75,21 @@ checks:
       - that: host.processes.etcd.hostPaths["data-dir"] == "/var/lib/etcd"
         expect: the node's /var/lib/etcd mounted at etcd's --data-dir
         found: '"etcd" in host.processes ? host.processes.etcd.hostPaths[?"data-dir"].orValue("a directory inside the container") : "etcd is not running"'
+  - id: kubectl
+    kind: host
+    title: kubectl works on controlplane
+    why: An API server that trusts another CA still runs, but rejects the administrator and every component.
+    weight: 10
+    host: controlplane
+    within: 360
+    run:
+      nodes: kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes
+    conditions:
+      - that: host.name == "controlplane" && nodes.status == 0
+        expect: the administrator can list the nodes
+        found: '"kubectl get nodes fails"'
+exemptions:
+  - {proof: findings, scripts: [client-ca.sh], reason: The check sees only that kubectl is rejected and not why.}
 explanation: |
   If its data directory is empty, etcd initializes a new cluster without reporting an error. The API server then
   recreates only its built-in objects, and not those that kubeadm created. Any objects created in the empty cluster

@@ -12,7 +12,7 @@ import { prepareLabCached } from './learner.ts';
 it.each([
   ['ca-encrypt-secrets', 'identity-removed-early', ['readable']],
   ['ca-etcd-snapshot-restore', 'backup-of-manifest', ['archive', 'directory', 'works']],
-  ['ts-etcd-wrong-datadir', 'backup-of-manifest', ['data', 'directory']],
+  ['ts-etcd-wrong-datadir', 'backup-of-manifest', ['data', 'directory', 'kubectl']],
   ['ts-apiserver-probe-loop', 'backup-of-manifest', ['runs-on', 'probes']],
   ['sn-httproute-filters', 'full-path', ['rewrite']],
   ['ca-rbac-custom-resources', 'extra-resource', ['nothing-else']],
