@@ -37,23 +37,21 @@ function locateCache() {
   }
 }
 
-/** A cache file starts with a checksum and the number of runs that it covers, in four bytes each. */
+/**
+ * A cache file has two copies of an entry, because V8 does not verify a cache and crashes on a damaged one. Comparing
+ * the copies is about five times faster than computing a checksum in JavaScript, or loading zlib for it.
+ *
+ * An entry's header has the number of runs that it covers. This size keeps V8's data aligned.
+ */
 const headerSize = 8;
-
-/** V8 does not verify a cache, and crashes on a damaged one. Loading zlib or crypto would take longer than this loop. */
-function computeChecksum(data) {
-  const words = new Int32Array(data.buffer, data.byteOffset, data.length >> 2);
-  let sum = data.length;
-  for (let i = 0; i < words.length; i++) sum = (Math.imul(sum, 31) + words[i]) | 0;
-  return sum;
-}
 
 /** Returns undefined if the cache is missing, damaged, or belongs to another user. */
 function readCache(path) {
   try {
     const file = readFileSync(path);
-    const data = file.subarray(headerSize);
-    return file.readInt32LE(0) === computeChecksum(data) ? { data, commands: file.readInt32LE(4) } : undefined;
+    const entry = file.subarray(0, file.length >> 1);
+    if (!entry.equals(file.subarray(entry.length))) return undefined;
+    return { data: entry.subarray(headerSize), commands: entry.readInt32LE(0) };
   } catch {
     return undefined;
   }
@@ -62,12 +60,11 @@ function readCache(path) {
 /** The cache is executable code, so only the user can access it. */
 function writeCache(path, { script, commands }) {
   const draft = `${path}.${process.pid}`;
-  const file = Buffer.concat([Buffer.alloc(headerSize), script.createCachedData()]);
-  file.writeInt32LE(computeChecksum(file.subarray(headerSize)), 0);
-  file.writeInt32LE(commands, 4);
+  const entry = Buffer.concat([Buffer.alloc(headerSize), script.createCachedData()]);
+  entry.writeInt32LE(commands, 0);
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   try {
-    writeFileSync(draft, file, { mode: 0o600 });
+    writeFileSync(draft, Buffer.concat([entry, entry]), { mode: 0o600 });
     renameSync(draft, path);
   } catch (error) {
     unlinkSync(draft);

@@ -59,10 +59,15 @@ it('the code cache is private, and a damaged one is replaced', async () => {
   const file = join(compiled, readdirSync(compiled).find((name) => name.startsWith('kubectl.cjs-'))!);
   if (process.platform !== 'win32')
     expect([compiled, file].map((path) => statSync(path).mode & 0o777)).toEqual([0o700, 0o600]);
-  const damaged = readFileSync(file).fill(0, 100_000, 104_096);
-  writeFileSync(file, damaged);
-  expect(await getNodes('home')).toEqual(nodes);
-  expect(readFileSync(file).subarray(100_000, 104_096).some(Boolean)).toBe(true);
+  for (const damage of [
+    (bytes: Buffer) => bytes.fill(0, 100_000, 104_096),
+    (bytes: Buffer) => bytes.fill(0),
+    (bytes: Buffer) => bytes.subarray(0, 0),
+  ]) {
+    writeFileSync(file, damage(readFileSync(file)));
+    expect(await getNodes('home')).toEqual(nodes);
+    expect(readFileSync(file).subarray(100_000, 104_096).some(Boolean)).toBe(true);
+  }
 });
 
 it('a read-only installation keeps its caches in the lab home, and removes those of other builds', async () => {
