@@ -20,6 +20,12 @@ function certificateOf(pem: string): Certificate {
   return certificate;
 }
 
+/** Whether a CA in --client-ca-file signed the certificate. Throws if the certificate is malformed. */
+export function isSignedByClientCa(certificate: Certificate | string, server: ApiServerServices): boolean {
+  const authorities = server.options.pki().ca.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  return authorities.some((ca) => isSignedByCa(certificate, ca));
+}
+
 function authenticateByCertificate(pem: string, server: ApiServerServices, now: number): AuthenticatedUser {
   let certificate: Certificate;
   try {
@@ -28,9 +34,7 @@ function authenticateByCertificate(pem: string, server: ApiServerServices, now: 
     throw unauthorized();
   }
   const inTime = parseTime(certificate.notBefore) <= now && now <= parseTime(certificate.notAfter);
-  const authorities = server.options.pki().ca.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  if (!inTime || !authorities.some((ca) => isSignedByCa(certificate, ca)) || !allowsClientAuth(certificate))
-    throw unauthorized();
+  if (!inTime || !isSignedByClientCa(certificate, server) || !allowsClientAuth(certificate)) throw unauthorized();
   return {
     name: certificate.subject.CN,
     groups: [...certificate.subject.O, 'system:authenticated'],

@@ -23,7 +23,7 @@ export function scoreLab(
     hosts.filter(({ name }) => names.includes(name)),
   );
   return runCancelable(() => {
-    const world = createLabWorld(cluster).fork();
+    const world = createLabWorld(cluster, { isGrader: true }).fork();
     // A correct edit counts even if the API server is still restarting. The checks' own restarts are quick.
     const recoveredAt = findRecoveryTime(world.hosts, world.now);
     if (recoveredAt > world.now) world.advance(recoveredAt);

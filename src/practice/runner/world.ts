@@ -3,6 +3,7 @@ import { download } from '#kubernetes/addons/published.ts';
 import type { Transport } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { copyClusterState } from '#cluster/copy.ts';
+import { adminConf, findLockedOutCertificate } from '#cluster/lockout.ts';
 import { bastionOf, workHostOf, selectedReleaseOf } from '#cluster/state.ts';
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
 import type { LabCommandResult, LabCluster } from '../labs/index.ts';
@@ -17,12 +18,18 @@ const quietPeriod = 30_000;
 const settleStep = 5_000;
 
 /** Wraps the transport to the API server. */
-export type TransportWrapper = (server: Transport) => Transport;
+type TransportWrapper = (server: Transport) => Transport;
 
 const credential = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;
 
-/** `around` wraps the transport that kubectl uses. */
-export function createLabWorld(cluster: Cluster, around?: TransportWrapper): LabCluster {
+interface LabWorldOptions {
+  /** Wraps the transport that kubectl uses. */
+  around?: TransportWrapper;
+  /** A grader is locked out with the administrator. A setup is not, because it may break the login on purpose. */
+  isGrader?: boolean;
+}
+
+export function createLabWorld(cluster: Cluster, { around, isGrader = false }: LabWorldOptions = {}): LabCluster {
   const client = cluster.client('cka-lab', credential);
   const bastion = bastionOf(cluster.state);
   const copy = (): Cluster => new Cluster(copyClusterState(cluster.state), false);
@@ -32,7 +39,8 @@ export function createLabWorld(cluster: Cluster, around?: TransportWrapper): Lab
     },
     get client() {
       cluster.catchUp();
-      return client;
+      const certificate = isGrader && findLockedOutCertificate(cluster);
+      return certificate ? cluster.client('cka-lab', { kind: 'certificate', certificate }) : client;
     },
     hosts: cluster.state.hosts,
     base: workHostOf(cluster.state),
@@ -48,7 +56,7 @@ export function createLabWorld(cluster: Cluster, around?: TransportWrapper): Lab
     shell: (host, text) => runScriptOnHost(cluster, host, text),
     script: (script, timeout) => runCheckScript(cluster, script, timeout),
     reboot: (host) => cluster.reboot(host),
-    fork: () => createLabWorld(copy()),
+    fork: () => createLabWorld(copy(), { isGrader }),
     forkShell: (host) => createDisposableShell(copy(), host),
   };
 }
@@ -91,9 +99,6 @@ function createReadOnlyFiles(files: Readonly<Record<string, string>>): KubectlFi
 
 /** This kubectl runs on no host, so it cannot open a port. */
 const adminAnswers: WaitAnswers = { listen: () => ({ port: 0, error: 'bind: operation not permitted' }) };
-
-/** The path where kubeadm writes the administrator's kubeconfig. */
-const adminConf = '/etc/kubernetes/admin.conf';
 
 /**
  * An administrator's connection to a cluster. `connect` returns the API server regardless of the address in the

@@ -20,7 +20,7 @@ export interface LabDryRun {
 export function dryRunLab(lab: Lab, initialState: ClusterState): LabDryRun {
   const fence = new RealClusterGuard('rehearsal');
   const cluster = new Cluster(initialState, false);
-  const world = createLabWorld(cluster, (server) => fence.around(server));
+  const world = createLabWorld(cluster, { around: (server) => fence.around(server) });
   try {
     prepareLab(lab, world);
   } catch (error) {
