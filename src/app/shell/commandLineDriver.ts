@@ -1,4 +1,5 @@
 // Drives a command line to completion: performs its waits, and delivers Ctrl-C and Ctrl-Z.
+import { tryOr } from '#lib/errors.ts';
 import { ShellInterrupted, type DriverProgram, type DriverWait, ShellSuspended } from '#linux/shell/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
 import type { EditorManager } from './editors.ts';
@@ -57,10 +58,11 @@ export class CommandLineDriver {
     this.resume(line);
     const initialId = lease.clusterId;
     const isReplaced = (): boolean => lease.clusterId !== (this.deps.attachedTo() ?? initialId);
+    let program: DriverProgram<Result> | undefined;
     try {
       if (isReplaced()) throw new ClusterReplacedError();
       this.output = output;
-      const program = begin((write, text) => this.output?.append(write, text));
+      program = begin((write, text) => this.output?.append(write, text));
       let step = program.next();
       this.deps.onStart();
       while (!step.done) {
@@ -92,9 +94,19 @@ export class CommandLineDriver {
       output.show();
       return step.value;
     } catch (error) {
+      if (program) this.abort(program, line);
       lease.abandon();
       throw error;
     }
+  }
+
+  /**
+   * Ends a command line after an error on the real computer, so that it does not resume during the next one. Its cleanup
+   * fails if the error has unloaded the cluster, and must not hide that error.
+   */
+  private abort<Result>(program: DriverProgram<Result>, { isBackground }: CommandLineContext): void {
+    tryOr(() => program.return(undefined as Result), undefined);
+    if (!isBackground) tryOr(() => this.deps.terminal.failCommandLine(), undefined);
   }
 
   /** Whether the wait only offers to pause a computation, and the current slice is not over yet. */

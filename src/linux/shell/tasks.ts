@@ -216,6 +216,13 @@ export class TaskScheduler<Call> {
     }
   }
 
+  /** Kills the tasks of a command line that cannot continue. None of them runs again, even if a cleanup throws. */
+  killForeground(): void {
+    const tasks = [...this.all].filter(({ lineage }) => !lineage.some(({ background }) => background));
+    for (const task of tasks) this.all.delete(task);
+    for (const task of tasks) task.kill(sigterm);
+  }
+
   /** The pending `serve` waits, which the driver handles concurrently with everything else. */
   get serving(): ServeWait[] {
     return [...this.all].flatMap(({ wait, isStopped }) => (wait?.for === 'serve' && !isStopped ? [wait] : []));

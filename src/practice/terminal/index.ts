@@ -237,6 +237,12 @@ export class UserTerminal {
     this.shells[0]?.tasks.killAll(sparesForeground);
   }
 
+  /** Ends the running command line with status 1. Jobs continue. */
+  failCommandLine(): void {
+    this.shell.status = 1;
+    this.shell.tasks.killForeground();
+  }
+
   /** The programs that are listening on ports of this terminal's host and waiting for connections. */
   get serving(): ServeWait[] {
     return this.hasExited ? [] : this.shell.tasks.serving;

@@ -72,6 +72,18 @@ it('reads typed input until Ctrl-D, and returns unread input', async () => {
   });
 });
 
+it.each(['vim a.txt; echo rest', '(vim a.txt; echo rest) | cat', 'kubectl edit namespace default; echo rest'])(
+  'ends `%s` if the editor cannot start, and keeps the jobs',
+  async (line) => {
+    const edit = () => {
+      throw new Error('no editor');
+    };
+    await typed('sleep 1000 &');
+    expect(await typed(line, { edit })).toMatchObject({ status: 1, text: 'no editor\n' });
+    expect(await typed('echo $?; sleep 0.1; jobs -r | wc -l', { edit })).toMatchObject({ status: 0, text: '1\n1\n' });
+  },
+);
+
 it('does not wait for input that no command reads', async () => {
   expect((await typed("sed --help > help; jq -nM 1+1; awk 'BEGIN { print 3 }'; echo '{}' > x; jq -M . x")).text).toBe(
     '2\n3\n{}\n',
