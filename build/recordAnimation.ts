@@ -53,9 +53,9 @@ interface Picture {
 }
 
 const pathOf = (name: string): string => resolve(import.meta.dirname, '../docs', name);
-const inSixWeeks = new Date(Date.now() + 42 * 86_400_000).toISOString().slice(0, 10);
+const inEightWeeks = new Date(Date.now() + 56 * 86_400_000).toISOString().slice(0, 10);
 
-const setGoal = ['plan', inSixWeeks, '--experience', 'new', '--minutes', '60'];
+const setGoal = ['plan', inEightWeeks, '--experience', 'new', '--minutes', '60'];
 
 export const pictures: readonly Picture[] = [
   { path: pathOf('lab.svg'), columns: 100, rows: 32, setup: [setGoal, ['start', lab]], steps: labSteps },
