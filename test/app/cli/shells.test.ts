@@ -24,6 +24,8 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
     const question = /^Your work in the current lab, ".*", will be lost\. Continue\? \[y\/N\]$/;
     expect(await user.type(start)).toMatch(question);
     await user.interrupt();
+    expect(await user.type('cka-lab exam start a')).toMatch(question);
+    expect(await user.type('n')).toBe('');
     expect(await user.type(start)).toMatch(question);
     expect(await user.type('y')).toMatch(/~\/hot-pod\.txt[\s\S]*was discarded\.\n\/home\/candidate 1 \[\]\n$/);
     expect(await user.type('mkdir d; cd d; echo x > hot-pod.txt; cka-lab check | tail -1')).toBe(

@@ -15,7 +15,7 @@ import { renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatDrillGoal, formatDrillList, formatDrillRound, formatSprintStatus } from '../text/drillText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
-import { parseNumber } from './exam.ts';
+import { parseNumber } from './parseNumber.ts';
 import type { AddCommand } from './types.ts';
 import { removeTree } from '../../system/remove.ts';
 

@@ -1,5 +1,5 @@
 // cka-lab exam: takes a mock exam from the command line, with one subcommand per step.
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import {
   addDiagnoses,
   type ExamOptions,
@@ -26,11 +26,8 @@ import { describeReplacedLab } from '../text/resultText.ts';
 import type { AddCommand } from './types.ts';
 import { readExams } from '../../content/labs.ts';
 import { rejectUnknownCommand } from './help.ts';
-
-export function parseNumber(text: string): number {
-  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Expected a whole number.');
-  return Number(text);
-}
+import { parseNumber } from './parseNumber.ts';
+import { confirmDiscard } from './start.ts';
 
 /** Also diagnoses the tasks, which takes some seconds the first time. */
 function readReport(n: number | undefined): ExamReport {
@@ -125,6 +122,7 @@ function addStart(command: Command): void {
     .action((id: string, options: ExamOptions) => {
       const session = openSession();
       const [{ exam }, before] = [session, session.current()];
+      if (before && !before.solved && !confirmDiscard(before)) return;
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));

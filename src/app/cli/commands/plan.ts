@@ -6,7 +6,7 @@ import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatPlan, planJson } from '../text/planText.ts';
-import { parseNumber } from './exam.ts';
+import { parseNumber } from './parseNumber.ts';
 import type { AddCommand } from './types.ts';
 
 interface PlanFlags extends Omit<StudyGoal, 'examDate'> {

@@ -27,7 +27,7 @@ import { formatRealClusterPlan, formatRealClusterInstructions } from '../text/re
 import { describeReplacedLab, nameOpenLab } from '../text/resultText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
-import { parseNumber } from './exam.ts';
+import { parseNumber } from './parseNumber.ts';
 import type { AddCommand } from './types.ts';
 
 /** Printed outside a lab shell, where kubectl and ssh are the user's real tools. */
