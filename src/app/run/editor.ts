@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import spawn from 'cross-spawn';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
+import { withTempDirectoryErrors } from '../system/disk.ts';
 import { errorCode } from '../system/errors.ts';
 
 function writeTemporaryFile({ prefix, extension, text }: EditorWait): string {
@@ -52,7 +53,7 @@ export function editInRealEditor(
   wait: EditorWait,
   context: EditorContext = { env: process.env, cwd: process.cwd() },
 ): EditorResult {
-  const path = writeTemporaryFile(wait);
+  const path = withTempDirectoryErrors(() => writeTemporaryFile(wait));
   const error = launchEditor(wait.command, path, context);
   const text = readFileSync(path, 'utf8');
   return error === undefined ? { text, path } : { text, path, error };

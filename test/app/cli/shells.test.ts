@@ -1,6 +1,6 @@
 // Tests how the simulated shell and the user's own shell follow the open task, and the questions of commands.
 // @module-tag long
-import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { node, programs } from '../../shipped/package.ts';
@@ -94,6 +94,17 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
 });
 
 describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
+  it('names the missing temporary directory of kubectl edit', () => {
+    const user = createUser();
+    const directory = join(user.root, 'tmp');
+    rmSync(directory, { recursive: true });
+    expect(user.run(['kubectl', 'edit', 'namespace', 'default'])).toEqual({
+      stdout: '',
+      stderr: `cka-lab: the temporary directory ${directory} does not exist. Set TMPDIR to another directory\n`,
+      status: 1,
+    });
+  });
+
   for (const shell of ['bash', 'zsh', 'fish', 'pwsh'])
     it.runIf(findOnTestPath(shell))(`${shell} follows the open lab, unless the user has moved out`, async () => {
       const user = createUser();
