@@ -22,12 +22,25 @@ const ptyTests = [
   'test/app/ui/animation.test.ts',
 ];
 
-const isProof = ({ moduleId }: TestSpecification): boolean => /\/labs\/(proofs|incidents)\//.test(moduleId);
+/** The files and directories that take longest in a run of all tiers, slowest first. */
+const slowTests = [
+  'test/shipped/shells.test.ts',
+  'test/practice/diagnosis/proofs.test.ts',
+  'test/practice/families/proofs.test.ts',
+  'test/practice/session/finalChecks/cases.test.ts',
+  'test/practice/labs/incidents/',
+  'test/practice/labs/proofs/',
+];
 
-/** Vitest starts the largest files first, but the proofs are tiny files that run for minutes and must not start last. */
-class ProofsFirstSequencer extends BaseSequencer {
+function rank({ moduleId }: TestSpecification): number {
+  const index = slowTests.findIndex((path) => moduleId.includes(path));
+  return index === -1 ? slowTests.length : index;
+}
+
+/** One worker runs all tests of a file, so a slow file that starts last leaves the other cores idle. */
+class SlowFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    return (await super.sort(files)).sort((a, b) => Number(isProof(b)) - Number(isProof(a)));
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }
 
@@ -57,7 +70,7 @@ const createProject = (options: ProjectConfig) => ({
 export default defineConfig({
   test: {
     ...shared,
-    sequence: { sequencer: ProofsFirstSequencer },
+    sequence: { sequencer: SlowFirstSequencer },
     globalSetup: ['test/sourceBundle.ts', 'test/shipped/folder.ts'],
     // Vitest does not see the modules in the bundle.
     forceRerunTriggers: ['**/src/**'],
