@@ -22,7 +22,7 @@ export const initialClusterState = (
 
 /** Returns a lab's cluster in its starting state, which the caller may mutate. */
 export function prepareLabCached(lab: Lab, prepare = prepareLabCluster): PreparedLabCluster {
-  const key = JSON.stringify([lab.id, lab.kubernetes, lab.prepare, lab.files]);
+  const key = JSON.stringify([lab.id, lab.kubernetes, lab.profile, lab.prepare, lab.files, lab.checks]);
   if (cached?.key !== key)
     cached = { key, prepared: prepare(lab, initialClusterState(lab.profile, declaredReleaseOf(lab))) };
   return { ...cached.prepared, state: copyClusterState(cached.prepared.state) };
