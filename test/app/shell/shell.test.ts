@@ -105,8 +105,8 @@ it('notices a window resize while a command runs', async () => {
   await pause(300);
   running.interrupt();
   await running.done;
-  const heads = text.split('\n').filter((line) => line.includes('Every'));
-  expect([heads[0]?.replace(/^.*J/, '').length, heads.at(-1)?.replace(/^.*J/, '').length]).toEqual([80, 50]);
+  const heads = text.match(/Every .*/g) ?? [];
+  expect([heads[0]?.length, heads.at(-1)?.length]).toEqual([80, 50]);
 });
 
 it('watch fits its output to the window and highlights changes', async () => {

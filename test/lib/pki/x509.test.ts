@@ -81,9 +81,8 @@ test('an issued certificate parses and verifies', () => {
 });
 
 test.skipIf(!hasOpenssl)('openssl verifies an issued certificate', () => {
-  expect(
-    execFileSync('openssl', ['verify', '-CAfile', file('ca.crt', ca), file('leaf.crt', leaf)]).toString(),
-  ).toContain('leaf.crt: OK');
+  const options = ['-attime', String(Date.UTC(2026, 6, 1) / 1000), '-CAfile', file('ca.crt', ca)];
+  expect(execFileSync('openssl', ['verify', ...options, file('leaf.crt', leaf)]).toString()).toContain('leaf.crt: OK');
   const text = execFileSync('openssl', ['x509', '-noout', '-text', '-in', file('leaf.crt', leaf)]).toString();
   for (const line of [
     'Digital Signature, Key Encipherment',
