@@ -1,7 +1,6 @@
-// Initial clusters for tests, created once per run and shared between workers through a directory (see folder.ts).
+// Initial clusters for tests, created once per run and shared between workers through a directory (see setup/index.ts).
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { threadId } from 'node:worker_threads';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
 import { copyClusterState } from '#cluster/copy.ts';
@@ -16,7 +15,7 @@ function loadOrCreateShared(key: string, make: () => ClusterState): ClusterState
   const path = join(folder, `${key.replace(/\W/g, '-')}.json`);
   if (existsSync(path)) return JSON.parse(readFileSync(path, 'utf8'));
   const state = make();
-  const draft = `${path}.${threadId}`;
+  const draft = `${path}.${process.pid}`;
   writeFileSync(draft, JSON.stringify(state));
   renameSync(draft, path);
   return state;

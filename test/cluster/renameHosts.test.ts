@@ -23,7 +23,7 @@ function expectUndisturbed(profile: ProfileName): void {
 
 it('leaves no old name, and no component has anything to correct', () => expectUndisturbed('standard'));
 
-it('does the same with several control plane nodes', { tags: 'long' }, () => expectUndisturbed('ha'));
+it('does the same with several control plane nodes', () => expectUndisturbed('ha'));
 
 it('reissues the certificates, also when they are renewed', async () => {
   const cluster = createRenamedCluster('standard');

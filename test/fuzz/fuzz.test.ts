@@ -5,7 +5,6 @@ import { describe, it } from 'vitest';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import commands from '#kubernetes/apis/facts/commands.json' with { type: 'json' };
 import facts from '#kubernetes/apis/facts/kubectl.json' with { type: 'json' };
-import { allShares } from '../../build/tiers.mjs';
 import { fullTier } from '../sampling.ts';
 import { mutatedManifest, manifestText } from './documents.ts';
 import { FuzzTarget } from './subject.ts';
@@ -26,9 +25,9 @@ function testProperty<T>(
     );
   };
   const quickCount = Math.ceil(count / 80);
-  const partCount = Math.ceil((count - quickCount) / allShares.length);
+  const partCount = Math.ceil((count - quickCount) / Array(60).length);
   it(title, assertInputs(0, quickCount));
-  for (const i of allShares.keys())
+  for (const i of Array(60).keys())
     it(`${title}, part ${i + 1}`, fullTier(i), assertInputs(quickCount + i * partCount, partCount));
 }
 

@@ -6,7 +6,6 @@ import { assert, describe, expect, it } from 'vitest';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
 import { releaseOf } from '#releases/index.ts';
-import { ciTier, sampledTier, type Tier } from '../sampling.ts';
 import { HostUser } from './hostUser.ts';
 import { type Mask, maskClientOutput, maskNodeOutput } from './mask.ts';
 import { matchesRecording } from './match.ts';
@@ -124,8 +123,6 @@ export function expectRecorded(session: string, verdicts: readonly Verdict[]): v
   }
 }
 
-const tierOf = (session: string, index: number): Tier => (isNodeSession(session) ? ciTier : sampledTier(6, index));
-
 const hasGnuTools = process.platform === 'linux' && findRealProgram(['sed'], /\(GNU sed\)/) !== undefined;
 
 /** Defines the tests for one topic. */
@@ -133,8 +130,8 @@ export function testTopic(topic: string): void {
   const failing = readKnownFailures();
   // Pipelines and editors run in this computer's bash, with the GNU tools that the recordings used.
   describe.skipIf(!hasGnuTools)(topic, () => {
-    for (const [index, session] of sessionsOf(topic).entries()) {
-      it(session, tierOf(session, index), async () => {
+    for (const session of sessionsOf(topic)) {
+      it(session, async () => {
         const verdicts = await replay(session);
         const known = failing[session] ?? [];
         expectRecorded(session, verdicts);

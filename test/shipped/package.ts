@@ -24,7 +24,7 @@ function pack(): void {
   renameSync(join(parts, 'package'), unpacked);
 }
 
-/** Test files run in several threads. The one that creates the `asked` directory packs, and the others wait. */
+/** Test files run in several processes. The one that creates the `asked` directory packs, and the others wait. */
 function packedOnce(): string {
   const failed = join(folder, 'failed');
   try {

@@ -4,7 +4,6 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { cleanProcessEnv } from '../environment.ts';
 import { node, shippedPackageDir } from './package.ts';
 
 const normalize = (text: string): string =>
@@ -19,10 +18,10 @@ function toPattern(shown: string): RegExp {
   return new RegExp(`^${parts.join('.+')}$`);
 }
 
-it('prints what the transcript of the README shows', { tags: 'long' }, () => {
+it('prints what the transcript of the README shows', () => {
   const home = mkdtempSync(join(tmpdir(), 'readme-'));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
-  const env = { ...cleanProcessEnv, CKA_LAB_HOME: home, HOME: home, NO_COLOR: '1', LANG: 'en_US.UTF-8' };
+  const env = { ...process.env, CKA_LAB_HOME: home, HOME: home, NO_COLOR: '1', LANG: 'en_US.UTF-8' };
   const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
   const [, ...steps] = /```console(.*?)```/s.exec(readme)?.[1]?.split('\n$ cka-lab ') ?? [];
   expect(steps).not.toEqual([]);

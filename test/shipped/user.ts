@@ -6,7 +6,6 @@ import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { UserCommandResult } from '../recorded/user.ts';
 import { node, programs } from './package.ts';
-import { cleanProcessEnv } from '../environment.ts';
 
 const preload = pathToFileURL(join(import.meta.dirname, 'clock.mjs')).href;
 /** Approximate duration of a real command in milliseconds. */
@@ -33,9 +32,9 @@ export class ShippedUser {
       HOME: this.home,
       CKA_LAB_HOME: join(this.home, 'lab'),
       CLOCK: join(this.home, 'clock'),
-      PATH: `${bin}${delimiter}${cleanProcessEnv.PATH}`,
+      PATH: `${bin}${delimiter}${process.env.PATH}`,
     };
-    this.env = { ...cleanProcessEnv, ...own, TERM: 'dumb', LC_ALL: 'C', NO_COLOR: '1' };
+    this.env = { ...process.env, ...own, TERM: 'dumb', LC_ALL: 'C', NO_COLOR: '1' };
     if (typeof before !== 'number') cpSync(join(before.home, 'lab'), join(this.home, 'lab'), { recursive: true });
     writeFileSync(own.CLOCK, String(typeof before === 'number' ? before : before.now));
   }

@@ -4,7 +4,6 @@ import { closeSync, mkdirSync, openSync, readFileSync, symlinkSync, writeFileSyn
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findOnPath } from '#app/editor/userEditor.ts';
-import { cleanProcessEnv } from '../environment.ts';
 
 interface CommandResult {
   status: number | null;
@@ -46,7 +45,7 @@ function createEnvironment(overrides: Record<string, string>): NodeJS.ProcessEnv
     'SHELL',
     ...Object.keys(overrides).map((name) => name.toUpperCase()),
   ];
-  const kept = Object.entries(cleanProcessEnv).filter(([name]) => !dropped.includes(name.toUpperCase()));
+  const kept = Object.entries(process.env).filter(([name]) => !dropped.includes(name.toUpperCase()));
   return { ...Object.fromEntries(kept), TERM: 'xterm-256color', LC_ALL: 'C.UTF-8', ...overrides };
 }
 

@@ -6,7 +6,6 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { node, programs } from '../../shipped/package.ts';
-import { cleanProcessEnv } from '../../environment.ts';
 import { waitUntil } from '../../until.ts';
 
 export interface ExternalTestCluster {
@@ -27,7 +26,7 @@ function stopProcess(child: ChildProcess): Promise<void> {
 export async function startServedCluster(): Promise<ExternalTestCluster> {
   const home = mkdtempSync(join(tmpdir(), 'served-'));
   const kubeconfig = join(home, 'config');
-  const env = { ...cleanProcessEnv, CKA_LAB_HOME: join(home, 'lab'), CKA_LAB_PROFILE: 'plain', HOME: home };
+  const env = { ...process.env, CKA_LAB_HOME: join(home, 'lab'), CKA_LAB_PROFILE: 'plain', HOME: home };
   const server = spawn(node, [programs['cka-lab'], 'serve', '--port', '0', '--kubeconfig', kubeconfig], {
     env,
     stdio: 'ignore',

@@ -29,27 +29,23 @@ it('only the task that a restart had to solve keeps the kubelet without a cache'
 it.each([
   [6, 'new'],
   [7, 'old'],
-])(
-  'in a task of format %i, a Pod reads the %s data of a recreated immutable ConfigMap',
-  { tags: 'long' },
-  async (format, data) => {
-    const lab = { ...migrateLab(immutableTask, { format }), profile: 'standard' as const, prepare: [], checks: [] };
-    const user = new TerminalDriver(prepareLabCluster(lab, initialClusterState(lab.profile)).state);
-    const spec = {
-      nodeName: 'node01',
-      containers: [{ name: 'app', image: 'nginx', envFrom: [{ configMapRef: { name: 'site' } }] }],
+])('in a task of format %i, a Pod reads the %s data of a recreated immutable ConfigMap', async (format, data) => {
+  const lab = { ...migrateLab(immutableTask, { format }), profile: 'standard' as const, prepare: [], checks: [] };
+  const user = new TerminalDriver(prepareLabCluster(lab, initialClusterState(lab.profile)).state);
+  const spec = {
+    nodeName: 'node01',
+    containers: [{ name: 'app', image: 'nginx', envFrom: [{ configMapRef: { name: 'site' } }] }],
+  };
+  for (const value of ['old', 'new']) {
+    const map = {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'site' },
+      immutable: true,
+      data: { VALUE: value },
     };
-    for (const value of ['old', 'new']) {
-      const map = {
-        apiVersion: 'v1',
-        kind: 'ConfigMap',
-        metadata: { name: 'site' },
-        immutable: true,
-        data: { VALUE: value },
-      };
-      await user.type(`echo '${JSON.stringify(map)}' | kubectl replace --force -f -`);
-      await user.type(`kubectl run ${value} --image=nginx --overrides='${JSON.stringify({ spec })}'; sleep 30`);
-    }
-    expect((await user.type('kubectl exec new -- printenv VALUE')).split('\n')[1]).toBe(data);
-  },
-);
+    await user.type(`echo '${JSON.stringify(map)}' | kubectl replace --force -f -`);
+    await user.type(`kubectl run ${value} --image=nginx --overrides='${JSON.stringify({ spec })}'; sleep 30`);
+  }
+  expect((await user.type('kubectl exec new -- printenv VALUE')).split('\n')[1]).toBe(data);
+});

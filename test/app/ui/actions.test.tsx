@@ -58,7 +58,7 @@ it('finds an action that needs a chord, and a screen without a way back', () => 
   ]);
 });
 
-it.each(sizes)('opens the help with ? at %dx%d', { tags: 'long' }, async (columns, rows) => {
+it.each(sizes)('opens the help with ? at %dx%d', async (columns, rows) => {
   const { frame, type } = openTestApp(columns, rows);
   await type('?');
   expect(frame()).toMatchSnapshot('home');

@@ -246,7 +246,7 @@ function reportOf(labs: readonly Lab[]): ExamReport {
   };
 }
 
-/** Two drills, and a round that stays at its first drill. drills.test.tsx tests the drill screens with a real runner. */
+/** Two drills, and a round that stays at its first drill. drills.proof.tsx tests the drill screens with a real runner. */
 export function fakeDrills(): DrillRunner {
   const goals = ['Start the pod `buoy` with the image `nginx:1.29`.', 'Scale the Deployment `arcade` to 5.'];
   const offers = goals.map(
@@ -326,7 +326,7 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
       why: 'Storage is 10% of the exam. You have not tried this lab yet.',
     },
   });
-  // home.test.tsx tests readiness and today's list with a real tracker.
+  // home.proof.tsx tests readiness and today's list with a real tracker.
   const unused = new Session(createMemorySessionStore([], initialClusterState, () => 0)).progress;
   const fake = {
     view,

@@ -13,7 +13,7 @@ beforeAll(async () => {
   run = (line) => type(`${line} 2>&1 | cat`);
 });
 
-it('answers every common spelling', { tags: 'long' }, async () => {
+it('answers every common spelling', async () => {
   const wrong: Record<string, string> = {};
   for (const { line, expected } of spellings) {
     const output = await run(line);
@@ -37,7 +37,7 @@ for (const [program, version] of [
   ['df', /GNU coreutils/],
 ] as const) {
   const real = findRealProgram([program], version);
-  it.skipIf(!real)(`prints the columns of the real ${program}`, { tags: 'long' }, async () => {
+  it.skipIf(!real)(`prints the columns of the real ${program}`, async () => {
     const columnsOf = (output: string): string => (output.split('\n')[0] ?? '').trim().replace(/ +/g, ' ');
     // The others depend on what this computer has.
     const lines = spellings

@@ -41,9 +41,7 @@ test('a frontend reaches its backend by Service name', () => {
   expect(type('exec frontend -- curl -s localhost')).toBe('{"message":"Hello"}\n');
 });
 
-test("a Python program that exceeds its container's memory limit is OOM-killed", {
-  tags: 'long',
-}, () => {
+test("a Python program that exceeds its container's memory limit is OOM-killed", () => {
   const pod = (name: string, program: string): string =>
     `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {restartPolicy: Never, containers: [{name: a, image: python, command: [python3, -c, ${JSON.stringify(program)}], resources: {limits: {memory: 100Mi}}}]}}\n---\n`;
   const text = (size: number): string => `'a' * ${size} * 1024 * 1024`;
@@ -67,7 +65,7 @@ test("a Python program that exceeds its container's memory limit is OOM-killed",
   ).toBe('OOMKilled   137\n');
 });
 
-test('the load generator from the documentation keeps its server busy', { tags: 'long' }, () => {
+test('the load generator from the documentation keeps its server busy', () => {
   apply(`
 {apiVersion: v1, kind: Pod, metadata: {name: php, labels: {app: php}}, spec: {containers: [{name: a, image: registry.k8s.io/hpa-example}]}}
 ---

@@ -65,9 +65,7 @@ describe('plain', () => {
 });
 
 describe('long-running programs', () => {
-  test('an hours-long loop exits when done, and an infinite loop is never polled for its exit', {
-    tags: 'long',
-  }, () => {
+  test('an hours-long loop exits when done, and an infinite loop is never polled for its exit', () => {
     const { at, client, state } = cluster('standard');
     const loop = (name: string, script: string): void =>
       void client.create(
@@ -91,7 +89,7 @@ describe('long-running programs', () => {
 });
 
 describe('standard', () => {
-  test('all kube-system Pods are ready and the cluster is idle', { tags: 'long' }, () => {
+  test('all kube-system Pods are ready and the cluster is idle', () => {
     const { at, client, state } = cluster('standard');
     const unready = client
       .list('pods')

@@ -1,4 +1,4 @@
-# Natural mistakes in the built-in tasks, for routes.test.ts.
+# Natural mistakes in the built-in tasks, for routes.proof.ts.
 
 an empty API group:
   lab: ca-rbac-subresources

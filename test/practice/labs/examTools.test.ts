@@ -5,7 +5,7 @@ import { generateTask } from '#practice/families/index.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { tasksOfSeeds } from '../families/seeds.ts';
 
-it('no solution needs jq', { tags: 'long' }, () => {
+it('no solution needs jq', () => {
   const generated = listTaskFamilies().flatMap(({ id }) => tasksOfSeeds(id, 1, 30).map(generateTask));
   const repairs = readIncidentCatalog().faults.map(({ id, repair }) => ({ id, solution: repair }));
   const all = [...readLabs(), ...readDrills(), ...generated, ...repairs];

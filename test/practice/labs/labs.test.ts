@@ -48,17 +48,13 @@ it('labs whose solution has a manifest link to an example', () => {
   expect(ids.sort()).toEqual(['ca-cert-manager-subject', 'ca-helm-operator-resource']);
 });
 
-it.each(listTaskFamilies())(
-  'generated $id tasks whose solution has a manifest link to an example',
-  { tags: 'long' },
-  ({ id, goals }) => {
-    const levels = new Set(goals.flatMap((goal) => goal.levels));
-    const tasks = [...levels].flatMap((level) =>
-      Array.from({ length: 10 }, (_, seed) => generateTask({ family: id, level, seed })),
-    );
-    expect(tasks.filter(lacksExampleLink).map((task) => task.id)).toEqual([]);
-  },
-);
+it.each(listTaskFamilies())('generated $id tasks whose solution has a manifest link to an example', ({ id, goals }) => {
+  const levels = new Set(goals.flatMap((goal) => goal.levels));
+  const tasks = [...levels].flatMap((level) =>
+    Array.from({ length: 10 }, (_, seed) => generateTask({ family: id, level, seed })),
+  );
+  expect(tasks.filter(lacksExampleLink).map((task) => task.id)).toEqual([]);
+});
 
 it('lab titles are unique', () => {
   const titles = readLabs().map(({ title }) => title);

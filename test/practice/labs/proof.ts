@@ -6,7 +6,7 @@ import { type LabProof, listProofs } from '#app/proofs/lab.ts';
 import { type LabProofResult, type ProofOptions, quickChecksOf } from '#app/proofs/scriptProof.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { ExamDomain, Lab } from '#practice/labs/index.ts';
-import { ciTier, fullTier, sampledTier, type Tier } from '../../sampling.ts';
+import { fullTier, type Tier } from '../../sampling.ts';
 import { defineGeneratedProofs } from './generatedProofs.ts';
 import { proveAfterIdleTime } from './idle.ts';
 import { createLearner, prepareLabCached, sharedRunsOf } from './learner.ts';
@@ -80,9 +80,9 @@ export function proveDomain(domain: ExamDomain): void {
       const index = isFirst ? labCount++ : -1;
       const tierOf = (proof: LabProof): Tier => {
         if (!isFirst) return share;
-        if (proof.kind === 'steps' || proof.name === 'solution.sh') return sampledTier(50, index);
+        if (proof.kind === 'steps' || proof.name === 'solution.sh') return {};
         const isFirstOfKind = proof === proofs.find(({ kind }) => kind === proof.kind);
-        return index === 0 && isFirstOfKind ? ciTier : share;
+        return index === 0 && isFirstOfKind ? {} : share;
       };
       for (const proof of proofs)
         it(proof.name, tierOf(proof), () => {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { revealedMistakes } from './savedRevealedMistakes.ts';
 import { listSurveyedTasks } from './revealedMistakes.ts';
 
-it('has every lab, and every goal at each level', { tags: 'long' }, () => {
+it('has every lab, and every goal at each level', () => {
   const ids = listSurveyedTasks().map(({ id }) => id);
   expect(Object.keys(revealedMistakes).sort(), 'run `npm run verifications -- ID`').toEqual(ids.sort());
 });

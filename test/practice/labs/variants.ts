@@ -1,7 +1,7 @@
 // Expands labs into the variants that the tests verify.
 import { allLabVariants, declaredReleaseOf, type Lab } from '#practice/labs/index.ts';
 import { selectableReleases } from '#releases/index.ts';
-import { fullTier, quickTier, type Tier } from '../../sampling.ts';
+import { fullTier, type Tier } from '../../sampling.ts';
 
 /** Returns a lab's variants, each with a test name, whether it is the first, and its tier: full, except for the first. */
 export function labVariants(shape: Lab): [name: string, lab: Lab, first: boolean, tier: Tier][] {
@@ -11,7 +11,7 @@ export function labVariants(shape: Lab): [name: string, lab: Lab, first: boolean
     name,
     lab,
     i === 0,
-    i === 0 ? quickTier : fullTier(name),
+    i === 0 ? {} : fullTier(name),
   ]);
 }
 

@@ -5,7 +5,6 @@ import { findImageNotice } from '#node/containers/index.ts';
 import { commandOnHost, traceCommand } from '#practice/diagnosis/why/context.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { askWhy, newSandbox, runSetup } from './sandbox.ts';
-import { rejectObsoleteSentences } from './sentences.ts';
 
 const run = (cluster: Cluster, line: string): string => traceCommand(cluster, commandOnHost('base', line)).output;
 const countEvents = 'kubectl get events | grep -c NotSimulated';
@@ -47,7 +46,7 @@ it('tells an image that may exist from a near miss', () => {
   expect([...others, ...mistakes].filter((image) => findImageNotice(image, true))).toEqual(others);
 });
 
-it.each([true, false])('explains an unknown image (sandbox: %s)', { tags: 'long' }, (isSandbox) => {
+it.each([true, false])('explains an unknown image (sandbox: %s)', (isSandbox) => {
   const cluster = newSandbox();
   if (isSandbox) cluster.state.isSandbox = true;
   runSetup(cluster, 'kubectl create deployment app --image=someone/shop:1; sleep 30');
@@ -58,7 +57,7 @@ it.each([true, false])('explains an unknown image (sandbox: %s)', { tags: 'long'
   expect(askWhy(cluster, 'deployment/app')).toMatchSnapshot();
 });
 
-it('explains an annotation that is not simulated, until it is removed', { tags: 'long' }, () => {
+it('explains an annotation that is not simulated, until it is removed', () => {
   const cluster = new Cluster(initialClusterState('ing'));
   const annotate = (text: string): void =>
     runSetup(cluster, `kubectl annotate ingress web nginx.ingress.kubernetes.io/${text}; sleep 5`);
@@ -80,5 +79,3 @@ it('explains an annotation that is not simulated, until it is removed', { tags: 
     '502',
   );
 });
-
-rejectObsoleteSentences();

@@ -5,12 +5,11 @@ import { drawValues, withValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { verifyChain } from '#practice/diagnosis/why/evidence.ts';
 import { explainSymptoms } from '#practice/diagnosis/why/explain.ts';
-import { ciTier } from '../../sampling.ts';
 import { sharedRunsOf } from '../labs/learner.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';
-import { expectSentences, rejectObsoleteSentences } from './sentences.ts';
+import { expectSentences } from './sentences.ts';
 
-it('names the pool that the Calico operator rejects', ciTier, () => {
+it('names the pool that the Calico operator rejects', () => {
   const template = generateTask({ family: 'gen-cluster', level: 2, seed: 70 });
   const lab = withValues(template, drawValues(template, 0));
   const { cluster } = sharedRunsOf(lab).fork();
@@ -21,5 +20,3 @@ it('names the pool that the Calico operator rejects', ciTier, () => {
   expect(listMissingEvidence(cluster.state, explanation)).toEqual([]);
   expect(formatChain(explanation)).toMatchSnapshot();
 });
-
-rejectObsoleteSentences();

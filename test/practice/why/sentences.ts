@@ -1,8 +1,8 @@
 // Each case of `why` keeps the keys of its sentences in a snapshot, so that coverage.test.ts need not run any case.
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, it, type RunnerTask } from 'vitest';
+import { expect } from 'vitest';
 import { isObject } from '#lib/json.ts';
 import type { Chain } from '#practice/why/types.ts';
 
@@ -29,14 +29,3 @@ export const readSentences = (testFile: string): { test: string; keys: string[] 
   [...readSnapshots(testFile).matchAll(/^exports\[`(.*) > sentences \d+`\] = `"(.*)"`;$/gm)].map(
     ([, test = '', keys = '']) => ({ test: test.replace(/\\(.)/g, '$1'), keys: keys.split(' ') }),
   );
-
-const listTestNames = (task: RunnerTask): string[] =>
-  'tasks' in task ? task.tasks.flatMap(listTestNames) : [task.fullTestName ?? ''];
-
-/** Our test runner keeps unused snapshots, so those of a deleted case would still count. */
-export function rejectObsoleteSentences(): void {
-  it('has no sentences of a case that no longer exists', ({ task: { file } }) => {
-    const names = listTestNames(file);
-    expect(readSentences(basename(file.filepath)).filter(({ test }) => !names.includes(test))).toEqual([]);
-  });
-}

@@ -8,7 +8,6 @@ import { kubectl } from '#app/run/kubectl.ts';
 import { AttemptFixture } from './fixture.ts';
 
 const patiently = { timeout: 60_000 };
-const long = { tags: 'long' };
 const solve = 'k create cm offers -n shop';
 
 function startLab(): AttemptFixture {
@@ -80,7 +79,7 @@ it('reviews an attempt in progress and after it, and retries it as practice', as
   expect(() => session.reviews.retry(1, 7)).toThrow('Command 7 not found. Attempt 1 has commands 1 to 6.');
 });
 
-it('orders the saves of an editor among the commands of another terminal', long, async () => {
+it('orders the saves of an editor among the commands of another terminal', async () => {
   const user = startLab();
   const { terminal } = user;
   terminal.install('vi', 'echo draft > "$1"; hold; echo done > "$1"');
@@ -103,7 +102,7 @@ it('orders the saves of an editor among the commands of another terminal', long,
   expect(await user.type('ls')).toBe('');
 });
 
-it('records kubectl edit as one command, and suggests the imperative one', long, async () => {
+it('records kubectl edit as one command, and suggests the imperative one', async () => {
   const user = startLab();
   user.terminal.install('vi', 'sed "s/^  replicas: 0/  replicas: 1/" "$1" > "$OUT/new"; cat "$OUT/new" > "$1"');
   await user.type('k create deploy web --image=nginx --replicas=0 -n shop', 'k edit deploy web -n shop');
@@ -115,7 +114,7 @@ it('records kubectl edit as one command, and suggests the imperative one', long,
   expect(shorter).toEqual([{ command: 2, line: 'k scale deploy web --replicas=1 -n shop', drill: 'dr-scale' }]);
 });
 
-it('separates the changes of background jobs, and records Ctrl-C', long, async () => {
+it('separates the changes of background jobs, and records Ctrl-C', async () => {
   const user = startLab();
   const shell = user.openShell();
   const job = `(sleep 600; ${solve}) &`;
@@ -167,7 +166,7 @@ it("records the user's own kubectl with its files, and no path of the computer",
   ]);
 });
 
-it('reviews exam tasks only after the exam, without other tasks or late commands', long, async () => {
+it('reviews exam tasks only after the exam, without other tasks or late commands', async () => {
   const user = new AttemptFixture();
   const { exam, reviews } = user.session;
   exam.start('mock-x');

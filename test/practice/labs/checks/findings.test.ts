@@ -4,7 +4,6 @@ import { toCelVariables } from '#practice/labs/cel.ts';
 import { evaluateConditions } from '#practice/labs/checks/condition.ts';
 import { describeDifferences, describeTextChange, listDifferences } from '#practice/labs/checks/differences.ts';
 import { selectReason } from '#practice/labs/checks/reasons.ts';
-import { ciTier } from '../../../sampling.ts';
 import { gradeScript } from './fixture.ts';
 
 const [web, log] = [
@@ -82,7 +81,7 @@ describe("a check's reason", () => {
   });
 });
 
-it('names the responsible policy and binding, and limits the length of Found', ciTier, async () => {
+it('names the responsible policy and binding, and limits the length of Found', async () => {
   const checks = `
   - {id: traffic, kind: probe, title: T, weight: 40, traffic: {keep: [{}]}}
   - {id: access, kind: authz, title: T, weight: 30, mayGain: []}

@@ -13,7 +13,6 @@ import {
   outlineIncident,
   parseIncidentId,
 } from '#practice/labs/index.ts';
-import { ciTier } from '../../../sampling.ts';
 import { createIncident, createIncidentWith } from './proof.ts';
 
 const catalog = readIncidentCatalog();
@@ -67,7 +66,7 @@ describe('drawing', () => {
     }
   });
 
-  it('starts at most a quarter of the level 3 incidents with the same symptom', ciTier, () => {
+  it('starts at most a quarter of the level 3 incidents with the same symptom', () => {
     const titles = Array.from({ length: 1000 }, (_, seed) => outlineIncident(catalog, { level: 3, seed })?.title);
     const counts = symptomNames.map((name) => titles.filter((title) => title?.endsWith(symptoms[name].title)).length);
     expect(counts.reduce((sum, count) => sum + count)).toBe(titles.length);

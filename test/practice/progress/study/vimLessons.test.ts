@@ -17,7 +17,7 @@ function createBeginner(): Student {
   return student;
 }
 
-it('plans the tutorials after the one on vim, and returns to it once vim is installed', { tags: 'long' }, () => {
+it('plans the tutorials after the one on vim, and returns to it once vim is installed', () => {
   const student = createBeginner().study(3);
   const ids = student.days.flat().map(({ id }) => id);
   expect(ids.filter((id) => /vim|editor/.test(id))).toEqual([]);

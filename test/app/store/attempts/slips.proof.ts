@@ -1,0 +1,209 @@
+// Tests which slips of labs, tests and exams are saved and shown, with commands that are typed in a terminal.
+import { expect, it } from 'vitest';
+import { slipFields } from '#app/cli/text/progressText.ts';
+import { describeCheckResult } from '#app/cli/text/resultText.ts';
+import { readLabs } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { describeSlip } from '#app/ui/text/slips.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import type { SlipKind } from '#practice/labs/slips.ts';
+import { enterTest } from '#practice/session/labs/enter.ts';
+import { parseProgressExport } from '#practice/session/progressExport.ts';
+import { completeStagedResult } from '#practice/session/review/index.ts';
+import { AttemptFixture } from './fixture.ts';
+import { reviewLabs } from './reviewLab.ts';
+
+const offers = reviewLabs[0] as Lab;
+const [create, answer] = ['k create cm offers -n shop', 'echo done > answer.txt'];
+
+const withCheck = (task: string, solution: string, check: object): Lab => ({
+  ...offers,
+  task,
+  solution: `${solution}\n`,
+  checks: [{ id: 'goal', title: 'The goal is reached', weight: 100, ...check }] as readonly object[] as Lab['checks'],
+});
+
+const hasData = (resource: string, that: string): object => ({
+  ...{ kind: 'object', resource, namespace: 'shop', name: 'offers' },
+  conditions: [{ that, expect: 'the right data' }],
+});
+
+const createSize = 'kubectl create cm offers -n shop --from-literal=size=large';
+const isLarge = hasData('configmaps', 'object.data.size == "large"');
+const stated = withCheck(
+  'Create the ConfigMap `offers` in namespace `shop`, with `size` set to `large`.',
+  createSize,
+  isLarge,
+);
+const unstated = withCheck(
+  'Create the ConfigMap `offers` in namespace `shop`, with the greatest `size`.',
+  createSize,
+  isLarge,
+);
+const secret = withCheck(
+  'Create the Secret `offers` in namespace `shop`, with `code` set to `opensesame`.',
+  'kubectl create secret generic offers -n shop --from-literal=code=opensesame',
+  hasData('secrets', 'object.data.code == "b3BlbnNlc2FtZQ=="'),
+);
+const bind = 'kubectl create rolebinding ana -n shop --user=ana --clusterrole';
+const reader = withCheck('Let the user `ana` read Pods in namespace `shop`.', `${bind}=view`, {
+  kind: 'authz',
+  user: 'ana',
+  allow: [{ verbs: ['get'], resources: ['pods'], namespace: 'shop' }],
+  deny: [{ verbs: ['delete'], resources: ['pods'], namespace: 'shop' }],
+});
+const stoppedKubelet = readLabs().find(({ id }) => id === 'ts-kubelet-stopped') as Lab;
+
+interface Work {
+  lab: Lab;
+  lines: readonly string[];
+  isTest?: boolean;
+}
+
+const careful: Work = { lab: offers, lines: [create, answer] };
+
+const work = {
+  namespace: { lab: offers, lines: ['k create cm offers', answer] },
+  name: { lab: offers, lines: ['k create cm offer -n shop', answer] },
+  file: { lab: offers, lines: [create, 'echo done > answr.txt'] },
+  unwritten: { lab: offers, lines: [create, 'k get po -n shop -o name > answer.txt'] },
+  changed: { lab: offers, lines: [create, 'k delete cm prices -n shop', answer] },
+  value: { lab: stated, lines: ['k create cm offers -n shop --from-literal=size=small'] },
+  anew: { lab: offers, lines: [create, 'k get cm prices -n shop -o yaml | k replace --force -f -', answer] },
+  reboot: { lab: stoppedKubelet, lines: ['ssh NODE sudo systemctl start kubelet'] },
+  allowed: { lab: reader, lines: [`${bind}=edit`] },
+  unapplied: { lab: offers, lines: [`${create} --dry-run=client -o yaml > cm.yaml`, answer] },
+  error: { lab: offers, lines: [`${create} --from-literal`, answer] },
+  unverified: { lab: unstated, lines: ['k create cm offers -n shop --from-literal=size=small'], isTest: true },
+} satisfies Partial<Record<SlipKind, Work>>;
+
+/** Each answer is to another task. */
+class Learner {
+  private readonly labs = [...reviewLabs];
+  readonly fixture = new AttemptFixture(this.labs);
+  readonly session = this.fixture.session;
+
+  async begin({ lab: template, lines, isTest }: Work): Promise<void> {
+    const lab = { ...template, id: `wl-task-${this.labs.length}` };
+    this.labs.push(lab);
+    if (isTest) enterTest(this.fixture.store, lab);
+    else this.session.start(lab.id);
+    const [node = ''] = /\bnode\d+/.exec(this.session.opened().lab.solution) ?? [];
+    await this.fixture.type(...lines.map((line) => line.replace('NODE', node)));
+    this.fixture.wait(30);
+  }
+
+  /** Returns the note that `cka-lab check` prints below the score. */
+  grade(): string {
+    const { session } = this;
+    const score = session.opened().mode === 'test' ? session.submit() : session.check();
+    session.reviews.addDiagnosis(score);
+    return describeCheckResult(session, session.opened(), score.passed);
+  }
+
+  async answer(given: Work): Promise<string> {
+    await this.begin(given);
+    return this.grade();
+  }
+
+  get shown(): string[] {
+    return this.session.progress.snapshot().slips.map(({ kind }) => kind);
+  }
+
+  get saved(): string[] {
+    return this.fixture.store
+      .readProgress()
+      .attempts.flatMap(({ slips = [] }) => slips)
+      .map((slip) => `${slip.kind}, ${slip.points}: ${slip.command} | ${describeSlip(slip, loadTranslations('en'))}`);
+  }
+}
+
+it('saves the kind, the cost, the command and one sentence', async () => {
+  const learner = new Learner();
+  const { reboot: _, ...others } = work;
+  for (const each of Object.values(others)) await learner.answer(each);
+  expect(learner.saved.map((line) => line.split(',')[0])).toEqual(Object.keys(others));
+  expect(learner.saved.join('\n')).toMatchSnapshot();
+});
+
+// test/practice/session/drills/recurringSlips.proof.ts has the kinds that drills can show.
+it.each(['anew', 'reboot', 'allowed', 'unapplied', 'error', 'unverified'] as const)(
+  'names %s first, if it is in a third of the answers',
+  async (kind) => {
+    const learner = new Learner();
+    for (const each of [work[kind], work.name, careful, work[kind]]) await learner.answer(each);
+    expect(learner.shown).toEqual([kind]);
+  },
+);
+
+it('names a repaired and a recurring slip, and then that it has stopped', async () => {
+  const learner = new Learner();
+  expect(await learner.answer(work.namespace)).toBe('');
+  expect(await learner.answer(work.namespace)).toBe('Wrong namespace, for the second time.');
+  learner.grade();
+  await learner.fixture.type(create);
+  expect(learner.grade()).toBe(
+    'You repaired: Wrong namespace, for the second time. ConfigMap offers was in namespace default, but it belongs in shop.',
+  );
+  expect(slipFields(learner.session.progress.view().slips)).toMatchObject([
+    {
+      kind: 'namespace',
+      count: 2,
+      examples: ['wl-task-3', 'wl-task-2'].map((lab) => ({ lab, command: 'k create cm offers' })),
+    },
+  ]);
+  const notes: string[] = [];
+  while (learner.shown.length > 0 && notes.length < 15) notes.push(await learner.answer(careful));
+  expect(notes).toEqual([...Array(9).fill(''), 'No longer among your slips: Wrong namespace.']);
+});
+
+it('saves nothing for a slip that was repaired unasked, for unfinished work, or for a hint on an unapplied file', async () => {
+  const learner = new Learner();
+  await learner.answer({ lab: offers, lines: [...work.namespace.lines, 'k delete cm offers', create] });
+  await learner.answer({ lab: offers, lines: [create] });
+  await learner.answer({ lab: stated, lines: [create] });
+  await learner.begin(work.unapplied);
+  learner.session.hint();
+  expect(learner.saved).toEqual([]);
+});
+
+it('saves a slip that a hint has found, and names a repaired mistake that is no slip', async () => {
+  const learner = new Learner();
+  await learner.answer({ ...work.unverified, isTest: false });
+  await learner.fixture.type('k delete cm offers -n shop', createSize);
+  expect(learner.grade()).toMatch(/^You repaired: ConfigMap offers .*small/);
+  await learner.begin(work.name);
+  learner.session.hint();
+  expect(learner.saved).toEqual([expect.stringMatching(/^name, 50: k create cm offer -n shop /)]);
+});
+
+it('exports slips without the values of Secrets', async () => {
+  const learner = new Learner();
+  await learner.answer({ lab: secret, lines: ['k create secret generic offers --from-literal=code=opensesame'] });
+  await learner.answer({
+    lab: secret,
+    lines: ['k create secret generic offers -n shop --from-literal=code=opensesam'],
+  });
+  const exported = learner.session.progress.exported();
+  expect(exported).not.toMatch(/opensesam|b3BlbnNlc2Ft/);
+  expect(parseProgressExport(exported, 'p.json').attempts[0]?.slips).toMatchObject([
+    { kind: 'namespace', command: 'k create secret generic offers --from-literal=code=<omitted>' },
+  ]);
+});
+
+it('finds the slips of an exam after it has ended, and suggests those tasks first', async () => {
+  const { fixture, session } = new Learner();
+  const { exam, reviews, progress } = session;
+  const hosts = exam.start('mock-x').tasks.map((task) => task.hosts[0]);
+  exam.open(1);
+  exam.open(2);
+  await fixture.type(`ssh ${hosts[1]}`, ...work.error.lines);
+  exam.finish();
+  const record = progress.snapshot().findUndiagnosedExam();
+  if (record) completeStagedResult(reviews.openPendingDiagnoses(record));
+  expect(progress.snapshot().findUndiagnosedExam()).toBeUndefined();
+  const { tasks, faults, next } = exam.report();
+  expect(tasks.map(({ slips }) => slips?.map(({ kind }) => kind))).toEqual([undefined, ['error']]);
+  expect(faults).toContainEqual(expect.objectContaining({ fault: 'error', tasks: [2] }));
+  expect(next.slice(0, 2).map(({ id }) => id)).toEqual(['wl-offers-2', 'wl-offers']);
+});

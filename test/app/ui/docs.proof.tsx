@@ -1,0 +1,99 @@
+// Tests the documentation overlay in a lab: searching, reading, copying and restoring the position.
+import { expect, it } from 'vitest';
+import { startExam } from '#app/ui/screens/exam/actions.ts';
+import { keys, openTestApp, waitForStableFrame, sizes } from './window.tsx';
+
+async function openLab(columns: number, rows: number) {
+  const window = openTestApp(columns, rows);
+  window.deps.session.start('web');
+  window.app.work('lab', 'web');
+  await window.type('');
+  return window;
+}
+
+it.each(sizes)('is listed, and a page of it read, at %dx%d', async (columns, rows) => {
+  const { frame, type } = await openLab(columns, rows);
+  await type(keys.f8);
+  expect(frame()).toMatchSnapshot('list');
+  await type('/claims', '\r');
+  expect(frame()).toMatchSnapshot('page');
+  expect(frame().split('\n')).toHaveLength(rows);
+});
+
+it('writes a manifest to a file and inserts commands at the prompt', async () => {
+  const { frame, type, deps, copied } = await openLab(80, 24);
+  await type(keys.f8, '/claims', '\r', '\r');
+  expect(frame()).toContain('Saved to ~/notes.yaml on base.');
+  expect(Object.entries(deps.shell.files)).toEqual([['notes.yaml', copied()]]);
+  expect(copied()).toBe('apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: notes\n');
+  await type('\t');
+  expect(frame()).toContain('┃ kubectl get pvc\n ┃ kubectl describe pvc notes\n');
+  await type('\r');
+  expect(frame()).toContain('base:~$ kubectl get pvc\nkubectl describe pvc notes\n');
+  expect(deps.shell.lines).toEqual([]);
+});
+
+it('reopens at the last position, and opens a search result at the match', async () => {
+  const { frame, type } = await openLab(80, 24);
+  await type(keys.f8, '/costs', '\r');
+  expect(frame()).toContain('What it costs');
+  await type('j', 'j');
+  const left = frame();
+  await type(keys.escape, keys.escape);
+  expect(frame()).not.toContain('What it costs');
+  await type(keys.f8);
+  expect(frame()).toBe(left);
+  await type('/zeppelin');
+  expect(frame()).toContain('No page matches "zeppelin".');
+  await type(keys.escape, '/costz', '\r');
+  expect(frame()).toContain('What it costs');
+});
+
+it('shows the exam clock and closes when time is up', async () => {
+  const { frame, type, deps, app } = openTestApp(80, 24);
+  const at = async (minutes: number): Promise<void> => {
+    deps.clock.now = minutes * 60_000;
+    app.tick();
+    await waitForStableFrame();
+  };
+  startExam(app, 'mock-a', 120, {});
+  await type('\r', keys.f8, '/claims', '\r');
+  await at(80);
+  expect(frame()).toMatch(/^ {2}EXAM .* 40:00 left\n.*\n Docs ─.*\n Claims\n/s);
+  await at(600);
+  expect(frame()).not.toMatch(/Docs ─|left\n/);
+});
+
+it('inserts a manifest at the cursor of the built-in editor', async () => {
+  const { frame, type } = await openLab(80, 24);
+  await type('edit\r', keys.f8, '/claims', '\r');
+  expect(frame()).toContain('Enter  Insert at cursor');
+  await type('\r');
+  expect(frame().split('\n').slice(1, 8)).toEqual([
+    'apiVersion: v1',
+    'kind: PersistentVolumeClaim',
+    'metadata:',
+    '  name: notes',
+    'kind: Pod',
+    'metadata:',
+    '  name: web',
+  ]);
+});
+
+it('opens without a page in a test, and forgets the search in the next one', async () => {
+  const { app, deps, frame, type } = openTestApp(120, 30);
+  const openTest = async (id: string): Promise<void> => {
+    app.closeWork();
+    Object.assign(deps.session.start(id), { mode: 'test' });
+    app.work('lab', id);
+    await type('', keys.f8);
+  };
+  await openTest('web');
+  expect(frame()).not.toMatch(/A pod has containers|A claim asks/);
+  await type('/claims');
+  expect(frame()).toContain('A claim asks');
+  await type(keys.ctrlC);
+  app.docs.close();
+  await openTest('role');
+  expect(frame()).not.toMatch(/claims|A claim asks/);
+});

@@ -1,0 +1,279 @@
+// Tests the home screen with the real skill model: the first start, the estimate, today's list and the map.
+import { expect, it, vi } from 'vitest';
+import { loadTranslations } from '#app/content/translations.ts';
+import { describeItem } from '#app/ui/screens/home/itemText.ts';
+import { continueDay, isToDo, readToday } from '#app/ui/screens/home/today.ts';
+import { widthOf } from '#app/ui/text/width.ts';
+import { isPending } from '#practice/progress/study/index.ts';
+import { Student } from '../../practice/progress/study/student.ts';
+import { fakeMachine } from './fakes.ts';
+import { createBusyStudent, openHome } from './study.ts';
+import { keys, waitForStableFrame } from './window.tsx';
+
+it('asks one question at a time on the first start, and only then', async () => {
+  const student = new Student();
+  const { frame, type } = await openHome(student, 80, 24);
+  expect(frame()).toMatchSnapshot('experience');
+  await type(`${keys.down}\r`);
+  expect(frame()).toMatchSnapshot('date');
+  await type('2026-04-13\r60\r');
+  expect(student.store.readProgress().goal).toEqual({ experience: 'some', examDate: '2026-04-13', minutes: 60 });
+  expect(frame()).toMatchSnapshot('day one');
+});
+
+it('offers the languages on the first screen, and keeps the answer', async () => {
+  const { frame, type, deps } = await openHome(new Student(), 80, 24);
+  deps.listLanguages = () => new Map(['en', 'ko'].map((code) => [code, loadTranslations(code).format('language')]));
+  deps.setLanguage = (code) => Object.assign(deps, { translations: loadTranslations(code) });
+  await type(keys.down + keys.right);
+  expect(frame()).toMatchSnapshot();
+  await type(keys.right);
+  expect(frame()).toMatch(/ ▌ Some experience /);
+});
+
+it('opens a section without an answer, and does not ask a user with progress', async () => {
+  const student = new Student();
+  const { app, frame, type } = await openHome(student, 80, 24);
+  await type('4');
+  expect(frame()).toContain('How Kubernetes works');
+  student.drill('dr-role');
+  app.navigate('home');
+  await waitForStableFrame();
+  expect(frame()).toMatch(/ Today ─.*\n {3}1 done {4}create role\n/);
+});
+
+it.each([
+  [80, 24, 'en'],
+  [120, 35, 'en'],
+  [160, 45, 'en'],
+  [80, 24, 'ko'],
+  [50, 12, 'en'],
+])('shows the estimate, the list, the map and a skill at %dx%d in %s', async (columns, rows, language) => {
+  const { frame, type } = await openHome(createBusyStudent(), columns, rows, language);
+  const home = frame();
+  expect(home).toMatchSnapshot('home');
+  expect(home.split('\n')).toHaveLength(rows);
+  await type('\t');
+  expect(frame()).toMatchSnapshot('skill');
+  await type(keys.escape);
+  expect(frame()).toBe(home);
+});
+
+it('counts skills after the first exam, and says what the estimate needs', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some' });
+  student.takeExam('placement');
+  const { frame, type } = await openHome(student, 80, 24);
+  expect(frame()).toMatchSnapshot();
+  await type('k', '\r');
+  expect(frame()).toMatch(/\n ▌ Exam +First exam\n/);
+});
+
+it('says once, in the question about minutes, that the time is short', async () => {
+  const { frame, type } = await openHome(new Student(), 80, 24);
+  await type('\r2026-03-12\r');
+  expect(frame()).toMatch(/All labs would need \d+ minutes a day\./);
+  await type('720');
+  expect(frame()).not.toContain('All labs');
+});
+
+it.each([
+  [80, 24, keys.down, keys.right],
+  [160, 45, keys.right, keys.down],
+])('starts the next step of any skill from the map at %dx%d', async (columns, rows, across, along) => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'exam-soon' });
+  student.attempt('ca-rbac-subresources');
+  const report = (id: string): never => {
+    throw new Error(`opens ${id}`);
+  };
+  const [start, startTest] = [vi.spyOn(student.session, 'start'), vi.spyOn(student.session, 'startTest')];
+  const startDrills = vi.spyOn(student.session.drills, 'start');
+  for (const spy of [start, startTest, startDrills]) spy.mockImplementation(report);
+  const stepOf = (skill: string) => student.progress.snapshot().describeSkill(skill).step;
+  const { type, frame } = await openHome(student, columns, rows);
+  await type(`\t${(keys.up + keys.left).repeat(20)}${across}\r`);
+  expect(frame()).toContain('Your first test');
+  await type('\r');
+  expect(startTest.mock.calls).toEqual([[stepOf('rbac')?.id]]);
+  await type(`\t${keys.up}\r`);
+  expect(startDrills).toHaveBeenCalledWith('skill-rbac', expect.any(Number));
+  await type(`\t\t${along.repeat(10)}\r`);
+  expect(start.mock.calls).toEqual([[stepOf('helm')?.id]]);
+});
+
+it('selects the skill whose cell is clicked', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'new' });
+  const { frame, type } = await openHome(student, 80, 24);
+  const y =
+    frame()
+      .split('\n')
+      .findIndex((line) => line.startsWith('   Storage')) + 1;
+  await type(`\x1b[<0;35;${y}M\x1b[<0;35;${y}m`);
+  expect(frame()).toMatch(/ Access modes ─.*Storage +· {2}· \[·\] · {2}·\n/s);
+});
+
+it('has a short name for every skill that fits the wide map', () => {
+  const skills = new Student().store.skills();
+  for (const translations of ['en', 'ko'].map((code) => loadTranslations(code)))
+    expect(skills.filter(({ id }) => widthOf(translations.format(`skillNames.${id}`)) > 24)).toEqual([]);
+});
+
+it("opens each kind of item in today's list", async () => {
+  const student = new Student();
+  student.progress.setGoal({ minutes: 90 });
+  for (const skill of ['helm', 'volumes', 'jobs', 'ingress', 'kubelet']) student.test(skill);
+  for (const lab of ['ts-top-pod-to-file', 'ts-kubelet-stopped', 'ts-service-selector']) student.attempt(lab);
+  for (let i = 0; i < 2; i++) student.attempt('ca-rbac-subresources', { points: 0 });
+  student.sleep();
+  const { session } = student;
+  // Opening an item needs a cluster, so each runner only reports what it was asked to open.
+  const report = (id?: string): never => {
+    throw new Error(`opens ${id}`);
+  };
+  vi.spyOn(session, 'start').mockImplementation(report);
+  vi.spyOn(session, 'startTest').mockImplementation(report);
+  vi.spyOn(session.drills, 'start').mockImplementation(report);
+  vi.spyOn(session.tutorial, 'enter').mockImplementation(report);
+  vi.spyOn(session.tutorial, 'isPossible', 'get').mockReturnValue(true);
+  const { app, frame, type } = await openHome(student, 140, 45);
+  const { items } = student.progress.plan();
+  await type('\r');
+  expect(app.docs.reading?.page.title).toBe('RBAC: Roles and bindings');
+  for (const kind of ['drill', 'tutorial', 'test', 'lab', 'incident']) {
+    // The page is done, and has become the first row.
+    const index = items.findIndex((item) => item.kind === kind);
+    await type(keys.escape, keys.escape, `\x1b[H${keys.down.repeat(index)}\r`);
+    expect(/\n +opens (\S+).*$/.exec(frame())?.[1]).toBe(items[index]?.id ?? kind);
+  }
+});
+
+it('refuses an invalid date or time, and saves nothing when the form is canceled', async () => {
+  const student = new Student();
+  const { frame, type } = await openHome(student, 80, 24);
+  const messageAfter = async (input: string): Promise<string | undefined> => {
+    await type(input);
+    return frame()
+      .split('\n')
+      .at(-1)
+      ?.replace(/ {2,}\^G.*/, '');
+  };
+  await type('\r');
+  expect(await messageAfter('2026-02-30\r')).toBe(
+    ' Enter a valid date as YYYY-MM-DD, such as 2026-04-13, or leave it empty.',
+  );
+  expect(await messageAfter('2026-03-01\r')).toBe(' The exam date is in the past. Today is 2026-03-02.');
+  await type('\x15\r');
+  for (const minutes of ['9', '721', '1e2', '\x15'])
+    expect(await messageAfter(`${minutes}\r`)).toBe(' Enter a whole number of minutes from 10 to 720.');
+  await type(keys.escape, keys.escape);
+  expect(frame()).toContain('Where do you want to begin?');
+  expect(student.progress.isNewUser).toBe(true);
+});
+
+it('changes the experience, the date, the minutes and the language in the settings', async () => {
+  const student = createBusyStudent();
+  const { frame, type, deps } = await openHome(student, 80, 24);
+  deps.listLanguages = () => new Map(['en', 'ko'].map((code) => [code, loadTranslations(code).format('language')]));
+  deps.setLanguage = (code) => Object.assign(deps, { translations: loadTranslations(code) });
+  await type('g', `${keys.right}\t\x15\t20\t${keys.left}`);
+  await type('\r');
+  expect(student.store.readProgress().goal).toEqual({ experience: 'exam-soon', minutes: 20 });
+  expect(frame()).toMatch(/\n 오늘 할 일 ─.*\n 설정을 저장했습니다\./s);
+});
+
+it('gives the same reasons as the plan command', async () => {
+  const student = createBusyStudent();
+  const { app } = await openHome(student, 80, 24);
+  const items = [...student.days.flat(), ...student.progress.plan().items.filter(isPending)];
+  // The app shortens the names of domains, rounds points, and does not name the skill of an incident.
+  const same = items.filter(({ id, cause }) => !('domain' in cause || 'lost' in cause || id.startsWith('incident')));
+  expect(same.map((item) => describeItem(app, item))).toEqual(same.map(({ why }) => why));
+});
+
+it.each([
+  [80, 24, 'en'],
+  [160, 45, 'ko'],
+])(
+  'leads to the next item, and after the last one to the list of tomorrow, at %dx%d in %s',
+  async (columns, rows, language) => {
+    const student = createBusyStudent();
+    const { app, frame, type } = await openHome(student, columns, rows, language);
+    const listPending = () => student.progress.plan().items.filter(isPending);
+    const opened: string[] = [];
+    const recordStart = (id: string): never => {
+      opened.push(id);
+      throw new Error('the student has no cluster');
+    };
+    vi.spyOn(student.session, 'start').mockImplementation(recordStart);
+    vi.spyOn(student.session, 'startTest').mockImplementation(recordStart);
+    vi.spyOn(student.session.drills, 'start').mockImplementation(recordStart);
+    expect(listPending().length).toBeGreaterThan(2);
+    const findNext = () => readToday(app).items.find(isToDo);
+    for (let next = findNext(); next; next = findNext()) {
+      continueDay(app, next);
+      await waitForStableFrame();
+      expect(app.docs.isOpen ? app.docs.reading?.page.id : opened.at(-1)).toBe(next.id);
+      if (next.kind === 'page') await type(keys.escape);
+      student.complete(next);
+    }
+    continueDay(app, undefined);
+    await waitForStableFrame();
+    expect(frame()).toMatchSnapshot('home');
+  },
+);
+
+it("shows a beginner a lab's target time, and ends the day with what they gained", async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'new', minutes: 90 });
+  const { items } = student.progress.plan();
+  const lab = items.find(({ kind }) => kind === 'lab');
+  const { app, frame, type } = await openHome(student, 120, 30);
+  await type(keys.down.repeat(items.indexOf(lab!)));
+  expect(frame()).toMatch(new RegExp(` ${lab?.title} .* ${(lab?.minutes ?? 0) / 2} min\\n`));
+  for (const item of items) student.complete(item);
+  app.resize({ columns: 80, rows: 24 });
+  app.navigate('home');
+  await waitForStableFrame();
+  expect(frame()).toMatchSnapshot();
+});
+
+it('starts the placement test after one question, and warns if that discards a lab', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some' });
+  const start = vi.spyOn(student.session.exam, 'start').mockImplementation(() => expect.unreachable());
+  const { app, frame, type } = await openHome(student, 80, 24);
+  await type('\r');
+  expect(frame()).toContain('It cannot be paused.');
+  await type('\r');
+  expect(start).toHaveBeenCalledOnce();
+  vi.spyOn(app.session, 'current').mockReturnValue(fakeMachine().session.start('web'));
+  await type('\r');
+  expect(frame()).toContain('Discard ');
+  await type(keys.escape);
+  expect(start).toHaveBeenCalledOnce();
+});
+
+it('continues a lab that is not on the list', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some' });
+  vi.spyOn(student.session, 'current').mockReturnValue(fakeMachine().session.start('web'));
+  const { app, frame, type } = await openHome(student, 80, 24);
+  const work = vi.spyOn(app, 'work').mockImplementation(() => {});
+  expect(frame()).toMatch(/ ▌ Lab +A web server +in progress\n/);
+  await type('\r');
+  expect(work.mock.calls).toEqual([['lab', 'web']]);
+});
+
+it('shows pages, drills and families in Korean, and finds them by those titles', async () => {
+  const student = new Student();
+  student.takeExam('mock-a');
+  const { frame, type } = await openHome(student, 80, 24, 'ko');
+  await type('o', '/스태틱');
+  expect(frame()).toMatch(/▌ 스태틱 파드/);
+  await type(keys.escape, keys.escape, '3', '/들여');
+  expect(frame()).toContain('들여쓰기 수정');
+  await type(keys.escape, keys.escape, '2', '/어드미션');
+  expect(frame()).toContain('스케줄링과 어드미션');
+});

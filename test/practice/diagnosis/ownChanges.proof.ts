@@ -1,0 +1,77 @@
+// In an incident, the diagnosis names the user's own harmful change, and never a fault that they have not touched.
+import { expect, it } from 'vitest';
+import { readIncidentCatalog } from '#app/content/labs.ts';
+import { splitScript } from '#practice/diagnosis/scripts.ts';
+import { expectMasked } from '../../masks.ts';
+import { createIncident, createIncidentWith, prepareIncident } from '../labs/incidents/proof.ts';
+import { formatDiagnosis, ScriptedTask } from './scripts.ts';
+
+function diagnoseIncident(fault: string, script: string): string {
+  const lab = createIncidentWith(fault);
+  const lines = `kubectl create configmap notes\n${script}\nsleep 60`;
+  return formatDiagnosis(new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(lines).diagnosis);
+}
+
+const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+
+/** The backup on the same line must not be named as the cause. */
+const editApiServer = (change: string): string =>
+  `ssh controlplane sudo cp ${manifest} /tmp/; ssh controlplane sudo sed -i ${change} ${manifest}`;
+
+it.each([
+  ['a misspelled flag value', 'node-authorizer', editApiServer('s/mode=RBAC/mode=Nodes,RBAC/')],
+  [
+    'a misspelled label',
+    'kube-proxy-selector',
+    "kubectl label nodes -l '!network.example.com/proxy' network.example.com/proxy=ture",
+  ],
+  ['a harmful change elsewhere', 'service-target-port', 'kubectl scale deployment coredns -n kube-system --replicas=0'],
+  ['another wrong value', 'apiserver-etcd-port', editApiServer("-E '/etcd-servers/s/[0-9]+$/4001/'")],
+  [
+    'a copy that the repair has left behind',
+    'apiserver-etcd-port',
+    `ssh controlplane sudo sed -i.bak -E '/etcd-servers/s/[0-9]+$/2379/' ${manifest}`,
+  ],
+])('names %s', (_, fault, script) => {
+  expectMasked(diagnoseIncident(fault, script)).toMatchSnapshot();
+});
+
+function diagnoseSeed(seed: number, script: string): string {
+  const lab = createIncident({ level: 1, seed });
+  return formatDiagnosis(new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(`${script}\nsleep 60`).diagnosis);
+}
+
+it('names a second wrong value that only new Pods show', () => {
+  const patch = '[{"op": "replace", "path": "/spec/limits/0/default/cpu", "value": "30m"}]';
+  expectMasked(
+    diagnoseSeed(622755, `kubectl patch limitrange cpu -n bookshop --type=json -p '${patch}'`),
+  ).toMatchSnapshot();
+});
+
+it('says that a repair is only partial', () => {
+  const lab = createIncidentWith('max-pods');
+  const [first = ''] = splitScript(lab.incident.faults[0]?.repair ?? '');
+  const { diagnosis } = new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(`${first}\nsleep 60`);
+  expectMasked(formatDiagnosis(diagnosis)).toMatchSnapshot();
+});
+
+it('says nothing about a complete repair of one of several faults', () => {
+  const lab = createIncident({ level: 3, seed: 9607 });
+  const [{ repair = '' } = {}] = lab.incident.faults;
+  expect(new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(`${repair}\nsleep 60`).text).toBe('');
+});
+
+it('finds the repair of every fault in the solution, as consecutive commands', () => {
+  const join = (script: string): string => splitScript(script.trim()).join('\n');
+  const missing = readIncidentCatalog().faults.filter(({ id }) => {
+    const { solution, incident } = createIncidentWith(id);
+    return incident.faults.some(({ repair }) => !join(solution).includes(join(repair)));
+  });
+  expect(missing.map(({ id }) => id)).toEqual([]);
+});
+
+it('says nothing about a harmless change of the faulty object', () => {
+  expect(diagnoseIncident('kube-proxy-selector', 'kubectl annotate daemonset kube-proxy -n kube-system seen=yes')).toBe(
+    'none',
+  );
+});

@@ -1,0 +1,110 @@
+// Produces the sentences of the diagnosis from mistakes in tiny tasks, and requires a case for every sentence.
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { loadTranslations } from '#app/content/translations.ts';
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { parseYaml } from '#lib/yaml/yaml.ts';
+import { parseMessageCatalog } from '#practice/i18n/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { formatPhrases } from '#practice/diagnosis/phrases.ts';
+import { forkCluster, recordLines, splitScript } from '#practice/diagnosis/scripts.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { reviewLabs } from '../../app/store/attempts/reviewLab.ts';
+import { expectMasked } from '../../masks.ts';
+import { prepareLabCached } from '../labs/learner.ts';
+import { formatDiagnosis, ScriptedTask } from './scripts.ts';
+
+interface TinyTask extends Partial<Pick<Lab, 'task' | 'prepare'>> {
+  solution: string;
+  read?: string;
+  mistakes: Record<string, string | [from: string, to: string]>;
+}
+
+const readFile = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
+
+const tasks: Record<string, TinyTask> = parseYaml(readFile('sentences.yaml'));
+
+function createTask({ task = '', prepare = [], solution, read }: Omit<TinyTask, 'mistakes'>): ScriptedTask {
+  const lab = {
+    ...(reviewLabs[0] as Lab),
+    task: `Set up \`web\` in \`default\`. ${task}`,
+    prepare,
+    solution,
+    checks: [],
+  };
+  const prepared = prepareLabCached(lab);
+  const cluster = forkCluster(prepared.state);
+  runScript(cluster, solution);
+  const output = runScript(cluster, read ?? 'cat answer.txt').stdout.trimEnd();
+  const conditions = [{ that: `value == ${JSON.stringify(output)}`, expect: 'the answer' }];
+  const check = read
+    ? { kind: 'script', file: 'web.sh' }
+    : { kind: 'file', path: 'answer.txt', as: 'text', conditions };
+  const files = { 'web.sh': `test "$(${read})" = ${singleQuoted(output)}` };
+  return new ScriptedTask(
+    { ...lab, files, checks: [{ id: 'web', title: 'It works', weight: 100, ...check }] },
+    prepared,
+  );
+}
+
+for (const [name, task] of Object.entries(tasks))
+  it(`diagnoses the mistakes in the task "${name}"`, () => {
+    const scripted = createTask(task);
+    const results = Object.entries(task.mistakes).map(([mistake, change]) => {
+      const script = typeof change === 'string' ? change : task.solution.replace(change[0], () => change[1]);
+      const { diagnosis } = scripted.diagnoseScript(script);
+      return `# ${mistake}\n${formatDiagnosis(diagnosis)}\n  ${formatPhrases(diagnosis?.what ?? [], loadTranslations('ko'))}`;
+    });
+    expectMasked(results.join('\n')).toMatchSnapshot();
+  });
+
+it('names a save in an editor, also in a record without effects', () => {
+  const solution = 'ssh node01 \'printf "size 3\\nshape round\\n" | sudo tee /etc/web.conf\'';
+  const scripted = createTask({ solution, read: 'ssh node01 cat /etc/web.conf' });
+  const results = [solution.replace('3', '4'), solution.replace('size 3\\n', '')].map((script) => {
+    const { steps, state } = recordLines(scripted.task, splitScript(script));
+    const saves = steps.map((step) => ({ ...step, kind: 'save' as const, line: '/etc/web.conf', effects: undefined }));
+    return formatDiagnosis(scripted.diagnoseWork({ steps: saves, state }).diagnosis);
+  });
+  expect(results.join('\n')).toMatchSnapshot();
+});
+
+it('names a failed command in a record without effects', () => {
+  const solution = 'kubectl create configmap web --from-literal=size=3';
+  const scripted = createTask({ solution, read: 'kubectl get configmap web -o name' });
+  const { steps, state } = recordLines(scripted.task, [solution.replace('literal', 'litreal')]);
+  const old = steps.map((step) => ({ ...step, effects: undefined }));
+  expect(formatDiagnosis(scripted.diagnoseWork({ steps: old, state }).diagnosis)).toMatchSnapshot();
+});
+
+it('traces a failure to a value for which no repair is known', () => {
+  const conditions = [{ that: 'object.status.phase == "Running"', expect: 'a running Pod' }];
+  const target = { resource: 'pods', namespace: 'default', name: 'web', conditions };
+  const scripted = new ScriptedTask({
+    ...(reviewLabs[0] as Lab),
+    profile: 'standard',
+    solution: '',
+    prepare: ['kubectl run web --image=nginx:1.999'],
+    checks: [{ id: 'runs', kind: 'object', title: 'It runs', weight: 100, ...target }],
+  });
+  const { diagnosis } = scripted.diagnoseScript('kubectl set image pod web web=nginx:nope\nsleep 30');
+  expect(formatDiagnosis(diagnosis)).toMatchSnapshot();
+});
+
+it('has a case for every sentence', () => {
+  const snapshots = ['sentences', 'routes', 'ownChanges'].map((name) =>
+    readFile(`__snapshots__/${name}.proof.ts.snap`),
+  );
+  const produced = new Set(
+    snapshots
+      .join('\n')
+      .match(/(?<=^ {2}Keys: ).*/gm)
+      ?.flatMap((line) => line.split(/[ "]/)),
+  );
+  const keys = Object.keys(parseMessageCatalog(readFile('../../../locales/en/diagnosis.yaml')));
+  // The tests of the screens cover labels, the frames of hints, and the notes of a check.
+  const sentences = keys
+    .filter((key) => !/^(label|hint|check)\./.test(key))
+    .map((key) => key.replace(/\.(one|other)$/, ''));
+  expect(sentences.filter((key) => !produced.has(key))).toEqual([]);
+});

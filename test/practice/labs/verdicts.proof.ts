@@ -1,0 +1,29 @@
+// A proof shows only that a wrong answer loses points. These tests pin which checks report a mistake.
+import { expect, it } from 'vitest';
+import { readLabs } from '#app/content/labs.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { Cluster } from '#cluster/index.ts';
+import { checkStatusOf } from '#practice/labs/index.ts';
+import { allLabVariants } from '#practice/labs/values.ts';
+import { scoreLab } from '#practice/runner/score.ts';
+import { prepareLabCached } from './learner.ts';
+
+it.each([
+  ['ca-encrypt-secrets', 'identity-removed-early', ['readable']],
+  ['ca-etcd-snapshot-restore', 'backup-of-manifest', ['archive', 'directory', 'works']],
+  ['ts-etcd-wrong-datadir', 'backup-of-manifest', ['data', 'directory', 'kubectl']],
+  ['ts-apiserver-probe-loop', 'backup-of-manifest', ['runs-on', 'probes']],
+  ['sn-httproute-filters', 'full-path', ['rewrite']],
+  ['ca-rbac-custom-resources', 'extra-resource', ['nothing-else']],
+])('%s reports wrong/%s.sh under %j', (id, name, failed) => {
+  const [lab] = readLabs()
+    .filter((each) => each.id === id)
+    .flatMap(allLabVariants);
+  const script = lab?.wrong[`${name}.sh`];
+  if (!lab || script === undefined) throw new Error(`${id} has no wrong/${name}.sh`);
+  const { state, before } = prepareLabCached(lab);
+  const cluster = new Cluster(state, false);
+  runScript(cluster, script);
+  const { results } = scoreLab(lab, cluster, before, () => undefined);
+  expect(results.filter((result) => checkStatusOf(result) === 'failed').map((result) => result.id)).toEqual(failed);
+});

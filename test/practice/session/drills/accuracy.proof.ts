@@ -1,0 +1,377 @@
+// Tests which answers are right the first time, and sprints, with commands that are typed in the simulated shell.
+import { beforeEach, describe, expect, it } from 'vitest';
+import { plainTheme } from '#app/cli/text/outputStyle.ts';
+import { readDrills } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { renderNearMiss } from '#app/ui/text/drillFeedback.ts';
+import { renderSprint } from '#app/ui/text/sprint.ts';
+import { drawValues, fillPlaceholders } from '#practice/labs/index.ts';
+import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
+import { planRound, planSprintRound } from '#practice/session/drills/rounds.ts';
+import { DrillRunner } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
+import { formatProgressExport, parseProgressExport } from '#practice/session/progressExport.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { computeDrillStatistics } from '#practice/progress/study/index.ts';
+import { initialClusterState } from '../../labs/learner.ts';
+
+let now = 0;
+let store: MemorySessionStore;
+let drills: DrillRunner;
+
+beforeEach(() => {
+  now = Date.parse('2026-03-02T18:00:00Z');
+  store = createMemorySessionStore([], initialClusterState, () => now, { drills: readDrills() });
+  drills = new DrillRunner(store);
+});
+
+const findDrill = (id: string) => readDrills().find((drill) => drill.id === id)!;
+
+/** `SOLUTION` stands for the solution of the current drill. */
+function type(template: string, seconds = 2, variant = 0) {
+  const drill = findDrill(drills.view().id);
+  const line = fillPlaceholders(
+    template.replace('SOLUTION', () => drill.solution.join('\n')),
+    drawValues(drill, variant),
+  );
+  now += seconds * 1000;
+  const effects = store.drillSlot.withCluster((cluster) => openPrompt(cluster)(line));
+  return drills.ran(line, effects);
+}
+
+const run = 'k run __POD__ -n __SPACE__ --image=nginx:1.29';
+const expose = 'k expose deploy __APP__ -n __SPACE__ --name=__APP__-svc --port=__PORT__';
+
+it.each<[name: string, isRight: boolean, drill: string, ...lines: string[]]>([
+  [
+    'looking, a dry run and a refusal',
+    true,
+    'run-pod',
+    'k get po',
+    `${run} --dry-run=server`,
+    `${run} -l =`,
+    'SOLUTION',
+  ],
+  ['an unrelated object', true, 'run-pod', 'k create cm notes', 'k delete cm notes', 'SOLUTION'],
+  ['a wrong namespace', false, 'run-pod', 'k run __POD__ --image=nginx:1.29 -l tier=__TIER__', 'SOLUTION'],
+  [
+    'a wrong name that was deleted',
+    false,
+    'run-pod',
+    'k run typo -n __SPACE__ --image=nginx',
+    'k delete po typo -n __SPACE__ --force',
+    'SOLUTION',
+  ],
+  [
+    'an overwritten label',
+    false,
+    'run-pod',
+    `${run} -l tier=x`,
+    'k label po __POD__ -n __SPACE__ tier=__TIER__ --overwrite',
+  ],
+  ['a recreated object', false, 'run-pod', run, 'k delete po __POD__ -n __SPACE__ --force', 'SOLUTION'],
+  [
+    'a replaced default',
+    true,
+    'create-deploy',
+    'k create deploy __APP__ --image=nginx:1.29',
+    'k scale deploy __APP__ --replicas=__COUNT__',
+  ],
+  [
+    'a wrong number that is also the default',
+    false,
+    'scale',
+    'k scale deploy __APP__ -n __SPACE__ --replicas=1',
+    'SOLUTION',
+  ],
+  [
+    'a wrong target port',
+    false,
+    'expose-clusterip',
+    expose,
+    `k patch svc __APP__-svc -n __SPACE__ -p '{"spec":{"ports":[{"port":__PORT__,"targetPort":80}]}}'`,
+  ],
+  [
+    'output that was replaced with a longer one',
+    false,
+    'can-i-list',
+    'k auth can-i --list --as system:serviceaccount:__SPACE__:__ACCOUNT__ > /opt/drill/out.txt',
+    'SOLUTION',
+  ],
+  ['a cordon before the drain', true, 'cordon-drain', 'k cordon __NODE__', 'SOLUTION'],
+  [
+    'one of two flags',
+    true,
+    'set-resources',
+    'k set resources deploy __APP__ -n __SPACE__ -c app --limits=cpu=200m,memory=128Mi',
+    'SOLUTION',
+  ],
+  ['a look into a container', true, 'exec-env', 'k exec deploy/__APP__ -n __SPACE__ -- env | grep PORT', 'SOLUTION'],
+  ['an answer file that was only touched', true, 'pods-wide', 'touch /opt/drill/out.txt', 'SOLUTION'],
+  ['a change to an unrelated object', false, 'run-pod', 'k label no node01 tier=__TIER__', 'SOLUTION'],
+  ['a misspelled key', false, 'label-node', 'k label no __NODE__ dsk=__DISK__', 'SOLUTION'],
+  [
+    'a forgotten dry run',
+    false,
+    'dryrun-yaml',
+    'k run __POD__ --image=__IMAGE__',
+    'k delete po __POD__ --force',
+    'SOLUTION',
+  ],
+  ['the wrong scope', false, 'role', 'k create clusterrole __ROLE__ --verb=get --resource=po', 'SOLUTION'],
+  ['an overwritten file', false, 'jsonpath-pod-ip', 'k get po -n __SPACE__ > /opt/drill/out.txt', 'SOLUTION'],
+  [
+    'a file that a refused command emptied',
+    true,
+    'jsonpath-pod-ip',
+    'k get po __POD__ > /opt/drill/out.txt',
+    'SOLUTION',
+  ],
+])('after %s, the drill is right the first time: %s', (_, isRight, id, ...lines) => {
+  drills.start(id);
+  const views = lines.map((line) => type(line));
+  const result = views.at(-1)?.result;
+  expect(
+    views.some(({ missing }) => missing.length > 0),
+    'Not yet',
+  ).toBe(!isRight);
+  expect(result).toMatchObject({ done: true, missed: !isRight });
+  expect(store.readProgress().drills).toMatchObject([{ firstTry: isRight }]);
+  const { due = 0 } = drills.offers().find((offer) => offer.id === `dr-${id}`)!;
+  expect(due - now > 3_600_000).toBe(isRight);
+});
+
+it.each([
+  ['replaced', false, 'SOLUTION'],
+  [
+    'completed',
+    true,
+    'k get po -A --field-selector spec.nodeName=__NODE__ -o name | tail -n +2 >> /opt/drill/on-node.txt',
+  ],
+])('after the beginning of an answer is %s, the drill is right the first time: %s', (_, isRight, rest) => {
+  drills.start('field-selector');
+  const query = 'k get po -A --field-selector spec.nodeName=__NODE__ -o name | head -1 > /opt/drill/on-node.txt';
+  expect(type(query).missing).toEqual([]);
+  const { result } = type(rest);
+  expect([result?.done, result?.slips?.map(({ line }) => line)]).toEqual([
+    true,
+    isRight ? undefined : [fillPlaceholders(query, drawValues(findDrill('dr-field-selector'), 0))],
+  ]);
+});
+
+it('names the place to which a wrong line wrote', () => {
+  const style = { theme: plainTheme, translations: loadTranslations('en'), width: 100 };
+  const messages = [
+    ['cordon-drain', 'k cordon controlplane'],
+    ['jsonpath-pod-ip', "k get po __POD__ -n __SPACE__ -o jsonpath='{.status.podIP}' > /opt/drill/ip.txt"],
+    ['run-pod', 'k run __POD__ --image=nginx:1.29 -l tier=__TIER__'],
+  ].map(([id = '', line = '']) => {
+    drills.start(id);
+    return renderNearMiss(type(line), style).join('\n');
+  });
+  expect(messages).toMatchInlineSnapshot(`
+    [
+      "× Not yet. You used controlplane instead of node02.",
+      "× Not yet. You used /opt/drill/ip.txt instead of /opt/drill/out.txt.",
+      "× Not yet. Pod sextant was in namespace default, but it belongs in summit.",
+    ]
+  `);
+});
+
+it('records what was wrong, and corrects it in the spelling of the user', () => {
+  const describeSlip = ([id = '', ...lines]: string[]): string => {
+    drills.start(id);
+    for (const line of lines) type(line);
+    const { slips = [], correction } = drills.view().result ?? drills.giveUp().result ?? {};
+    const facts = slips.map(({ line, mistake }) => `${line}\n  ${Object.values(mistake).filter(Boolean).join(' | ')}`);
+    return [...facts, ...(correction?.right ?? []).map(({ text }) => `  ${text}`)].join('\n');
+  };
+  const answers = [
+    ['headless', 'k create svc clusterip __APP__ --tcp __PORT__ --clusterip None'],
+    ['priorityclass', 'k create priorityclass __NAME__ --value 7'],
+    ['cordon-drain', 'k drain controlplane --ignore-daemonsets --delete-emptydir-data'],
+    ['taint-node', 'k taint no node01 node02 __KEY__=night:NoSchedule'],
+    ['cm-literal', 'k -n __SPACE__ create cm typo --from-literal LEVEL=__LEVEL__ --from-literal TONE=warm'],
+    ['clusterrole', 'k create role __ROLE__ --verb get,list --resource __SHORT__'],
+    [
+      'pods-wide',
+      'k get po -owide --show-labels >/opt/drill/out.txt',
+      'k -n __SPACE__ get po -owide --show-labels >/opt/drill/out.txt',
+    ],
+    ['explain-field', 'k explain pod.spec.topologySpreadConstraints.__FIELD__ > /opt/drill/out.txt'],
+    ['run-pod-env-port', 'k run __POD__ -n __SPACE__ --image=httpd --env=MODE=__MODE__ --env=ZONE=a'],
+    ['secret-update', `k patch secret __SECRET__ -n __SPACE__ -p '{"stringData":{"user":"hidden"}}'`],
+  ];
+  expect(answers.map(describeSlip).join('\n')).toMatchInlineSnapshot(`
+    "k create svc clusterip gallery --tcp 7000 --clusterip None
+      namespace | Service gallery | default | meadow
+      k create svc clusterip gallery --tcp 7000 --clusterip None -n meadow
+    k create priorityclass routine --value 7
+      value | PriorityClass routine | value | 7 | 55000
+      k create priorityclass routine --value 55000
+    k drain controlplane --ignore-daemonsets --delete-emptydir-data
+      node | Node controlplane | controlplane | node02
+      k drain node02 --ignore-daemonsets --delete-emptydir-data
+    k taint no node01 node02 batch=night:NoSchedule
+      node | Node node02 | node02 | node01
+      k taint no node01 batch=night:NoSchedule
+    k -n canyon create cm typo --from-literal LEVEL=11 --from-literal TONE=warm
+      name | ConfigMap typo | typo | flags
+      k -n canyon create cm flags --from-literal LEVEL=11 --from-literal TONE=warm
+    k create role viewer --verb get,list --resource ns
+      type | Role viewer | Role | ClusterRole
+      k create clusterrole viewer --verb get,list --resource ns
+    k get po -owide --show-labels >/opt/drill/out.txt
+      empty | /opt/drill/out.txt
+      k -n lagoon get po -owide --show-labels >/opt/drill/out.txt
+    k explain pod.spec.topologySpreadConstraints.topologyKey > /opt/drill/out.txt
+      file | /opt/drill/out.txt | /opt/drill/out.txt | /opt/drill/field.txt
+      k explain pod.spec.topologySpreadConstraints.topologyKey > /opt/drill/field.txt
+    k run signal -n coast --image=httpd --env=MODE=debug --env=ZONE=a
+      missing | Pod signal | ports | [{"containerPort":9090,"protocol":"TCP"}]
+      k run signal -n coast --image=httpd --port=9090 --env=MODE=debug --env=ZONE=a
+    k patch secret cipher -n canyon -p '{"stringData":{"user":"hidden"}}'
+      value | Secret cipher | user
+      k patch secret cipher -n canyon -p '{"stringData":{"user":"ada"}}'"
+  `);
+});
+
+it('never suggests a longer command', () => {
+  drills.start('pods-wide');
+  type('k get po -n __SPACE__');
+  const { result } = type('k get po -n__SPACE__ -owide --show-labels >/opt/drill/out.txt');
+  expect([result?.done, result?.solution, result?.fewestKeys]).toEqual([true, undefined, result?.keys]);
+});
+
+it('calls the solution shorter only if it is shorter than the last line', () => {
+  drills.start('run-pod');
+  type(run);
+  const { result } = type('k label po __POD__ -n __SPACE__ tier=__TIER__');
+  expect([result?.solution?.length, result?.isShorter]).toEqual([1, undefined]);
+  drills.start('pods-wide');
+  type('k get po -o wide --show-labels > /opt/drill/out.txt');
+  expect(type('k -n __SPACE__ get po -o wide --show-labels > /opt/drill/out.txt').result).not.toHaveProperty(
+    'solution',
+  );
+});
+
+it('shows the JSONPath to a user who copied the value', () => {
+  drills.start('jsonpath-pod-ip');
+  const { stdout } = store.drillSlot.withCluster((cluster) =>
+    runScript(cluster, 'k get po -A -l run -o jsonpath={..podIP}'),
+  );
+  expect(type(`echo ${stdout} > /opt/drill/out.txt`).result?.solution).toMatchInlineSnapshot(`
+    [
+      {
+        "marks": [],
+        "text": "-o jsonpath={.status.podIP}",
+      },
+    ]
+  `);
+});
+
+it('varies the order of a group after its first round', () => {
+  const orderOf = (runs: number, seed: number) =>
+    planRound(
+      'pods',
+      drills.offers().map((offer) => ({ ...offer, runs })),
+      seed,
+    ).ids;
+  expect(orderOf(0, 1)).toEqual(orderOf(0, 2));
+  expect(orderOf(1, 1)).not.toEqual(orderOf(1, 2));
+});
+
+describe('a sprint', () => {
+  it('has ten groups, and depends only on its seed', () => {
+    const sprints = Array.from({ length: 30 }, (_, seed) => planSprintRound(readDrills(), seed).ids);
+    expect(sprints.map((ids) => new Set(ids.map((id) => findDrill(id).group)).size)).toEqual(Array(30).fill(10));
+    expect(new Set(sprints.flat()).size).toBeGreaterThan(60);
+    const { goal } = drills.start('sprint', 7);
+    expect(drills.giveUp().phase).toBe('finished');
+    expect(drills.start('sprint', 7).goal).toBe(goal);
+  });
+
+  it('has at most three answer files and one explain, unless its seed is chosen', () => {
+    const count = (ids: readonly string[], pattern: RegExp): number =>
+      ids.filter((id) => pattern.test(findDrill(id).solution.join())).length;
+    const sprints = Array.from({ length: 50 }, (_, seed) => drills.plan('sprint', seed).ids);
+    expect(Math.max(...sprints.map((ids) => count(ids, /\/opt\/drill|> /)))).toBe(3);
+    expect(Math.max(...sprints.map((ids) => count(ids, / explain /)))).toBe(1);
+    expect(new Set(sprints.map(String)).size).toBe(50);
+    expect(drills.plan('sprint', 451, true).ids.join(' ')).toMatchInlineSnapshot(
+      `"dr-priorityclass dr-pods-wide dr-explain-probe dr-sa-token dr-jsonpath-taints dr-scale-statefulset dr-secret-generic dr-externalname dr-cp-from-pod dr-sort-restarts"`,
+    );
+  });
+
+  it('does not count the time in which a command runs', () => {
+    drills.start('sprint', 7);
+    drills.startTimer();
+    for (const isHeld of [true, false]) {
+      now += 3000;
+      drills.holdTimer(isHeld);
+    }
+    expect(type('k get ns', 1).elapsed).toBe(4000);
+  });
+
+  it('sets a record only if all ten are solved without a chosen seed', () => {
+    const play = (speed: number, { isSeedChosen = false, skips = 0, length = 10 } = {}): string => {
+      const { variant } = drills.plan('sprint', 7, isSeedChosen);
+      drills.start('sprint', 7, isSeedChosen);
+      do {
+        const { n, par } = drills.view();
+        if (n <= skips) drills.giveUp();
+        else type('SOLUTION', (par * 100) / speed, variant);
+      } while (drills.view().n < length && drills.next());
+      const round = drills.stop();
+      const style = { width: 78, theme: plainTheme, translations: loadTranslations('en') };
+      const { score, drills: rows } = renderSprint(round, round.sprint!, style);
+      return [...score, ...rows.slice(0, 3)].join('\n');
+    };
+    expect(
+      [play(100), play(200, { isSeedChosen: true }), play(200, { skips: 1 }), play(300, { length: 1 }), play(125)].join(
+        '\n\n',
+      ),
+    ).toMatchInlineSnapshot(`
+      "▄█  ▄▀▀▄ ▄▀▀▄   ✓ Your first record
+       █  █  █ █  █   Speed, where 100 is the target pace
+      ▄█▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time
+      ✓ explain a probe                                                 30 s of 30 s
+        Shorter:
+          k explain po.spec.containers.startupProbe.timeoutSeconds \\
+
+      ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   Seed 7: a chosen seed sets no record
+        ▄▀ █  █ █  █   Speed, where 100 is the target pace
+      ▄█▄▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time                   ▅█  2 sprints
+      ✓ events --types                                                  10 s of 20 s
+        Shorter: k events -n canyon --types=Warning > /opt/drill/warn.txt
+      ✓ explain cj.spec                                                 15 s of 30 s
+
+      × Only 9 of 10 solved
+      Solve all 10 to get a speed
+      9 of 10 right the first time
+      × explain a probe                                                      skipped
+        Solution:
+          k explain po.spec.containers.startupProbe.timeoutSeconds \\
+
+      × Ended after 1 of 10 drills
+      Solve all 10 to get a speed
+      1 of 10 right the first time
+      ✓ explain a probe                                                 10 s of 30 s
+        Shorter:
+          k explain po.spec.containers.startupProbe.timeoutSeconds \\
+
+      ▄█  ▄▀▀▄ █▀▀▀   ✓ A new record, 25 more than before
+       █    ▄▀ ▀▀▀▄   Speed, where 100 is the target pace
+      ▄█▄ ▄█▄▄ ▀▄▄▀   10 of 10 right the first time                   ▅█▅  3 sprints
+      ✓ explain a probe                                                 24 s of 30 s
+        Shorter:
+          k explain po.spec.containers.startupProbe.timeoutSeconds \\"
+    `);
+    const imported = parseProgressExport(formatProgressExport(store.readProgress()), 'progress.json');
+    const old = { drill: 'dr-uncordon', at: now, done: true, time: 1000, keys: 9 };
+    expect(computeDrillStatistics([...imported.drills, old])).toEqual({
+      sprints: { count: 4, record: 125 },
+      accuracy: { right: 40, of: 41 },
+    });
+  });
+});

@@ -1,0 +1,33 @@
+// Tests that the report of an exam blames the user only for what the user did.
+import { expect, it } from 'vitest';
+import { readIncidentCatalog } from '#app/content/labs.ts';
+import { formatGeneratedId } from '#practice/families/id.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
+import type { ExamPlan } from '#practice/labs/index.ts';
+import { taskOfGoal } from '../../families/seeds.ts';
+import { Candidate } from './candidate.ts';
+
+function findTask(family: string, goal: string): string {
+  const goals = listTaskFamilies().find(({ id }) => id === family)?.goals ?? [];
+  return formatGeneratedId(taskOfGoal(family, goals.find(({ id }) => id === goal)!));
+}
+
+it.each([
+  ['edit a Deployment', [findTask('gen-workloads', 'sidecar'), findTask('gen-services', 'pod-dns')]],
+  ['start with excess permissions', [findTask('gen-rbac', 'audit')]],
+])('names no mistake in tasks that %s and were only read', (_, labs) => {
+  const tasks = labs.map((lab, i): ExamPlan['tasks'][number] => ({
+    n: i + 1,
+    lab,
+    weight: 50,
+    minutes: 6,
+    domain: 'workloads-scheduling',
+  }));
+  const plan = { id: 'read', title: 'Read', minutes: 30, pass: 66, tasks };
+  const candidate = new Candidate([], plan, { incidents: readIncidentCatalog() });
+  for (const [i] of tasks.entries()) candidate.open(i + 1);
+  candidate.leave();
+  const report = candidate.session.exam.finish();
+  expect(report.tasks.map(({ points }) => points)).toEqual(labs.map(() => 0));
+  expect(report.faults).toEqual([]);
+});

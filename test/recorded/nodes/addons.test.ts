@@ -1,4 +1,0 @@
-// @module-tag long
-import { testTopic } from '../recordings.ts';
-
-testTopic('nodes/addons');
