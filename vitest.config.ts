@@ -6,7 +6,7 @@ import { resolveToBundle } from './test/setup/bundle.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 
-const createProject = (options: ProjectConfig) => ({
+export const createProject = (options: ProjectConfig) => ({
   plugins: [resolveToBundle(root)],
   test: {
     // Tests do not modify shared state, and reloading the simulator for each file would take as long as most files' tests.
@@ -25,6 +25,8 @@ const createProject = (options: ProjectConfig) => ({
   },
 });
 
+const contentProofs = ['test/{tasks,explore}/**/*.proof.ts'];
+
 export default defineConfig({
   test: {
     // Use all cores; the default leaves one free.
@@ -36,7 +38,9 @@ export default defineConfig({
     forceRerunTriggers: ['**/src/**'],
     projects: [
       createProject({ name: 'test', include: ['test/**/*.test.{ts,tsx}'] }),
-      createProject({ name: 'proofs', include: ['test/**/*.proof.{ts,tsx}'] }),
+      // Projects start in alphabetical order. These files are the longest, so they must not be the last.
+      createProject({ name: 'content', include: contentProofs }),
+      createProject({ name: 'mechanisms', include: ['test/**/*.proof.{ts,tsx}'], exclude: contentProofs }),
     ],
   },
 });

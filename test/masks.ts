@@ -22,7 +22,7 @@ const measurements: Readonly<Record<string, RegExp>> = {
  * Replaces generated values with placeholders. Identifiers are numbered, as in `<port1>`, so that the output still
  * shows which of them are equal. A line with a placeholder loses its column padding.
  */
-function maskIncidental(text: string): string {
+export function maskIncidental(text: string): string {
   let masked = text;
   for (const [name, pattern] of Object.entries(identifiers)) {
     const values = [...new Set(masked.match(pattern))];

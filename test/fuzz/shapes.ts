@@ -1,7 +1,7 @@
 // Changes the shape of a valid document in one place, as a missing value, dash or indentation does in YAML.
 import { fnv32 } from '#lib/sim/index.ts';
 import type { Json } from '#lib/json.ts';
-import { seed } from './words.ts';
+import { fixedSeed } from './words.ts';
 
 const shapes: Json[] = [null, 'text', 7, true, [], [null], ['text'], [{ a: 'b' }], {}, { a: null }, { a: { b: 'c' } }];
 
@@ -25,13 +25,13 @@ function replaceAt(value: Json, [step, ...rest]: (string | number)[], shape: Jso
   return Object.assign(Array.isArray(value) ? [...value] : { ...value }, changed);
 }
 
-/** Lists every shape at every path, in a seeded order. `SHAPE_COUNT` replaces `count`, for a longer search. */
-export function listShapeChanges(document: Json, count = Number.POSITIVE_INFINITY): ShapeChange[] {
+/** Lists every shape at every path, in a seeded order. */
+export function listShapeChanges(document: Json, count: number, seed = fixedSeed): ShapeChange[] {
   return [...walkPaths(document)]
     .flatMap((path) => shapes.map((shape) => ({ path, shape, name: `${path.join('.')} = ${JSON.stringify(shape)}` })))
     .map((change) => ({ ...change, rank: fnv32(`${change.name} ${seed}`) }))
     .sort((a, b) => a.rank - b.rank)
-    .slice(0, Number(process.env.SHAPE_COUNT ?? count))
+    .slice(0, count)
     .map(({ name, path, shape }) => ({ name, value: replaceAt(document, path, shape) }));
 }
 

@@ -3,7 +3,7 @@ import fc, { type Arbitrary } from 'fast-check';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 
 /** A fixed seed makes runs reproducible. A failure report identifies the failing input. */
-export const seed = 1_364;
+export const fixedSeed = 1_364;
 
 const odd = [
   '',

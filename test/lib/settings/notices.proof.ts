@@ -10,7 +10,6 @@ import { type ConfigurableProgram, settingsDeclarations } from '#lib/settings/in
 import { listSettingNotices } from '#lib/settings/notices.ts';
 import { selectableReleases } from '#releases/index.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
-import { fullTier } from '../../sampling.ts';
 import { configure, nestValue, openRootSession, openSessionFor } from './configure.ts';
 import { componentLog, pki } from './effects/row.ts';
 
@@ -54,7 +53,7 @@ describe.each([
 });
 
 for (const release of selectableReleases)
-  it(`no new cluster of v${release.name} has a notice`, fullTier(release.name), () => {
+  it(`no new cluster of v${release.name} has a notice`, () => {
     expect(profileNames.flatMap((profile) => listNotices(initialClusterState(profile, release)))).toEqual([]);
   });
 

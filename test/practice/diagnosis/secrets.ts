@@ -10,6 +10,9 @@ import { forkCluster, recordReference } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask } from '#practice/diagnosis/types.ts';
 import { hasValue } from '#practice/diagnosis/words.ts';
+import { expect } from 'vitest';
+import type { Lab } from '#practice/labs/index.ts';
+import type { PreparedLabCluster } from '#practice/runner/prepare.ts';
 
 const splitTerms = (value: unknown): string[] =>
   listScalars(value ?? []).flatMap((text) => text.match(/[\w./-]+/g) ?? []);
@@ -24,7 +27,7 @@ function listTerms(difference: Difference): string[] {
   return [...place, keyOf(difference), ...subtract(broken, repaired), ...subtract(repaired, broken)];
 }
 
-export function listSecrets(task: DiagnosedTask): string[] {
+function listSecrets(task: DiagnosedTask): string[] {
   const { state } = recordReference(task, task.lab.solution);
   const differences = listStateDifferences(task, task.start, state).filter(
     (each) => !each.host || !(isAnswerFile(task, each) || isScratchFile(task, each.host, each.subject)),
@@ -34,7 +37,7 @@ export function listSecrets(task: DiagnosedTask): string[] {
 }
 
 /** Returns the titles, findings and reasons that the check displays for the failed requirements. */
-export function readUntouchedCheck(task: DiagnosedTask): string[] {
+function readUntouchedCheck(task: DiagnosedTask): string[] {
   const results = listFailures(task, forkCluster(task.start));
   const concealed = concealChecks(task.lab, results, noChanges);
   // Every incident has the same titles, so a word in one, such as "name", says nothing about its fault.
@@ -48,7 +51,13 @@ export function readUntouchedCheck(task: DiagnosedTask): string[] {
   );
 }
 
-export function listRevealedSecrets(task: string, secrets: readonly string[], shown: readonly string[]): string[] {
+function listRevealedSecrets(task: string, secrets: readonly string[], shown: readonly string[]): string[] {
   const isStated = (term: string): boolean => task.toLowerCase().includes(term.toLowerCase());
   return secrets.filter((term) => !isStated(term) && shown.some((text) => hasValue(text, term)));
+}
+
+export function expectSecretKept(lab: Lab, { state: start, before }: PreparedLabCluster): void {
+  const task = { lab, before, start };
+  const shown = readUntouchedCheck(task);
+  expect(listRevealedSecrets(lab.task, listSecrets(task), shown), shown.join('\n')).toEqual([]);
 }

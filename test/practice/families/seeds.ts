@@ -1,5 +1,5 @@
 // The seeds that the tests generate tasks from.
-import { type TaskGoal, taskLevels, type TaskLevel } from '#practice/families/family.ts';
+import type { TaskGoal, TaskLevel } from '#practice/families/family.ts';
 import { findGoal, rankGoal } from '#practice/families/goalSeeds.ts';
 import type { GeneratedOptions } from '#practice/families/id.ts';
 import { outlineGeneratedTask } from '#practice/families/index.ts';
@@ -21,24 +21,15 @@ export function taskOfGoal(family: string, goal: TaskGoal, level: TaskLevel = 2)
   return task.options;
 }
 
-/** The range in `GENERATED_SEEDS`, such as `17` or `1-200`. */
-export function readRequestedSeeds(): [first: number, last: number] | undefined {
-  const text = process.env.GENERATED_SEEDS;
-  if (!text) return undefined;
-  const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(text) ?? [];
-  if (!(Number(first) <= Number(last)))
-    throw new Error(`GENERATED_SEEDS must be a range such as 1-200, not "${text}".`);
-  return [Number(first), Number(last)];
-}
-
 /** A family's rarest shape appears within this many seeds of a level. */
 const shapeSearchLength = 5000;
 
-/** Returns the first task of each shape of a family. */
-export function tasksOfShapes(family: string): GeneratedOptions[] {
+/** Returns the first task of each shape of a goal. */
+export function tasksOfShapes(family: string, goal: TaskGoal): GeneratedOptions[] {
   const tasks = new Map<string, GeneratedOptions>();
-  for (const level of taskLevels)
+  for (const level of goal.levels)
     for (let seed = 0; seed < shapeSearchLength; seed++) {
+      if (findGoal({ family, level, seed }) !== goal) continue;
       const { shape } = outlineGeneratedTask({ family, level, seed });
       if (!tasks.has(shape)) tasks.set(shape, { family, level, seed });
     }

@@ -1,10 +1,8 @@
 // Tests what a user's own lab may leave out, and how the targets of its checks are resolved.
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { findConventionWarnings } from '#app/cli/text/labConventions.ts';
-import { readLabs } from '#app/content/labs.ts';
 import { inspectLabTargets } from '#app/proofs/targets.ts';
 import { formatLabViolation, loadLab, loadOwnLab } from '#practice/labs/index.ts';
-import { sampleByName } from '../../sampling.ts';
 import { initialClusterState } from './learner.ts';
 
 const conditions = 'conditions: [{that: "true", expect: it}]';
@@ -91,12 +89,4 @@ it('reports the targets that match nothing after the setup', () => {
       ],
     ]
   `);
-});
-
-describe('every protective check of a built-in lab has a target', () => {
-  const labs = readLabs().filter(({ checks }) => checks.some(({ kind }) => kind === 'unchanged'));
-  const ids = labs.map(({ id }) => id);
-  const tierOf = sampleByName(ids, ids.slice(0, 1));
-  for (const lab of labs)
-    it(lab.id, tierOf(lab.id), () => expect(inspectLabTargets(lab, initialClusterState)).toEqual([]));
 });

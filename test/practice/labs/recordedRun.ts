@@ -58,7 +58,7 @@ const objectLookupsOf = ({ checks }: Lab): Lab['checks'] =>
     .filter((check) => 'resource' in check && 'name' in check)
     .map((check) => ({ ...check, kind: 'object', conditions: [] }));
 
-/** The diagnosis would take most of the time, and `diagnosis/proofs.test.ts` pins it for the same scripts. */
+/** The diagnosis would take most of the time, and test/tasks/diagnoses/ has it for the same scripts. */
 function reviewWithoutDiagnosis(reviews: AttemptReviews, id: number): AttemptReview {
   const staged = reviews.open(id);
   const diagnosis = { key: '', diagnosis: undefined, hasStarted: true, isComplete: true };
@@ -103,7 +103,7 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
     const record = attempts.read(id);
     // A review also runs the lab's known mistakes, which no assertion here reads.
     attempts.read = () => ({ ...record, setup: { ...record.setup, template: { ...lab, checks, wrong: {} } } });
-    const key = JSON.stringify([lab.id, checks]);
+    const key = JSON.stringify([lab, checks]);
     // The first saved state is the starting state, unless the script waited before its first change.
     const isShared = new RecordedAttempt(store, attempts, id).timeline.steps[0]?.change !== undefined;
     if (isShared) attempts.saveGrades(id, initialGrades.get(key) ?? {});

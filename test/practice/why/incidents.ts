@@ -6,10 +6,9 @@ import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { explainReportedSymptom } from '#practice/diagnosis/why/symptom.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import { formatWhere } from '#practice/why/format.ts';
-import type { Location } from '#practice/why/types.ts';
+import type { Chain, Location } from '#practice/why/types.ts';
 import type { Incident } from '../labs/incidents/proof.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';
-import { expectSentences } from './sentences.ts';
 
 /** The workloads that an injection creates only to show its symptom. */
 const bystanders = /^(preview|notebook|scratch)/;
@@ -47,6 +46,7 @@ function isChanged(location: Location, states: readonly [ClusterState, ClusterSt
 }
 
 interface WhyProof {
+  explanation: Chain;
   isNamed: boolean;
   chain: string;
   problems: string[];
@@ -57,7 +57,6 @@ export function proveWhy({ incident }: Incident, healthy: ClusterState, broken: 
   const saved = JSON.stringify(broken);
   const explanation = explainReportedSymptom(broken, symptom);
   const { cause } = explanation;
-  expectSentences(explanation);
   const problems = listMissingEvidence(broken, explanation);
   if (JSON.stringify(broken) !== saved) problems.push('the cluster was changed');
   if (cause && !cause.where.some((location) => isChanged(location, [healthy, broken])))
@@ -66,5 +65,5 @@ export function proveWhy({ incident }: Incident, healthy: ClusterState, broken: 
   runScript(cluster, repair);
   const repaired = explainReportedSymptom(cluster.state, symptom);
   if (repaired.cause) problems.push(`after the repair:\n${formatChain(repaired)}`);
-  return { isNamed: cause !== undefined, chain: formatChain(explanation), problems };
+  return { explanation, isNamed: cause !== undefined, chain: formatChain(explanation), problems };
 }

@@ -1,12 +1,9 @@
 // Each case of `why` keeps the keys of its sentences in a snapshot, so that coverage.test.ts need not run any case.
-import { existsSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { isObject } from '#lib/json.ts';
 import type { Chain } from '#practice/why/types.ts';
-
-export const snapshotDirectory = fileURLToPath(new URL('__snapshots__', import.meta.url));
 
 function listKeys(value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap(listKeys);
@@ -19,13 +16,10 @@ export function expectSentences(shown: Chain): void {
   expect([...new Set(listKeys(shown))].sort().join(' ')).toMatchSnapshot('sentences');
 }
 
-/** A new test file has no snapshots until its first run has ended. */
-function readSnapshots(testFile: string): string {
-  const path = join(snapshotDirectory, `${testFile}.snap`);
-  return existsSync(path) ? readFileSync(path, 'utf8') : '';
-}
-
-export const readSentences = (testFile: string): { test: string; keys: string[] }[] =>
-  [...readSnapshots(testFile).matchAll(/^exports\[`(.*) > sentences \d+`\] = `"(.*)"`;$/gm)].map(
-    ([, test = '', keys = '']) => ({ test: test.replace(/\\(.)/g, '$1'), keys: keys.split(' ') }),
-  );
+/** Returns the keys of the sentences that any case or fault has produced. */
+export const readProducedSentences = (): string[] =>
+  ['__snapshots__', '../../tasks/groups/__snapshots__']
+    .map((directory) => join(import.meta.dirname, directory))
+    .flatMap((directory) => readdirSync(directory).map((name) => readFileSync(join(directory, name), 'utf8')))
+    .flatMap((text) => [...text.matchAll(/^exports\[`.* > sentences \d+`\] = `"(.*)"`;$/gm)])
+    .flatMap(([, keys = '']) => keys.split(' '));

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterEach, beforeEach, vi } from 'vitest';
+import { onTestFinished, beforeEach, vi } from 'vitest';
 import { openLab } from '#app/cluster/index.ts';
 import { replaceCluster } from '#app/cluster/switch.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
@@ -20,17 +20,17 @@ export const hour = 60 * minute;
 
 let root: string;
 
-/** Stops the clock, and gives each test its own directory. */
-export function setUpCachingHomes(): void {
-  beforeEach(() => {
-    root = mkdtempSync(join(tmpdir(), 'starts-'));
-    vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-04-07T09:12:00Z') });
-  });
-  afterEach(() => {
+/** Stops the clock, and gives the current test its own directory. */
+export function setUpCachingHome(): void {
+  root = mkdtempSync(join(tmpdir(), 'starts-'));
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-04-07T09:12:00Z') });
+  onTestFinished(() => {
     vi.useRealTimers();
     rmSync(root, { recursive: true, force: true });
   });
 }
+
+export const setUpCachingHomes = (): void => beforeEach(setUpCachingHome);
 
 export const passTime = (span: number): void => void vi.setSystemTime(Date.now() + span);
 

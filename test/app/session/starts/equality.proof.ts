@@ -1,55 +1,22 @@
-// A starting state from the cache equals the one that a setup produces at the time when it is opened.
-import { describe, expect, it } from 'vitest';
+// Tests which starting states the cache can shift to a later time.
+import { expect, it } from 'vitest';
 import { chooseDeployedTime } from '#app/content/deployedClusters.ts';
-import { readDrills, readIncidentCatalog, readLab, readLabs } from '#app/content/labs.ts';
+import { readDrills, readIncidentCatalog, readLab } from '#app/content/labs.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
-import { declaredReleaseOf, drawValues, generateIncident, type Lab, withValues } from '#practice/labs/index.ts';
+import { declaredReleaseOf, generateIncident, type Lab } from '#practice/labs/index.ts';
 import { generateTask } from '#practice/families/index.ts';
-import { listTaskFamilies } from '#practice/families/families.ts';
-import { labForTask, nameClusterHosts } from '#practice/session/exams/hosts.ts';
 import { deployApplication } from '#practice/runner/incidents/application.ts';
-import type { StartInput } from '#practice/session/starts/cache.ts';
-import { createDrillInput, createTaskInput } from '#practice/session/starts/index.ts';
+import { createDrillInput } from '#practice/session/starts/index.ts';
 import { loadOrPrepareStart } from '#practice/session/starts/setup.ts';
-import { fullTier } from '../../../sampling.ts';
-import {
-  CachingHome,
-  describeStart,
-  hour,
-  minute,
-  passTime,
-  setUpCachingHomes,
-  withoutDrawnValues,
-} from './cachingHome.ts';
+import { CachingHome, hour, minute, passTime, setUpCachingHomes } from './cachingHome.ts';
+import { expectEqualAfter, inputOf, taskInputOf } from './equality.property.ts';
 
 setUpCachingHomes();
-
-const inputOf = (lab: Lab): StartInput => ({ lab: withValues(lab, drawValues(lab, 0)) });
 
 function requireLab(lab: Lab | undefined): Lab {
   if (!lab) throw new Error('no such lab');
   return lab;
-}
-
-function taskInputOf(template: Lab): StartInput {
-  const values = drawValues(template, 0);
-  const task = { n: 1, host: 'cka1234', hostnames: nameClusterHosts(withValues(template, values), 'cka1234') };
-  return createTaskInput(labForTask(template, { ...task, values }), task, [task, { n: 2, host: 'cka5678' }]);
-}
-
-/** Prepares a state, and opens it at once and after `span`. Returns whether the cache served the later one. */
-function expectEqualAfter(span: number, input: StartInput): boolean {
-  const home = new CachingHome();
-  const first = describeStart(loadOrPrepareStart(home.store, input));
-  expect(describeStart(loadOrPrepareStart(home.store, input))).toEqual(first);
-  expect(home.setups).toBe(1);
-  passTime(span);
-  const later = describeStart(loadOrPrepareStart(home.store, input));
-  if (home.setups > 1) return false;
-  const fresh = describeStart(loadOrPrepareStart({ ...home.store, starts: undefined }, input));
-  expect(withoutDrawnValues(later)).toEqual(withoutDrawnValues(fresh));
-  return true;
 }
 
 const days = 3 * 24 * hour + 76 * minute + 7000;
@@ -119,13 +86,4 @@ it.each([
 ])('a state with %s is not shifted', (_, step) => {
   const lab = { ...requireLab(readLab('ca-rbac-node-viewers')), prepare: [step], checks: [] };
   expect(expectEqualAfter(hour, inputOf(lab))).toBe(false);
-});
-
-describe('after days', () => {
-  for (const [i, lab] of readLabs().entries())
-    it(lab.id, fullTier(lab.id), () => void expectEqualAfter(days, i % 4 === 0 ? taskInputOf(lab) : inputOf(lab)));
-  for (const { id } of listTaskFamilies())
-    it(id, fullTier(id), () => void expectEqualAfter(days, inputOf(generateTask({ family: id, level: 3, seed: 3 }))));
-  for (const drill of readDrills().filter((_, i) => i % 4 === 1))
-    it(drill.id, fullTier(drill.id), () => void expectEqualAfter(days, createDrillInput(drill, 0)));
 });

@@ -42,17 +42,19 @@ export function createIncident(options: IncidentOptions, catalog: IncidentCatalo
   return { ...lab, incident: lab.incident };
 }
 
-const seedOf = (id: string): number => fnv32(id) % 1000;
+export const getFault = (id: string): Fault => readIncidentCatalog().faults.find((fault) => fault.id === id)!;
+
+export const seedOfFault = (id: string): number => fnv32(id) % 1000;
 
 /** An incident with only this fault. The seed selects the application, its names and the node. */
-export function createIncidentWith(id: string, seed = seedOf(id)): Incident {
+export function createIncidentWith(id: string, seed = seedOfFault(id)): Incident {
   const catalog = readIncidentCatalog();
   return createIncident({ level: 1, seed }, { ...catalog, faults: catalog.faults.filter((fault) => fault.id === id) });
 }
 
 /** The values of the placeholders in `createIncidentWith`. */
-export const drawValuesOf = (fault: Fault): PlaceholderValues =>
-  drawIncident({ ...readIncidentCatalog(), faults: [fault] }, { level: 1, seed: seedOf(fault.id) })?.values ?? {};
+export const drawValuesOf = (fault: Fault, seed = seedOfFault(fault.id)): PlaceholderValues =>
+  drawIncident({ ...readIncidentCatalog(), faults: [fault] }, { level: 1, seed })?.values ?? {};
 
 const healthyClusters = new Map<string, PreparedLabCluster>();
 

@@ -3,8 +3,6 @@ import { describe, expect, it } from 'vitest';
 import type { ExamPlan, Lab } from '#practice/labs/index.ts';
 import type { ExamTask } from '#practice/session/index.ts';
 import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
-import { readExams, readLabs } from '#app/content/labs.ts';
-import { fullTier } from '../../../sampling.ts';
 import { Candidate } from './candidate.ts';
 
 const labOf = (id: string, checks: readonly object[]): Lab => ({
@@ -392,15 +390,3 @@ it('resumes an exam that was started without task hosts', async () => {
   expect(candidate.session.exam.running().tasks.map(({ hosts }) => hosts)).toEqual([[], ['node01']]);
   expect(candidate.session.exam.finish().tasks.map((task) => task.points)).toEqual([100, 0]);
 });
-
-for (const exam of readExams())
-  it(`every host named by a task of ${exam.id} is reachable from the base host`, fullTier(exam.id), async () => {
-    const candidate = new Candidate(readLabs(), exam);
-    for (const { n } of exam.tasks) {
-      candidate.open(n);
-      const { hosts, lab } = candidate.session.exam.running().tasks[n - 1] as ExamTask;
-      const seen = [];
-      for (const host of hosts) seen.push((await candidate.type(`ssh ${host} hostname`)).split('\n')[1]);
-      expect([lab.id, ...seen]).toEqual([lab.id, ...hosts]);
-    }
-  });

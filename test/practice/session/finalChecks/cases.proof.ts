@@ -1,4 +1,4 @@
-// Tests the saved list of final checks and its draws, and proves each case again.
+// Tests the saved list of final checks and its draws.
 import { expect, it } from 'vitest';
 import { readExams } from '#app/content/labs.ts';
 import { drawAnswer, rankFinalCheckTasks, readFinalCheckCases } from '#practice/families/finalChecks/cases.ts';
@@ -6,7 +6,6 @@ import { domains as examDomains } from '#practice/labs/index.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
 import { isRightAnswer, listAnswerScripts } from '#practice/session/finalChecks/answer.ts';
-import { sampleByName } from '../../../sampling.ts';
 import { FinalCheckJudge } from './eligibility.ts';
 
 const cases = readFinalCheckCases();
@@ -65,15 +64,3 @@ it.each([
 ])('rejects %s %s, which %s', (id, name, objection) => {
   expect(new FinalCheckJudge(id).findObjection(name)).toBe(objection);
 });
-
-const tierOf = sampleByName(
-  tasks.map(([id]) => id),
-  ['gen-rbac-2-247', 'gen-storage-2-458'],
-);
-
-for (const [id, { right, wrong }] of tasks)
-  it(`${id} makes fair final checks`, tierOf(id), () => {
-    const judge = new FinalCheckJudge(id);
-    for (const name of [...right, ...wrong])
-      expect(judge.findObjection(name), `${name}: run \`npm run final-checks -- ${id}\``).toBeUndefined();
-  });

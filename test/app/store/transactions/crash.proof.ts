@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { crashEverywhere, type DirectoryImage } from './faultyDisk.ts';
+import { actions, prepare, withHome } from './actions.ts';
+
+it.each(actions)('%s is atomic if the process is killed', (_, arrange, act) => {
+  const { image, inspect, expectRepeatable } = prepare(arrange, act);
+  const outcomes: string[] = [];
+  let lastOld = image;
+  const check = (left: DirectoryImage): void => {
+    outcomes.push(withHome(left, inspect));
+    if (outcomes.at(-1) === 'old') lastOld = left;
+  };
+  withHome(image, (home) => crashEverywhere(home.path, () => act(home), check));
+  expect(outcomes.join(' ')).toMatch(/^(old )+(new ?)+$/);
+  withHome(lastOld, expectRepeatable);
+});

@@ -1,0 +1,51 @@
+// The test file behind `npm run explore`. Each worker loads it, and runs its part of the cases.
+import { inject, it } from 'vitest';
+import { drawCases, formatRepeatCommand, listCasesOf } from './plan.ts';
+import { getProperty, properties } from './properties.ts';
+import type { PropertyCase } from './property.ts';
+import { addRegression, readRegressions } from './regressions.ts';
+
+export interface Exploration {
+  id: string | undefined;
+  propertyNames: string[];
+  seed: number;
+  /** Whether the options name exactly one case. */
+  isRepeat: boolean;
+  minutes: number;
+  worker: number;
+  workerCount: number;
+}
+
+declare module 'vitest' {
+  export interface ProvidedContext {
+    exploration: Exploration;
+  }
+}
+
+const { id, propertyNames, seed, isRepeat, minutes, worker, workerCount } = inject('exploration');
+const selected =
+  propertyNames.length > 0 ? propertyNames.map(getProperty) : properties.filter((each) => !each.isUnavailable);
+
+/** Vitest needs all tests in advance, so there are enough for a computer that is this many times faster. */
+const reserve = 8;
+
+function listCases(): PropertyCase[] {
+  if (id === undefined) return drawCases(selected, readRegressions(), seed, minutes * 60 * workerCount * reserve);
+  const cases = listCasesOf(
+    isRepeat ? selected.map((each) => ({ ...each, listSeeds: () => [seed] })) : selected,
+    id,
+    seed,
+  );
+  if (cases.length === 0) throw new Error(`No selected property has a task with the ID "${id}".`);
+  return cases;
+}
+
+const cases = listCases().filter((_, i) => i % workerCount === worker);
+const deadline = performance.now() + minutes * 60_000;
+
+for (const each of cases)
+  it(formatRepeatCommand(each), { timeout: 900_000 }, async ({ skip, onTestFailed }) => {
+    skip(performance.now() > deadline);
+    onTestFailed(() => addRegression(each));
+    await getProperty(each.property).run(each.subject, each.seed);
+  });

@@ -1,0 +1,12 @@
+// The hints lead from any injected mistake to a solved task. How often they blame the right command is a measurement.
+import { expect } from 'vitest';
+import { isDeadEnd, runMutants } from './mutants.ts';
+import type { Property } from '../../../explore/property.ts';
+
+export const mutants: Property = {
+  name: 'mutants',
+  seconds: 5,
+  listSubjects: () => ['diagnosis'],
+  examples: [['diagnosis', 1]],
+  run: (_, seed) => expect(runMutants(seed).filter(isDeadEnd)).toEqual([]),
+};

@@ -1,0 +1,90 @@
+// In an exam, a lab's hosts are reachable, its solution scores 100, and a wrong answer scores the same as in the lab.
+import { expect } from 'vitest';
+import { Cluster } from '#cluster/index.ts';
+import { type ExamPlan, givenFilesOf, type Lab, withValues } from '#practice/labs/index.ts';
+import { scoreLab } from '#practice/runner/score.ts';
+import type { ExamReport, ExamTask } from '#practice/session/index.ts';
+import { readExams, readLabs } from '#app/content/labs.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { Candidate } from '../session/exams/candidate.ts';
+import { prepareLabCached } from './learner.ts';
+import { pick, type Property } from '../../explore/property.ts';
+import { listTaskIds } from '../../tasks/catalog.ts';
+
+/** Returns a mock exam, or an exam of one lab, since a generated exam can include any of them. */
+function planExam(id: string): ExamPlan {
+  const tasks = readLabs().flatMap(({ id: lab, minutes, domain }) =>
+    lab === id ? { n: 1, lab, weight: 1, minutes, domain } : [],
+  );
+  return (
+    readExams().find((exam) => exam.id === id) ?? { id: 'one-lab', title: 'One lab', minutes: 600, pass: 66, tasks }
+  );
+}
+
+/** Takes an exam; `answer` returns the script to type for a lab. */
+async function takeExam(
+  plan: ExamPlan,
+  answer: (lab: Lab) => string,
+): Promise<{ report: ExamReport; screens: Map<number, string> }> {
+  const candidate = new Candidate(readLabs(), plan);
+  const screens = new Map<number, string>();
+  for (const { n } of plan.tasks) {
+    const host = candidate.open(n);
+    const { lab } = candidate.session.exam.running().tasks[n - 1] as { lab: Lab };
+    screens.set(n, await candidate.solve(host, answer(lab)));
+  }
+  candidate.leave();
+  return { report: candidate.session.exam.finish(), screens };
+}
+
+/** Returns the points that a script earns in the standalone lab. */
+function pointsFor(lab: Lab, script: string): number {
+  const { state, before } = prepareLabCached(lab);
+  const cluster = new Cluster(state, false);
+  if (script !== '') runScript(cluster, script);
+  return scoreLab(lab, cluster, before, (path) => givenFilesOf(lab)[path]).points;
+}
+
+async function expectSolved(plan: ExamPlan): Promise<void> {
+  const { report, screens } = await takeExam(plan, ({ solution }) => solution);
+  const failed = report.tasks
+    .filter(({ points }) => points < 100)
+    .map(({ lab, n, results }) => [lab, results.flatMap(({ findings }) => findings), screens.get(n)]);
+  expect(failed).toEqual([]);
+  expect(report.score).toBe(100);
+}
+
+async function expectSamePoints(plan: ExamPlan, answer: (lab: Lab) => string): Promise<void> {
+  const { report } = await takeExam(plan, answer);
+  const expected: [number, number][] = [];
+  for (const { n, lab: id, values = {} } of report.tasks) {
+    const lab = withValues(readLabs().find((each) => each.id === id) as Lab, values);
+    expected.push([n, pointsFor(lab, answer(lab))]);
+  }
+  expect(report.tasks.map(({ n, points }) => [n, points])).toEqual(expected);
+  expect(report.score).toBeLessThan(100);
+}
+
+async function expectHostsReachable(exam: ExamPlan): Promise<void> {
+  const candidate = new Candidate(readLabs(), exam);
+  for (const { n } of exam.tasks) {
+    candidate.open(n);
+    const { hosts, lab } = candidate.session.exam.running().tasks[n - 1] as ExamTask;
+    const seen = [];
+    for (const host of hosts) seen.push((await candidate.type(`ssh ${host} hostname`)).split('\n')[1]);
+    expect([lab.id, ...seen]).toEqual([lab.id, ...hosts]);
+  }
+}
+
+export const exams: Property = {
+  name: 'exams',
+  seconds: 4,
+  listSubjects: () => [...readExams().map(({ id }) => id), ...listTaskIds('lab')],
+  examples: [['mock-a', 0]],
+  async run(id, seed) {
+    const plan = planExam(id);
+    await expectSolved(plan);
+    await expectSamePoints(plan, ({ wrong }) => pick(Object.values(wrong), seed) ?? '');
+    await expectHostsReachable(plan);
+  },
+};

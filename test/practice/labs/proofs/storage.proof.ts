@@ -1,4 +1,0 @@
-// Verifies the labs in the storage domain.
-import { proveDomain } from '../proof.ts';
-
-proveDomain('storage');

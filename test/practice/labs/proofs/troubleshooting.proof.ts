@@ -1,4 +1,0 @@
-// Verifies the labs in the troubleshooting domain.
-import { proveDomain } from '../proof.ts';
-
-proveDomain('troubleshooting');

@@ -1,4 +1,0 @@
-// Verifies the labs in the workloads-scheduling domain.
-import { proveDomain } from '../proof.ts';
-
-proveDomain('workloads-scheduling');

@@ -1,0 +1,23 @@
+// The built kubectl agrees with the recordings. A process per command is 50 times slower than running in-process.
+import { onTestFinished } from 'vitest';
+import { recordingStartTime, expectRecorded, profileOf, replay, sessionsOf, topics } from '../recorded/recordings.ts';
+import { ShippedUser } from './user.ts';
+import type { Property } from '../explore/property.ts';
+
+const sessions = topics.clients.flatMap(sessionsOf);
+
+export const builtRecordings: Property = {
+  name: 'built-recordings',
+  seconds: 15,
+  listSubjects: () => sessions,
+  examples: [[sessions[0]!, 0]],
+  isUnavailable: process.platform !== 'linux',
+  async run(session) {
+    const template = new ShippedUser(recordingStartTime);
+    onTestFinished(() => template.leave());
+    template.type(
+      `cka-lab cluster new --profile ${profileOf(session)}; cka-lab clock advance 1h; cka-lab clock advance 1h`,
+    );
+    expectRecorded(session, await replay(session, (files) => new ShippedUser(template, files)));
+  },
+};

@@ -1,0 +1,31 @@
+// Proves an incident with one fault: its ticket, its secret, the cause that `why` finds, and all of its repairs.
+import { expect } from 'vitest';
+import type { Chain } from '#practice/why/types.ts';
+import { expectSecretKept } from '../practice/diagnosis/secrets.ts';
+import { findContradiction } from '../practice/labs/incidents/observations.ts';
+import {
+  drawValuesOf,
+  getFault,
+  healthyState,
+  type Incident,
+  prepareIncident,
+  proveIncident,
+  seedOfFault,
+} from '../practice/labs/incidents/proof.ts';
+import { proveWhy } from '../practice/why/incidents.ts';
+import type { Task } from './catalog.ts';
+
+/** The faults whose chain ends without a cause. */
+const unnamed: readonly string[] = ['database-password', 'stale-secret'];
+
+/** Returns the answer of `why`. */
+export function proveFault({ id, load }: Task, seed: number): Chain {
+  const [fault, lab] = [getFault(id), load(seed) as Incident];
+  const start = prepareIncident(lab);
+  expect(findContradiction(start.state, fault.observed, drawValuesOf(fault, seedOfFault(id) + seed))).toBeUndefined();
+  expectSecretKept(lab, start);
+  const { isNamed, problems, chain, explanation } = proveWhy(lab, healthyState(lab), start.state);
+  expect({ isNamed, problems }, chain).toEqual({ isNamed: !unnamed.includes(id), problems: [] });
+  expect(proveIncident(lab, start.state)).toEqual([]);
+  return explanation;
+}

@@ -1,0 +1,3 @@
+import { proveGroup } from '../index.ts';
+
+proveGroup('gen-workloads');

@@ -1,0 +1,43 @@
+// Proves a lab or a generated task as `cka-lab lab test` does, except that a warning counts as a failure.
+import { expect } from 'vitest';
+import { type LabProof, listProofs } from '#app/proofs/lab.ts';
+import type { ProofRuns } from '#app/proofs/runs.ts';
+import type { ProofOptions } from '#app/proofs/scriptProof.ts';
+import { hidesFault } from '#practice/diagnosis/hidden.ts';
+import { expectSecretKept } from '../practice/diagnosis/secrets.ts';
+import { listContradictions } from '../practice/families/statedValues.ts';
+import { createProofRuns } from '../practice/labs/learner.ts';
+import { findRevealedMistakes } from '../practice/labs/revealedMistakes.ts';
+import { revealedMistakes } from '../practice/labs/savedRevealedMistakes.ts';
+import type { Task } from './catalog.ts';
+
+/** A user who follows a solution waits in real time. This is less than the two longest back-offs of a container. */
+const maxSolutionMs = 150_000;
+
+/** Returns the name and the details of each result that fails or has a warning. */
+export const listFailedProofs = (runs: ProofRuns, proofs: readonly LabProof[], options?: ProofOptions): string[][] =>
+  proofs
+    .flatMap((proof) => [...proof.run(runs, { stopsEarly: true, ...options })])
+    .filter(({ passed, warnings = [] }) => !passed || warnings.length > 0)
+    .map(({ name, points, details, warnings = [] }) => [`${name}: ${points ?? '?'} points`, ...details, ...warnings]);
+
+export const listProofsOfKind = ({ lab }: ProofRuns, kind: LabProof['kind']): LabProof[] =>
+  listProofs(lab, true).filter((proof) => proof.kind === kind);
+
+export function proveLabOrGoal({ id, kind, load }: Task, seed: number): void {
+  const lab = load(seed);
+  const runs = createProofRuns(lab);
+  // The variants of a written lab share their checks, which the generated proofs examine.
+  const hasOwnChecks = kind === 'goal' || seed === 0;
+  expect(listFailedProofs(runs, listProofs(lab, hasOwnChecks)), `${lab.id}\n${lab.task}\n`).toEqual([]);
+  if (lab.steps) return;
+  if (kind === 'goal') expect(listContradictions(lab)).toEqual([]);
+  else {
+    const waited = runs.byName.get('solution.sh')!.cluster.now - runs.start.state.sim.now;
+    expect(waited, 'milliseconds that the solution waits').toBeLessThanOrEqual(maxSolutionMs);
+  }
+  // Only some seeds of a goal have an entry.
+  const saved = hasOwnChecks && revealedMistakes[lab.id];
+  if (saved) expect(findRevealedMistakes(runs), `run \`npm run update -- ${id}\``).toEqual(saved);
+  if (hidesFault(lab)) expectSecretKept(lab, runs.start);
+}

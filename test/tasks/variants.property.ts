@@ -1,0 +1,16 @@
+// Every variant of a task passes the proofs that every commit runs on one.
+import { proveVariant } from './index.ts';
+import type { Property } from '../explore/property.ts';
+import { getTask, listTaskIds } from './catalog.ts';
+
+export const variants: Property = {
+  name: 'variants',
+  seconds: 2,
+  listSubjects: () => listTaskIds('lab', 'goal', 'fault', 'drill', 'tutorial'),
+  examples: [
+    ['st-rebind-released', 1],
+    ['dr-run-pod', 1],
+  ],
+  listSeeds: (id) => getTask(id).listSeeds(),
+  run: (id, seed) => proveVariant(getTask(id), seed),
+};
