@@ -55,6 +55,7 @@ const lazyPackages = [
   'node:zlib',
 ];
 
+/** @satisfies {import('esbuild').BuildOptions} */
 const common = {
   absWorkingDir: root,
   bundle: true,
@@ -108,11 +109,14 @@ async function bundleGenerator() {
   });
   const sources = new Set([generatorSource]);
   for (const source of sources)
-    for (const { path } of metafile.inputs[source].imports) if (path.startsWith('src/')) sources.add(path);
+    for (const { path } of metafile.inputs[source]?.imports ?? []) if (path.startsWith('src/')) sources.add(path);
   return [...sources, 'package-lock.json', 'build/build.mjs', 'build/facts.mjs', 'build/entries.mjs'];
 }
 
-/** The generator has its own process, so that it runs while the programs are bundled. */
+/**
+ * The generator has its own process, so that it runs while the programs are bundled.
+ * @param {string[]} parts
+ */
 async function generate(parts) {
   const script = 'import(process.argv[1]).then(({ prebuild }) => prebuild(process.argv[2], process.argv.slice(3)))';
   const args = ['-e', script, pathToFileURL(buildBundle).href, out, ...parts];
@@ -122,6 +126,10 @@ async function generate(parts) {
 
 async function bundlePrograms() {
   const exportsByPath = await loadChunkExports(root, allChunks, buildBundle);
+  /**
+   * @param {string} name
+   * @param {import('./splitBundle.mjs').Chunks} later
+   */
   const bundle = (name, later) =>
     buildInChunks({ root, out, name, entry: `src/app/cli/${name}.ts`, later, exportsByPath, options });
   await Promise.all([
@@ -145,15 +153,19 @@ function removeLeftovers() {
   }
 }
 
+/** @param {number} pid */
 function isAlive(pid) {
   try {
     return process.kill(pid, 0);
   } catch (error) {
-    return error.code === 'EPERM';
+    return /** @type {NodeJS.ErrnoException} */ (error).code === 'EPERM';
   }
 }
 
-/** prebuilt.mjs describes the options. */
+/**
+ * prebuilt.mjs describes the options.
+ * @param {{ reuse: import('./prebuilt.mjs').Reuse, hasAllClusters: boolean }} options
+ */
 export async function buildDistribution({ reuse, hasAllClusters }) {
   try {
     removeLeftovers();
@@ -161,10 +173,10 @@ export async function buildDistribution({ reuse, hasAllClusters }) {
     reportProgress(`building the programs and the labs${hasAllClusters ? ', with all clusters' : ''}`);
     writeFileSync(join(out, 'id'), buildId);
     const programFiles = await bundleGenerator();
-    const steps = [
+    const steps = /** @type {const} */ ([
       writePrebuiltData({ root, dist, out, reuse, hasAllClusters, programFiles, generate }),
       bundlePrograms(),
-    ];
+    ]);
     // After a failure, the other step must finish before its directory is removed.
     await Promise.allSettled(steps);
     const [record] = await Promise.all(steps);

@@ -13,7 +13,19 @@ import { restoreGlobalDirectory } from './globalGitInstall.mjs';
 import { readBuildRecord } from './prebuilt.mjs';
 import { reportProgress, runWithProgress } from './progress.mjs';
 
+/**
+ * @typedef {object} LockedPackage
+ * @property {string} version
+ * @property {boolean} [dev]
+ * @property {boolean} [devOptional]
+ * @property {boolean} [optional]
+ * @property {string[]} [os]
+ * @property {string[]} [cpu]
+ * @property {string[]} [libc]
+ */
+
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
+/** @param {string} path */
 const at = (path) => join(root, path);
 
 const [, , mode] = process.argv;
@@ -22,6 +34,10 @@ if (![undefined, 'packages', 'fast', 'complete', 'clean'].includes(mode)) {
   process.exit(2);
 }
 
+/**
+ * @param {string} path
+ * @returns {number}
+ */
 function latestMtime(path) {
   if (!existsSync(path)) return 0;
   const stat = statSync(path);
@@ -30,6 +46,10 @@ function latestMtime(path) {
   return Math.max(stat.mtimeMs, ...readdirSync(path).map((name) => latestMtime(join(path, name))));
 }
 
+/**
+ * @param {string} lock
+ * @returns {Record<string, LockedPackage>}
+ */
 const packagesIn = (lock) => (existsSync(at(lock)) ? JSON.parse(readFileSync(at(lock), 'utf8')).packages : {});
 
 const locked = Object.entries(packagesIn('package-lock.json')).filter(([path]) => path !== '');
@@ -37,7 +57,10 @@ const installed = packagesIn('node_modules/.package-lock.json');
 // `npm ci` starts from scratch, so an update would otherwise remove a contributor's test tools.
 const includesTools = mode === 'packages' || locked.some(([path, { dev }]) => dev && path in installed);
 
-/** Optional packages may be missing, except binaries for the current platform. */
+/**
+ * Optional packages may be missing, except binaries for the current platform.
+ * @param {LockedPackage} entry
+ */
 function isRequired({ dev, devOptional, optional, os, cpu, libc }) {
   if ((dev || devOptional) && !includesTools) return false;
   return !optional || (os?.includes(process.platform) && cpu?.includes(process.arch) && !libc);
@@ -54,6 +77,7 @@ if (locked.some(([path, wanted]) => isRequired(wanted) && installed[path]?.versi
     Object.entries(process.env).filter(([name]) => !/^npm_config_(global|location|prefix|allow.scripts)$/i.test(name)),
   );
   // Use the system shell: on Windows, npm is a script that only a shell can start.
+  /** @type {import('node:child_process').SpawnOptions} */
   const options = { cwd: root, env, stdio: ['inherit', 2, 'inherit'], shell: true };
   const status = await runWithProgress('installing', install, [], options);
   if (status !== 0) process.exit(status ?? 1);
@@ -68,7 +92,7 @@ const isOutdated = () =>
 if (mode === 'clean' || (mode !== 'packages' && isOutdated())) {
   const { buildDistribution } = await import('./build.mjs');
   await buildDistribution({
-    reuse: { clean: 'none', fast: 'stale' }[mode] ?? 'current',
+    reuse: mode === 'clean' ? 'none' : mode === 'fast' ? 'stale' : 'current',
     hasAllClusters: mode === 'complete',
   });
 }

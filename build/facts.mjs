@@ -5,16 +5,22 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { linesOf } from './entries.mjs';
 
+/** @import { Plugin } from 'esbuild' */
+
 const large = 4096;
 /** Objects with more entries than this are parsed per entry, because a command accesses only a few. */
 const many = 50;
 
+/** @param {string} place */
 const reading = (place) => `
 import { readFileSync } from 'node:fs';
 const read = () => readFileSync(import.meta.dirname + '/${place}', 'utf8');
 `;
 
-/** Source of the stub module for a data file with many entries. */
+/**
+ * Source of the stub module for a data file with many entries.
+ * @param {string} place
+ */
 const standInByEntry = (place) => `${reading(place)}
 import { entriesOf } from ${JSON.stringify(fileURLToPath(new URL('entries.mjs', import.meta.url)))};
 export default entriesOf(read);
@@ -22,6 +28,8 @@ export default entriesOf(read);
 
 /**
  * Source of the stub module for any other data file. The proxy's target only determines whether it counts as an array.
+ * @param {string} place
+ * @param {boolean} isArray
  */
 const standIn = (place, isArray) => `${reading(place)}
 let data;
@@ -37,13 +45,21 @@ export default new Proxy(${isArray ? '[]' : '{}'}, {
 /**
  * The path of a data file in the build output, which mirrors its source path. `node_modules` is renamed because npm
  * does not pack such directories.
+ * @param {string} root
+ * @param {string} path
  */
 const placeOf = (root, path) =>
   `facts/${relative(root, path).replaceAll('\\', '/').replaceAll('node_modules/', 'packages/')}`;
 
+/**
+ * @param {string} root
+ * @param {string} outdir
+ * @returns {Plugin}
+ */
 export const factsApart = (root, outdir) => {
   /** Maps output paths to source files, to detect collisions. */
   const laid = new Map();
+  /** @param {string} path */
   const convert = (path) => {
     const data = JSON.parse(readFileSync(path, 'utf8'));
     if (statSync(path).size < large) return { contents: JSON.stringify(data), loader: 'json' };

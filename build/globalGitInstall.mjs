@@ -11,6 +11,7 @@ import { basename, join } from 'node:path';
 /**
  * During the second `prepare`, turns the link back into the empty directory that npm is about to extract the package
  * into.
+ * @param {string} root
  */
 export function restoreGlobalDirectory(root) {
   const {

@@ -4,6 +4,15 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 
+/** @import { Plugin } from 'esbuild' */
+/** @typedef {(path: string) => string | Promise<string>} Patch */
+
+/**
+ * @param {string} text
+ * @param {string} path
+ * @param {RegExp} pattern
+ * @param {string} by
+ */
 function replaced(text, path, pattern, by) {
   if (!pattern.test(text)) throw new Error(`${path} is not what build/ink.mjs expects: ${pattern}`);
   return text.replace(pattern, by);
@@ -30,6 +39,7 @@ export default wrapAssembly(assembly);
 
 const data = /"data:application\/octet-stream;base64,([\w+/=]+)"/;
 
+/** @param {string} path */
 async function yogaBytes(path) {
   const text = await readFile(path, 'utf8');
   const bytes = data.exec(text)?.[1];
@@ -42,14 +52,21 @@ async function yogaBytes(path) {
   return `${emptied}\nloadYoga.bytes = "${bytes}";\nexport default loadYoga;`;
 }
 
-/** Removes the developer tools that Ink imports at load time. */
+/**
+ * Removes the developer tools that Ink imports at load time.
+ * @param {string} path
+ */
 async function withoutDevtools(path) {
   const text = await readFile(path, 'utf8');
   const bare = replaced(text, path, /if \(isDev\(\)\) \{\s+try \{\s+await import.*?\n\}\n/s, '');
   return replaced(bare, path, /isDev\(\)\s+\? await loadPackageJson\(\)\s+: /, '');
 }
 
-/** Truncates the end of a text as the app does. Ink's own result is one column too wide if it cuts a wide character. */
+/**
+ * Truncates the end of a text as the app does. Ink's own result is one column too wide if it cuts a wide character.
+ * @param {string} path
+ * @param {string} widthModule
+ */
 async function withExactTruncation(path, widthModule) {
   const text = await readFile(path, 'utf8');
   const call = "position === 'end' ? truncateToWidth(text, maxWidth) : $&";
@@ -57,8 +74,16 @@ async function withExactTruncation(path, widthModule) {
   return `import { truncateToWidth } from ${JSON.stringify(widthModule)};\n${patched}`;
 }
 
+/**
+ * @param {string} name
+ * @param {string} file
+ */
 const exportAsDefault = (name, file) => async () => `export { ${name} as default } from ${JSON.stringify(file)};`;
 
+/**
+ * @param {string} root
+ * @returns {[RegExp, Patch][]}
+ */
 const drawingPatches = (root, widthModule = join(root, 'src/app/ui/text/width.ts')) => [
   // Per-character compositing is the largest part of the latency from keystroke to screen.
   [/ink\/build\/output\.js$/, exportAsDefault('Frame', join(root, 'build/frame.ts'))],
@@ -72,12 +97,23 @@ const drawingPatches = (root, widthModule = join(root, 'src/app/ui/text/width.ts
   [/string-width\/index\.js$/, exportAsDefault('widthOf', widthModule)],
 ];
 
-/** esbuild matches a filter against the native path, which has backslashes on Windows. */
+/**
+ * esbuild matches a filter against the native path, which has backslashes on Windows.
+ * @param {RegExp} pattern
+ */
 const withAnySeparator = ({ source }) => new RegExp(source.replaceAll('\\/', '[\\\\/]'));
 
+/**
+ * @param {string} root
+ * @returns {Plugin}
+ */
 export const inkAtOnce = (root) => ({
   name: 'ink-at-once',
   setup(build) {
+    /**
+     * @param {RegExp} filter
+     * @param {Patch} contents
+     */
     const load = (filter, contents) =>
       build.onLoad({ filter: withAnySeparator(filter) }, async ({ path }) => ({
         contents: await contents(path),

@@ -2,12 +2,34 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
+/** @import { Plugin } from 'esbuild' */
+/**
+ * @typedef {object} Manifest
+ * @property {string} name
+ * @property {string} version
+ * @property {string} license
+ * @property {string | { name: string }} [author]
+ * @property {Record<string, string>} [dependencies]
+ */
+
+/**
+ * @param {string} folder
+ * @returns {Manifest}
+ */
 const manifestOf = (folder) => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
 
-/** Returns the directory of the package that contains a file; undefined for the project's own files. */
+/**
+ * Returns the directory of the package that contains a file; undefined for the project's own files.
+ * @param {string} path
+ */
 const packageOf = (path) => /^.*\bnode_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0];
 
-/** Resolves a package's dependency to its directory, as Node does. */
+/**
+ * Resolves a package's dependency to its directory, as Node does.
+ * @param {string} root
+ * @param {string} from
+ * @param {string} name
+ */
 function found(root, from, name) {
   for (let folder = from; ; folder = dirname(folder)) {
     const place = join(folder, 'node_modules', name);
@@ -16,7 +38,11 @@ function found(root, from, name) {
   }
 }
 
-const mit = ({ name, author }) => `Copyright (c) ${author?.name ?? author ?? `the authors of ${name}`}
+/** @param {Manifest} manifest */
+const mit = ({
+  name,
+  author,
+}) => `Copyright (c) ${(typeof author === 'object' ? author.name : author) ?? `the authors of ${name}`}
 
 Permission is hereby granted, free of charge, to any person obtaining a copy of this software and associated documentation files (the "Software"), to deal in the Software without restriction, including without limitation the rights to use, copy, modify, merge, publish, distribute, sublicense, and/or sell copies of the Software, and to permit persons to whom the Software is furnished to do so, subject to the following conditions:
 
@@ -27,24 +53,33 @@ THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR IMPLI
 const apache = () => readFileSync(new URL('../LICENSE', import.meta.url), 'utf8').trim();
 
 /** Fallback texts for packages that declare a license but do not include its text. */
-const texts = { MIT: mit, 'Apache-2.0': apache };
+const texts = new Map(Object.entries({ MIT: mit, 'Apache-2.0': apache }));
 
 /** The API type and field descriptions in descriptions.json are copied from Kubernetes. */
 const kubernetes = `Copyright The Kubernetes Authors\n\n${apache()}`;
 
+/** @param {string} folder */
 function textOf(folder) {
   const files = readdirSync(folder).filter((name) => /^(?:licen[cs]e|copying|notice)/i.test(name));
   if (files.length > 0)
     return files.map((name) => readFileSync(join(folder, name), 'utf8').replaceAll('\r\n', '\n').trim()).join('\n\n');
   const manifest = manifestOf(folder);
-  if (!texts[manifest.license])
+  const formatText = texts.get(manifest.license);
+  if (!formatText)
     throw new Error(`${folder} has no text of its licence (${manifest.license}), which the programs have to bring`);
-  return texts[manifest.license](manifest);
+  return formatText(manifest);
 }
 
+/**
+ * @param {string} root
+ * @returns {{ plugin: Plugin, write(file: string): void }}
+ */
 export function notices(root) {
   const folders = new Set();
-  /** Include dependencies, because a package may have been published with them bundled in. */
+  /**
+   * Include dependencies, because a package may have been published with them bundled in.
+   * @param {string | undefined} folder
+   */
   const add = (folder) => {
     if (!folder || folders.has(folder)) return;
     folders.add(folder);

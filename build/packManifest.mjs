@@ -3,10 +3,10 @@
 // already built. npm would ask the user to allow the script, and would download packages that are in the bundle.
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 
-const [manifest, original] = ['../package.json', '../package.original.json'].map(
-  (path) => new URL(path, import.meta.url),
-);
+const manifest = new URL('../package.json', import.meta.url);
+const original = new URL('../package.original.json', import.meta.url);
 
+/** @param {URL} path */
 function strip(path) {
   const content = JSON.parse(readFileSync(path, 'utf8'));
   delete content.scripts.prepare;

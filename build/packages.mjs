@@ -5,21 +5,30 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build as bundle } from 'esbuild';
 
+/** @import { Plugin } from 'esbuild' */
+
 const require = createRequire(import.meta.url);
+/** @param {string} name */
 const fileName = (name) => `${name.replace(/[^a-z0-9]+/g, '-').replace(/^-/, '')}.cjs`;
 
 /** Optional dependencies of bundled packages. They need native compilation, so they are never installed here. */
 export const optional = ['@mongodb-js/zstd', 'node-liblzma'];
 
+/** @param {string} name */
 const locationOf = (name) => (name.startsWith('node:') ? name : `./packages/${fileName(name)}`);
 
 /**
  * For CommonJS packages, newer Node versions also expose the key `module.exports`, which is not a valid export
  * identifier.
+ * @param {string} key
  */
 const isName = (key) => key !== 'default' && /^[\w$]+$/.test(key);
 
-/** Source of a stub module whose functions load the real package on first call, construction or property access. */
+/**
+ * Source of a stub module whose functions load the real package on first call, construction or property access.
+ * @param {string} name
+ * @param {object} values
+ */
 const standIn = (name, values) => `
 // esbuild leaves alone what it cannot read.
 const name = ['${locationOf(name)}'];
@@ -43,7 +52,10 @@ ${Object.entries(values)
 export default lazy('default');
 `;
 
-/** Source of the equivalent stub for callers that use require. */
+/**
+ * Source of the equivalent stub for callers that use require.
+ * @param {string} name
+ */
 const required = (name) => `
 // esbuild leaves alone what it cannot read.
 const name = ['${locationOf(name)}'];
@@ -51,6 +63,12 @@ let loaded;
 module.exports = new Proxy({}, { get: (_, property) => (loaded ??= require(name[0]))[property] });
 `;
 
+/**
+ * @param {string[]} names
+ * @param {string} outdir
+ * @param {Plugin[]} plugins
+ * @returns {Plugin}
+ */
 export const packagesApart = (names, outdir, plugins) => ({
   name: 'packages-apart',
   setup(build) {

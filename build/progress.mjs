@@ -1,4 +1,4 @@
-// Progress messages of the setup, the build and the tests.
+// Progress messages of the setup and the build.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync } from 'node:fs';
@@ -13,6 +13,7 @@ const isCapturedByNpm =
   !process.env.CI &&
   !['silent', 'error'].includes(process.env.npm_config_loglevel ?? '');
 
+/** @param {string} message */
 export function reportProgress(message) {
   console.error(`cka-lab: ${message}`);
   if (!isCapturedByNpm || process.platform === 'win32') return;
@@ -24,9 +25,16 @@ export function reportProgress(message) {
 }
 
 /** The longest time without a progress message, in milliseconds. */
-export const progressInterval = 20_000;
+const progressInterval = 20_000;
 
-/** Runs a program that may print nothing for a long time, and resolves to its exit status. */
+/**
+ * Runs a program that may print nothing for a long time, and resolves to its exit status.
+ * @param {string} activity
+ * @param {string} program
+ * @param {string[]} args
+ * @param {import('node:child_process').SpawnOptions} [options]
+ * @returns {Promise<number | null>}
+ */
 export async function runWithProgress(activity, program, args, options) {
   const startedAt = Date.now();
   const report = () => reportProgress(`still ${activity} (${Math.round((Date.now() - startedAt) / 1000)} s)`);

@@ -2,7 +2,7 @@
 #
 # To add a language, copy this file, name the copy after the language's ISO 639-1 code (for example, ja.yaml), and translate the
 # values. Keep the keys and the {placeholders} unchanged. Where English has the plural forms `one` and `other`, use the forms that
-# your language needs (such as `few` and `many`, or only `other`). Run `npm test -- words` to find missing keys.
+# your language needs (such as `few` and `many`, or only `other`). Run `npm test -- locales` to find missing keys.
 
 # The name of this language, in this language.
 language: English

@@ -1,8 +1,6 @@
-// Decides which cases `npm run explore` runs.
-import { findGoal } from '#practice/families/goalSeeds.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
 import { Choices } from '../practice/diagnosis/mutation/random.ts';
-import { seedOfGenerated } from '../tasks/catalog.ts';
+import { seedOfGenerated, toTaskId } from '../tasks/catalog.ts';
 import type { Property, PropertyCase } from './property.ts';
 
 const seedLimit = 1_000_000;
@@ -43,7 +41,7 @@ export function drawCases(
 /** Lists every variant and property of a task. The ID can also be that of a family, or of one generated task. */
 export function listCasesOf(properties: readonly Property[], id: string, seed: number): PropertyCase[] {
   const generated = parseGeneratedId(id);
-  const prefix = generated ? `${generated.family}/${findGoal(generated).id}/` : `${id}/`;
+  const prefix = `${toTaskId(id)}/`;
   return properties.flatMap(({ name, listSubjects, listSeeds = () => [seed] }) =>
     listSubjects()
       .filter((subject) => `${subject}/`.startsWith(prefix))

@@ -138,7 +138,7 @@ export function testTopic(topic: string): void {
         const repaired = verdicts
           .filter(({ number, matches }) => matches && known.includes(number))
           .map(({ number }) => number);
-        expect(repaired, 'these agree now: npm run recordings takes them off the list').toEqual([]);
+        expect(repaired, 'these agree now: npx tsx scripts/recordings.ts takes them off the list').toEqual([]);
       });
     }
   });

@@ -30,7 +30,7 @@ const listPaths = (root: string, directories: string[]): string[] =>
 
 /** Exports each module that a test imports, under the name of its import. A missing one fails only its own test. */
 function createEntry(root: string): string {
-  const ids = listPaths(root, ['test', 'build'])
+  const ids = listPaths(root, ['test', 'scripts'])
     .filter((path) => /\.tsx?$/.test(path))
     .flatMap((path) =>
       [...readFileSync(path, 'utf8').matchAll(/(?:from |import\()'([^']+)'/g)].map(([, id = '']) => toBundledId(id)),

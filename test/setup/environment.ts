@@ -9,18 +9,19 @@ import { stringify } from 'yaml';
 /** All other variables are removed, including `KUBECONFIG`, `EDITOR`, proxies and the settings of cka-lab. */
 const inherited = [
   // What programs need in order to start.
-  /^(PATH|TMPDIR|TEMP|TMP|LD_LIBRARY_PATH)$/i,
-  /^(PATHEXT|ComSpec|SystemRoot|SystemDrive|windir|ProgramFiles.*)$/i,
+  /^(PATH|TMPDIR|TEMP|TMP|LD_LIBRARY_PATH|WINE.*)$/i,
+  /^(PATHEXT|ComSpec|SystemRoot|SystemDrive|windir|PSModulePath|ProgramFiles.*)$/i,
   // Vitest, and the options of our tests.
   /^(VITEST.*|NODE_ENV|TEST(_.*)?|SHIPPED_NODE|SHOW_OUTPUT|CKA_LAB_PRINT_FIGURES)$/,
   // The nightly run shifts the clock with faketime.
   /^(LD_PRELOAD|FAKETIME.*|DONT_FAKE_MONOTONIC)$/,
 ];
 
+export const isInherited = (name: string): boolean => inherited.some((pattern) => pattern.test(name));
+
 /** Call before the workers start, because Node.js reads the locale only once. */
 export function replaceEnvironment(home: string): void {
-  for (const name of Object.keys(process.env))
-    if (!inherited.some((pattern) => pattern.test(name))) delete process.env[name];
+  for (const name of Object.keys(process.env)) if (!isInherited(name)) delete process.env[name];
   Object.assign(process.env, {
     HOME: home,
     // The `node` of a version manager is often a script that needs the real home.

@@ -1,9 +1,11 @@
 // Installs a tarball globally for a user whose name has a space and Hangul, and who has no editor at first.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findOnPath } from '#app/editor/userEditor.ts';
+import { isInherited } from '../setup/environment.ts';
 
 interface CommandResult {
   status: number | null;
@@ -38,15 +40,11 @@ export function runNpm(args: readonly string[]): string {
 
 /** Windows ignores the case of a variable's name, so an override must replace every spelling. */
 function createEnvironment(overrides: Record<string, string>): NodeJS.ProcessEnv {
-  const dropped = [
-    'EDITOR',
-    'VISUAL',
-    'KUBE_EDITOR',
-    'SHELL',
-    ...Object.keys(overrides).map((name) => name.toUpperCase()),
-  ];
-  const kept = Object.entries(process.env).filter(([name]) => !dropped.includes(name.toUpperCase()));
-  return { ...Object.fromEntries(kept), TERM: 'xterm-256color', LC_ALL: 'C.UTF-8', ...overrides };
+  const replaced = Object.keys(overrides).map((name) => name.toUpperCase());
+  const kept = Object.entries(process.env).filter(
+    ([name]) => isInherited(name) && !replaced.includes(name.toUpperCase()),
+  );
+  return { ...Object.fromEntries(kept), TERM: 'xterm-256color', LC_ALL: 'C.UTF-8', TZ: 'UTC', ...overrides };
 }
 
 function createHome(root: string): string {
@@ -91,7 +89,15 @@ export function installOnWindows(root: string, tarball: string, vimDirectory: st
   const powershell = join(system, 'WindowsPowerShell', 'v1.0', 'powershell.exe');
   const PATH = [prefix, dirname(process.execPath), system].join(delimiter);
   // The vim of Git for Windows would be found in the directories for programs.
-  const directories = ['HOME', 'LOCALAPPDATA', 'ProgramFiles', 'ProgramFiles(x86)', 'ProgramW6432'];
+  const directories = [
+    'HOME',
+    'USERPROFILE',
+    'APPDATA',
+    'LOCALAPPDATA',
+    'ProgramFiles',
+    'ProgramFiles(x86)',
+    'ProgramW6432',
+  ];
   return withPipes({
     isWindows: true,
     home,
@@ -120,6 +126,8 @@ export function installOnWine(
   const [node, prefix] = [join(nodeDirectory, 'node.exe'), join(home, 'npm')];
   const outputCopy = join(root, 'console');
   const env = createEnvironment({
+    // Wine keeps its drives here.
+    HOME: homedir(),
     WINEDEBUG: '-all',
     CKA_LAB_HOME: toWine(join(home, 'data')),
     NODE_OPTIONS: `--require "Z:${fileURLToPath(new URL('copyOutput.cjs', import.meta.url))}"`,

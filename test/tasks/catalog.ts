@@ -3,7 +3,7 @@ import { readDrills, readIncidentCatalog, readLabs, readTutorials } from '#app/c
 import { listTaskFamilies } from '#practice/families/families.ts';
 import type { TaskGoal } from '#practice/families/family.ts';
 import { findGoal } from '#practice/families/goalSeeds.ts';
-import type { GeneratedOptions } from '#practice/families/id.ts';
+import { type GeneratedOptions, parseGeneratedId } from '#practice/families/id.ts';
 import { generateTask } from '#practice/families/index.ts';
 import {
   allLabVariants,
@@ -93,6 +93,12 @@ export const tasks: readonly Task[] = [
     listSeeds: () => [0],
   })),
 ];
+
+/** Returns the ID of the goal for that of a generated task, and any other ID unchanged. */
+export function toTaskId(id: string): string {
+  const options = parseGeneratedId(id);
+  return options ? `${options.family}/${findGoal(options).id}` : id;
+}
 
 export function getTask(id: string): Task {
   const task = tasks.find((each) => each.id === id);

@@ -1,4 +1,4 @@
-// Generated from labs/skills.yaml by `npm run curriculum`. Do not edit.
+// Generated from labs/skills.yaml by `npx tsx scripts/curriculum.ts`. Do not edit.
 export const curriculum = [
   [
     'troubleshooting',

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
-import { pictures, recordPicture } from '../../../build/recordAnimation.ts';
+import { pictures, recordPicture } from '../../../scripts/recordAnimation.ts';
 import { programs } from '../../shipped/package.ts';
 
 function hasPseudoTerminals(): boolean {

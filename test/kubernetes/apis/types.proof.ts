@@ -7,8 +7,8 @@ import type { BuiltInResources, Deployment, Pod } from '#kubernetes/apis/types.t
 import { type Client, watchResource } from '#kubernetes/client/index.ts';
 
 test('the generated types are up to date', () => {
-  const generator = fileURLToPath(new URL('../../../build/apiTypes.mjs', import.meta.url));
-  const { status, stderr } = spawnSync(process.execPath, [generator, '--check'], { encoding: 'utf8' });
+  const generator = fileURLToPath(new URL('../../../scripts/apiTypes.ts', import.meta.url));
+  const { status, stderr } = spawnSync(process.execPath, ['--import=tsx', generator, '--check'], { encoding: 'utf8' });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
 });
 

@@ -138,7 +138,7 @@ for (const family of listTaskFamilies())
     it('does so for 200 seeds', () => expectWellFormed(tasksOfSeeds(family.id, 1, 200), 60));
   });
 
-it('has the skills of labs/skills.yaml (run `npm run curriculum` after a change)', () => {
+it('has the skills of labs/skills.yaml (run `npx tsx scripts/curriculum.ts` after a change)', () => {
   expect(curriculum.flatMap(([domain, competency, ids]) => ids.map((id) => ({ id, domain, competency })))).toEqual(
     readSkills().map(({ id, domain, competency }) => ({ id, domain, competency })),
   );

@@ -11,7 +11,7 @@ import { findConventionWarnings, findLinkWarnings, findTermWarnings } from '#app
 
 const root = join(import.meta.dirname, '..', '..', '..', 'labs');
 
-it("lab.schema.json matches the loader's schema (run `npm run schemas` after a change)", () => {
+it("lab.schema.json matches the loader's schema (run `npx tsx scripts/schemas.ts` after a change)", () => {
   expect(JSON.parse(readFileSync(join(root, 'lab.schema.json'), 'utf8'))).toEqual(
     JSON.parse(JSON.stringify(labSchema())),
   );

@@ -5,7 +5,7 @@ import { listSurveyedTasks } from './revealedMistakes.ts';
 
 it('has every lab, and every goal at each level', () => {
   const ids = listSurveyedTasks().map(({ id }) => id);
-  expect(Object.keys(revealedMistakes).sort(), 'run `npm run verifications -- ID`').toEqual(ids.sort());
+  expect(Object.keys(revealedMistakes).sort(), 'run `npm run update -- ID`').toEqual(ids.sort());
 });
 
 it('reveals at least 95% of the mistakes', () => {

@@ -9,6 +9,6 @@ export type RevealedMistakes = Readonly<Record<string, number | null>>;
 
 /**
  * By ID: the first variant of each written lab, and one generated task for each goal and level. For another variant or
- * seed, call `findRevealingCommands`. `npm run verifications` updates the file.
+ * seed, call `findRevealingCommands`. `npx tsx scripts/verifications.ts` updates the file.
  */
 export const revealedMistakes: Readonly<Record<string, RevealedMistakes>> = saved;

@@ -1,4 +1,4 @@
-// The answers that a final check can open, and which one a seed draws. `npm run final-checks` updates the list.
+// The answers that a final check can open, and which one a seed draws. `npx tsx scripts/finalChecks.ts` updates the list.
 import { seededInt } from '#lib/sim/index.ts';
 import saved from './cases.json' with { type: 'json' };
 

@@ -1,17 +1,13 @@
 // Every saved answer of a generated task still makes a fair final check.
 import { expect } from 'vitest';
 import { readFinalCheckCases } from '#practice/families/finalChecks/cases.ts';
-import { parseGeneratedId } from '#practice/families/id.ts';
+import { toTaskId } from '../../../tasks/catalog.ts';
 import { FinalCheckJudge } from './eligibility.ts';
-import { findGoal } from '#practice/families/goalSeeds.ts';
 import { pick, type Property } from '../../../explore/property.ts';
 
 const cases = Object.entries(readFinalCheckCases())
   .filter(([, { wrong }]) => wrong.length > 0)
-  .map(([id, { right, wrong }]) => {
-    const options = parseGeneratedId(id)!;
-    return { id, goal: `${options.family}/${findGoal(options).id}`, scripts: [...right, ...wrong] };
-  });
+  .map(([id, { right, wrong }]) => ({ id, goal: toTaskId(id), scripts: [...right, ...wrong] }));
 
 const listCasesOf = (goal: string) => cases.filter((each) => each.goal === goal);
 

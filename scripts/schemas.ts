@@ -7,4 +7,4 @@ import { labSchema } from '#practice/labs/index.ts';
 const schemas = { 'lab.schema.json': labSchema(), 'incidents/fault.schema.json': faultSchemaDocument() };
 
 for (const [path, schema] of Object.entries(schemas))
-  writeFileSync(join(import.meta.dirname, '..', '..', '..', 'labs', path), `${JSON.stringify(schema, null, 2)}\n`);
+  writeFileSync(join(import.meta.dirname, '..', 'labs', path), `${JSON.stringify(schema, null, 2)}\n`);

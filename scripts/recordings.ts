@@ -1,11 +1,11 @@
-// Implements `npm run recordings`: replays all sessions, removes commands that now match from the known failures, and
+// Implements `npx tsx scripts/recordings.ts`: replays all sessions, removes commands that now match from the known failures, and
 // prints the match count of each set. Arguments select sets, topics or sessions. `--show N` prints differences, and
 // `--all` also adds them to the list, which is only for a new recording.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type KnownFailures, replay, sessionsOf, topics } from './recordings.ts';
+import { type KnownFailures, replay, sessionsOf, topics } from '../test/recorded/recordings.ts';
 
-const list = join(import.meta.dirname, 'failing.json');
+const list = join(import.meta.dirname, '../test/recorded/failing.json');
 const args = process.argv.slice(2);
 const show = args.includes('--show') ? Number(args[args.indexOf('--show') + 1]) : 0;
 const chosen = args.filter((word, i) => !word.startsWith('--') && args[i - 1] !== '--show');

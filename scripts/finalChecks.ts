@@ -1,13 +1,13 @@
-// npm run final-checks -- [ID...]: adds the tasks that cases.json lacks, or surveys those again whose ID contains an
+// npx tsx scripts/finalChecks.ts [ID...]: adds the tasks that cases.json lacks, or surveys those again whose ID contains an
 // argument. It saves after each task, so an interrupted run continues.
 import { writeFileSync } from 'node:fs';
 import { fnv32 } from '#lib/sim/index.ts';
 import { readFinalCheckCases, type TaskAnswers } from '#practice/families/finalChecks/cases.ts';
 import { outlineGeneratedTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
-import { revealedMistakes } from '../../labs/savedRevealedMistakes.ts';
+import { revealedMistakes } from '../test/practice/labs/savedRevealedMistakes.ts';
 import { solutionName } from '#practice/session/finalChecks/answer.ts';
-import { FinalCheckJudge } from './eligibility.ts';
+import { FinalCheckJudge } from '../test/practice/session/finalChecks/eligibility.ts';
 
 const unsuitableGoals = [
   // The Verify step only prints the answer.

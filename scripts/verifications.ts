@@ -4,16 +4,18 @@ import { join } from 'node:path';
 import { packageDirectory } from '#app/content/packageFolder.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
 import { declaredReleaseOf, drawValues, type Lab, withValues } from '#practice/labs/index.ts';
-import { type RevealedMistakes, revealedMistakes } from './savedRevealedMistakes.ts';
+import { type RevealedMistakes, revealedMistakes } from '../test/practice/labs/savedRevealedMistakes.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
-import { settledClusterState } from '../../initialClusters.ts';
-import { findRevealedMistakes, listSurveyedTasks } from './revealedMistakes.ts';
+import { settledClusterState } from '../test/initialClusters.ts';
+import { findRevealedMistakes, listSurveyedTasks } from '../test/practice/labs/revealedMistakes.ts';
+import { toTaskId } from '../test/tasks/catalog.ts';
 
 const words = process.argv.slice(2);
 
 function surveyTask(template: Lab): RevealedMistakes {
   const saved = revealedMistakes[template.id];
-  if (saved && words.length > 0 && !words.some((word) => template.id.includes(word))) return saved;
+  if (saved && words.length > 0 && !words.some((word) => `${template.id} ${toTaskId(template.id)}`.includes(word)))
+    return saved;
   const lab = withValues(template, drawValues(template, 0));
   const state = settledClusterState(lab.profile, '2026-03-02T10:00:00Z', declaredReleaseOf(lab));
   return findRevealedMistakes(new ProofRuns(lab, prepareLabCluster(lab, state)));

@@ -1,6 +1,5 @@
-#!/usr/bin/env node
-// Generates descriptions.json from a Kubernetes checkout of the same release as schema.json. Usage: node
-// build/descriptions.mjs CHECKOUT. Descriptions come from the generated OpenAPI definitions, the only source that
+// Generates descriptions.json from a Kubernetes checkout of the same release as schema.json. Usage: npx tsx
+// scripts/descriptions.ts CHECKOUT. Descriptions come from the generated OpenAPI definitions, the only source that
 // explains each enum value. The output is `[texts, types]`: each distinct description once, and for each type the index
 // of its description (-1 if none) and those of its fields.
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -14,10 +13,10 @@ const generated = ['pkg', 'staging/src/k8s.io/apiextensions-apiserver/pkg', 'sta
  * Returns each type's descriptions by field, with the type's description under the empty name. Indentation shows
  * whether a description belongs to the type or a field.
  */
-function textsByType(checkout) {
+function textsByType(checkout: string): Map<string, Map<string, string>> {
   const types = new Map();
   for (const folder of generated) {
-    let [fields, field] = [];
+    let [fields, field] = [new Map<string, string>(), ''];
     for (const line of readFileSync(join(checkout, folder, 'generated/openapi/zz_generated.openapi.go'), 'utf8').split(
       '\n',
     )) {
@@ -40,21 +39,21 @@ const checkout = process.argv[2];
 if (!checkout) throw new Error('Which checkout of Kubernetes?');
 const types = textsByType(checkout);
 const numbers = new Map();
-const numberOf = (text) => {
+const numberOf = (text: string | undefined): number => {
   if (!text) return -1;
   if (!numbers.has(text)) numbers.set(text, numbers.size);
   return numbers.get(text);
 };
-const entries = Object.entries(JSON.parse(readFileSync(join(facts, 'schema.json'), 'utf8'))).map(
-  ([name, { properties = {} }]) => {
-    // For example, io.k8s.api.core.v1.Pod corresponds to k8sio_api_core_v1_Pod.
-    const ending = `_${name.split('.').slice(-3).join('_').replaceAll('-', '')}`;
-    const texts = [...types].find(([type]) => type.endsWith(ending))?.[1] ?? new Map();
-    const fields = Object.keys(properties).map((field) => [field, numberOf(texts.get(field))]);
-    return [name, [numberOf(texts.get('')), Object.fromEntries(fields.filter(([, number]) => number >= 0))]];
-  },
-);
-const lines = (values) => values.join(',\n');
+const entries = Object.entries<{ properties?: object }>(
+  JSON.parse(readFileSync(join(facts, 'schema.json'), 'utf8')),
+).map(([name, { properties = {} }]) => {
+  // For example, io.k8s.api.core.v1.Pod corresponds to k8sio_api_core_v1_Pod.
+  const ending = `_${name.split('.').slice(-3).join('_').replaceAll('-', '')}`;
+  const texts = [...types].find(([type]) => type.endsWith(ending))?.[1] ?? new Map();
+  const fields = Object.keys(properties).map((field) => [field, numberOf(texts.get(field))] as const);
+  return [name, [numberOf(texts.get('')), Object.fromEntries(fields.filter(([, number]) => number >= 0))]];
+});
+const lines = (values: string[]): string => values.join(',\n');
 const written = entries.map(([name, texts]) => `${JSON.stringify(name)}:${JSON.stringify(texts)}`);
 writeFileSync(
   join(facts, 'descriptions.json'),

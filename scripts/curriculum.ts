@@ -13,7 +13,7 @@ const rows = [...new Map(skills.map(({ competency, domain }) => [competency, dom
 
 writeFileSync(
   join(import.meta.dirname, '..', 'src', 'practice', 'families', 'curriculum.ts'),
-  `// Generated from labs/skills.yaml by \`npm run curriculum\`. Do not edit.
+  `// Generated from labs/skills.yaml by \`npx tsx scripts/curriculum.ts\`. Do not edit.
 export const curriculum = ${JSON.stringify(rows)} as const;
 `,
 );

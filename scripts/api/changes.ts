@@ -1,23 +1,23 @@
-#!/usr/bin/env node
 // Generates api/types.json and api/descriptions.json of a release from the Go types.
-// Usage: node build/api/changes.mjs RELEASE_DIRECTORY_NAME OLD NEW, where OLD and NEW each contain checkouts named `api`
+// Usage: npx tsx scripts/api/changes.ts RELEASE_DIRECTORY_NAME OLD NEW, where OLD and NEW each contain checkouts named `api`
 // and `apimachinery`, of the previous release and of this one. Write the release's api/discovery.json first.
 // Both sides are derived with the same rules, so a recorded fact that these rules miss stays as it was recorded.
 import { writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { openGoPackages } from './goPackages.mjs';
-import { isObject, readApiData, readJson, releasesDirectory } from './releases.mjs';
-import { deriveTypeFacts } from './typeFacts.mjs';
+import { openGoPackages } from './goPackages.ts';
+import { type Discovery, readApiData, readJson, releasesDirectory } from './releases.ts';
+import { deriveTypeFacts } from './typeFacts.ts';
+import { isObject, type Json } from '#lib/json.ts';
 
 const [release, oldRoot, newRoot] = process.argv.slice(2);
-if (!newRoot) throw new Error('Usage: node build/api/changes.mjs RELEASE_DIRECTORY_NAME OLD NEW');
+if (!oldRoot || !newRoot) throw new Error('Usage: npx tsx scripts/api/changes.ts RELEASE_DIRECTORY_NAME OLD NEW');
 const directory = new URL(`${release}/api/`, releasesDirectory);
-const [findOld, findNew] = [oldRoot, newRoot].map(openGoPackages);
+const [findOld, findNew] = [openGoPackages(oldRoot), openGoPackages(newRoot)];
 const { schemas } = readApiData(release);
-const isDerived = (name) => /^io\.k8s\.(api|apimachinery\.pkg\.apis)\./.test(name);
+const isDerived = (name: string): boolean => /^io\.k8s\.(api|apimachinery\.pkg\.apis)\./.test(name);
 
 /** Returns a JSON merge patch, or undefined if nothing differs. */
-function createMergePatch(before, after) {
+function createMergePatch(before: Json, after: Json): Json {
   if (isDeepStrictEqual(before, after)) return undefined;
   if (!isObject(before) || !isObject(after)) return after ?? null;
   const keys = new Set([...Object.keys(after), ...Object.keys(before)]);
@@ -25,20 +25,21 @@ function createMergePatch(before, after) {
 }
 
 /** Maps the types of the added resources, and those of their lists, to their kinds. */
-function addedKinds() {
-  const { resources } = readJson('discovery.json', directory);
+function addedKinds(): Map<string, Json> {
+  const { resources }: Discovery = readJson('discovery.json', directory);
   return new Map(
     resources.flatMap(({ groupVersion, kind: item }) => {
       const [version, group = ''] = groupVersion.split('/').reverse();
       const prefix = `io.k8s.api.${group.split('.')[0] || 'core'}.${version}`;
-      return [item, `${item}List`].map((kind) => [`${prefix}.${kind}`, { group, kind, version }]);
+      return [item, `${item}List`].map((kind) => [`${prefix}.${kind}`, { group, kind, version }] as const);
     }),
   );
 }
 
 const kinds = addedKinds();
 const names = new Set([...Object.keys(schemas), ...kinds.keys()]);
-const [types, descriptions] = [{}, {}];
+const types: Record<string, Json> = {};
+const descriptions: Record<string, Json> = {};
 const mismatches = [];
 let compared = 0;
 for (const name of names) {
@@ -50,7 +51,7 @@ for (const name of names) {
   if (before && !isDeepStrictEqual(before.schema, known)) mismatches.push(name);
   if (before && !after) types[name] = { schema: null };
   if (!after) continue;
-  for (const [, reference] of JSON.stringify(after.schema).matchAll(/"\$ref":"(.*?)"/g)) names.add(reference);
+  for (const [, reference = ''] of JSON.stringify(after.schema).matchAll(/"\$ref":"(.*?)"/g)) names.add(reference);
   if (kinds.has(name)) after.schema['x-kubernetes-group-version-kind'] = [kinds.get(name)];
   const { descriptions: texts, ...rest } = createMergePatch(before ?? { goTypes: {} }, after) ?? {};
   if (texts) descriptions[name] = texts;

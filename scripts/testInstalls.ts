@@ -18,6 +18,13 @@ import { tmpdir } from 'node:os';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+type Environment = NodeJS.ProcessEnv;
+
+interface CommandContext {
+  cwd: string;
+  env: Environment;
+}
+
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const work = mkdtempSync(join(tmpdir(), 'cka-lab machines '));
 
@@ -28,7 +35,7 @@ const tools = ['git', 'sh', 'env', 'basename', 'sed', 'uname', 'dirname'];
 const npmSpecs = ['npm', 'npm@10', 'npm@11'];
 
 /** Every environment has no compiler, no Python, no headers, and an empty HOME. */
-const conditions = {
+const conditions: Record<string, { env?: Environment; clone?: string[]; linkTo?: string }> = {
   'nothing but Node, npm and git': {},
   'NODE_ENV=production': { env: { NODE_ENV: 'production' } },
   'install scripts blocked': { env: { npm_config_ignore_scripts: 'true' } },
@@ -37,35 +44,38 @@ const conditions = {
   'the same, with non-ASCII paths behind a symbolic link': { clone: ['-c', 'core.autocrlf=true'], linkTo: 'Zoë 研究' },
 };
 
-const found = (name) =>
+const found = (name: string): string | undefined =>
   (process.env.PATH ?? '')
     .split(delimiter)
     .map((folder) => join(folder, name))
     .find(existsSync);
 
 /** Creates a directory of symlinks to use as the PATH, with the npm that ships with this Node. */
-function pathFor(node, place) {
+function pathFor(node: string, place: string): string {
   mkdirSync(place);
   const bin = dirname(node);
-  for (const tool of tools) if (found(tool)) symlinkSync(found(tool), join(place, tool));
+  for (const tool of tools) if (found(tool)) symlinkSync(found(tool)!, join(place, tool));
   for (const [name, path] of [
     ['node', node],
     ['npm', join(bin, 'npm')],
     ['npx', join(bin, 'npx')],
-  ])
+  ] as const)
     symlinkSync(path, join(place, name));
   return place;
 }
 
 /** Inherit the network settings of this machine, but no other npm configuration. */
-const isTheirs = (name) =>
+const isTheirs = (name: string): boolean =>
   !/^(?:NODE_ENV|CKA_LAB_.*|npm_(?!config_(?:registry|proxy|https_proxy|noproxy|cafile)$).*)$/i.test(name);
 const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => isTheirs(name)));
 
 let failures = 0;
 
 /** Runs a command line in a shell and prints whether it succeeded. Returns its output, which `shows` must match. */
-function type(line, { cwd, env, shows, fails = false }) {
+function type(
+  line: string,
+  { cwd, env, shows, fails = false }: CommandContext & { shows: RegExp; fails?: boolean },
+): string {
   const began = Date.now();
   const done = spawnSync(line, { cwd, env, shell: true, encoding: 'utf8', timeout: 3600_000, maxBuffer: 1 << 28 });
   const output = `${done.stdout}${done.stderr}`;
@@ -76,7 +86,7 @@ function type(line, { cwd, env, shows, fails = false }) {
   return output;
 }
 
-function clone(name, words = []) {
+function clone(name: string, words: string[] = []): string {
   const folder = join(work, name);
   const done = spawnSync('git', ['clone', '-q', ...words, root, folder], { stdio: 'inherit' });
   if (done.status !== 0) throw new Error('git could not clone');
@@ -85,18 +95,18 @@ function clone(name, words = []) {
 
 const played = /100 of 100 points/;
 
-function verify(description, isGood) {
+function verify(description: string, isGood: boolean): void {
   console.log(`  ${isGood ? 'ok    ' : 'FAILED'} ${description}`);
   if (!isGood) failures += 1;
 }
 
-function countClusters(installation) {
+function countClusters(installation: string): number {
   const directory = join(installation, 'dist', 'profiles');
   return existsSync(directory) ? readdirSync(directory).length : 0;
 }
 
 /** Tests a clone through to a first graded lab, plus kubectl and some of the checks. */
-function tryClone(folder, env) {
+function tryClone(folder: string, env: Environment): void {
   type('npm start -- --first-screen', { cwd: folder, env, shows: /^(?!.*npm warn).*the build is complete/is });
   verify('the first start installs no test tools', !existsSync(join(folder, 'node_modules', 'vitest')));
   verify('the first start creates no cluster', countClusters(folder) === 0);
@@ -104,24 +114,29 @@ function tryClone(folder, env) {
   type('node bin/kubectl.js get nodes', { cwd: folder, env, shows: /controlplane +Ready/ });
   const program = JSON.stringify(join(folder, 'bin', 'cka-lab.js'));
   type(`node ${program} ssh node01 hostname`, { cwd: work, env, shows: /^node01$/m });
-  type('npm test -- test/tidy.test.ts test/clients/kubectl/windows.test.ts', { cwd: folder, env, shows: / 0 failed/ });
-  type('npm run types && npm run lint', { cwd: folder, env, shows: /No fixes applied/ });
+  type('npm test -- test/tidy.test.ts test/clients/kubectl/windows.test.ts', {
+    cwd: folder,
+    env,
+    shows: /Test Files.*2 passed/,
+  });
+  type('npm run check', { cwd: folder, env, shows: /No fixes applied/ });
 }
 
 const installSections = { 'README.md': 'Install', 'docs/guide.md': 'Other ways to install' };
 
 /** The install commands of the README and the guide, without their comments. */
-function readInstallCommands(folder) {
+function readInstallCommands(folder: string): string[] {
   return Object.entries(installSections).flatMap(([path, title]) => {
     const section = readFileSync(join(folder, path), 'utf8')
       .split(/^## /m)
       .find((text) => text.split(/\r?\n/, 1)[0] === title);
-    return [...section.matchAll(/^ {4}(\S.*?)(?: +#.*)?$/gm)].map(([, command]) => command);
+    if (section === undefined) throw new Error(`${path} has no section "${title}"`);
+    return [...section.matchAll(/^ {4}(\S.*?)(?: +#.*)?$/gm)].map(([, command = '']) => command);
   });
 }
 
 /** Starts a generated task with `command`, and solves it with the command that the program suggests. */
-function solveTask(command, place) {
+function solveTask(command: string, place: CommandContext): void {
   const output = type(`${command} start gen-rbac-1-1`, { ...place, shows: /`.+ check`/ });
   const suggested = /`([^`]+) check`/.exec(output)?.[1] ?? command;
   type(
@@ -134,21 +149,21 @@ function solveTask(command, place) {
 }
 
 /** Installs a package manager, and returns the environment that has it first on the PATH. */
-function withPackageManager(spec, env) {
+function withPackageManager(spec: string, env: Environment): Environment {
   const prefix = join(work, `prefix of ${spec}`);
   type(`npm install -g ${spec}`, { cwd: work, env: { ...env, npm_config_prefix: prefix }, shows: /added \d+ package/ });
   return { ...env, PATH: `${join(prefix, 'bin')}${delimiter}${env.PATH}` };
 }
 
 /** Returns a directory outside the clone that has only the tarball, and an environment with a new home and prefix. */
-function createUser(tarball, env) {
+function createUser(tarball: string, env: Environment): CommandContext {
   const cwd = mkdtempSync(join(work, 'user '));
   copyFileSync(tarball, join(cwd, basename(tarball)));
   const PATH = `${join(cwd, 'bin')}${delimiter}${env.PATH}`;
   return { cwd, env: { ...env, HOME: cwd, PATH, npm_config_prefix: cwd } };
 }
 
-function pack(folder, env) {
+function pack(folder: string, env: Environment): string {
   type('npm pack', { cwd: folder, env, shows: /\.tgz/ });
   type('git status --porcelain', { cwd: folder, env, shows: /^$/ });
   const name = readdirSync(folder).find((each) => each.endsWith('.tgz'));
@@ -157,7 +172,7 @@ function pack(folder, env) {
 }
 
 /** Runs the install commands as the README and the guide print them. */
-function tryReadme(base) {
+function tryReadme(base: Environment): void {
   const folder = clone('readme');
   const commit = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: folder, encoding: 'utf8' }).stdout.trim();
   const tested = new Set();
@@ -192,10 +207,10 @@ function tryReadme(base) {
 }
 
 /** Tests installation into a project: from a tarball and from the repository URL. */
-function tryPackage(folder, env, fromGit) {
+function tryPackage(folder: string, env: Environment, fromGit: boolean): void {
   const tarball = pack(folder, env);
   const address = `git+file://${encodeURI(folder)}`;
-  const install = (name, words) => {
+  const install = (name: string, words: string): CommandContext => {
     const cwd = join(folder, '..', name);
     mkdirSync(cwd);
     type(`npm install --prefix . ${words}`, {
