@@ -1,4 +1,4 @@
-name: All proofs
+name: Explore
 
 # The scheduled run and the release call this workflow.
 on:
@@ -9,17 +9,15 @@ permissions:
   contents: read
 
 jobs:
-  # Shards divide the files and not the shares, because the proof of the diagnosis has an aim for all shares together.
-  all:
-    strategy:
-      fail-fast: false
-      matrix:
-        shard: [1, 2, 3, 4, 5, 6, 7, 8]
+  explore:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 75
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 26
-      - run: bash .ci/run all --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: bash .ci/run explore --minutes 45
+      - name: Print the new regression cases
+        if: failure()
+        run: git diff test/explore/regressions.jsonl

@@ -10,12 +10,16 @@ permissions:
   contents: read
 
 jobs:
-  all-proofs:
+  test:
     if: github.event_name == 'push'
-    uses: ./.github/workflows/proofs.yml
+    uses: ./.github/workflows/test.yml
+
+  explore:
+    if: github.event_name == 'push'
+    uses: ./.github/workflows/explore.yml
 
   pack:
-    needs: all-proofs
+    needs: [test, explore]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:

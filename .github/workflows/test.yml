@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
   schedule:
     - cron: '0 5 * * *'
 
@@ -51,19 +52,30 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      # The number of commits selects the share.
       - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0
-          filter: tree:0
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ env.NEWEST_NODE }}
       - run: bash .ci/run proofs --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 
-  all-proofs:
+  explore:
     if: github.event_name == 'schedule'
-    uses: ./.github/workflows/proofs.yml
+    uses: ./.github/workflows/explore.yml
+
+  next-year:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - run: sudo apt-get update && sudo apt-get install -y faketime
+      # The registry's certificate may not be valid in a year.
+      - run: npm ci
+      # faketime does not shift the times of processes and new files, which two tests compare with the clock.
+      - run: faketime -m --exclude-monotonic -f +365d npm test -- -t '^(?!asks the real ps|two runs share the items)'
 
   control-plane:
     if: github.event_name == 'schedule'
