@@ -53,7 +53,7 @@ drills:
     title: etcdctl member list
     par_seconds: 45
     goal: On `controlplane`, write the etcd member ID to `/tmp/__FILE__.txt`. Use the certificates in `/etc/kubernetes/pki/etcd`.
-    tip: Every `etcdctl` command needs the same three TLS flags. `-w table` labels the columns.
+    tip: Every request to etcd needs the same three TLS flags. `-w table` labels the columns.
     checks:
       - kind: host
         host: controlplane

@@ -180,7 +180,7 @@ drills:
     title: config use-context
     par_seconds: 16
     goal: In the kubeconfig `~/team.conf`, make `__SPACE__` the current context.
-    tip: '`use` is an alias of `use-context`. Without `--kubeconfig`, kubectl changes `~/.kube/config`.'
+    tip: '`use` is an alias of `use-context`. Without `--kubeconfig`, kubectl changes your default file.'
     files:
       team.conf: |
         apiVersion: v1

@@ -143,9 +143,9 @@ drills:
   - id: dr-temp-pod-curl
     skills: [pod-connectivity, service-dns]
     title: run --rm
-    par_seconds: 36
+    par_seconds: 37
     goal: Fetch `http://__SERVICE__.__SPACE__:8080/` from inside the cluster, and save the response body to `/opt/drill/__SERVICE__.html`. Do not leave any new Pods behind.
-    tip: '`--rm` deletes the Pod when its command exits, and requires `-i`. A Service in another namespace is `NAME.NAMESPACE`.'
+    tip: '`--rm` deletes the Pod when its command exits, and `-i` shows its output. `-q` keeps the "deleted" message out of the file. A Service in another namespace is `NAME.NAMESPACE`.'
     prepare:
       - kubectl create namespace __SPACE__
       - kubectl run kitchen -n __SPACE__ --image=nginx:1.29
@@ -161,7 +161,7 @@ drills:
       - {kind: absent, resource: pods, namespace: __SPACE__, where: object.metadata.name != "kitchen", expect: no leftover Pods in namespace __SPACE__}
       - {kind: absent, resource: pods, where: '!has(object.metadata.ownerReferences) && !(object.metadata.namespace in ["default", "__SPACE__"])', expect: no leftover Pods in other namespaces}
     solution:
-      - kubectl run t --rm -i --restart=Never --image=busybox -- wget -qO- __SERVICE__.__SPACE__:8080 > /opt/drill/__SERVICE__.html
+      - kubectl run t --rm -i -q --restart=Never --image=busybox -- wget -qO- __SERVICE__.__SPACE__:8080 > /opt/drill/__SERVICE__.html
     also:
       - ['kubectl run t --rm -it --restart=Never --image=busybox -- wget -qO- http://__SERVICE__.__SPACE__:8080/ > /opt/drill/__SERVICE__.html']
       - ['kubectl exec -n __SPACE__ kitchen -- curl -s __SERVICE__.__SPACE__:8080 > /opt/drill/__SERVICE__.html']

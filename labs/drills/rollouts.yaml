@@ -10,7 +10,7 @@ drills:
     title: rollout restart
     par_seconds: 19
     goal: In namespace `__SPACE__`, perform a rolling restart of the Deployment `__APP__` without changing its container or replica count.
-    tip: '`rollout restart` changes an annotation of the Pod template, which starts a rolling update.'
+    tip: '`rollout restart` changes an annotation of the Pod template, which starts a rollout.'
     files: &lens
       __APP__.yaml: |
         apiVersion: apps/v1

@@ -114,7 +114,7 @@ drills:
     title: create svc externalname
     par_seconds: 27
     goal: Create a Service named `__SERVICE__` in namespace `__SPACE__` that is a DNS alias for the external host `__HOST__`.
-    tip: An ExternalName Service is only a CNAME record in the cluster's DNS. It has no selector and no cluster IP.
+    tip: An ExternalName Service is only a CNAME record in the cluster's DNS. It has no endpoints and no cluster IP.
     values:
       host: [db.example.org, queue.example.net]
     prepare:

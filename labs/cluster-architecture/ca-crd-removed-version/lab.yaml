@@ -64,7 +64,7 @@ checks:
   - id: crossing
     kind: object
     title: The Crossing exists with the same settings
-    why: A schema checks only types and ranges, so a value in the wrong unit or an omitted field is accepted silently.
+    why: A schema accepts any valid value, even one in the wrong unit, and an optional field can be omitted silently.
     weight: 50
     resource: crossings.ferry.example.com
     namespace: __NS__

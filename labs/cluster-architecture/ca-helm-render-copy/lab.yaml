@@ -86,7 +86,7 @@ checks:
   - id: no-release
     kind: absent
     title: No Helm release was installed or upgraded
-    why: If both Helm and kubectl manage an object, each overwrites the changes of the other.
+    why: If both Helm and kubectl manage an object, their changes can conflict or overwrite each other.
     weight: 15
     resource: secrets
     selector: owner=helm

@@ -118,6 +118,6 @@ checks:
         expect: a release that was never uninstalled
         found: '"the history shows an uninstallation"'
 explanation: |
-  Every install, upgrade and rollback creates a revision, which Helm stores with its chart and values. Without the
-  rollback, `--reuse-values` would keep the invalid image tag of the failed revision. `--reset-then-reuse-values` also
-  picks up new defaults from the new chart version.
+  Every install, upgrade and rollback creates a revision, which Helm stores with its chart and values. `--reuse-values`
+  takes the values of the last deployed revision, not those of a failed one. `--reset-then-reuse-values` also picks up
+  new defaults from the new chart version.

@@ -159,7 +159,7 @@ checks:
   - id: overlay
     kind: file
     title: The prod overlay patches the base
-    why: A copied manifest misses later changes to the base, and a change made only in the cluster is lost at the next apply.
+    why: A copied manifest misses later changes to the base, and the next apply resets a maximum that was changed only in the cluster.
     weight: 10
     path: overlays/prod/kustomization.yaml
     as: kustomization

@@ -62,7 +62,7 @@ checks:
   - id: bridge
     kind: host
     title: iptables processes bridged traffic
-    why: Without this parameter, a Pod cannot reach a Service whose backend runs on the same node.
+    why: Without this parameter, a Pod on a bridge cannot reach a Service whose backend runs on the same node.
     weight: 20
     host: __NODE__
     conditions:

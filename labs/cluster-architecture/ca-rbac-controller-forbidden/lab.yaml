@@ -32,7 +32,7 @@ task: |
 hints:
   - Check `kubectl logs deployment/trimmer -n lantern`. kubectl falls back to `localhost:8080` when it has no credentials. Is a token mounted in the Pod?
   - A Pod can override its ServiceAccount's setting; see `kubectl explain pod.spec.automountServiceAccountToken`. Once the Pod has a token, the log shows which requests are forbidden.
-  - 'Set `automountServiceAccountToken: true` in the Deployment''s Pod template. In `__NS__`, create a Role that allows `get`, `list` and `patch` on Pods, and bind it to `lantern:trimmer`.'
+  - 'Set `automountServiceAccountToken: true` in the Deployment''s Pod template. In `__NS__`, create a Role that allows `list` and `patch` on Pods, and bind it to `lantern:trimmer`.'
 prepare:
   - kubectl create -f lantern.yaml
   - sleep 120

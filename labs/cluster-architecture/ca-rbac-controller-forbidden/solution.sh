@@ -9,7 +9,7 @@ kubectl get serviceaccount trimmer -n lantern -o yaml | grep automount
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 
 # Read the log again, and look at the command
-# The controller now lacks permissions. `kubectl annotate --all` has to read the Pods and patch each one.
+# The controller now lacks permissions. `kubectl annotate --all` has to list the Pods and patch each one.
 sleep 30
 kubectl logs deploy/trimmer -n lantern --tail=1
 #> (cannot list resource .*)
@@ -17,11 +17,11 @@ kubectl describe deployment trimmer -n lantern | grep annotate
 
 # Grant these permissions in the namespace of the Pods
 # A RoleBinding can name a ServiceAccount from another namespace.
-kubectl create role trimmer -n __NS__ --verb=get,list,patch --resource=pods
+kubectl create role trimmer -n __NS__ --verb=list,patch --resource=pods
 kubectl create rolebinding trimmer -n __NS__ --role=trimmer --serviceaccount=lantern:trimmer
 
 # Verify the annotations and the permissions
-# The log must show that the controller annotates the Pods itself. Its ServiceAccount must be the only subject, with only `get`, `list` and `patch` on Pods.
+# The log must show that the controller annotates the Pods itself. Its ServiceAccount must be the only subject, with only `list` and `patch` on Pods.
 sleep 20
 kubectl logs deploy/trimmer -n lantern --tail=1
 kubectl auth can-i --list -n __NS__ --as=system:serviceaccount:lantern:trimmer

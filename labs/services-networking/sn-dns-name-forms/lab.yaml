@@ -41,7 +41,7 @@ checks:
   - id: new-pod
     kind: dns
     title: The new name resolves to line-c
-    why: A Pod has a stable DNS name only if its subdomain is a headless Service that selects it.
+    why: A Pod has a stable DNS name only if its subdomain names a Service that selects it.
     weight: 18
     with:
       pod: {resource: pods, namespace: exchange, name: line-c}

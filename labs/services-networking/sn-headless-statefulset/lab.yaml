@@ -35,7 +35,7 @@ task: |
   2. Look up the DNS name of each Pod and write the IP addresses to `~/members.txt`, one per line, in ordinal order (0,
      1, 2).
 hints:
-  - Check `spec.serviceName` of the StatefulSet. Its Pods only get DNS records from a headless Service with that name.
+  - Check `spec.serviceName` of the StatefulSet. Its Pods get DNS records from a headless Service with that name.
   - '`kubectl create service clusterip` accepts `--clusterip=None`. Compare the generated selector with the Pod labels, and note that `usher` shares one of them.'
   - Run `kubectl exec -n __NS__ usher -- nslookup __SET__-0.__SET__.__NS__.svc.cluster.local` for each Pod.
 prepare:
@@ -44,7 +44,7 @@ checks:
   - id: service
     kind: object
     title: The governing Service exists
-    why: Without a headless governing Service, the cluster DNS has no records for the individual Pods of a StatefulSet.
+    why: Without a governing Service, the cluster DNS has no records for the individual Pods of a StatefulSet.
     weight: 30
     resource: services
     namespace: __NS__

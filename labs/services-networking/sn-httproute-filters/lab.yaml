@@ -133,6 +133,6 @@ checks:
         main: true
         found: '"clients get responses from catalog-next"'
 explanation: |
-  Without `sectionName` or `port`, a route attaches to every listener. The redirect would then also apply to HTTPS and
-  loop, and the longer path of `catalog` would take precedence over it on the HTTP listener. A second entry in
-  `backendRefs` splits the traffic instead of copying it.
+  Without `sectionName` or `port`, a route attaches to every listener that accepts it. The redirect would then also
+  apply to HTTPS and loop, and the longer path of `catalog` would take precedence over it on the HTTP listener. A second
+  entry in `backendRefs` splits the traffic instead of copying it.

@@ -37,7 +37,7 @@ task: |
 hints:
   - The `hostnames` of an HTTPRoute apply to all of its rules, so hosts with different rules need separate routes.
   - A `backendRef` needs the number of the Service port. Look up the ports that the Ingress refers to by name.
-  - A route attaches to all listeners unless its `parentRef` has a `sectionName`. The path types are `PathPrefix` and `Exact`.
+  - A route attaches to all listeners that accept it, unless its `parentRef` has a `sectionName`. The path types are `PathPrefix` and `Exact`.
 prepare:
   - kubectl create namespace __NS__
   - >-

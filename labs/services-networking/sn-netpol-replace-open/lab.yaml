@@ -121,5 +121,5 @@ checks:
     fields: [spec]
 explanation: |
   Policies are additive, so one permissive policy defeats a default deny policy, and adding a stricter one changes
-  nothing. An empty `namespaceSelector` matches all namespaces. It is harmless in `__NARROW__`, where a `podSelector`
-  in the same entry must match too.
+  nothing. An empty `namespaceSelector` matches all namespaces. In `__NARROW__`, a `podSelector` in the same entry
+  limits it to Pods with that label, in any namespace.

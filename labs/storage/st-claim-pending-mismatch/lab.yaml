@@ -116,5 +116,5 @@ checks:
     expect: no PersistentVolumes other than shelf-a, shelf-b and shelf-c
 explanation: |
   A PVC binds to a PersistentVolume that has the same storage class and volume mode, offers all requested access modes,
-  and has at least the requested capacity. Of several such volumes, the controller picks the smallest. The event reports
-  only the missing class, so compare all four properties.
+  and has at least the requested capacity. The controller prefers the fewest access modes, and then the smallest size.
+  The event reports only the missing class, so compare all four properties.

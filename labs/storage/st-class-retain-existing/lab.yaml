@@ -116,5 +116,5 @@ checks:
         main: true
         found: '"it is not marked as default"'
 explanation: |
-  The provisioner copies the reclaim policy of a StorageClass to each new PersistentVolume, so a change to the class
-  never affects existing volumes. Deleting a class is safe: volumes and PVCs refer to it only by name, and stay bound.
+  The provisioner copies the reclaim policy of a StorageClass to each new PersistentVolume, so a new policy in the class
+  does not affect existing volumes. Deleting a class is safe: volumes and PVCs refer to it only by name, and stay bound.

@@ -70,7 +70,7 @@ checks:
   - id: used
     kind: converge
     title: A new PVC without a class gets __CLASS__
-    why: The default StorageClass is assigned when a PVC is created and cannot be changed afterward.
+    why: Once a PVC has a StorageClass, even as a default, it cannot be changed.
     weight: 10
     resource: persistentvolumeclaims
     namespace: __SPACE__
@@ -86,7 +86,7 @@ checks:
   - id: old-class
     kind: unchanged
     title: StorageClass slowdisk still exists
-    why: PVCs that request a deleted StorageClass stay Pending because no volume is provisioned for them.
+    why: New PVCs that request a deleted StorageClass stay Pending because no volume is provisioned for them.
     weight: 5
     resource: storageclasses.storage.k8s.io
     name: slowdisk
@@ -102,7 +102,7 @@ checks:
   - id: claim-kept
     kind: unchanged
     title: PVC inbox is unchanged
-    why: The default only applies to new PVCs, and recreating an existing PVC can delete its data.
+    why: The default only applies to PVCs without a class, and recreating an existing PVC can delete its data.
     weight: 5
     resource: persistentvolumeclaims
     namespace: __SPACE__

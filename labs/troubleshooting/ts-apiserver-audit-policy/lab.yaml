@@ -82,6 +82,6 @@ checks:
     host: controlplane
     path: /etc/kubernetes/compliance/policy.yaml
 explanation: |
-  kube-apiserver runs in a container, so the paths in its flags refer to the container's file system. Every flag that
-  names a new file or directory also needs a `hostPath` volume and a volume mount. Removing the audit flags would
-  start the API server too, but without auditing.
+  kube-apiserver runs in a container, so the paths in its flags refer to the container's file system. A file outside the
+  mounted directories also needs a `hostPath` volume and a volume mount. Removing the audit flags would start the API
+  server too, but without auditing.

@@ -53,7 +53,7 @@ checks:
   - id: runtime
     kind: host
     title: The services that the node needs are running and enabled
-    why: The kubelet runs all containers through the container runtime and exits if it cannot connect to it.
+    why: The kubelet runs all containers through the container runtime and cannot start without it.
     weight: 25
     host: __NODE__
     conditions:

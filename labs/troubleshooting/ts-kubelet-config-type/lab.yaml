@@ -39,7 +39,7 @@ checks:
   - id: ready
     kind: converge
     title: The node is Ready
-    why: A single invalid field prevents the kubelet from starting and takes the whole node out of service.
+    why: A single invalid value prevents the kubelet from starting and takes the whole node out of service.
     weight: 50
     resource: nodes
     name: __NODE__

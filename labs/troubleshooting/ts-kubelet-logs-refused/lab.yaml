@@ -90,7 +90,7 @@ checks:
   - id: secured
     kind: host
     title: The kubelet still authenticates and authorizes requests
-    why: A kubelet that accepts anonymous requests lets any host on the network run commands in its containers.
+    why: A kubelet that authorizes anonymous requests lets any host on the network run commands in its containers.
     weight: 10
     host: __NODE__
     kept: true
@@ -116,5 +116,5 @@ checks:
     name: stocktake
     fields: [metadata.uid]
 explanation: |
-  A node is `Ready` as long as its kubelet can connect to the API server. `kubectl logs` and `kubectl exec` need the
+  A kubelet connects to the API server to report that its node is `Ready`. `kubectl logs` and `kubectl exec` need the
   opposite direction. The kubelet's port is protected by authentication and authorization, which must stay enabled.

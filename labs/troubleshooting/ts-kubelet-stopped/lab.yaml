@@ -88,5 +88,5 @@ checks:
     fields: [metadata.labels, spec.podCIDR]
 explanation: |
   When a kubelet stops reporting, the node is tainted with `node.kubernetes.io/unreachable`, and its Pods are evicted
-  five minutes later. The taint is only a symptom, and disappears when the node recovers. If you delete the Node, the
-  kubelet registers a new object without your custom labels, annotations and taints.
+  five minutes later. The taint is only a symptom, and disappears when the node recovers. If you delete the Node, a
+  restarted kubelet registers a new object without your custom labels, annotations and taints.

@@ -77,7 +77,7 @@ checks:
   - id: deployment-kept
     kind: unchanged
     title: The Deployment is unchanged
-    why: Changes made only in the cluster are overwritten the next time the Deployment's manifest is applied.
+    why: The next apply of the Deployment's manifest resets the labels that it sets.
     weight: 10
     resource: deployments.apps
     namespace: __NS__

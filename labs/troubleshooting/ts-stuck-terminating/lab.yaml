@@ -92,7 +92,7 @@ checks:
   - id: claim-kept
     kind: unchanged
     title: The other PVC still exists
-    why: Deleting a dynamically provisioned PVC also deletes its data.
+    why: With the reclaim policy Delete, deleting a PVC also deletes its data.
     weight: 8
     resource: persistentvolumeclaims
     namespace: fair

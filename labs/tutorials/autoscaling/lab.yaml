@@ -190,7 +190,7 @@ steps:
     solution: kubectl run test --image=nginx -n surge
     output: ['must specify requests.cpu']
     explanation: >-
-      If a quota limits a resource, every new container must specify an amount for that resource. When a quota rejects
+      If a quota limits CPU or memory, every new container must specify an amount for it. When a quota rejects
       the Pod of a Deployment, kubectl prints no error. The Pod is missing, and `kubectl events` shows `FailedCreate`
       for the ReplicaSet.
   - id: defaults

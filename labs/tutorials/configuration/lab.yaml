@@ -56,7 +56,7 @@ steps:
     explanation: >-
       The container now has an `env` entry with `valueFrom.configMapKeyRef`, which refers to the key instead of copying
       its value. Because the Pod template changed, the Deployment replaced its Pod. To add only some keys, use
-      `--keys=KEY`. The name of the variable is the key in uppercase.
+      `--keys=KEY`. The key `log-level` would become `LOG_LEVEL`.
   - id: printenv
     title: Check the variable
     text: >-

@@ -85,8 +85,8 @@ steps:
         conditions:
           - &current {that: 'object.spec.template.spec.containers[0].image == "nginx:1.28"', expect: updated}
     explanation: >-
-      Any change to the Pod template starts a rollout. By default, it is a rolling update: the Deployment starts a new
-      Pod, waits until it is ready, and only then deletes an old one. The application stays available throughout.
+      Any change to the Pod template starts a rollout. By default, it is a rolling update: with these 3 replicas, the
+      Deployment deletes an old Pod only when a new one is ready. The application stays available throughout.
   - id: status
     title: Wait for the rollout
     text: '`image updated` does not mean that the new version works. `rollout status` waits until all replicas are replaced.'

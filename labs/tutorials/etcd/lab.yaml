@@ -266,7 +266,8 @@ steps:
     output: ['^kube-root-ca\.crt ']
     explanation: >-
       The cluster responds again, but `late` is gone. A restore discards every change that was made after the snapshot.
-      To regain high availability, you would reset the other two control plane nodes and join them again.
+      To regain high availability, replace the restored member's peer URL, `http://localhost:2380`, with `etcdctl member
+      update`. Then reset and rejoin the other two nodes.
   - id: challenge
     title: 'Your turn: recover a deleted object'
     text: >-

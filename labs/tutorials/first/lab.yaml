@@ -84,7 +84,7 @@ steps:
         - text: None
           feedback: You deleted the Pods, but not the Deployment that requires them.
         - text: 'The same two, restarted'
-          feedback: A deleted Pod never returns, and its replacement has a new name.
+          feedback: A deleted Pod never returns. A Deployment creates one with a new name.
         - {text: Two new Pods, output: '(hello-\S+ +1/1 +Running +0 +1?\ds\n){2}'}
     hints:
       - Press ↑ to recall the previous command, and replace `get` with `delete`.

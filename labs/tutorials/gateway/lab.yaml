@@ -51,7 +51,7 @@ steps:
       name, a protocol, and a port. With the optional field `hostname`, a listener accepts only requests for that host.
   - id: address
     title: Find its address
-    text: Each Gateway has its own address. Find the address of `public`.
+    text: Here, each Gateway has its own address. Find the address of `public`.
     hints:
       - Use `kubectl get gateway`.
     solution: kubectl get gateway public
@@ -75,7 +75,7 @@ steps:
           - {that: 'object.metadata.name == "app"', expect: route}
     explanation: >-
       `parentRefs` names the Gateway, and `hostnames` the hosts. In each rule, `matches` selects requests, and
-      `backendRefs` names a Service and its port. A path has the type `PathPrefix` or `Exact`, and a match can also test
+      `backendRefs` names a Service and its port. The core path types are `PathPrefix` and `Exact`, and a match can also test
       `headers`. A rule without `matches` matches every request, but the most specific rule wins. Scroll up with Shift-↑
       to see the whole output.
   - id: request

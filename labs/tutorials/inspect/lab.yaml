@@ -84,7 +84,7 @@ steps:
     output: ['^NAME .*\nweb .*\n(?!worker)']
     explanation: >-
       Only `web` is listed. A comma combines conditions, all of which must match: `-l 'app=shop,tier!=backend'`.
-      Selectors also work with `kubectl delete`, where `--now` skips the time that Pods get to shut down.
+      Selectors also work with `kubectl delete`, where `--now` gives Pods only one second to shut down.
   - id: describe
     title: Describe a Pod
     text: >-
@@ -106,7 +106,7 @@ steps:
     explanation: >-
       These lines are the container's standard output and standard error. Order 1002 failed, although the Pod is
       `Running`: Kubernetes does not interpret logs. Use `--tail=10` for the last ten lines, and `-f` to follow new lines.
-      Without `-c`, kubectl uses the first container. `describe` lists their names.
+      The default container is usually the first. `describe` lists their names.
   - id: errors
     title: Filter the logs
     text: Print only the lines of the same log that contain `ERROR`.
@@ -133,7 +133,7 @@ steps:
   - id: yaml
     title: See the whole object
     text: >-
-      Tables are summaries. `-o yaml` prints the object exactly as the API server returns it, in YAML, a text format
+      Tables are summaries. `-o yaml` prints the fields of the object in YAML, a text format
       with `field: value` lines. It is long, so show only the first lines with `head`.
     solution: kubectl get pod web -n bookshop -o yaml | head -11
     output: ['^kind: Pod$', '^  name: web$']

@@ -144,7 +144,7 @@ steps:
       static Pods on the node `controlplane`.
     host: any
     hints:
-      - The directory is `/etc/kubernetes/manifests` on every node.
+      - The directory is `/etc/kubernetes/manifests` here too.
     solution: ssh controlplane sudo ls /etc/kubernetes/manifests
     output: ['kube-apiserver\.yaml']
     explanation: >-

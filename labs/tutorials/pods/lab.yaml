@@ -245,10 +245,10 @@ steps:
     wrong: {default-container: kubectl logs journal}
     output: ['^entry saved$']
     explanation: >-
-      Without `-c`, kubectl uses the first entry of `containers`. `kubectl exec` has the same flag. `kubectl get pods`
-      shows `2/2` for this Pod, because both containers are ready. Both use `busybox`, a small image with common tools,
-      and `sh -c`, which runs a line of shell commands. `tail -f` prints a file as it grows, and `tail -F` also waits
-      for a missing file.
+      Without `-c`, kubectl usually picks the first entry of `containers`. `kubectl exec` has the same flag. `kubectl
+      get pods` shows `2/2` for this Pod, because both containers are ready. Both use `busybox`, a small image with
+      common tools, and `sh -c`, which runs a line of shell commands. `tail -f` prints a file as it grows, and `tail -F`
+      also waits for a missing file.
   - id: challenge
     title: 'Your turn: create a Pod'
     text: >-

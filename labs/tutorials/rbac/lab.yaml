@@ -233,7 +233,7 @@ steps:
         user: system:serviceaccount:studio:uploader
         deny: [{verbs: [create], resources: [configmaps], namespace: default}]
     explanation: >-
-      The ServiceAccount has the permission that it needs, and no more. Every RBAC task has the same three steps: define
+      The ServiceAccount has the permission that it needs, and no more. Granting access takes three steps: define
       the rules in a role, bind the role to a subject, and test with `kubectl auth can-i`.
 expectations:
   role: Role pod-reader in studio that can get and list Pods

@@ -131,7 +131,7 @@ steps:
           - {that: 'true', expect: up}
     explanation: >-
       The kubelet noticed the change and recreated the Pod. This flag enables authorizers such as RBAC. Deleting it
-      would also have started the API server, but with authorization turned off. Always correct a flag instead of
+      would also have started the API server, but with authorization turned off. Correct a misspelled flag instead of
       removing it.
   - id: admission
     title: Read the other flags

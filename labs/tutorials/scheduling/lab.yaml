@@ -206,7 +206,7 @@ steps:
         conditions:
           - {that: '!taints(object).exists(t, t.key == "team")', expect: untainted}
     explanation: >-
-      node01 accepts all Pods again. To see the taints of every node, run `kubectl describe nodes | grep Taints`.
+      node01 accepts all Pods again. `kubectl describe node NAME` lists a node's taints, one per line.
   - id: affinity
     title: Keep replicas apart
     text: >-
@@ -274,8 +274,9 @@ steps:
               e.key == "disk" && e.operator == "In" && v in e.values)))
             expect: required
     explanation: >-
-      A node selector allows one value, and `In` allows several. Other operators are `NotIn` and `Exists`. A node must
-      match all expressions of one term, and any one of the `nodeSelectorTerms` is enough.
+      A node selector allows one value, and `In` allows several. The other operators are `NotIn`, `Exists`,
+      `DoesNotExist`, `Gt` and `Lt`. A node must match all expressions of one term, and any one of the
+      `nodeSelectorTerms` is enough.
   - id: challenge
     title: 'Your turn: get a Pod scheduled'
     text: The new Pod `trainer` is `Pending`. Find out why, and get it running on node02.

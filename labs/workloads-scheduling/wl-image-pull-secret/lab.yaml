@@ -101,7 +101,7 @@ checks:
     kind: unchanged
     allowRecreate: true
     title: The Deployment's Pod spec is unchanged
-    why: A manual change to the Pod spec would be overwritten by the application's next release.
+    why: A manual change to the Pod spec makes it differ from the application's manifests.
     weight: 10
     resource: deployments.apps
     namespace: __NS__

@@ -74,7 +74,7 @@ checks:
   - id: scheduled
     kind: converge
     title: scheduled is running
-    why: Until the scheduler is back, every new Pod stays Pending, including replacements for failed ones.
+    why: Until the scheduler is back, new Pods without a node stay Pending, including replacements for failed ones.
     weight: 30
     resource: pods
     namespace: __NS__

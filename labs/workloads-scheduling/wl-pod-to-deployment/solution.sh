@@ -1,5 +1,5 @@
 # Read the labels, the container and the volumes of the Pod
-# Ignore the `kube-api-access` volume, which Kubernetes adds to every Pod.
+# Ignore the `kube-api-access` volume, which Kubernetes adds by default.
 kubectl describe pod sorter -n post-office
 #> ^(?:Labels|Containers|Volumes):|^ +tier=|^  (?:sorter|routes):|Image:|Environment:|DISTRICT|Mounts:|/etc/routes|Type: +ConfigMap|Name: +routes
 

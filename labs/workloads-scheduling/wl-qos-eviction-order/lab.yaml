@@ -32,7 +32,7 @@ task: |
 hints:
   - Kubernetes derives a Pod's QoS class from the requests and limits of all of its containers, and stores it in `.status.qosClass`.
   - '`BestEffort` Pods are evicted first and `Guaranteed` Pods last. Show the class with `-o custom-columns=NAME:.metadata.name,QOS:.status.qosClass`.'
-  - A Pod is `Guaranteed` only if every container has CPU and memory limits that equal its requests.
+  - A Pod is `Guaranteed` if every container has CPU and memory limits that equal its requests.
 prepare:
   - kubectl apply -f workloads.yaml
 checks:
@@ -58,7 +58,7 @@ checks:
   - id: protected
     kind: converge
     title: The Pods of __CRITICAL__ are evicted last
-    why: A single container without matching limits lowers the QoS class of the whole Pod.
+    why: Without Pod-level resources, one container without matching limits lowers the QoS class of the whole Pod.
     weight: 40
     resource: pods
     namespace: __NS__

@@ -13,7 +13,7 @@ kubectl describe deployment __CRITICAL__ -n __NS__
 #> ^ +(?:main|agent|Limits|Requests|cpu|memory):
 
 # Set the limits of both containers to their requests
-# `Guaranteed` Pods are evicted last. That class requires equal requests and limits for CPU and memory in every container.
+# `Guaranteed` Pods are evicted last. Equal requests and limits for CPU and memory in every container result in that class.
 kubectl set resources deployment __CRITICAL__ -n __NS__ -c main --limits=cpu=100m,memory=96Mi
 kubectl set resources deployment __CRITICAL__ -n __NS__ -c agent --limits=cpu=20m,memory=32Mi
 

@@ -43,7 +43,7 @@ checks:
   - id: defaults
     kind: object
     title: LimitRange guild-defaults sets the defaults
-    why: A quota on CPU and memory rejects every Pod without requests and limits, unless a LimitRange supplies defaults.
+    why: This quota rejects every Pod without CPU and memory requests and limits, unless a LimitRange supplies defaults.
     weight: 40
     resource: limitranges
     namespace: __NS__
@@ -109,6 +109,6 @@ checks:
         expect: the unused amount of requests.cpu with 4 Pods running
         found: value
 explanation: |
-  A ResourceQuota on requests and limits makes them mandatory, and the API server rejects any Pod that omits them. A
+  The API server rejects a Pod that lacks a CPU or memory request or limit that a ResourceQuota covers. A
   LimitRange fills in the missing values during admission, before the quota is checked. It does not change existing
   Pods.

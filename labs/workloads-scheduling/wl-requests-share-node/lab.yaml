@@ -34,7 +34,7 @@ task: |
   Do not change the resource limits. Do not uncordon `node02` or change the taints of the control plane node.
 hints:
   - '`kubectl describe node node01` shows `Allocatable` and, under `Allocated resources`, the current requests. These include any running `__APP__` Pods.'
-  - A Pod's effective request is the higher of its largest init container request and the sum of its container requests, so you must lower both.
+  - This Pod's effective request is the higher of its largest init container request and the sum of its container requests, so you must lower both.
   - A rolling update needs room for an additional Pod. Scale the Deployment to 0, change the requests, and scale it back to __REPLICAS__.
 prepare:
   - 'kubectl patch node node02 -p ''{"spec":{"unschedulable":true}}'''
@@ -125,6 +125,6 @@ checks:
     name: controlplane
     fields: [spec.taints]
 explanation: |
-  The scheduler counts requests, not actual usage. Init containers run one at a time before the other containers, so a
-  Pod's effective request is the higher of its largest init container request and the sum of its container requests. If
-  you skip the init container, the Pod stays as large as before.
+  The scheduler counts requests, not actual usage. Init containers run one at a time before the other containers, so
+  this Pod's effective request is the higher of its largest init container request and the sum of its container
+  requests. If you skip the init container, the Pod stays as large as before.

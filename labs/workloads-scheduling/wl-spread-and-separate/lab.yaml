@@ -109,5 +109,5 @@ checks:
         found: '"no preferred rule for that key has a matching labelSelector"'
 explanation: |
   Both rules apply only when a Pod is scheduled, and running Pods are never moved. A preferred anti-affinity only
-  affects how nodes are scored. With four Pods and two nodes, a required one would leave two Pods Pending. A
+  affects how nodes are scored. A required one would allow only two of the four Pods, one on each node. A
   `labelSelector` that matches no Pods has no effect.

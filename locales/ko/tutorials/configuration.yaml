@@ -16,7 +16,7 @@ steps:
     explanation: >-
       컨테이너에 `valueFrom.configMapKeyRef`가 있는 `env` 항목이 생겼습니다. 이 항목은 값을 복사하지 않고 키를
       참조합니다. 파드 템플릿이 바뀌었으므로 디플로이먼트가 파드를 교체했습니다. 일부 키만 추가하려면 `--keys=키`를
-      사용합니다. 변수 이름은 키를 대문자로 바꾼 것입니다.
+      사용합니다. `log-level` 키는 `LOG_LEVEL` 변수가 됩니다.
   printenv:
     title: 변수 확인하기
     text: >-

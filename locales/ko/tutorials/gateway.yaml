@@ -19,7 +19,7 @@ steps:
       이름, 프로토콜, 포트가 있습니다. 선택 필드인 `hostname`을 지정하면 리스너는 그 호스트의 요청만 받습니다.
   address:
     title: 주소 찾기
-    text: 게이트웨이마다 주소가 따로 있습니다. `public`의 주소를 찾으세요.
+    text: 여기서는 게이트웨이마다 주소가 따로 있습니다. `public`의 주소를 찾으세요.
     hints: >-
       `kubectl get gateway`를 사용하세요.
     explanation: >-
@@ -30,7 +30,7 @@ steps:
     text: 이 라우트는 `app.example`의 요청을 두 서비스로 보냅니다.
     explanation: >-
       `parentRefs`는 게이트웨이를, `hostnames`는 호스트를 지정합니다. 각 규칙에서 `matches`는 요청을
-      선택하고 `backendRefs`는 서비스와 포트를 지정합니다. 경로 타입은 `PathPrefix` 또는 `Exact`이고
+      선택하고 `backendRefs`는 서비스와 포트를 지정합니다. 주요 경로 타입은 `PathPrefix`와 `Exact`이고
       `headers`로 헤더도 검사할 수 있습니다. `matches`가 없는 규칙은 모든 요청에 맞지만 가장 구체적인 규칙이
       우선합니다. 출력 전체는 Shift-↑로 스크롤해 보세요.
   request:

@@ -133,7 +133,7 @@ steps:
     hints: >-
       `kubectl logs`는 `-c 이름`으로 컨테이너를 선택합니다.
     explanation: >-
-      `-c`가 없으면 kubectl은 `containers`의 첫 번째 항목을 사용합니다. `kubectl exec`에도 같은 플래그가 있습니다. 두
+      `-c`가 없으면 보통 `containers`의 첫 번째 항목을 사용합니다. `kubectl exec`에도 같은 플래그가 있습니다. 두
       컨테이너가 모두 준비되었으므로 `kubectl get pods`에는 `2/2`로 표시됩니다. `busybox`는 기본 도구가 든 작은
       이미지이고, `sh -c`는 셸 명령 한 줄을 실행합니다. `tail -f`는 파일에 추가되는 내용을 계속 출력하고, `tail -F`는
       파일이 없어도 기다립니다.

@@ -59,7 +59,7 @@ steps:
       `sudo vim /etc/kubernetes/manifests/kube-apiserver.yaml`을 실행하세요.
     explanation: >-
       kubelet이 변경을 감지하고 파드를 다시 생성했습니다. 이 플래그는 RBAC 같은 인가 방식을 켭니다. 삭제해도 API 서버는
-      시작되지만 인가가 꺼진 상태가 됩니다. 플래그는 삭제하지 말고 바르게 고치세요.
+      시작되지만 인가가 꺼진 상태가 됩니다. 철자가 틀린 플래그는 삭제하지 말고 바르게 고치세요.
   admission:
     title: 다른 플래그 읽기
     text: >-

@@ -101,7 +101,7 @@ steps:
     hints: >-
       `kubectl taint`의 마지막 인자는 `team-`입니다.
     explanation: >-
-      node01이 다시 모든 파드를 받습니다. 모든 노드의 테인트는 `kubectl describe nodes | grep Taints`로 확인합니다.
+      node01이 다시 모든 파드를 받습니다. `kubectl describe node 이름`은 테인트를 한 줄에 하나씩 보여 줍니다.
   affinity:
     title: 레플리카 분산하기
     text: >-
@@ -134,8 +134,8 @@ steps:
       적용하세요. 시험에서처럼 구조는 문서에서 복사하세요.
     hints: 문서에서 `node affinity`를 검색하세요. 규칙은 `spec.affinity.nodeAffinity` 아래에 `In` 연산자로 작성합니다.
     explanation: >-
-      노드 셀렉터는 값을 하나만 허용하지만 `In`은 여러 개를 허용합니다. `NotIn`, `Exists` 연산자도 있습니다. 노드는 한
-      항목의 표현식을 모두 충족해야 하며, `nodeSelectorTerms` 중 하나만 맞으면 됩니다.
+      노드 셀렉터는 값을 하나만 허용하지만 `In`은 여러 개를 허용합니다. `NotIn`, `Exists`, `DoesNotExist`, `Gt`, `Lt`
+      연산자도 있습니다. 노드는 한 항목의 표현식을 모두 충족해야 하며, `nodeSelectorTerms` 중 하나만 맞으면 됩니다.
   challenge:
     title: '직접 해 보기: 파드 스케줄링하기'
     text: 새 `trainer` 파드가 `Pending` 상태입니다. 원인을 찾아 node02에서 실행되게 하세요.

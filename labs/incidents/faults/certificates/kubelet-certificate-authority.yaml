@@ -14,7 +14,7 @@ evidence:
   pattern: failed to verify certificate
 investigation: |
   # Look at how the API server connects to the kubelets
-  # The error is about the kubelet's certificate. kubeadm's kubelets sign their own, so no CA can verify it.
+  # The error is about the kubelet's certificate. kubeadm's kubelets sign their own, so the cluster CA cannot verify it.
   ssh controlplane sudo grep kubelet /etc/kubernetes/manifests/kube-apiserver.yaml
 repair: |
   # Remove the flag that requires a signed certificate

@@ -19,7 +19,7 @@ investigation: |
   kubectl get replicasets -n __NS__ -l app=__TIER__
 
   # Read the last warning of the ReplicaSet
-  # A rollout starts a new Pod before it stops an old one.
+  # This rollout starts a new Pod before it stops an old one.
   kubectl events -n __NS__ --types=Warning | grep ReplicaSet | tail -1
   #> exceeded quota
 
@@ -31,5 +31,5 @@ repair: |
   kubectl patch quota pod-count -n __NS__ -p '{"spec": {"hard": {"pods": "10"}}}'
   kubectl rollout restart deployment __TIER__ -n __NS__
 explanation: >-
-  A rolling update creates a new Pod before it removes an old one, and Jobs need Pods too. The quota must allow for
-  these in addition to the running replicas.
+  With up to 3 replicas, a default rollout creates a new Pod before it removes an old one, and Jobs need Pods too. The
+  quota must allow for these in addition to the running replicas.

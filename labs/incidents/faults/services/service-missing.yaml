@@ -28,5 +28,4 @@ repair: |
   # `kubectl expose` copies the selector from the Deployment.
   kubectl expose deployment __BACK__ -n __NS__ --port=80 --target-port=http
 explanation: >-
-  `__FRONT__` logs that it cannot resolve `__BACK__`. Cluster DNS has records only for Services, and the Deployment
-  has none.
+  `__FRONT__` logs that it cannot resolve `__BACK__`. A Deployment has no DNS name without a Service.

@@ -44,7 +44,7 @@ investigation: |
   #> accessModes
 repair: |
   # Recreate the PVC with the access mode of the volume
-  # The spec of a PVC is immutable. This one was never bound, so deleting it loses nothing.
+  # The field is immutable. This PVC was never bound, so deleting it loses nothing.
   kubectl get pvc __STORE__-data -n __NS__ -o yaml | sed 's/- ReadWriteMany/- ReadWriteOnce/' | kubectl replace --force -f -
 explanation: >-
   The PVC requests `ReadWriteMany`, and the PersistentVolume with the data offers only `ReadWriteOnce`. The access

@@ -44,7 +44,7 @@ investigation: |
   #> storageClassName
 repair: |
   # Recreate the PVC with the class of the volume
-  # The spec of a PVC is immutable. This one was never bound, so deleting it loses nothing.
+  # The field is immutable. This PVC was never bound, so deleting it loses nothing.
   kubectl get pvc __STORE__-data -n __NS__ -o yaml | sed 's/storageClassName: fast/storageClassName: manual/' | kubectl replace --force -f -
 candidates:
   delete-field:

@@ -44,8 +44,8 @@ investigation: |
   #> "storage":
 repair: |
   # Recreate the PVC with the size of the volume
-  # The spec of a PVC is immutable. This one was never bound, so deleting it loses nothing.
+  # The field is immutable. This PVC was never bound, so deleting it loses nothing.
   kubectl get pvc __STORE__-data -n __NS__ -o yaml | sed 's/storage: 20Gi/storage: 2Gi/' | kubectl replace --force -f -
 explanation: >-
-  The PVC requests 20Gi, and the PersistentVolume with the data has 2Gi. The request of a PVC cannot be reduced, so
+  The PVC requests 20Gi, and the PersistentVolume with the data has 2Gi. The request of an unbound PVC is immutable, so
   recreate it.

@@ -36,5 +36,5 @@ repair: |
 also:
   - kubectl rollout undo deployment __TIER__ -n __NS__
 explanation: >-
-  The registry has no image with the tag `1.29-alpne`. The old Pods keep serving, because a rolling update removes
-  them only when new Pods are ready.
+  The registry has no image with the tag `1.29-alpne`. The old Pods keep serving, because with up to 3 replicas, the
+  default `maxUnavailable` of 25% rounds down to 0.

@@ -96,7 +96,7 @@ function listOverlayChecks(spec: OverlaySpec): TaskCheck[] {
     kind: 'file',
     path: `${overlayPath(spec)}/kustomization.yaml`,
     as: 'kustomization',
-    why: 'The overlay must produce each setting from the base, or the setting is lost when the overlay is applied again.',
+    why: 'The overlay must produce each setting from the base, or a new installation from these files lacks it.',
   } as const;
   const identities =
     'built.filter(o, o.kind in ["Deployment", "Service"]).map(o, o.metadata.?namespace.orValue("no namespace") + "/" + o.metadata.name)';
@@ -234,7 +234,7 @@ function writeOverlay(spec: OverlaySpec): Subtask {
     wrong: listOverlayMistakes(spec, write, apply),
     hint: paragraph(...described.map(({ note }) => note)),
     explanation:
-      'An overlay lists the base under `resources`, and changes the result without modifying the files of the base. A change that you make only with kubectl is lost when the overlay is applied again.',
+      'An overlay lists the base under `resources`, and changes the result without modifying the files of the base. The next apply resets the fields that the manifests set, and keeps other changes made with kubectl.',
   };
 }
 

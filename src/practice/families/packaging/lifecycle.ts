@@ -284,7 +284,7 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
     ],
     hint: '`helm rollback RELEASE REVISION` restores a revision.',
     explanation:
-      'A rollback creates a new revision with the chart and the values of the old one. `kubectl rollout undo` would change only the Deployment, and the next upgrade would bring the unwanted values back.',
+      'A rollback creates a new revision with the chart and the values of the old one. `kubectl rollout undo` would change only the Deployment, and the release would keep the unwanted values.',
   };
 }
 

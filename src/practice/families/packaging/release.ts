@@ -207,7 +207,7 @@ export function createReleaseRolloutCheck({ name, namespace, chart, version, val
     id: 'available',
     kind: 'converge',
     title: 'The Pods of the new revision are available',
-    why: 'Helm reports a release as deployed when its objects are stored, even if its Pods do not start.',
+    why: 'By default, Helm reports a release as deployed when its objects are stored, even if its Pods do not start.',
     weight: 20,
     resource: 'deployments.apps',
     namespace,

@@ -84,7 +84,7 @@ function describeSource({ namespace, pod, container, source }: LogsSpec) {
       context: `${thePod} reports errors.`,
       log: "the Pod's log",
       logs,
-      note: '`kubectl logs` prints the whole log of a Pod.',
+      note: '`kubectl logs` prints the whole log of one container.',
     },
     container: {
       context: `${thePod} has two containers, and both report errors.`,

@@ -260,7 +260,7 @@ export const accountGoal = defineGoal<AccountSpec>({
           ),
       ],
       explanation: [
-        'A process acts as its ServiceAccount only through a token, and gets only the permissions that are bound to that account. The ServiceAccount of a Pod is immutable, so changing the template replaces the Pods.',
+        'A process acts as its ServiceAccount only through a token, and gets the permissions of that account and its groups. The ServiceAccount of a Pod is immutable, so changing the template replaces the Pods.',
       ],
     };
   },

@@ -175,7 +175,7 @@ export const divideGoal = defineGoal<DivisionSpec>({
     const initContainers = [{ name: 'setup', image: 'busybox:1.36', command: ['true'], resources: { requests } }];
     const percent = 100 - spare - 7;
     const initNote =
-      'The effective request of a Pod is the higher of its largest init container request and the sum of its container requests.';
+      'Without sidecars, the effective request of a Pod is the higher of its largest init container request and the sum of its container requests.';
     return {
       namespace,
       docs: [

@@ -63,7 +63,7 @@ function createFitChecks(spec: QuotaFitSpec): TaskCheck[] {
   return [
     createRolloutCheck(spec, {
       title: `All replicas of ${app} are available`,
-      why: 'A quota rejects Pods that exceed it, and Pods that omit a request or limit that it covers.',
+      why: 'A quota rejects Pods that exceed it, and Pods that lack a CPU or memory value that it covers.',
       weight: 35,
     }),
     createRolloutCheck(
@@ -133,7 +133,7 @@ function fitQuota(spec: QuotaFitSpec): Subtask {
     docs: [quotaDocs],
     hint: 'Divide each unused amount by the number of replicas. See `kubectl set resources --help`.',
     explanation:
-      'A quota rejects Pods that omit a request or limit that it covers. The Deployment itself is accepted, so the error appears only in the events of its ReplicaSet.',
+      'A quota rejects Pods that lack a CPU or memory value that it covers. The Deployment itself is accepted, so look for the error in the events of its ReplicaSet.',
   };
 }
 

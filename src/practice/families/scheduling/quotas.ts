@@ -204,7 +204,7 @@ function setRange(namespace: string, range: NonNullable<LimitsSpec['range']>): S
     ],
     docs: [rangeDocs],
     hint: `Write a LimitRange with one item of the type \`Container\`, and set ${codeList(Object.keys(range))}.`,
-    explanation: 'A LimitRange applies to each container. Admission adds its defaults to new Pods only.',
+    explanation: 'This LimitRange applies to each container. Admission adds its defaults to new Pods only.',
   };
 }
 

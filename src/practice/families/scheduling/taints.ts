@@ -59,7 +59,7 @@ export const createConfinementCheck = (spec: PlacementSpec, { key, value }: Tain
     {
       id: 'rule',
       title: 'The Pods run, and only the right nodes are eligible',
-      why: 'Only a node selector or a required node affinity keeps Pods off the other nodes. A toleration does not.',
+      why: 'A node selector or a required node affinity keeps Pods off the other nodes. A toleration does not.',
       weight: 45,
     },
     expectNoOtherNodes([[value === '' ? { key, operator: 'Exists' } : isIn(key, value)]]),

@@ -108,7 +108,7 @@ const backupCheck: TaskCheck = {
   id: 'backup',
   kind: 'file',
   title: 'The original ConfigMap is saved',
-  why: 'An invalid Corefile stops name resolution in the whole cluster, and a backup is the fastest way to restore it.',
+  why: 'CoreDNS cannot start with an invalid Corefile, and a backup is the fastest way to restore it.',
   weight: 15,
   path: 'coredns-backup.yaml',
   as: 'yaml',

@@ -328,7 +328,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
       task: describeRepairTask(spec),
       hints: [
         'Compare the class, access modes, size and selector of the PVC with the volume.',
-        'The `spec` of an unbound PVC is immutable, so delete the PVC and create it again.',
+        'The requirements of an unbound PVC are immutable, so delete the PVC and create it again.',
         causes,
       ],
       checks: [
@@ -364,7 +364,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
           ),
       ],
       explanation: [
-        'A PVC stays Pending if a single one of its requirements does not fit, and its events do not say which. The Pod needs no change: it is scheduled as soon as the PVC is bound.',
+        'A PVC stays Pending if a single one of its requirements does not fit, so compare all of them. The Pod needs no change: it is scheduled as soon as the PVC is bound.',
       ],
     };
   },

@@ -170,7 +170,7 @@ const retainOwnVolume = (spec: ReclaimSpec): Subtask => ({
   ],
   hint: 'Change `persistentVolumeReclaimPolicy` on the PersistentVolume before you delete the PVC.',
   explanation:
-    'A volume copies the reclaim policy of its class when it is provisioned, so a change to the class does not affect it.',
+    'A volume copies the reclaim policy of its class when it is provisioned, so a new policy in the class does not affect it.',
 });
 
 const removeApp = ({ app, namespace, claim }: ReclaimSpec): string =>

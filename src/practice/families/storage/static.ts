@@ -273,7 +273,7 @@ export const staticGoal = defineGoal<StaticSpec>({
           ),
       ],
       explanation: [
-        'A PVC binds to the smallest available volume that has its class, its access modes and enough capacity. For a static volume, the class is only a name that must match: no StorageClass object is needed.',
+        'Of the matching volumes that have the same access modes, a PVC binds to the smallest. For a static volume, the class is only a name that must match: no StorageClass object is needed.',
       ],
     };
   },

@@ -55,7 +55,7 @@ const formatCurl = ({ nodePort }: ConfigFileSpec, [options, path]: DirectiveChan
 function explainRefresh({ usesSubPath, immutable }: ConfigFileSpec): string {
   if (immutable === 'already') return `${cacheNote} In production, a new name for the ConfigMap avoids the outage.`;
   return usesSubPath
-    ? 'The kubelet never updates a file that is mounted with `subPath`, so only new Pods get the new configuration.'
+    ? 'The kubelet never updates a file that is mounted with `subPath`, so only new containers get the new configuration.'
     : 'The kubelet updates the files of a ConfigMap volume within about a minute, but NGINX does not watch them. It needs a reload in every Pod, or new Pods.';
 }
 

@@ -196,7 +196,7 @@ export const updateGoal = defineGoal<UpdateSpec>({
       value: replicas,
       step: `Scale the Deployment to ${replicas} replicas.`,
       title: 'The Deployment has the required number of replicas',
-      why: 'Scaling changes only the current ReplicaSet, and does not create a revision.',
+      why: 'Scaling resizes existing ReplicaSets, and does not create a revision.',
     };
     return {
       ...drawTaskApp(draw, 2),
