@@ -1,4 +1,5 @@
 # Generate the Pod, and set its ServiceAccount
+# See `kubectl explain pod.spec.serviceAccountName`.
 kubectl run __POD__ -n __NS__ --image=nginx:1.29 --dry-run=client -o yaml > pod.yaml
 kubectl patch --local -f pod.yaml -o yaml -p '{"spec":{"serviceAccountName":"__ACCOUNT__"}}' | kubectl apply -f -
 kubectl wait pod __POD__ -n __NS__ --for=condition=Ready

@@ -1,5 +1,5 @@
 # Create the CustomResourceDefinition
-# Its name must be `PLURAL.GROUP`. A `required` list goes next to the `properties` that it refers to.
+# Its name must be `PLURAL.GROUP`. A `required` list goes next to the `properties` that it refers to. Search the same page for `enum`, `minimum` and `subresources`.
 #docs Create a CustomResourceDefinition
 #docs Additional printer columns
 kubectl apply -f - <<'EOF'

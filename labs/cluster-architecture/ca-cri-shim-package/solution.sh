@@ -8,6 +8,7 @@ ssh __NODE__ "sudo systemctl enable --now cri-docker 2>&1"
 
 # Load two kernel modules, now and at boot
 # The `net.bridge` parameters exist only while `br_netfilter` is loaded, and `nf_conntrack_max` needs `nf_conntrack`.
+# Memorize the names and `/etc/modules-load.d`, because kubernetes.io has no example.
 ssh __NODE__ sudo tee /etc/modules-load.d/k8s.conf <<'EOF'
 br_netfilter
 nf_conntrack

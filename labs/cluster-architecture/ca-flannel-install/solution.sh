@@ -19,6 +19,7 @@ ssh node01 "echo br_netfilter | sudo tee /etc/modules-load.d/br_netfilter.conf"
 
 # Restart Flannel
 # The crashed Pod would recover by itself, but only after its back-off.
+# Memorize `/etc/modules-load.d`, because kubernetes.io has no example.
 kubectl rollout restart daemonset kube-flannel-ds -n kube-flannel
 
 # Verify that Flannel and CoreDNS are available

@@ -29,7 +29,7 @@ task: |
 
   1. Install version `__VERSION__` of the chart as the release `__RELEASE__` in a new namespace, `keeper-system`.
   2. Using the operator's custom resource, create a secret store `payroll` in namespace `__NS__`. Set its number of
-     members to `__MEMBERS__`, and have it unsealed automatically by __METHOD__.
+     members to `__MEMBERS__`, and have it unsealed (unlocked after each start) automatically by __METHOD__.
   3. Ensure that the operator reports the store as `Ready`.
 hints:
   - Add the repository with `helm repo add`. `helm install` has the flags `--version` and `--create-namespace`.

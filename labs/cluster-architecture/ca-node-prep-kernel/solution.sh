@@ -10,6 +10,7 @@ ssh __NODE__ "sudo sed -i '/ swap /d' /etc/fstab"
 
 # Load br_netfilter, now and at boot
 # The `net.bridge` parameters exist only while this module is loaded.
+# Memorize its name and `/etc/modules-load.d`, because kubernetes.io has no example.
 ssh __NODE__ sudo modprobe br_netfilter
 ssh __NODE__ "echo br_netfilter | sudo tee /etc/modules-load.d/k8s.conf"
 

@@ -5,7 +5,7 @@ kubectl logs deploy/trimmer -n lantern --tail=1
 kubectl get serviceaccount trimmer -n lantern -o yaml | grep automount
 
 # Mount the token in this Deployment only
-# The field in the Pod spec takes precedence over the one in the ServiceAccount.
+# The field in the Pod spec takes precedence over the one in the ServiceAccount. See `kubectl explain pod.spec.automountServiceAccountToken`.
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 
 # Read the log again, and look at the command

@@ -3,7 +3,7 @@
 ssh __NODE__ sudo grep staticPodPath /var/lib/kubelet/config.yaml
 
 # Write the manifest in that directory
-# Give the Pod a label, so that a Service can select it.
+# Give the Pod a label, so that a Service can select it. See `kubectl explain pod.spec.containers.resources`.
 #docs Filesystem-hosted static Pod manifest
 ssh __NODE__ sudo tee __FOLDER__/beacon.yaml <<'EOF'
 apiVersion: v1

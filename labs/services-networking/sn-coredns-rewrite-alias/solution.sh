@@ -1,5 +1,6 @@
 # Rewrite the old domain in the Corefile
 # The `rewrite` plugin replaces the suffix before the name is looked up. `answer auto` restores the requested name in the response, which many clients require.
+# Memorize this syntax, because kubernetes.io has no example.
 KUBE_EDITOR="sed -i 's/^        ready/&\n        rewrite name suffix .svc.__OLD__ .svc.cluster.local answer auto/'" kubectl edit configmap coredns -n kube-system
 
 # Restart CoreDNS

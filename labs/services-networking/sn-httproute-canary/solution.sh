@@ -1,5 +1,5 @@
 # Create the route with two rules
-# The first rule matches the header. Quote `"yes"`, which YAML would read as a Boolean. The second splits all other requests by weight.
+# The first rule matches the header. Quote `"yes"`, which YAML would read as a Boolean. The second splits all other requests by weight. The examples omit `parentRefs`: see `kubectl explain httproute.spec`.
 #docs Canary traffic rollout
 #docs Blue-green traffic rollout
 kubectl apply -f - <<'EOF'

@@ -26,7 +26,7 @@ spec:
 EOF
 
 # Create the route that rewrites and mirrors
-# `ReplacePrefixMatch` keeps the rest of the path. `RequestMirror` sends a copy, and ignores the response.
+# `ReplacePrefixMatch` keeps the rest of the path. `RequestMirror` sends a copy, and ignores the response. See `kubectl explain httproute.spec.rules.filters.requestMirror`.
 #docs Rewrites
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1

@@ -12,7 +12,7 @@ kubectl get gateway entrance -n __NS__
 address=$(kubectl get gateway entrance -n __NS__ -o jsonpath='{.status.addresses[0].value}')
 
 # Create one route for each host
-# `sectionName` attaches them only to the HTTPS listener, so that HTTP is still redirected.
+# `sectionName` attaches them only to the HTTPS listener, so that HTTP is still redirected. See `kubectl explain httproute.spec.parentRefs`.
 #docs HTTPRoute
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1

@@ -31,7 +31,7 @@ spec:
 EOF
 
 # Replace the emptyDir volume with the PVC
-# Keep the volume's name, so that the mount at `__MOUNT__` still refers to it.
+# Keep the volume's name, so that the mount at `__MOUNT__` still refers to it. See `kubectl explain pod.spec.volumes.persistentVolumeClaim`.
 kubectl patch deployment diary -n __SPACE__ -p '
 spec:
   template:

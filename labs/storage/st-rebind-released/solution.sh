@@ -8,7 +8,7 @@ kubectl get pv __DISK__
 kubectl patch pv __DISK__ --type=json -p '[{"op": "remove", "path": "/spec/claimRef"}]'
 
 # Create a PVC for this volume
-# `storageClassName: ""` matches a volume without a class. If you omit the field, the PVC gets the default class and does not bind.
+# `storageClassName: ""` matches a volume without a class. If you omit the field, the PVC gets the default class and does not bind. `kubectl explain pvc.spec` lists the other fields.
 #docs Reserving a PersistentVolume
 kubectl apply -f - <<'EOF'
 apiVersion: v1

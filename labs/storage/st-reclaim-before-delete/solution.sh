@@ -17,6 +17,7 @@ kubectl delete pvc annals -n __OLD__
 kubectl patch pv $volume --type=json -p '[{"op": "remove", "path": "/spec/claimRef"}]'
 
 # Create a PVC that names the volume and its class
+# `kubectl explain pvc.spec` lists the other fields.
 #docs Reserving a PersistentVolume
 kubectl apply -f - <<EOF
 apiVersion: v1

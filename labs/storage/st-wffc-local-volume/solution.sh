@@ -38,6 +38,7 @@ spec:
 EOF
 
 # Generate the Pod, and add the volume
+# See `kubectl explain pod.spec.volumes.persistentVolumeClaim`.
 kubectl run quarry-db -n __SPACE__ --image=busybox:1.37 --dry-run=client -o yaml --command -- sleep 1d > pod.yaml
 kubectl patch --local -f pod.yaml -o yaml -p '
 spec:

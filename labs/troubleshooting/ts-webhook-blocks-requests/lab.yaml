@@ -6,6 +6,7 @@ competency: Troubleshoot cluster components
 skills: [apiserver, pod-security, inspect-resources]
 pages: [control-plane]
 docs:
+  - {title: Dynamic Admission Control, url: https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/}
   - {title: Controlling Access to the Kubernetes API, url: https://kubernetes.io/docs/concepts/security/controlling-access/}
 difficulty: 2
 minutes: 6

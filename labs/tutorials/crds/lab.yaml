@@ -224,8 +224,8 @@ steps:
   - id: challenge
     title: 'Your turn: configure the store'
     text: >-
-      Make `safe` run 3 Pods. Also configure it to be unsealed by a hardware security module. The documentation of the
-      kind has the field and the value.
+      Make `safe` run 3 Pods. Also configure it to be unsealed (unlocked) by a hardware security module. The
+      documentation of the kind has the field and the value.
     challenge: true
     solution: |-
       kubectl explain vaultlet.spec

@@ -4,7 +4,7 @@ kubectl create configmap oven -n __NS__ --from-file=oven.properties --from-liter
 kubectl create secret generic pantry -n __NS__ --from-file=password=pantry.pass
 
 # Add the variable, the volumes and the mounts
-# Keep the leading zero of `__MODE__`, which makes the number octal.
+# Keep the leading zero of `__MODE__`, which makes the number octal. See `kubectl explain pod.spec.containers.volumeMounts`.
 #docs Define a container environment variable with data from a single ConfigMap
 #docs Set POSIX permissions for Secret keys
 kubectl patch deployment __APP__ -n __NS__ -p '

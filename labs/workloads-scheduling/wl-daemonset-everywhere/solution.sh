@@ -2,7 +2,7 @@
 kubectl describe nodes | grep -E '^(Name|Taints):'
 
 # Create the DaemonSet, with a toleration for all taints
-# kubectl cannot generate a DaemonSet, so adapt the example. A toleration with `operator: Exists` and no key matches every taint.
+# kubectl cannot generate a DaemonSet, so adapt the example. A toleration with `operator: Exists` and no key matches every taint. See `kubectl explain pod.spec.containers.command`.
 #docs Create a DaemonSet
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1

@@ -2,7 +2,7 @@
 kubectl label node __NODE__ __KEY__=__VALUE__
 
 # Add a node selector and a toleration to the Deployment
-# The selector requires the node, and the toleration only permits it. Do this before you add the taint, so that these Pods are not evicted.
+# The selector requires the node, and the toleration only permits it. Do this before you add the taint, so that these Pods are not evicted. See `kubectl explain pod.spec.nodeSelector`.
 #docs Concepts
 kubectl patch deployment __APP__ -n __NS__ -p '
 spec:

@@ -10,7 +10,7 @@ ssh controlplane kubectl get pod pinned -n __NS__
 #> Pending
 
 # Recreate the Pod with nodeName
-# You cannot edit this field on an existing Pod. `replace --force` deletes the Pod and creates it from the file.
+# You cannot edit this field on an existing Pod. `replace --force` deletes the Pod and creates it from the file. See `kubectl explain pod.spec.nodeName`.
 ssh controlplane "kubectl get pod pinned -n __NS__ -o yaml > pinned.yaml"
 ssh controlplane "sed -i 's/^spec:/spec:\n  nodeName: __NODE__/' pinned.yaml"
 ssh controlplane kubectl replace --force -f pinned.yaml

@@ -4,6 +4,7 @@ kubectl label namespace __NS__ pod-security.kubernetes.io/enforce=restricted 2>&
 #> \): (allowPrivilegeEscalation.*)
 
 # Fix each violation in the container's security context
+# See `kubectl explain pod.spec.containers.securityContext`.
 #docs Set the security context for a Container
 #docs Set the Seccomp Profile for a Container
 kubectl patch deployment __APP__ -n __NS__ -p '

@@ -6,7 +6,7 @@ kubectl logs deploy/boiler -n __NS__
 kubectl describe deployment boiler -n __NS__ | grep Liveness
 
 # Add the startup probe and the readiness probe
-# The startup probe allows 30 failures × 5 seconds = 150 seconds. It replaces the initial delay of the liveness probe.
+# The startup probe allows 30 failures × 5 seconds = 150 seconds. It replaces the initial delay of the liveness probe. See `kubectl explain pod.spec.containers.readinessProbe`.
 #docs Protect slow starting containers with startup probes
 kubectl patch deployment boiler -n __NS__ -p '
 spec:

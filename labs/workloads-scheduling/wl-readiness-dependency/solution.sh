@@ -3,7 +3,7 @@ kubectl get service __BACK__ -n theater
 #> (PORT\(S\))
 
 # Add a readiness probe that sends a request to the Service
-# `wget` exits with an error if the request fails. With the default of 3 failures, the probe notices an outage after about 15 seconds.
+# `wget` exits with an error if the request fails. With the default of 3 failures, the probe notices an outage after about 15 seconds. See `kubectl explain pod.spec.containers.readinessProbe`.
 #docs Define readiness probes
 kubectl patch deployment box-office -n theater -p '
 spec:

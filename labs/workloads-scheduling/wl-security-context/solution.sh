@@ -1,5 +1,5 @@
 # Add a security context, and a volume for the temporary files
-# `capabilities` and `readOnlyRootFilesystem` exist only in a container's security context. An emptyDir volume keeps `/var/spool/meter` writable.
+# `capabilities` and `readOnlyRootFilesystem` exist only in a container's security context. An emptyDir volume keeps `/var/spool/meter` writable. `kubectl explain pod.spec.containers.securityContext --recursive` lists the fields that the example lacks.
 #docs Set capabilities for a Container
 kubectl patch deployment meter -n waterworks -p '
 spec:

@@ -1,7 +1,7 @@
 // The goal `install-cni`: choose a CNI plugin that meets a requirement, and install it with the cluster's Pod CIDR.
 import type { PodSpec } from '#kubernetes/apis/types.ts';
 import { protectObjects } from '../checks.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, memorize } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { deploymentManifest, echoContainer, type Manifest, namespaceManifest, toYaml } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
@@ -190,7 +190,10 @@ const loadModule: Subtask = {
     },
   ],
   inspect: script(
-    stepComment('Check the Pods of the plugin', 'One of them crashes, and its log names a missing kernel module.'),
+    stepComment(
+      'Check the Pods of the plugin',
+      `One of them crashes, and its log names a missing kernel module. ${memorize('`/etc/modules-load.d`')}`,
+    ),
     'sleep 25',
     withOutput(onHost(hosts[0], 'kubectl get pods -n kube-flannel -o wide'), tableColumns('READY', 'STATUS', 'NODE')),
     withOutput(

@@ -1,7 +1,7 @@
 // The goal `install-csi`: install a CSI driver on the worker nodes, and provision a volume with it.
 import { expectValue, protectObjects } from '../checks.ts';
 import { createRolloutCheck, deploymentTarget, showRollout } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Fields, namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
@@ -68,7 +68,9 @@ const findObstacle = ({ plugin, obstacle, node, driver }: CsiSpec): string =>
     obstacle === 'taint'
       ? withOutput(`kubectl describe node ${node}`, '^Taints:')
       : withOutput(`kubectl get nodes -L ${driver}/enabled`, tableColumns('ENABLED')),
-    stepComment(obstacle === 'taint' ? 'Add a toleration to the DaemonSet' : 'Label the node'),
+    obstacle === 'taint'
+      ? stepComment('Add a toleration to the DaemonSet', seeExplain('pod.spec.tolerations'))
+      : stepComment('Label the node'),
   );
 
 function installDriver(spec: CsiSpec): Subtask {

@@ -1,7 +1,7 @@
 // The goal `prepare-host`: configure the kernel, the container runtime and the packages of a host for kubeadm.
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, memorize } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
@@ -61,7 +61,7 @@ function configureKernel({ host, parameters }: HostSpec): Subtask {
         script(
           stepComment(
             'Load the kernel modules, now and at boot',
-            `Some of the parameters exist only while ${codeList(modules)} ${modules.length > 1 ? 'are' : 'is'} loaded.`,
+            `Some of the parameters exist only while ${codeList(modules)} ${modules.length > 1 ? 'are' : 'is'} loaded. ${memorize('the names and `/etc/modules-load.d`')}`,
           ),
           onHost(host, load, saveModules),
         ),

@@ -171,7 +171,8 @@ function setFlag(setting: FlagSetting): Subtask {
       taskScript('unsaved', 'You printed the changed manifest without saving it.', edit(value, '-e')),
     ],
     hint: `Find the flag in the reference of ${code(component)}, and set it in ${code(manifest)}.`,
-    explanation: 'Keep backup copies of a manifest outside its directory, because the kubelet reads them too.',
+    explanation:
+      'The manifest on the node defines a static Pod, so a flag is changed there, and not in the mirror Pod.',
   };
 }
 

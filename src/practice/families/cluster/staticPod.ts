@@ -141,7 +141,7 @@ function createStaticPod(spec: StaticPodSpec): Subtask {
         'Write the manifest there',
         action === 'move'
           ? 'Paste the content of the original file, which has the same form as the example.'
-          : 'Adapt the example. The kubelet starts the Pod by itself.',
+          : 'Adapt the example. `kubectl explain pod.spec.containers` lists the other fields.',
         staticPodDocs,
       ),
       write(directory),

@@ -16,6 +16,7 @@ import {
   listBluntMistakes,
   mistakeScript,
   outlinePolicy,
+  policyDocs,
 } from './content.ts';
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
 import { describePeer, describeRules, describeSelection, oppositeOf, type Peer, type Policy } from './policy.ts';
@@ -71,6 +72,7 @@ const solveExtension = ({ extended, addition, mayEdit }: Omit<ExtensionSpec, 'ex
           stepComment(
             'Add a rule to the policy',
             paragraph("A peer in an existing rule would get that rule's ports.", summarizeRules(addition)),
+            ...policyDocs(addition),
           ),
           editPolicy(extended),
         )
@@ -171,7 +173,7 @@ const solveRepair = ({ policy, fault }: RepairSpec, diagnosis: string): string =
           : [peerLines]),
       'Policy Types',
     ),
-    stepComment('Fix the policy'),
+    stepComment('Fix the policy', undefined, ...policyDocs(policy)),
     editPolicy(policy),
     verifyTraffic(policy),
   );

@@ -93,14 +93,11 @@ export const explainIsolation = ({ direction }: Policy): string =>
     direction === 'egress' && 'Set `policyTypes` explicitly, because the default always includes `Ingress`.',
   );
 
-export function policyDocs({ rules }: Policy): DocsLink {
+export function policyDocs({ rules }: Policy): DocsLink[] {
   const hasRange = rules.some(({ ports }) => ports.some(({ endPort }) => endPort));
   const section = rules.length === 0 ? 'Default policies' : 'The NetworkPolicy resource';
-  return kubernetesDocs(
-    'Network Policies',
-    'concepts/services-networking/network-policies',
-    'network policy',
-    hasRange ? 'Targeting a range of ports' : section,
+  return [section, ...(hasRange ? ['Targeting a range of ports'] : [])].map((heading) =>
+    kubernetesDocs('Network Policies', 'concepts/services-networking/network-policies', 'network policy', heading),
   );
 }
 
@@ -115,7 +112,7 @@ export function describeEnvironment(
   const [{ namespace }] = subjects;
   return {
     namespace,
-    docs: subjects.flatMap((policy) => [policy, { ...policy, rules: policy.rules.slice(-1) }]).map(policyDocs),
+    docs: subjects.flatMap((policy) => [policy, { ...policy, rules: policy.rules.slice(-1) }]).flatMap(policyDocs),
     setup: [...listWorkloads(subjects), ...initial.map((policy) => policyManifest(policy))],
   };
 }

@@ -42,7 +42,7 @@ export const summarizeRules = (policy: Policy): string =>
   paragraph(...explainRules(policy).filter((sentence, i) => i < 2 || sentence === dnsLabelNote));
 
 export const writePolicy = (title: string, policy: Policy, note = summarizeRules(policy)): string =>
-  script(stepComment(title, note || undefined, policyDocs(policy)), applyPolicies(policy));
+  script(stepComment(title, note || undefined, ...policyDocs(policy)), applyPolicies(policy));
 
 export const editPolicy = (policy: Policy): string =>
   patchCommand(`networkpolicy ${policy.name} -n ${policy.namespace}`, { spec: policySpec(policy) });

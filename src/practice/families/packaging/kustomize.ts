@@ -14,6 +14,7 @@ import {
   builtLines,
   describeFeatures,
   type Feature,
+  featureSections,
   type OverlayFeature,
   type OverlaySpec,
   simpleFeatures,
@@ -166,12 +167,15 @@ function listOverlayMistakes(
   ];
 }
 
-const kustomizeDocs = ({ exists }: OverlaySpec) =>
-  kubernetesDocs(
-    'Declarative Management of Kubernetes Objects Using Kustomize',
-    'tasks/manage-kubernetes-objects/kustomization',
-    'kustomize',
-    exists ? 'Customizing' : 'Bases and Overlays',
+const kustomizeDocs = ({ exists, features }: OverlaySpec) =>
+  [...(exists ? [] : ['Bases and Overlays']), ...new Set(features.map((feature) => featureSections[feature]))].map(
+    (section) =>
+      kubernetesDocs(
+        'Declarative Management of Kubernetes Objects Using Kustomize',
+        'tasks/manage-kubernetes-objects/kustomization',
+        'kustomize',
+        section,
+      ),
   );
 
 const inspectBase = script(
@@ -189,7 +193,7 @@ const verifyOverlay = (spec: OverlaySpec): string =>
     showRollout({ ...spec, app: prefixOf(spec) + spec.app }),
     withOutput(
       `cat ${overlayPath(spec)}/kustomization.yaml`,
-      '^[ -]*((?:namespace|namePrefix|count|newTag|owner|team|include\\w+|behavior|path|memory|value): .*|LOG_LEVEL.*)',
+      '^[ -]*((?:namespace|namePrefix|newTag|owner|team|include\\w+|behavior|path|memory|value): .*|LOG_LEVEL.*)',
     ),
     `kubectl diff -k ${overlayPath(spec)}`,
   );
@@ -214,8 +218,12 @@ function writeOverlay(spec: OverlaySpec): Subtask {
     run: script(
       stepComment(
         `${exists ? 'Edit' : 'Write'} the overlay`,
-        paragraph(...described.map(({ note }) => note)),
-        kustomizeDocs(spec),
+        paragraph(
+          ...described.map(({ note }) => note),
+          described.some(({ fields }) => fields.patches) &&
+            'The example keeps its patch in a file (`path`). `patch` takes the same text inline.',
+        ),
+        ...kustomizeDocs(spec),
       ),
       write(features),
       stepComment('Preview the result, and apply it'),
@@ -223,6 +231,16 @@ function writeOverlay(spec: OverlaySpec): Subtask {
       withOutput(apply, '^deployment'),
     ),
     also: [
+      features.includes('replicas') &&
+        taskScript(
+          'replicas-field',
+          'Sets the replicas with the field `replicas` instead of a patch.',
+          write(
+            features.filter((feature) => feature !== 'replicas'),
+            { replicas: [{ name: spec.app, count: spec.replicas }] },
+          ),
+          apply,
+        ),
       features.includes('limit') &&
         taskScript(
           'other-unit',
@@ -255,7 +273,7 @@ function buildOverlayTask(spec: OverlaySpec): TaskContent {
       ? 'Change the overlay as follows, and then apply it:'
       : `Create the overlay ${code(`~/${path}`)} as follows, and then apply it:`,
     constraints: ['Do not modify the base.'],
-    docs: [kustomizeDocs(spec)],
+    docs: kustomizeDocs(spec),
     verify: verifyOverlay(spec),
     hints: [`${code(`kubectl kustomize ${directory}`)} prints the result, and \`kubectl apply -k\` applies it.`],
     files,

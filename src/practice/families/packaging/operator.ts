@@ -65,7 +65,7 @@ const operatorNote = 'The operator watches this object, and creates or updates t
 function configureStore(spec: OperatorSpec): Subtask {
   const { name, namespace, members, seal, exists } = spec;
   const target = { resource: 'vaultlets.keeper.example.com', namespace, name };
-  const settings = `${members} members${seal ? `, and is unsealed automatically by ${sealMethods[seal]}` : ''}`;
+  const settings = `${members} members${seal ? `, and is unsealed (unlocked) automatically by ${sealMethods[seal]}` : ''}`;
   return {
     id: 'store',
     steps: [

@@ -52,7 +52,7 @@ function describeConfigFeature(app: string): OverlayFeature {
     actual: `maps.filter(m, m.metadata.name == ${container}.envFrom[0].configMapRef.name).map(m, ["LOG_LEVEL", "REGION"].map(k, k + "=" + m.data[?k].orValue("(not set)"))).flatten()`,
     expected: ['LOG_LEVEL=debug', 'REGION=west'],
     expect: 'LOG_LEVEL=debug and REGION=west in the ConfigMap that the Pods use',
-    note: 'A `configMapGenerator` with the same name and `behavior: merge` overrides single keys of the base.',
+    note: 'A `configMapGenerator` with the same name and `behavior: merge` overrides single keys of the base. Memorize `behavior`, because kubernetes.io has no example.',
   };
 }
 
@@ -60,11 +60,11 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
   return {
     replicas: {
       step: `Run ${replicas} replicas.`,
-      fields: { replicas: [{ name: app, count: replicas }] },
+      fields: createPatch(app, 'Deployment', '/spec/replicas', replicas),
       actual: 'd.spec.replicas',
       expected: replicas,
       expect: `${replicas} replicas`,
-      note: '`replicas` sets the count of a Deployment by its name in the base.',
+      note: 'An entry in `patches` sets the replicas. It selects the Deployment by its name in the base.',
     },
     image: {
       step: `Use the image ${code(`nginx:${tag}`)}.`,
@@ -109,6 +109,17 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
     config: describeConfigFeature(app),
   };
 }
+
+/** The section of the page on Kustomize that has the closest example. */
+export const featureSections: Record<Feature, string> = {
+  replicas: 'Customizing',
+  image: 'Customizing',
+  annotation: 'Setting cross-cutting fields',
+  label: 'Setting cross-cutting fields',
+  limit: 'Customizing',
+  service: 'Customizing',
+  config: 'configMapGenerator',
+};
 
 /** The lines of the built manifests that show each feature. */
 export const builtLines: Record<Feature, string> = {

@@ -13,7 +13,7 @@ import {
   showApp,
   type TaskApp,
 } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
 import { code, paragraph, presentItems } from '../text.ts';
@@ -146,7 +146,11 @@ function solveAccount(spec: AccountSpec, account: string, setAccount: string): s
   const { namespace, subject, token, accesses, hours } = spec;
   const role = { name: subject.name, namespace };
   const hasToken = accesses.length > 0;
-  const note = paragraph(tokenNotes[token], token === 'projected' && `${hours} hours are ${hours * 3600} seconds.`);
+  const note = paragraph(
+    tokenNotes[token],
+    token === 'projected' &&
+      `${hours} hours are ${hours * 3600} seconds. ${seeExplain('pod.spec.automountServiceAccountToken')}`,
+  );
   return script(
     stepComment('Create the ServiceAccount'),
     account,

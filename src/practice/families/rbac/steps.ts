@@ -34,7 +34,8 @@ export function createRoleSteps(role: RbacName, accesses: readonly Access[]): st
   const note = paragraph(
     accesses.length > 1 && 'The command gives all resources the same verbs, so use it only for the first rule.',
     accesses.some(({ feature }) => feature === 'subresource') && 'A subresource follows its resource after a slash.',
-    accesses.some(({ name }) => name) && '`resourceNames` limits a rule to one object.',
+    accesses.some(({ name }) => name) &&
+      '`resourceNames` limits a rule to one object. See `kubectl explain role.rules`.',
   );
   return script(
     findCustomResources(accesses),

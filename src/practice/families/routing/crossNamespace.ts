@@ -70,7 +70,7 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
     step: isLabeled
       ? `Configure the Gateway to accept routes only from namespaces labeled ${code(label)}, and add this label to ${code(site.namespace)}.`
       : 'Configure the Gateway to accept routes from all namespaces.',
-    note: `A listener accepts routes only from its own namespace, unless \`allowedRoutes.namespaces.from\` is ${code(isLabeled ? 'Selector' : 'All')}.`,
+    note: `By default, a listener accepts routes only from its own namespace. Set \`allowedRoutes.namespaces.from\` to ${code(isLabeled ? 'Selector' : 'All')}.`,
     check: {
       id: 'allowed-routes',
       kind: 'object',
@@ -152,11 +152,12 @@ const createProtectionCheck = ({ access }: SharingSpec): TaskCheck =>
     },
   );
 
-const accessDocs = {
-  ...gatewayGuide('Cross-Namespace routing', 'user-guides/multiple-ns'),
-  search: 'cross-namespace routing',
-  section: 'Shared Gateway',
-};
+const accessDocs = gatewayGuide(
+  'Cross-Namespace routing',
+  'user-guides/multiple-ns',
+  'cross-namespace routing',
+  'Shared Gateway',
+);
 
 const grantDocs = {
   title: 'ReferenceGrant',

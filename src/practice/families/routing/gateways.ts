@@ -16,6 +16,7 @@ import {
   httpsListener,
   listBackendObjects,
   type Listener,
+  redirectGuide,
   siteManifest,
 } from './objects.ts';
 import { controllerClass, describeRule, drawSite, explainSite, shapeOfSite, type Site } from './site.ts';
@@ -131,6 +132,8 @@ function listRedirectChecks(site: Site): TaskCheck[] {
   ];
 }
 
+const tlsGuide = gatewayGuide('TLS Configuration', 'user-guides/tls', 'tls', 'Listeners with different certificates');
+
 function solveGateway(spec: GatewaySpec, cleanup?: string): string {
   const { site, hostname, redirects } = spec;
   const note = paragraph(
@@ -139,7 +142,7 @@ function solveGateway(spec: GatewaySpec, cleanup?: string): string {
   );
   return script(
     findServicePorts(site),
-    stepComment('Write the Gateway', note || undefined, gatewayDocs('Gateway')),
+    stepComment('Write the Gateway', note || undefined, site.secret ? tlsGuide : gatewayDocs('Gateway')),
     applyCommand(gatewayManifest(site, listListeners(spec))),
     createSite(site),
     redirects &&
@@ -172,10 +175,9 @@ function solveGateway(spec: GatewaySpec, cleanup?: string): string {
 }
 
 const listGatewayDocs = ({ site, redirects }: GatewaySpec): TaskContent['docs'] => [
-  gatewayDocs('Gateway'),
+  site.secret ? tlsGuide : gatewayDocs('Gateway'),
   gatewayDocs('HTTPRoute'),
-  site.secret !== undefined && gatewayGuide('TLS configuration', 'user-guides/tls'),
-  redirects && gatewayGuide('HTTP redirects and rewrites', 'user-guides/http-redirect-rewrite'),
+  redirects && redirectGuide,
 ];
 
 /** `cleanup` runs after the objects are applied. */

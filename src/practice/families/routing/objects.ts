@@ -157,10 +157,14 @@ export function createSecretStep(site: Site, namespace = site.namespace): string
 export const gatewayDocs = (section: string): DocsLink =>
   kubernetesDocs('Gateway API', 'concepts/services-networking/gateway', 'gateway api', section);
 
-export const gatewayGuide = (title: string, page: string): DocsLink => ({
+export const gatewayGuide = (title: string, page: string, search?: string, section?: string): DocsLink => ({
   title,
   url: `https://gateway-api.sigs.k8s.io/guides/${page}/`,
+  ...(search && { search }),
+  ...(section && { section }),
 });
+
+export const redirectGuide = gatewayGuide('HTTP path redirects and rewrites', 'user-guides/http-redirect-rewrite');
 
 export function listSiteDocs(site: Site): DocsLink[] {
   const { kind, secret, rules } = site;
@@ -172,7 +176,6 @@ export function listSiteDocs(site: Site): DocsLink[] {
     gatewayDocs('HTTPRoute'),
     rules.some(({ condition }) => condition) && gatewayGuide('HTTP routing', 'user-guides/http-routing'),
     rules.some(({ canary }) => canary) && gatewayGuide('HTTP traffic splitting', 'user-guides/traffic-splitting'),
-    rules.some(({ rewrite }) => rewrite) &&
-      gatewayGuide('HTTP redirects and rewrites', 'user-guides/http-redirect-rewrite'),
+    rules.some(({ rewrite }) => rewrite) && redirectGuide,
   ]);
 }

@@ -34,6 +34,7 @@ import {
   findAddress,
   findServicePorts,
   requestRule,
+  seeSiteFields,
   showServices,
   showSite,
   summarizeSite,
@@ -203,7 +204,10 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
         ruleChecks: createRuleChecks(site, (rule) => rule === rules[0]),
         solution: script(
           findServicePorts(site),
-          stepComment(`Extend the ${kind}`, summarizeSite({ ...site, rules: rules.slice(1) })),
+          stepComment(
+            `Extend the ${kind}`,
+            paragraph(summarizeSite({ ...site, rules: rules.slice(1) }), seeSiteFields(site)),
+          ),
           editSite(site, 1),
           verifySite(site),
         ),
@@ -235,7 +239,7 @@ function solveRepair(site: Site, faults: readonly SiteMistake[]): string {
     showSite(site),
     showServices(site),
     faults.some(({ name }) => name === 'class') && withOutput('kubectl get ingressclasses', tableColumns('CONTROLLER')),
-    stepComment(`Fix the ${kind}`),
+    stepComment(`Fix the ${kind}`, seeSiteFields(site)),
     editSite(site, site.rules.length),
     verifySite(site, 10, true),
   );

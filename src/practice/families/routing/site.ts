@@ -132,6 +132,7 @@ export function explainSite({ kind, rules, secret, defaultBackend, parent }: Sit
     isIngress && secret !== undefined && 'An entry in `tls` names the Secret and the hosts that it is used for.',
     defaultBackend && 'The `defaultBackend` receives the requests that match no rule.',
     parent.namespace !== undefined && 'A reference to a Gateway in another namespace needs the `namespace` field.',
-    parent.listener !== undefined && 'A route attaches to every listener that accepts it, unless `sectionName` selects one.',
+    parent.listener !== undefined &&
+      'A route attaches to every listener that accepts it, unless `sectionName` selects one.',
   ]);
 }

@@ -1,4 +1,5 @@
 // The steps of solutions that create, edit, inspect and test an Ingress or an HTTPRoute.
+import { seeExplain } from '../docs.ts';
 import { applyCommand, patchCommand, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
 import { paragraph, presentItems } from '../text.ts';
 import { gatewayDocs, gatewayGroup, parentRefOf, siteManifest, toRouteRule } from './objects.ts';
@@ -19,11 +20,19 @@ export const findServicePorts = (site: Site): string =>
 /** Leaves out the ports, which `findServicePorts` explains. */
 export const summarizeSite = (site: Site): string => paragraph(...explainSite(site).slice(1).slice(-3));
 
+export const seeSiteFields = ({ kind }: Site): string => seeExplain(`${kind.toLowerCase()}.spec --recursive`);
+
 export function createSite(site: Site): string {
   const { kind, name, namespace, parent, rules, secret, defaultBackend } = site;
+  const exceedsExample =
+    parent.listener !== undefined || rules.some((rule) => rule.condition ?? rule.canary ?? rule.rewrite);
   if (kind === 'HTTPRoute')
     return script(
-      stepComment('Write the HTTPRoute', summarizeSite(site), gatewayDocs('HTTPRoute')),
+      stepComment(
+        'Write the HTTPRoute',
+        paragraph(summarizeSite(site), exceedsExample && seeSiteFields(site)),
+        gatewayDocs('HTTPRoute'),
+      ),
       applyCommand(siteManifest(site)),
     );
   const flags = presentItems([

@@ -11,7 +11,7 @@ import {
   showRollout,
   type TaskApp,
 } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
@@ -151,7 +151,11 @@ const solveSecurity = (spec: SecuritySpec, note: string): string =>
       labelDocs,
     ),
     withOutput(`${labelNamespace(spec.namespace, labelsOf(spec))} 2>&1`, '^Warning: .*\\): '),
-    stepComment('Fix these violations in the Pod template', note, spec.standard === 'restricted' && contextDocs),
+    stepComment(
+      'Fix these violations in the Pod template',
+      paragraph(note, spec.standard === 'restricted' && seeExplain('pod.spec.containers.securityContext')),
+      spec.standard === 'restricted' && contextDocs,
+    ),
     `${complyWith(spec)} 2>&1`,
     stepComment(
       'Verify the labels, and that the new Pods are admitted',

@@ -11,7 +11,7 @@ import {
   patchApp,
   type TaskApp,
 } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { type Manifest, namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
@@ -174,7 +174,10 @@ const assignClass = (spec: PrioritySpec): Subtask => ({
       ),
     ),
   ],
-  run: script(stepComment('Name the class in the Pod template'), patchApp(spec, { priorityClassName: spec.name })),
+  run: script(
+    stepComment('Name the class in the Pod template', seeExplain('pod.spec.priorityClassName')),
+    patchApp(spec, { priorityClassName: spec.name }),
+  ),
   verify: script(
     awaitNewPods(spec),
     `kubectl get pods -n ${spec.namespace} -o custom-columns=NAME:.metadata.name,PRIORITY:.spec.priority`,

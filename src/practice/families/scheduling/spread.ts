@@ -2,7 +2,7 @@
 import type { TopologySpreadConstraint } from '#kubernetes/apis/types.ts';
 import { expectThat, type TaskCheck } from '../checks.ts';
 import { createRolloutCheck, describeApp, expectOfPods, patchApp } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, paragraph } from '../text.ts';
@@ -163,7 +163,11 @@ export const spreadGoal = defineGoal<SpreadSpec>({
       ],
       checks: createSpreadChecks(spec),
       solution: script(
-        stepComment('Add the constraint to the Pod template', notes, spreadDocs),
+        stepComment(
+          'Add the constraint to the Pod template',
+          paragraph(notes, seeExplain('pod.spec.topologySpreadConstraints')),
+          spreadDocs,
+        ),
         edit(),
         verifyPlacement(spec, 'Verify that the Pods are spread'),
         isZonal && withOutput(`kubectl get nodes -L ${topologyKey}`, tableColumns('ZONE')),

@@ -2,7 +2,7 @@
 import type { Toleration } from '#kubernetes/apis/types.ts';
 import { expectThat, type TaskCheck } from '../checks.ts';
 import { createRolloutCheck, describeApp, expectOfPods, patchApp } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { teamNames } from '../names.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
@@ -154,6 +154,7 @@ function solveTaint(spec: TaintSpec, pod: object): string {
       paragraph(
         'A toleration only allows the node. The selector keeps the Pods off the other nodes.',
         mode === 'control-plane' && 'The role label has an empty value.',
+        seeExplain('pod.spec.nodeSelector'),
       ),
       taintDocs,
     ),

@@ -2,7 +2,7 @@
 import type { DnsSpec } from '../../labs/checks/dns.ts';
 import { expectThat, objectCheck, type TaskCheck } from '../checks.ts';
 import { showRollout } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, memorize } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
@@ -22,6 +22,8 @@ interface CorednsSpec extends Server {
 interface CorefileChange {
   step: string;
   why: string;
+  /** The section of "Customizing DNS Service" that has an example, if there is one. */
+  section?: string;
   /** An expression for sed. */
   edit: string;
   lookups: [name: string, addresses: string][];
@@ -44,6 +46,7 @@ function describeChange(spec: CorednsSpec, feature: Feature): CorefileChange {
     forward: {
       step: `Forward queries for the zone ${code(`${zone}.internal`)}, such as ${code(`db.${zone}.internal`)}, to the DNS server at ${code(upstreamOf(spec))}.`,
       why: 'A server block for a zone, with its own `forward` plugin, handles only the names in that zone.',
+      section: 'Configuration of Stub-domain and upstream nameserver using CoreDNS',
       edit: `s/^    \\.:53 {/    ${zone}.internal:53 {\\n        forward . ${upstreamOf(spec)}\\n    }\\n&/`,
       lookups: [
         [`db.${zone}.internal`, '["172.30.40.11"]'],
@@ -68,6 +71,7 @@ function describeChange(spec: CorednsSpec, feature: Feature): CorefileChange {
     domain: {
       step: `Make every Service also resolve as ${code(`SERVICE.NAMESPACE.svc.${zone}.lan`)}.`,
       why: 'The `kubernetes` plugin serves the Services under every zone that is listed after its name.',
+      section: 'CoreDNS ConfigMap options',
       edit: `s/^        kubernetes cluster.local/& ${zone}.lan/`,
       lookups: [
         [`${service}.${zone}.lan`, '[service.spec.clusterIP]'],
@@ -256,19 +260,24 @@ const listMistakes = (spec: CorednsSpec, edits: readonly string[]): TaskContent[
   ),
 ];
 
-const corednsDocs = kubernetesDocs(
-  'Customizing DNS Service',
-  'tasks/administer-cluster/dns-custom-nameservers',
-  'customizing dns',
-  'CoreDNS ConfigMap options',
-);
+const corednsDocs = ({ section }: CorefileChange) =>
+  kubernetesDocs(
+    'Customizing DNS Service',
+    'tasks/administer-cluster/dns-custom-nameservers',
+    'customizing dns',
+    section,
+  );
 
 function solveCoredns({ name, namespace, needsBackup }: CorednsSpec, changes: readonly CorefileChange[]): string {
   const show = 'kubectl get configmap coredns -n kube-system -o yaml';
   const hosts = [...changes.map(({ lookups }) => lookups[0]?.[0]), `${name}.${namespace}.svc.cluster.local`];
   return script(
     needsBackup && script(stepComment('Save the ConfigMap'), `${show} > coredns-backup.yaml`),
-    stepComment('Edit the Corefile', paragraph(...changes.map(({ why }) => why)), corednsDocs),
+    stepComment(
+      'Edit the Corefile',
+      paragraph(...changes.map(({ why, section }) => paragraph(why, !section && memorize('its syntax')))),
+      ...changes.filter(({ section }) => section).map(corednsDocs),
+    ),
     `${show} | sed ${changes.map(({ edit }) => `-e '${edit}'`).join(' ')} | kubectl replace -f -`,
     stepComment('Restart CoreDNS', 'This applies the change at once.'),
     'kubectl rollout restart deployment coredns -n kube-system',
@@ -302,7 +311,7 @@ export const corednsGoal = defineGoal<CorednsSpec>({
     const notes = paragraph(...changes.map(({ why }) => why));
     return {
       namespace: 'kube-system',
-      docs: [corednsDocs],
+      docs: changes.map(corednsDocs),
       setup: [
         namespaceManifest(namespace),
         serverPod(spec),

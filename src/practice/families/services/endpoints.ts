@@ -121,7 +121,8 @@ function solveHeadless({ name, namespace, podPort, service, exists, isUnready }:
       'Generate the headless Service, and correct its selector',
       paragraph(
         'kubectl derives the selector from the name of the Service.',
-        isUnready && '`publishNotReadyAddresses` also creates records for Pods that are not ready.',
+        isUnready &&
+          '`publishNotReadyAddresses` also creates records for Pods that are not ready. See `kubectl explain service.spec`.',
       ),
     ),
     generateAndApply(create, 'service.yaml', {

@@ -1,4 +1,5 @@
 // The worked solution of the goals that expose a Deployment or change its Service.
+import { seeExplain } from '../docs.ts';
 import { patchCommand, runInTestPod, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
 import { paragraph } from '../text.ts';
 import type { Server } from './server.ts';
@@ -49,7 +50,7 @@ export function editService(spec: ExposureSpec, features: readonly Feature[], se
   return script(
     stepComment(
       setsType ? 'Edit the Service' : 'Add the settings that have no flag',
-      paragraph(...features.map((feature) => notes[feature])) || undefined,
+      paragraph(...features.map((feature) => notes[feature]), seeExplain('service.spec')),
     ),
     patchCommand(`service ${spec.name} -n ${spec.namespace}`, { spec: fields }),
   );

@@ -82,7 +82,10 @@ const solveExpansion = ({ claim, className, isAllowed, isTemporary }: ExpansionS
   script(
     !isAllowed &&
       script(
-        stepComment('Allow expansion in the class', 'Otherwise, the API server rejects a larger request.'),
+        stepComment(
+          'Allow expansion in the class',
+          'Otherwise, a larger request is rejected. See `kubectl explain storageclass`.',
+        ),
         allowExpansion(className, true),
       ),
     stepComment('Raise the request of the PVC'),

@@ -13,7 +13,7 @@ import {
   patchApp,
   showApp,
 } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
@@ -211,7 +211,7 @@ const solveMounts = (spec: MountSpec, plans: readonly MountPlan[], docs: readonl
   script(
     stepComment(
       `Add the ${plans.length > 1 ? 'volumes and their mounts' : `volume and its mount${spec.isShared ? 's' : ''}`}`,
-      notes,
+      paragraph(notes, seeExplain('pod.spec.containers.volumeMounts')),
       ...docs,
     ),
     addVolumes(spec),

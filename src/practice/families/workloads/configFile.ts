@@ -212,7 +212,7 @@ function requireImmutable({ configMap, namespace, immutable }: ConfigFileSpec): 
       : script(
           stepComment(
             'Make the ConfigMap immutable',
-            'Do this last, because any later correction requires recreating the ConfigMap.',
+            'Do this last, because a later correction requires recreating it. See `kubectl explain configmap.immutable`.',
           ),
           patchCommand(target, { immutable: true }),
         ),

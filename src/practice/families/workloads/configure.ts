@@ -18,14 +18,14 @@ import {
   showApp,
   type TaskApp,
 } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskGoal } from '../family.ts';
 import { type Fields, mergeFields } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { combineRequirements, type Requirement } from '../requirements.ts';
 import { adminKubectl, patchCommand, script, stepComment, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, codeList } from '../text.ts';
+import { code, codeList, paragraph } from '../text.ts';
 import { listApplicationObjects } from './application.ts';
 
 type Kind = 'ConfigMap' | 'Secret';
@@ -277,8 +277,16 @@ function solveConfiguration(
     run: script(
       stepComment(`Create the ${kind}`, notes[source]),
       create,
-      freeze && script(stepComment('Make it immutable', '`immutable` is a top-level field, next to `data`.'), freeze),
-      stepComment('Use it in the Deployment', explanation, ...usages.map((usage) => docsOf(kind, usage))),
+      freeze &&
+        script(
+          stepComment('Make it immutable', '`immutable` is a top-level field, as `kubectl explain` shows.'),
+          freeze,
+        ),
+      stepComment(
+        'Use it in the Deployment',
+        paragraph(explanation, usages.includes('single-file') && seeExplain('pod.spec.containers.volumeMounts')),
+        ...usages.map((usage) => docsOf(kind, usage)),
+      ),
       patchCommand(appArguments(spec), fields),
     ),
     verify: script(

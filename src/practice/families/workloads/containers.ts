@@ -187,10 +187,10 @@ const listSidecarMistakes = (spec: SidecarSpec): TaskScript[] => [
 const helperDocs = ({ role }: SidecarSpec) =>
   role === 'init'
     ? kubernetesDocs(
-        'Init Containers',
-        'concepts/workloads/pods/init-containers',
-        'init containers',
-        'Init containers in use',
+        'Configure Pod Initialization',
+        'tasks/configure-pod-container/configure-pod-initialization',
+        'pod initialization',
+        'Create a Pod that has an Init Container',
       )
     : kubernetesDocs(
         'Sidecar Containers',

@@ -184,8 +184,11 @@ function requireBasics(spec: CreationSpec): Requirement {
     why: isBatch(kind)
       ? 'A Job runs the image and the command of its Pod template, which needs the `restartPolicy` Never or OnFailure.'
       : kind === 'Pod'
-        ? 'Most fields of a Pod are immutable, so complete the manifest before you create it.'
+        ? 'Services select a Pod by its labels, and commands select a container by its name.'
         : `The Pod template defines the containers, and the \`selector\` of a ${kind} must match its labels.`,
+    ...(kind === 'Pod' && {
+      hint: 'Most fields of a Pod are immutable, so complete the manifest before you create it.',
+    }),
     conditions,
     fields: {
       apiVersion: group ? `${group}/v1` : 'v1',
@@ -279,6 +282,15 @@ const listMistakes = (
   ),
 ];
 
+const explanations: Record<Kind, string> = {
+  Pod: 'No controller replaces a standalone Pod. To change an immutable field, recreate it with `kubectl replace --force`.',
+  Deployment: 'A Deployment creates its Pods through a ReplicaSet, and replaces them when its Pod template changes.',
+  DaemonSet: 'A DaemonSet has no replica count: it runs one Pod on each eligible node.',
+  StatefulSet: 'A StatefulSet numbers its Pods, and a replacement Pod gets the same name.',
+  Job: 'A Job retries until enough Pods have succeeded, or until it reaches its retry limit or deadline.',
+  CronJob: 'A CronJob copies its Job template for each run, so a change affects only later Jobs.',
+};
+
 export const createGoal = (kind: Kind): TaskGoal =>
   defineGoal<CreationSpec>({
     id: `create-${kind.toLowerCase()}`,
@@ -310,7 +322,7 @@ export const createGoal = (kind: Kind): TaskGoal =>
       const run = writeWorkload(spec, added, kinds[kind], task.run);
       const generator = kind === 'Pod' ? 'run' : `create ${isBatch(kind) ? kind.toLowerCase() : 'deployment'}`;
       const peers = { clusterIP: 'None', selector: { app }, ports: [{ port: 80 }] };
-      return composeTask([{ ...task, run, explanation: basics.explanation }], {
+      return composeTask([{ ...task, run, explanation: explanations[kind] }], {
         profile: kind === 'DaemonSet' ? 'standard' : 'solo',
         namespace,
         verify: verifyWorkload(spec, settings),

@@ -1,6 +1,7 @@
 // The worked solution of the goals that create a Pod or a controller.
 import type { DocsLink } from '../../labs/lab.ts';
 import { showRollout, type TaskApp } from '../deployment.ts';
+import { seeExplain } from '../docs.ts';
 import { fieldsAt, mergeFields } from '../manifests.ts';
 import type { Requirement, Setting } from '../requirements.ts';
 import { generateAndApply, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
@@ -31,6 +32,7 @@ export function writeWorkload(
       ({ id, explanation }) => id !== 'port' && explanation.replace(/, and defaults to \d+|(?<=\.) [A-Z].*/, ''),
     ),
     typeof retention === 'number' && `${retention / 3600} hours are ${retention} seconds.`,
+    added.length > 0 && seeExplain(`${kind.toLowerCase()}.spec --recursive`),
   ];
   if (kind === 'DaemonSet' || kind === 'StatefulSet')
     return script(

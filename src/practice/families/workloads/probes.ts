@@ -132,7 +132,7 @@ export const probesGoal = defineGoal<TaskApp & { probes: ProbeChoice[] }>({
       ),
     );
     const note = paragraph(
-      'All probes have the same fields.',
+      '`kubectl explain pod.spec.containers.livenessProbe` lists the fields of all probes.',
       ...probes.map(
         ({ type, period, threshold }) =>
           type === 'startup' &&

@@ -13,7 +13,7 @@ import {
   showRollout,
   type TaskApp,
 } from '../deployment.ts';
-import { kubernetesDocs } from '../docs.ts';
+import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { type Fields, fieldsAt, mergeFields } from '../manifests.ts';
 import { combineRequirements, requireFields, type Requirement, requireSetting, type Setting } from '../requirements.ts';
@@ -151,7 +151,11 @@ function solveUpdate(spec: UpdateSpec): Pick<Subtask, 'run' | 'verify'> {
         script(
           stepComment(
             'Change the rollout settings first',
-            paragraph('They then apply to the rollout of the new image.', edited[0]?.explanation),
+            paragraph(
+              'They then apply to the rollout of the new image.',
+              edited[0]?.explanation,
+              seeExplain('deployment.spec'),
+            ),
             docsOf('Strategy'),
           ),
           patchCommand(subject, mergeFields(...edited.map(({ fields }) => fields))),

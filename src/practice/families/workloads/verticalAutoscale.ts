@@ -256,7 +256,7 @@ function solveVertical(spec: VerticalSpec, apply: string): Pick<Subtask, 'run' |
       stepComment(
         'Write the VerticalPodAutoscaler',
         paragraph(
-          'kubectl cannot generate one, so adapt the example.',
+          'Adapt the example. `kubectl explain vpa.spec --recursive` lists the other fields.',
           sidecar && 'A container without a policy is scaled too, so turn the second one off explicitly.',
           (sidecar || spec.mode === 'Off') && 'Quote `"Off"`, which YAML would read as a boolean.',
         ),
