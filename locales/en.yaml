@@ -107,6 +107,7 @@ home:
     due-drills: These drills are due for review.
     incident: As in the exam, you have to find the cause without knowing the topic.
     mock-exam: Take it in one sitting. Exams count most toward your estimate.
+    check-in: Your exam is near. Go through the checklist for the check-in.
     placement: One short task in each domain shows where to start.
     unfinished-drills: Skipped drills do not count. You have solved {solved} of the {needed} that complete this item.
     abandoned: You ended this exam at its start, so it does not count toward your estimate.
@@ -168,6 +169,7 @@ home:
     due-drills: Due again
     incident: Find the cause without a topic
     mock-exam: Take it in one sitting
+    check-in: Prepare for the check-in
   dayPartlyDone: 'Done today: {list}.'
   dayUnsolved: 'Not solved: {list}.'
 
@@ -1450,7 +1452,7 @@ drills:
     one: '{count} drill'
     other: '{count} drills'
   mixedDuration: 5 minutes
-  lookup: Find an example in your own browser, adapt it, and apply it. These drills need the internet, so they are never part of a mixed round.
+  lookup: Find an example online, and adapt it. In the exam, you must not open search results outside the allowed sites. Mixed rounds omit these drills.
   status:
     new: new
     missed: missed

@@ -97,6 +97,7 @@ home:
     due-drills: 복습할 때가 된 드릴입니다.
     incident: 실제 시험처럼 주제를 모르는 상태에서 원인을 찾아야 합니다.
     mock-exam: 한 번에 끝까지 치르세요. 시험 결과는 예상 점수에 가장 크게 반영됩니다.
+    check-in: 시험이 며칠 남지 않았습니다. 체크인 점검 목록을 확인하세요.
     placement: 영역마다 짧은 문제 하나로 어디서 시작할지 알아봅니다.
     unfinished-drills: 건너뛴 드릴은 세지 않습니다. 이 항목을 마치는 데 필요한 {needed}개 중 {solved}개를 풀었습니다.
     abandoned: 시작하자마자 끝낸 시험이므로 예상 점수에 반영되지 않습니다.
@@ -154,6 +155,7 @@ home:
     due-drills: 복습할 때
     incident: 주제를 모른 채 원인 찾기
     mock-exam: 한 번에 끝까지
+    check-in: 체크인 준비
   dayPartlyDone: '오늘 완료: {list}.'
   dayUnsolved: '미해결: {list}.'
 
@@ -325,11 +327,11 @@ slips:
   cleared: '더 이상 반복하지 않는 실수: {slips}.'
   sentences:
     namespace: '{subject}의 네임스페이스는 {expected}이어야 하지만 {found}였습니다.'
-    notFound: '명령이 {wanted} 대신 {found} 네임스페이스에서 찾았습니다.'
-    instead: '{expected} 대신 {found}에 변경했습니다.'
+    notFound: '{wanted} 대신 {found} 네임스페이스를 조회했습니다.'
+    instead: '변경 사항이 {expected} 대신 {found}에 적용되었습니다.'
     otherTask: '{target} 변경을 {task}번 문제의 호스트인 {host}에서 했습니다.'
     used: '{expected} 대신 {found} 값을 사용했습니다.'
-    field: '{subject}의 {field} 값이 {found}였지만, 문제가 요구한 값은 {expected}입니다.'
+    field: '{subject}의 {field} 값: {found} (문제가 요구한 값: {expected})'
     missing: '{subject}의 {field} 필드에 빠진 값이 있었습니다.'
     differs: '{subject}의 내용이 문제와 달랐습니다.'
     empty: '{subject} 파일이 비어 있었습니다.'
@@ -1295,7 +1297,7 @@ help:
   review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 Ctrl-G 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: '튜토리얼을 마치거나 풀이 없이 랩을 해결하면 해당 역량이 "연습함"으로 표시됩니다. 최근 테스트나 시험에서 만점을 받으면 "검증됨"으로 바뀌고, 감점되면 다시 연습할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 한 부주의한 실수입니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
+  home: '튜토리얼을 마치거나 풀이 없이 랩을 해결하면 해당 역량이 "연습함"으로 표시됩니다. 최근 테스트나 시험에서 만점을 받으면 "검증됨"으로 바뀌고, 감점되면 다시 연습할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 반복한 부주의한 실수입니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
@@ -1379,7 +1381,7 @@ drills:
   progress: '{done}/{total}'
   count: 드릴 {count}개
   mixedDuration: 5분
-  lookup: 브라우저에서 예제를 찾아 수정하고 적용합니다. 인터넷이 필요하므로 혼합 라운드에는 포함되지 않습니다.
+  lookup: 온라인에서 예제를 찾아 적용합니다. 시험에서는 허용된 사이트 밖의 검색 결과를 열면 안 됩니다. 혼합 라운드에는 나오지 않습니다.
   status:
     new: 신규
     missed: 놓침

@@ -106,8 +106,8 @@ origin:
   deleted: '{action} 삭제했습니다.'
   createdInstead: 대신 {action} {actual}을(를) 생성했습니다.
   setInstead: 대신 {action} {actual} 값을 설정했습니다.
-  drainedInstead: 대신 {action} {name} 노드를 drain했습니다.
-  cordonedInstead: 대신 {action} {name} 노드를 cordon했습니다.
+  drainedInstead: '{action} {name} 노드를 대신 drain했습니다.'
+  cordonedInstead: '{action} {name} 노드를 대신 cordon했습니다.'
   reconfigured: '{action} {subject}을(를) 변경했습니다.'
   enabled: '{action} 활성화(enable)했습니다.'
   error: '{step}이 실패했습니다: {error}'

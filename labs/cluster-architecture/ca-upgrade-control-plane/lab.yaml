@@ -178,4 +178,5 @@ checks:
 explanation: |
   The order matters: upgrade kubeadm, use it to upgrade the control plane, and then upgrade the kubelet. A kubelet can
   be up to three minor versions older than the API server, but never newer, which is why the worker nodes can wait.
-  `kubeadm upgrade apply` also upgrades etcd, kube-proxy and CoreDNS, but not the kubelet binary.
+  `kubeadm upgrade apply` also upgrades etcd, kube-proxy and CoreDNS, but not the kubelet binary. On a real cluster, it
+  takes about 1.5 to 4 minutes.

@@ -96,7 +96,7 @@ steps:
           - {that: 'value.spec.containers[0].map(k, k).sort() == ["image", "name", "ports", "workingDir"]', expect: deleted}
     explanation: >-
       In a long manifest, searching is much faster than the arrow keys. `n` jumps to the next match, and `x` deletes one
-      character. In nano, Ctrl-W searches, and Ctrl-K deletes a line.
+      character. In nano, Ctrl-W searches (Ctrl-Alt-W in the exam), and Ctrl-K deletes a line.
   - id: undo
     title: Undo a mistake
     text: >-
@@ -365,7 +365,7 @@ steps:
         conditions:
           - {that: 'env(object.spec.containers[0]).map(e, e.name + "=" + e.value).sort() == ["COLOR=blue", "SIZE=large"]', expect: poster}
     explanation: >-
-      You can now make every edit that the exam needs: search, insert, delete, copy, indent, and undo. The drills make
+      You can now make the common edits: search, insert, delete, copy, indent, and undo. The drills make
       these keys automatic.
 expectations:
   valid: valid YAML that still describes the Pod and its image. Check the indentation, or restore the step

@@ -149,7 +149,7 @@ steps:
     solution: kubectl get pod web -n bookshop -o jsonpath='{.status.podIP}{"\n"}'
     output: ['^\d+\.\d+\.\d+\.\d+$']
     explanation: >-
-      The output is just the address, and `{"\n"}` ends the line. Exam tasks often require you to save a value or a log to
+      The output is just the address, and `{"\n"}` ends the line. A task can require you to save a value or a log to
       a file. To do that, add `> FILE` to the command, and check the result with `cat FILE`.
   - id: field
     title: Extract another field

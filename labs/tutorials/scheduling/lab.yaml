@@ -244,7 +244,7 @@ steps:
     title: Write a node affinity
     text: >-
       Give the Pod in `tutorial/archiver.yaml` a required node affinity for nodes whose label `disk` is `ssd` or `nvme`,
-      and apply it. Copy the structure from Docs, as you would in the exam.
+      and apply it. Copy the structure from Docs (in the exam, from kubernetes.io).
     hints:
       - Search Docs for `node affinity`. The rule belongs under `spec.affinity.nodeAffinity`, with the operator `In`.
     given: [tutorial/archiver.yaml]

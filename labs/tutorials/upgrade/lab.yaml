@@ -61,7 +61,7 @@ steps:
     output: ['kubeadm \| +__K8S_LATEST__']
     explanation: >-
       The latest version is in the first line, and you will upgrade to it. The suffix `-1.1` is the revision of the
-      package. An exam task names an exact version, which is not always the latest, so always install with
+      package. A task can name a version that is not the latest, so install with
       `PACKAGE=VERSION`.
   - id: held
     title: Try to upgrade kubeadm

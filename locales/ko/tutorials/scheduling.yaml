@@ -131,7 +131,7 @@ steps:
     title: 노드 어피니티 작성하기
     text: >-
       `tutorial/archiver.yaml`의 파드에 `disk` 레이블이 `ssd` 또는 `nvme`인 노드를 요구하는 노드 어피니티를 추가하고
-      적용하세요. 시험에서처럼 구조는 문서에서 복사하세요.
+      적용하세요. 구조는 문서(시험에서는 kubernetes.io)에서 복사하세요.
     hints: 문서에서 `node affinity`를 검색하세요. 규칙은 `spec.affinity.nodeAffinity` 아래에 `In` 연산자로 작성합니다.
     explanation: >-
       노드 셀렉터는 값을 하나만 허용하지만 `In`은 여러 개를 허용합니다. `NotIn`, `Exists`, `DoesNotExist`, `Gt`, `Lt`

@@ -11,6 +11,7 @@ import {
   findBeginnerSyllabus,
   isPending,
   listNeededTutorials,
+  planCheckIn,
   planDrillRound,
   planLookupDrill,
   planIncident,
@@ -147,7 +148,7 @@ export class DayList {
       const { value: task, done } = tests.next();
       if (done) return false;
       // A test that is longer than the user's day would otherwise never be planned.
-      if (!fitsIn(task.minutes) && this.items.some(({ kind }) => kind !== 'drill')) {
+      if (!fitsIn(task.minutes) && this.items.some(({ kind, cause }) => kind !== 'drill' && cause.kind !== 'check-in')) {
         misses += 1;
         continue;
       }
@@ -185,6 +186,11 @@ export class DayList {
       if (task) this.addTask(task, item.reason, item);
       else if (!this.has(item)) this.items.push(item);
     }
+  }
+
+  addCheckIn(daysLeft: number | null): void {
+    const item = planCheckIn(this.model, daysLeft);
+    if (item) this.items.push(item);
   }
 
   addCopiedLabs(): void {

@@ -102,6 +102,7 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacement) list.addPlacementTest();
   else list.addLackingTests();
+  list.addCheckIn(daysLeft);
   if (isShortOfTime(calendar)) planTestsFirst(list);
   else planCorePath(model, list, mockExam !== undefined || needsPlacement);
 }

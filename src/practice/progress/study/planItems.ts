@@ -232,6 +232,20 @@ export function planIncident(model: StudyModel, maxMinutes: number): PlanItem | 
 
 export const pageMinutes = 3;
 
+/** Early enough to change a booking, which is impossible in the last 24 hours. */
+const checkInDays = 3;
+
+/** The page with the checklist for the check-in, until the user has read it in the last days before the exam. */
+export function planCheckIn(model: StudyModel, daysLeft: number | null): PlanItem | undefined {
+  if (daysLeft === null || daysLeft > checkInDays) return undefined;
+  const page = model.sources.pages().find(({ id }) => id === 'exam-technique');
+  if (!page) return undefined;
+  const { id, title } = page;
+  const readAt = model.progress.readPages?.[id];
+  if (readAt !== undefined && model.daysSince(readAt) + daysLeft <= checkInDays) return undefined;
+  return { kind: 'page', id, title, minutes: pageMinutes, reason: 'rehearse', ...explain({ kind: 'check-in' }) };
+}
+
 /** A documentation page, unless it has been read since, and a drill for a skill on which the user is stuck. */
 export function planSmallerSteps(model: StudyModel, stuck: StuckSkill): PlanItem[] {
   const skills = [stuck.skill.id];

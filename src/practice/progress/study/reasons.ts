@@ -25,7 +25,7 @@ type PlanCause =
   | { kind: 'slip-habit'; slip: SlipKind }
   | { kind: 'tutorial'; summary: string }
   | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'lookup-drill' | 'incident' | 'mock-exam' | 'placement' }
-  | { kind: 'final-check' | 'exam-slips' }
+  | { kind: 'final-check' | 'exam-slips' | 'check-in' }
   /** Today's round of drills, of which too few are solved. */
   | { kind: 'unfinished-drills'; solved: number; needed: number }
   /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
@@ -48,6 +48,7 @@ const fixedTexts = {
   'due-drills': 'These drills are due for review.',
   incident: 'As in the exam, you have to find the cause without knowing the topic.',
   'mock-exam': 'Take it in one sitting. Exams count most toward your estimate.',
+  'check-in': 'Your exam is near. Go through the checklist for the check-in.',
   placement: 'One short task in each domain shows where to start.',
   done: '',
   unsolved: 'Not solved.',

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { positionAt, saveTutorialPosition, type StudyGoal } from '#practice/progress/index.ts';
 import { isPending, type PlanItem } from '#practice/progress/study/index.ts';
+import { readBuiltInCatalog } from './catalog.ts';
 import { minute, Student } from './student.ts';
 
 function studentWith(goal: StudyGoal): Student {
@@ -118,6 +119,20 @@ it('a planned page stays done after a restart, and is not planned again the next
   expect(other.store.readProgress().readPages).toEqual({ rbac: student.now });
   student.sleep();
   expect(listPages()).toEqual([]);
+});
+
+it('plans the checklist for the check-in from three days before the exam, until it has been read', () => {
+  const student = new Student({}, readBuiltInCatalog());
+  student.progress.setGoal({ experience: 'some', examDate: '2026-03-06' });
+  const isPlannedAfter = (days: number): boolean => {
+    student.sleep(days);
+    return listItems(student).some(({ id, cause }) => id === 'exam-technique' && cause.kind === 'check-in');
+  };
+  expect([0, 1, 1].map(isPlannedAfter)).toEqual([false, true, true]);
+  student.progress.recordPageRead('exam-technique');
+  expect(isPlannedAfter(1)).toBe(false);
+  student.progress.setGoal({ examDate: '2026-03-12' });
+  expect(isPlannedAfter(4)).toBe(true);
 });
 
 describe('an exam that is ended early', () => {
