@@ -1,4 +1,4 @@
-# The tips name pages and headings of the kubernetes/website repository. The manifests are our own.
+# The tips name pages and headings of the kubernetes/website and kubernetes-sigs/gateway-api repositories. The manifests are our own.
 group: lookup
 kubernetes: current
 values:
@@ -889,3 +889,206 @@ drills:
                 ephemeral-storage: __SIZE__Gi
     wrong:
       - [vim pod.yaml, sed -i s/limits/requests/ pod.yaml, kubectl apply -f pod.yaml]
+  - id: dr-lookup-https
+    skills: [gateways]
+    title: HTTPS listener
+    par_seconds: 165
+    goal: Find an example on gateway-api.sigs.k8s.io, and adapt it. Create a Gateway named `__NAME__` of the class `edge`, with one HTTPS listener on port 443 for `__SITE__` that uses the Secret `__APP__-tls`.
+    tip: Search for `tls`, open "TLS Configuration", and go to "Listeners with different certificates". Keep only one listener.
+    profile: gw
+    prepare:
+      - ssh controlplane 'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=__SITE__ -keyout /tmp/tls.key -out /tmp/tls.crt && kubectl create secret tls __APP__-tls --cert=/tmp/tls.crt --key=/tmp/tls.key'
+    checks:
+      - kind: object
+        resource: gateways.gateway.networking.k8s.io
+        namespace: default
+        name: __NAME__
+        conditions:
+          - {that: 'object.spec.gatewayClassName == "edge"', expect: GatewayClass edge}
+          - {that: 'object.spec.listeners.map(l, l.protocol + " on port " + string(l.port) + " for " + l.?hostname.orValue("any hostname")) == ["HTTPS on port 443 for __SITE__"]', expect: 'one listener, HTTPS on port 443 for __SITE__'}
+          - {that: 'object.spec.listeners[0].?tls.?certificateRefs.orValue([]).map(r, r.group + r.kind + " " + r.?namespace.orValue("default") + "/" + r.name) == ["Secret default/__APP__-tls"]', expect: the certificate in the Secret default/__APP__-tls}
+    solution:
+      - vim gateway.yaml
+      - kubectl apply -f gateway.yaml
+    edited:
+      gateway.yaml: |
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: Gateway
+        metadata:
+          name: __NAME__
+        spec:
+          gatewayClassName: edge
+          listeners:
+          - name: https
+            protocol: HTTPS
+            port: 443
+            hostname: __SITE__
+            tls:
+              certificateRefs:
+              - name: __APP__-tls
+    wrong:
+      - [vim gateway.yaml, sed -i '/hostname/d' gateway.yaml, kubectl apply -f gateway.yaml]
+      - [vim gateway.yaml, sed -i 's/__APP__-tls/example-cert/' gateway.yaml, kubectl apply -f gateway.yaml]
+      - [vim gateway.yaml, sed -i 's/edge/example/' gateway.yaml, kubectl apply -f gateway.yaml]
+  - id: dr-lookup-grant
+    skills: [http-routes]
+    title: ReferenceGrant
+    par_seconds: 165
+    goal: Find an example on gateway-api.sigs.k8s.io, and adapt it. Create a ReferenceGrant named `__NAME__` that lets HTTPRoutes in namespace `default` use only the Service `__APP__` in namespace `__SPACE__`.
+    tip: Search for `referencegrant`, open "ReferenceGrant", and go to "Example". The grant belongs in the namespace of the Service. Add `name` under `to`.
+    profile: gw
+    prepare:
+      - kubectl create namespace __SPACE__
+      - kubectl create service clusterip __APP__ -n __SPACE__ --tcp=80
+    checks:
+      - kind: object
+        resource: referencegrants.gateway.networking.k8s.io
+        namespace: __SPACE__
+        name: __NAME__
+        conditions:
+          - {that: 'object.spec.from.map(f, f.kind + "." + f.group + " in " + f.namespace) == ["HTTPRoute.gateway.networking.k8s.io in default"]', expect: references only from HTTPRoutes in namespace default}
+          - {that: 'object.spec.to.map(t, t.group) == [""]', expect: one target in the core API group}
+          - {that: 'object.spec.to.map(t, t.kind + " " + t.?name.orValue("of any name")) == ["Service __APP__"]', expect: references only to the Service __APP__}
+    solution:
+      - vim grant.yaml
+      - kubectl apply -f grant.yaml
+    edited:
+      grant.yaml: |
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: ReferenceGrant
+        metadata:
+          name: __NAME__
+          namespace: __SPACE__
+        spec:
+          from:
+          - group: gateway.networking.k8s.io
+            kind: HTTPRoute
+            namespace: default
+          to:
+          - group: ""
+            kind: Service
+            name: __APP__
+    wrong:
+      - [vim grant.yaml, sed -i '/__APP__/d' grant.yaml, kubectl apply -f grant.yaml]
+      - [vim grant.yaml, sed -i 's/__SPACE__/default/' grant.yaml, kubectl apply -f grant.yaml]
+      - [vim grant.yaml, sed -i 's/default/__SPACE__/' grant.yaml, kubectl apply -f grant.yaml]
+  - id: dr-lookup-stub-domain
+    skills: [coredns]
+    title: stub domain
+    par_seconds: 180
+    goal: Find an example on kubernetes.io, and adapt it. Make CoreDNS forward only the queries for the domain `__SPACE__.internal` to the DNS server `10.96.8.53`, and restart CoreDNS.
+    tip: Search for `customizing dns`, open "Customizing DNS Service", and go to "Configuration of Stub-domain and upstream nameserver using CoreDNS".
+    files:
+      server.yaml: |
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: zone}
+        data:
+          Corefile: |
+            __SPACE__.internal:1053 {
+                hosts {
+                    172.30.40.11 www.__SPACE__.internal
+                }
+            }
+        ---
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: zone, labels: {app: zone}}
+        spec:
+          containers:
+          - name: dns
+            image: registry.k8s.io/coredns/coredns:v1.14.2
+            args: [-conf, /etc/coredns/Corefile]
+            volumeMounts: [{name: config, mountPath: /etc/coredns}]
+          volumes: [{name: config, configMap: {name: zone}}]
+      coredns.yaml: |
+        apiVersion: v1
+        data:
+          Corefile: |
+            .:53 {
+                errors
+                health {
+                   lameduck 5s
+                }
+                ready
+                kubernetes cluster.local in-addr.arpa ip6.arpa {
+                   pods insecure
+                   fallthrough in-addr.arpa ip6.arpa
+                   ttl 30
+                }
+                prometheus :9153
+                forward . /etc/resolv.conf {
+                   max_concurrent 1000
+                }
+                cache 30 {
+                   disable success cluster.local
+                   disable denial cluster.local
+                }
+                loop
+                reload
+                loadbalance
+            }
+        kind: ConfigMap
+        metadata:
+          name: coredns
+          namespace: kube-system
+    prepare:
+      - kubectl apply -f server.yaml
+      - kubectl expose pod zone --cluster-ip=10.96.8.53 --protocol=UDP --port=53 --target-port=1053
+      - settle
+    checks:
+      - kind: object
+        resource: configmaps
+        namespace: kube-system
+        name: coredns
+        conditions:
+          - {that: 'object.data.Corefile.contains("__SPACE__.internal") && object.data.Corefile.contains("10.96.8.53")', expect: __SPACE__.internal and 10.96.8.53 in the Corefile, found: 'object.data.Corefile.findAll("\\S+:53|forward \\S+ \\S+")'}
+      - kind: dns
+        within: 15
+        lookups:
+          - {from: {namespace: default, labels: {role: client}}, name: www.__SPACE__.internal, addresses: '["172.30.40.11"]'}
+          - {from: {namespace: default, labels: {role: client}}, name: kubernetes.default}
+          - {from: {namespace: default, labels: {role: client}}, name: example.com}
+    solution:
+      - kubectl get cm coredns -n kube-system -o yaml > coredns.yaml
+      - vim coredns.yaml
+      - kubectl replace -f coredns.yaml
+      - kubectl rollout restart deploy coredns -n kube-system
+    edited:
+      coredns.yaml: |
+        apiVersion: v1
+        data:
+          Corefile: |
+            .:53 {
+                errors
+                health {
+                   lameduck 5s
+                }
+                ready
+                kubernetes cluster.local in-addr.arpa ip6.arpa {
+                   pods insecure
+                   fallthrough in-addr.arpa ip6.arpa
+                   ttl 30
+                }
+                prometheus :9153
+                forward . /etc/resolv.conf {
+                   max_concurrent 1000
+                }
+                cache 30 {
+                   disable success cluster.local
+                   disable denial cluster.local
+                }
+                loop
+                reload
+                loadbalance
+            }
+            __SPACE__.internal:53 {
+                forward . 10.96.8.53
+            }
+        kind: ConfigMap
+        metadata:
+          name: coredns
+          namespace: kube-system
+    wrong:
+      - [vim coredns.yaml, sed -i s/__SPACE__.internal/internal/ coredns.yaml, kubectl replace -f coredns.yaml, kubectl rollout restart deploy coredns -n kube-system]
+      - [vim coredns.yaml, 'sed -i s,/etc/resolv.conf,10.96.8.53, coredns.yaml', kubectl replace -f coredns.yaml, kubectl rollout restart deploy coredns -n kube-system]
