@@ -1,6 +1,6 @@
 kind: tutorial
 id: autoscaling
-order: 15
+order: 16
 title: Resource usage, autoscaling, and quotas
 summary: Measure CPU and memory, scale a Deployment with its load, and limit what a namespace can request.
 minutes: 15
@@ -250,7 +250,8 @@ steps:
             expect: base
     explanation: >-
       80% of a `50m` request is `40m`. Requests connect all of these features: the scheduler reserves them, a quota adds
-      them up, and an HPA measures against them.
+      them up, and an HPA measures against them. The official page is "HorizontalPodAutoscaler Walkthrough" on
+      kubernetes.io.
 expectations:
   hpa: HPA render with 1 to 4 replicas and a target of 50%
   request: a CPU request of 100m in the Deployment render

@@ -225,6 +225,7 @@ steps:
     explanation: >-
       The new Pod has the value. If you change the Secret later, the Pod must be restarted again. If a variable refers
       to a Secret or key that does not exist, the Pod does not start, and has the status `CreateContainerConfigError`.
+      The official page is "Configure a Pod to Use a ConfigMap" on kubernetes.io.
 expectations:
   blue: ConfigMap portal-settings with COLOR=blue
   env: a variable from the ConfigMap in Deployment portal

@@ -1,6 +1,6 @@
 kind: tutorial
 id: control-plane
-order: 23
+order: 24
 title: How the control plane works
 summary: Look inside etcd, cause an update conflict, stop components one at a time, and read the rules of kube-proxy.
 minutes: 15
@@ -293,7 +293,7 @@ steps:
     explanation: >-
       Each component fails with its own symptom. `Pending` Pods without events point to the scheduler, missing Pods to
       the controller manager, and a refused connection to the API server. Finishing the tutorial deletes this cluster
-      and restores your sandbox.
+      and restores your sandbox. The official page is "Kubernetes Components" on kubernetes.io.
 expectations:
   copied: the Deployment manifest in the file `mine.yaml`
   three: Deployment hello with 3 replicas

@@ -1,6 +1,6 @@
 kind: tutorial
 id: crds
-order: 22
+order: 23
 title: Custom resources and operators
 summary: Explore the API, add a kind with a CustomResourceDefinition, and install an operator that acts on one.
 minutes: 15
@@ -254,7 +254,8 @@ steps:
           - {that: 'object.status.ready == "3/3"', expect: ready}
     explanation: >-
       The same method works for any operator: find its kinds with `kubectl get crd`, read their fields with `kubectl
-      explain`, change the custom resource, and check its status.
+      explain`, change the custom resource, and check its status. The official page is "Custom Resources" on
+      kubernetes.io.
 expectations:
   defined: CRD backups.ops.example.com
   deleted: the CRD backups.ops.example.com is deleted

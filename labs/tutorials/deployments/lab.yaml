@@ -3,7 +3,7 @@ id: deployments
 order: 5
 title: Deployments
 summary: Keep several replicas running, scale them, roll out a new version, and roll back a bad one.
-minutes: 14
+minutes: 15
 kubernetes: current
 skills: [deployments, rollouts, probes]
 drills: [dr-create-deploy, dr-scale, dr-set-image, dr-edit-readiness-probe, dr-generate-readiness-probe]
@@ -185,6 +185,31 @@ steps:
       The Deployment restored the template with `nginx:1.28` and deleted the failing Pod. The restored revision gets the
       next number. To return to an older version, find its number with `kubectl rollout history`, and add
       `--to-revision=NUMBER`. To replace the Pods without changing the version, use `kubectl rollout restart`.
+  - id: unavailable
+    title: Keep every replica available
+    text: >-
+      `maxUnavailable` is how many replicas a rollout may take down early. In the Deployment `catalog`, change it from
+      `25%` to `0`.
+    hints:
+      - Run `kubectl edit deployment catalog`. The field is in `spec.strategy.rollingUpdate`.
+    solution: kubectl edit deployment catalog
+    edit: |2-
+      -      maxUnavailable: 25%
+      +      maxUnavailable: 0
+    wrong:
+      surge: >-
+        kubectl patch deployment catalog -p '{"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0}}}}'
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: catalog
+        conditions:
+          - {that: 'string(object.spec.strategy.?rollingUpdate.?maxUnavailable.orValue("")) in ["0", "0%"]', expect: unavailable}
+    explanation: >-
+      25% is rounded down, so it was already 0 for 3 replicas. With 4, the bad image would have left only 3 ready.
+      `maxSurge`, which is rounded up, is how many extra Pods a rollout may create. Neither field is in the Pod
+      template, so this change starts no rollout.
   - id: probe
     title: When is a Pod ready?
     text: >-
@@ -250,9 +275,11 @@ steps:
           - {that: object.spec.replicas == 4, expect: four}
           - *available
     explanation: >-
-      All 4 replicas run the new version. Always change the Deployment rather than its Pods, because a replacement Pod is
-      created from the template. For fields that have no command of their own, use `kubectl edit deployment NAME`.
+      All 4 replicas run the new version. Always change the Deployment rather than its Pods, because a replacement Pod
+      is created from the template. For fields that have no command of their own, use `kubectl edit deployment NAME`.
+      The official page is "Deployments" on kubernetes.io.
 expectations:
+  unavailable: maxUnavailable 0 in the Deployment catalog
   created: Deployment catalog with 2 replicas of nginx:1.27
   available: all replicas are ready (this takes a few seconds)
   scaled: Deployment catalog with 3 replicas

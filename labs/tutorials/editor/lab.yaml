@@ -365,8 +365,8 @@ steps:
         conditions:
           - {that: 'env(object.spec.containers[0]).map(e, e.name + "=" + e.value).sort() == ["COLOR=blue", "SIZE=large"]', expect: poster}
     explanation: >-
-      You can now make the common edits: search, insert, delete, copy, indent, and undo. The drills make
-      these keys automatic.
+      You can now make the common edits: search, insert, delete, copy, indent, and undo. The drills make these keys
+      automatic. The official page is "Objects In Kubernetes" on kubernetes.io.
 expectations:
   valid: valid YAML that still describes the Pod and its image. Check the indentation, or restore the step
   renamed: the name first-draft in the saved file

@@ -1,6 +1,6 @@
 kind: tutorial
 id: etcd
-order: 27
+order: 28
 title: etcd backups and high availability
 summary: Inspect an etcd cluster, take a snapshot, lose quorum, and restore the cluster from the snapshot.
 minutes: 15
@@ -304,7 +304,8 @@ steps:
           - {that: 'object.metadata.labels.source == "shop"', expect: orders}
     explanation: >-
       `orders` is back. Use `etcdctl` with certificates to save a snapshot, and `etcdutl` to restore it to a new
-      directory. Point the hostPath volume to that directory while the other components are stopped.
+      directory. Point the hostPath volume to that directory while the other components are stopped. The official page
+      is "Operating etcd clusters for Kubernetes" on kubernetes.io.
 expectations:
   saved: a snapshot at /srv/backup.db on controlplane
   moved: etcd's manifest is moved out of /etc/kubernetes/manifests on that node

@@ -365,7 +365,8 @@ steps:
     explanation: >-
       This is how Kubernetes works: you declare the desired state, and the components change the cluster to match it.
       You do not have to memorize flags. `kubectl create deployment --help` lists those that you just used, and others
-      such as `--port`, which records the port of the container.
+      such as `--port`, which records the port of the container. The official page is "Learn Kubernetes Basics" on
+      kubernetes.io.
 expectations:
   two: Deployment hello with 2 replicas
   nginx: a container that uses the nginx image

@@ -1,6 +1,6 @@
 kind: tutorial
 id: gateway
-order: 19
+order: 20
 title: The Gateway API
 summary: Create a Gateway, attach HTTPRoutes to it, split traffic, and read the status of a broken route.
 minutes: 15
@@ -212,8 +212,48 @@ steps:
           - {that: 'object.spec.listeners.exists(l, l.protocol == "HTTPS")', expect: https}
     explanation: >-
       `mode: Terminate` decrypts requests at the Gateway, and `certificateRefs` names the Secret. A route attaches to
-      all listeners that accept its hostnames, unless `sectionName` in `parentRefs` names one. To migrate an Ingress,
-      move its `tls` to a listener and its `rules` to an HTTPRoute.
+      all listeners that accept its hostnames, unless `sectionName` in `parentRefs` names one.
+  - id: migrate
+    title: Migrate an Ingress
+    text: >-
+      Read the Ingress in `tutorial/docs-ingress.yaml`. Replace the uppercase words in `tutorial/docs-route.yaml`, so
+      that it routes the same requests, and apply it.
+    hints:
+      - Copy the host, the path and the backend. The type `Prefix` becomes `PathPrefix`.
+    given: [tutorial/docs-ingress.yaml, tutorial/docs-route.yaml]
+    solution: |-
+      cat tutorial/docs-ingress.yaml
+      vim tutorial/docs-route.yaml
+      kubectl apply -f tutorial/docs-route.yaml
+    edit: |2-
+      -  hostnames: [HOST]
+      +  hostnames: [docs.example]
+      @@
+      -        - path: {type: TYPE, value: PATH}
+      +        - path: {type: PathPrefix, value: /manual}
+             backendRefs:
+      -        - {name: SERVICE, port: PORT}
+      +        - {name: green, port: 80}
+    wrong:
+      exact: |-
+        sed 's/HOST/docs.example/; s/TYPE/Exact/; s,PATH,/manual,; s/SERVICE/green/; s/PORT/80/' tutorial/docs-route.yaml | kubectl apply -f -
+    checks:
+      - kind: object
+        resource: httproutes.gateway.networking.k8s.io
+        namespace: default
+        name: docs
+        conditions:
+          - that: >-
+              object.spec.?hostnames.orValue([]) == ["docs.example"] && routeRules(object).all(r, r.matches.map(m,
+              m.path.type + m.path.value) in [["PathPrefix/manual"], ["PathPrefix/manual/"]] && r.backendRefs.map(b,
+              b.name + ":" + string(b.port)) == ["green:80"])
+            expect: migrated
+          - that: >-
+              parentStatuses(object).exists(p, p.parentRef.name == "public" && hasCondition(p, "Accepted"))
+            expect: accepted
+    explanation: >-
+      Each host of an Ingress becomes an HTTPRoute, and each path a rule. A `tls` entry becomes an HTTPS listener, as in
+      the previous step. Test the new route before you delete an Ingress that serves clients.
   - id: challenge
     title: 'Your turn: add a route'
     text: >-
@@ -270,8 +310,9 @@ steps:
     explanation: >-
       To troubleshoot, follow the chain: the Gateway must be `Programmed`, the route must be `Accepted` and have
       `ResolvedRefs`, and the Service must have endpoints. If you forget a field, use `kubectl explain
-      httproute.spec.rules`.
+      httproute.spec.rules`. The official page is "HTTP routing" on gateway-api.sigs.k8s.io.
 expectations:
+  migrated: HTTPRoute docs with the host, the path prefix and the backend of the Ingress
   gateway: Gateway public of the class edge
   programmed: the Gateway has an address (this takes a few seconds)
   route: HTTPRoute app

@@ -1,6 +1,6 @@
 kind: tutorial
 id: helm
-order: 20
+order: 21
 title: Installing applications with Helm
 summary: Find a chart, install it with your own values, upgrade it, and roll back a bad upgrade.
 minutes: 15
@@ -246,7 +246,7 @@ steps:
           - {that: 'objects.all(d, d.spec.replicas == 3)', expect: three}
     explanation: >-
       Most charts silently ignore a value whose name is misspelled. Look up the names with `helm show values`, and check
-      the result with kubectl.
+      the result with kubectl. The official page is "Using Helm" on helm.sh.
 expectations:
   installed: release card in post, with chart version 1.3.2 and 2 replicas
   greeting: the value greeting is Hello

@@ -1,6 +1,6 @@
 kind: tutorial
 id: ingress
-order: 18
+order: 19
 title: HTTP routing with Ingress
 summary: Route requests from outside the cluster to Services by hostname and path, and add TLS.
 minutes: 15
@@ -269,7 +269,8 @@ steps:
             expect: only
     explanation: >-
       The API server does not check that a backend exists, so always test an Ingress with `curl`. `404` points to the
-      host, the path, or the class, and `503` points to the Service or its Pods.
+      host, the path, or the class, and `503` points to the Service or its Pods. The official page is "Ingress" on
+      kubernetes.io.
 expectations:
   shop: Ingress shop of the class edge that routes shop.example to shop:80
   cart: Ingress cart

@@ -213,7 +213,8 @@ steps:
         conditions:
           - {that: 'value.contains("42 invoices checked") && value.contains("ledger balanced")', expect: log}
     explanation: >-
-      You found an object, inspected it, and saved the result. Almost every task starts in the same way: `get` to see what
-      exists, `describe` for the details and events, and `logs` for the application's own output.
+      You found an object, inspected it, and saved the result. Almost every task starts in the same way: `get` to see
+      what exists, `describe` for the details and events, and `logs` for the application's own output. The official page
+      is "kubectl Quick Reference" on kubernetes.io.
 expectations:
   log: the Pod's log in `~/ledger.log`

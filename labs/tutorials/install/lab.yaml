@@ -1,6 +1,6 @@
 kind: tutorial
 id: install
-order: 25
+order: 26
 title: Install a cluster with kubeadm
 summary: Prepare a Linux host, create the control plane, install a Pod network, and join worker nodes.
 minutes: 15
@@ -392,7 +392,8 @@ steps:
           - {that: 'hasCondition(object, "Ready")', expect: third}
     explanation: >-
       You built a cluster of three nodes. When a preflight check fails, fix its cause instead of ignoring it. Here,
-      `kubeadm reset` removed the old CA and kubeconfig. Its flag `--force` skips the confirmation.
+      `kubeadm reset` removed the old CA and kubeconfig. Its flag `--force` skips the confirmation. The official page is
+      "Creating a cluster with kubeadm" on kubernetes.io.
 expectations:
   swapless: swap is off on n1
   persistent: no active swap line in /etc/fstab

@@ -1,6 +1,6 @@
 kind: tutorial
 id: kustomize
-order: 21
+order: 22
 title: Customizing manifests with Kustomize
 summary: Deploy one set of manifests to several environments with a base, overlays, and patches.
 minutes: 15
@@ -278,7 +278,8 @@ steps:
           - {that: 'object.spec.replicas == 3 && shortImage(mainContainer(object, "nginx").image) == "nginx:1.29"', expect: deployed}
     explanation: >-
       Both environments now come from one base, and a change to the base reaches each of them at its next apply. Use
-      Kustomize to adapt plain manifests, and Helm for software that is published as a chart.
+      Kustomize to adapt plain manifests, and Helm for software that is published as a chart. The official page is
+      "Declarative Management of Kubernetes Objects Using Kustomize" on kubernetes.io.
 expectations:
   applied: Deployment dev-wiki in wiki-dev
   count: the dev overlay builds a Deployment with 2 replicas

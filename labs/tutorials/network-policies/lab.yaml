@@ -1,6 +1,6 @@
 kind: tutorial
 id: network-policies
-order: 17
+order: 18
 title: Network policies
 summary: Isolate Pods, and allow only the connections that they need, by label, namespace, and port.
 minutes: 15
@@ -321,8 +321,8 @@ steps:
           - {that: 'object.spec.policyTypes == ["Ingress"]', expect: direction}
     explanation: >-
       For every policy, decide four things: which Pods it selects, the direction, the other end of the connection, and
-      the port of the Pod. kubectl cannot generate a NetworkPolicy, so in the exam, copy the example from the page
-      Network Policies on kubernetes.io.
+      the port of the Pod. kubectl cannot generate a NetworkPolicy, so in the exam, copy the example from "Network
+      Policies" on kubernetes.io.
 expectations:
   deny: NetworkPolicy deny in bazaar
   allow: NetworkPolicy api-web in bazaar

@@ -1,6 +1,6 @@
 kind: tutorial
 id: node
-order: 11
+order: 12
 title: Inside a node
 summary: Log in to a node, and work with the kubelet, the container runtime, and static Pods.
 minutes: 15
@@ -222,7 +222,8 @@ steps:
           - {that: 'objects.all(p, p.metadata.name != "beacon-node01")', expect: gone}
     explanation: >-
       The node is `Ready`, and the static Pod is gone. When a node is `NotReady`, log in to it, check `systemctl status
-      kubelet`, and read `journalctl -u kubelet`. If you are still logged in to node01, run `exit` now.
+      kubelet`, and read `journalctl -u kubelet`. If you are still logged in to node01, run `exit` now. The official
+      page is "Create static Pods" on kubernetes.io.
 expectations:
   manifest: beacon.yaml in /etc/kubernetes/manifests
   running: the Pod is running (this takes a few seconds)

@@ -1,6 +1,6 @@
 kind: tutorial
 id: packet
-order: 16
+order: 17
 title: Follow a packet
 summary: Trace a request from a Pod through its node's bridge, a tunnel, and the rule behind a cluster IP.
 minutes: 10
@@ -165,4 +165,5 @@ steps:
                  flannel.1 ═ UDP ═ flannel.1
     explanation: >-
       node02 sends packets for the Pods on node01 through the same tunnel. When a connection fails, test the hops in
-      order: the name, the cluster IP, a Pod on another node, and a Pod on the same node.
+      order: the name, the cluster IP, a Pod on another node, and a Pod on the same node. The official page is "Virtual
+      IPs and Service Proxies" on kubernetes.io.

@@ -287,7 +287,7 @@ steps:
           - *ready
     explanation: >-
       The Pod is running. Use a single command when its flags cover what you need. Otherwise, generate a manifest with
-      `--dry-run=client -o yaml`, edit it, and apply it.
+      `--dry-run=client -o yaml`, edit it, and apply it. The official page is "Pods" on kubernetes.io.
 expectations:
   homepage: Pod homepage with the image nginx:1.27
   ready: the Pod is ready (this takes a few seconds)

@@ -1,6 +1,6 @@
 kind: tutorial
 id: rbac
-order: 10
+order: 11
 title: Access control with RBAC
 summary: Grant permissions to users and ServiceAccounts with roles and bindings, and test them.
 minutes: 15
@@ -233,8 +233,9 @@ steps:
         user: system:serviceaccount:studio:uploader
         deny: [{verbs: [create], resources: [configmaps], namespace: default}]
     explanation: >-
-      The ServiceAccount has the permission that it needs, and no more. Granting access takes three steps: define
-      the rules in a role, bind the role to a subject, and test with `kubectl auth can-i`.
+      The ServiceAccount has the permission that it needs, and no more. Granting access takes three steps: define the
+      rules in a role, bind the role to a subject, and test with `kubectl auth can-i`. The official page is "Using RBAC
+      Authorization" on kubernetes.io.
 expectations:
   role: Role pod-reader in studio that can get and list Pods
   binding: RoleBinding mia-pods in studio

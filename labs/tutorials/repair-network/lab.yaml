@@ -1,6 +1,6 @@
 kind: tutorial
 id: repair-network
-order: 29
+order: 30
 title: Repair DNS and the node network
 summary: Break CoreDNS, kube-proxy and the CNI plugin, and tell their failures apart by the symptoms.
 minutes: 15
@@ -303,7 +303,7 @@ steps:
     explanation: >-
       CoreDNS was running, but the selector of the Service `kube-dns` did not match its Pods. Testing the name, the
       cluster IP and the Pod IP shows which component to inspect. This is the last tutorial. Continue with the labs, and
-      then take a mock exam.
+      then take a mock exam. The official page is "Debugging DNS Resolution" on kubernetes.io.
 expectations:
   zero: Deployment coredns with 0 replicas
   gone: the CoreDNS Pods are gone (this takes a few seconds)

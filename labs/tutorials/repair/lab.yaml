@@ -1,6 +1,6 @@
 kind: tutorial
 id: repair
-order: 28
+order: 29
 title: Repair the API server
 summary: Find out why kubectl cannot connect, using only the tools on the control plane node.
 minutes: 15
@@ -270,7 +270,8 @@ steps:
           - {that: 'true', expect: up}
     explanation: >-
       etcd exited because its certificate file did not exist, and the API server cannot work without etcd. When the API
-      server's log mentions port 2379, check etcd next.
+      server's log mentions port 2379, check etcd next. The official page is "Debugging Kubernetes nodes with crictl" on
+      kubernetes.io.
 expectations:
   evidence: only the line with the error in /tmp/error.txt on controlplane
   corrected: the flag `--authorization-mode=Node,RBAC` in the manifest

@@ -1,6 +1,6 @@
 kind: tutorial
 id: request
-order: 12
+order: 13
 title: Follow a request
 summary: Watch the components turn a Deployment into a container, and see which commands need a kubelet.
 minutes: 10
@@ -182,7 +182,7 @@ steps:
     explanation: >-
       The kubelet and the API server call each other. The kubelet calls the API server to watch its Pods and to report
       their status. The API server calls the kubelet for `logs`, `exec` and `port-forward`. Either direction can fail
-      while the other works.
+      while the other works. The official page is "Communication between Nodes and the Control Plane" on kubernetes.io.
 expectations:
   created: Deployment echo
   applied: Pod picky

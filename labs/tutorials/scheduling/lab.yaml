@@ -11,6 +11,7 @@ lab: ts-pending-maintenance-leftovers
 cleanup:
   - kubectl delete deployment indexer mirror --ignore-not-found --wait=false
   - kubectl delete pod trainer archiver --ignore-not-found --wait=false
+  - kubectl delete priorityclass indexing --ignore-not-found
   - kubectl label node node01 disk-
   - kubectl label node node02 accelerator-
 reset:
@@ -238,8 +239,7 @@ steps:
     output: ['mirror-\S+ +0/1 +Pending']
     explanation: >-
       The third Pod is `Pending`, because each worker node already has one. To spread Pods evenly without this limit,
-      use `topologySpreadConstraints`. When nodes are full, a Pod whose `priorityClassName` names a higher PriorityClass
-      can preempt (evict) Pods with a lower priority.
+      use `topologySpreadConstraints`.
   - id: require
     title: Write a node affinity
     text: >-
@@ -277,6 +277,34 @@ steps:
       A node selector allows one value, and `In` allows several. The other operators are `NotIn`, `Exists`,
       `DoesNotExist`, `Gt` and `Lt`. A node must match all expressions of one term, and any one of the
       `nodeSelectorTerms` is enough.
+  - id: priority
+    title: Give Pods a priority
+    text: >-
+      A PriorityClass names a priority. Create one, and add `priorityClassName: indexing` to the Pod template of
+      `indexer`, above `restartPolicy`.
+    solution: |-
+      kubectl create priorityclass indexing --value=1000
+      kubectl edit deployment indexer
+    edit: |2-
+      +      priorityClassName: indexing
+             restartPolicy: Always
+    remove: kubectl delete priorityclass indexing
+    checks:
+      - kind: object
+        resource: priorityclasses.scheduling.k8s.io
+        name: indexing
+        conditions:
+          - {that: 'object.value == 1000', expect: priority}
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: indexer
+        conditions:
+          - {that: 'object.spec.template.spec.?priorityClassName.orValue("") == "indexing"', expect: prioritized}
+    explanation: >-
+      The new Pod has the priority 1000 instead of 0. The scheduler takes Pods with a higher value first. If such a Pod
+      fits on no node, it can preempt (evict) Pods with a lower priority. `kubectl get priorityclasses` also lists the
+      two built-in `system-` classes.
   - id: challenge
     title: 'Your turn: get a Pod scheduled'
     text: The new Pod `trainer` is `Pending`. Find out why, and get it running on node02.
@@ -304,8 +332,10 @@ steps:
           - {that: 'object.status.phase == "Running"', expect: running}
     explanation: >-
       The Pod is running on node02. For any `Pending` Pod, read the `FailedScheduling` event, and then change either the
-      Pod's requirements or the nodes.
+      Pod's requirements or the nodes. The official page is "Assigning Pods to Nodes" on kubernetes.io.
 expectations:
+  priority: PriorityClass indexing with the value 1000
+  prioritized: priorityClassName indexing in the Pod template of indexer
   label: the label disk=ssd on node01
   running: the Pod is running (this takes a few seconds)
   request: a CPU request of 100m in Deployment indexer

@@ -225,7 +225,8 @@ steps:
           - {that: 'replicas(object).ready > 0', expect: ready}
     explanation: >-
       Test it with `kubectl exec visitor -- wget -qO- http://orders`. A Service works when three things are correct: its
-      selector matches the Pods' labels, its target port is the port of the application, and the Pods are ready.
+      selector matches the Pods' labels, its target port is the port of the application, and the Pods are ready. The
+      official page is "Service" on kubernetes.io.
 expectations:
   service: Service menu with port 80 and target port 8080
   empty: Deployment menu with 0 replicas

@@ -50,9 +50,7 @@ steps:
     output: ['^local-path ']
     explanation: >-
       The PROVISIONER is the program that creates the volumes. For `local-path`, each is a directory on a node. You
-      will see the effects of `Delete` and `WaitForFirstConsumer` next. The class is the default because of an
-      annotation, a note on an object. `kubectl annotate sc NAME KEY=true` sets it, with the key
-      `storageclass.kubernetes.io/is-default-class`.
+      will see the effects of `Delete` and `WaitForFirstConsumer` next. This class is the default.
   - id: manifest
     title: Describe the storage that you need
     text: You request storage with a PersistentVolumeClaim (PVC). There is no `kubectl create` command for it, so read this manifest.
@@ -262,8 +260,9 @@ steps:
         name: archiver
         conditions: [*running]
     explanation: >-
-      The PVC is bound and the Pod is running. When a Pod waits for storage, follow the chain from the Pod to its PVC, and
-      from there to the StorageClass or PV. `kubectl describe pvc` shows why a PVC is not bound.
+      The PVC is bound and the Pod is running. When a Pod waits for storage, follow the chain from the Pod to its PVC,
+      and from there to the StorageClass or PV. `kubectl describe pvc` shows why a PVC is not bound. The official page
+      is "Persistent Volumes" on kubernetes.io.
 expectations:
   mounted: Pod notebook uses the PVC notes
   running: the Pod is running (this takes a few seconds)

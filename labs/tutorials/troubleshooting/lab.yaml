@@ -1,6 +1,6 @@
 kind: tutorial
 id: troubleshooting
-order: 13
+order: 14
 title: A method for troubleshooting
 summary: Follow a failure from its symptom to its cause, change one thing at a time, and verify the fix.
 minutes: 15
@@ -196,8 +196,9 @@ steps:
               k in p.metadata.labels && p.metadata.labels[k] == service.spec.selector[k]))
             expect: reachable
     explanation: >-
-      Confirm it with `kubectl exec kiosk -n cinema -- wget -qO- http://posters`. The method also works for nodes and the
-      control plane: reproduce the problem, get an overview, read the evidence, change one thing, and test again.
+      Confirm it with `kubectl exec kiosk -n cinema -- wget -qO- http://posters`. The method also works for nodes and
+      the control plane: reproduce the problem, get an overview, read the evidence, change one thing, and test again.
+      The official page is "Debug Pods" on kubernetes.io.
 expectations:
   image: Deployment tickets with the image busybox:1.36
   started: a new Pod (this takes a few seconds)

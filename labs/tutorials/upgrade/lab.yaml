@@ -1,6 +1,6 @@
 kind: tutorial
 id: upgrade
-order: 26
+order: 27
 title: Upgrade a cluster
 summary: Upgrade the control plane and a worker node to the next minor version with kubeadm.
 minutes: 15
@@ -333,7 +333,8 @@ steps:
           - {that: 'hasCondition(object, "Ready")', expect: ready}
     explanation: >-
       Both nodes run the new version. The shop's Pods were `Pending` during the drain, because this cluster has only one
-      worker node. With more nodes, you upgrade one at a time, and the application stays available.
+      worker node. With more nodes, you upgrade one at a time, and the application stays available. The official page is
+      "Upgrading kubeadm clusters" on kubernetes.io.
 expectations:
   repository: the repository of the next minor version in kubernetes.list
   kubeadm: the latest version of kubeadm is installed

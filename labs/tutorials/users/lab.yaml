@@ -1,6 +1,6 @@
 kind: tutorial
 id: users
-order: 24
+order: 25
 title: Users, certificates and kubeconfig
 summary: Read a kubeconfig, issue a certificate to a new user, switch contexts, and renew a certificate.
 minutes: 15
@@ -318,7 +318,8 @@ steps:
     explanation: >-
       `omar-desktop` requested the controller manager's username, and would have received its permissions. A certificate
       establishes who a user is, RBAC decides what that user may do, and a context selects the credentials that kubectl
-      sends.
+      sends. The official page is "Issue a Certificate for a Kubernetes API Client Using A CertificateSigningRequest" on
+      kubernetes.io.
 expectations:
   extracted: a PEM certificate in `admin.crt`
   requested: a certificate signing request in `mina.csr`

@@ -1,6 +1,6 @@
 kind: tutorial
 id: workloads
-order: 14
+order: 15
 title: Jobs, DaemonSets, and StatefulSets
 summary: Run Pods to completion, on a schedule, on every node, or with a stable identity.
 minutes: 15
@@ -319,7 +319,8 @@ steps:
           - {that: 'object.status.?succeeded.orValue(0) > 0', expect: complete}
     explanation: >-
       Choose the workload by what the Pods need. Use a Deployment for interchangeable replicas, a StatefulSet for fixed
-      names and storage, a DaemonSet for one Pod per node, and a Job or CronJob for work that ends.
+      names and storage, a DaemonSet for one Pod per node, and a Job or CronJob for work that ends. The official page is
+      "Workload Management" on kubernetes.io.
 expectations:
   job: Job tally
   flaky: Job flaky

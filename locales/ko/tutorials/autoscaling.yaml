@@ -110,7 +110,7 @@ steps:
       목표는 파드당 `40m`에 해당해야 합니다.
     explanation: >-
       요청량 `50m`의 80%가 `40m`입니다. 요청량은 이 모든 기능의 기준입니다. 스케줄러는 요청량을 예약하고, 쿼터는
-      합산하고, HPA는 사용량과 비교합니다.
+      합산하고, HPA는 사용량과 비교합니다. 공식 문서는 kubernetes.io의 "HorizontalPodAutoscaler Walkthrough"입니다.
 expectations:
   hpa: 레플리카 1~4개, 목표 50%인 render HPA
   request: render 디플로이먼트의 CPU 요청량 100m

@@ -92,8 +92,9 @@ steps:
       키가 `TOKEN`이고 값이 `abc123`인 `portal-api` 시크릿을 생성하세요. `portal` 디플로이먼트가 이
       시크릿에서 `TOKEN` 환경 변수를 가져오게 한 다음, 컨테이너에서 그 변수를 출력하세요.
     explanation: >-
-      새 파드에 값이 전달되었습니다. 나중에 시크릿을 변경하면 파드를 다시 재시작해야 합니다. 변수가 존재하지 않는 시크릿이나 키를
-      참조하면 파드는 시작되지 않고 `CreateContainerConfigError` 상태가 됩니다.
+      새 파드에 값이 전달되었습니다. 나중에 시크릿을 변경하면 파드를 다시 재시작해야 합니다. 변수가 존재하지 않는
+      시크릿이나 키를 참조하면 파드는 시작되지 않고 `CreateContainerConfigError` 상태가 됩니다. 공식 문서는
+      kubernetes.io의 "Configure a Pod to Use a ConfigMap"입니다.
 expectations:
   blue: COLOR=blue인 portal-settings 컨피그맵
   env: 컨피그맵의 변수를 사용하는 portal 디플로이먼트

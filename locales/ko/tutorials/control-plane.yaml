@@ -133,7 +133,8 @@ steps:
       중지되면 `hello`의 레플리카를 늘려 확인하세요.
     explanation: >-
       컴포넌트마다 장애 증상이 다릅니다. 이벤트 없는 `Pending` 파드는 스케줄러, 생성되지 않는 파드는 컨트롤러 매니저,
-      연결 거부는 API 서버의 문제입니다. 튜토리얼을 마치면 이 클러스터는 삭제되고 샌드박스가 복원됩니다.
+      연결 거부는 API 서버의 문제입니다. 튜토리얼을 마치면 이 클러스터는 삭제되고 샌드박스가 복원됩니다. 공식 문서는
+      kubernetes.io의 "Kubernetes Components"입니다.
 expectations:
   copied: mine.yaml 파일에 저장된 디플로이먼트 매니페스트
   three: 레플리카가 3개인 hello 디플로이먼트

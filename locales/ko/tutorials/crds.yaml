@@ -142,7 +142,7 @@ steps:
       설정하세요. 필드와 값은 이 종류의 문서에 있습니다.
     explanation: >-
       어떤 오퍼레이터든 방법은 같습니다. `kubectl get crd`로 종류를 찾고, `kubectl explain`으로 필드를 읽고, 커스텀
-      리소스를 변경한 다음 상태를 확인합니다.
+      리소스를 변경한 다음 상태를 확인합니다. 공식 문서는 kubernetes.io의 "Custom Resources"입니다.
 expectations:
   defined: backups.ops.example.com CRD
   deleted: backups.ops.example.com CRD 삭제

@@ -98,6 +98,17 @@ steps:
       디플로이먼트가 `nginx:1.28` 템플릿을 복원하고 실패한 파드를 삭제했습니다. 복원된 리비전은 다음 번호를 받습니다. 더
       오래된 버전으로 되돌리려면 `kubectl rollout history`로 번호를 찾고 `--to-revision=번호`를 추가하세요. 버전을
       바꾸지 않고 파드만 교체하려면 `kubectl rollout restart`를 사용합니다.
+  unavailable:
+    title: 모든 레플리카 유지하기
+    text: >-
+      `maxUnavailable`은 롤아웃이 먼저 중단할 수 있는 레플리카 수입니다. `catalog` 디플로이먼트에서 이 값을 `25%`에서
+      `0`으로 바꾸세요.
+    hints: >-
+      `kubectl edit deployment catalog`를 실행하세요. 필드는 `spec.strategy.rollingUpdate`에 있습니다.
+    explanation: >-
+      25%는 내림하므로 레플리카가 3개일 때는 이미 0이었습니다. 4개였다면 잘못된 이미지 때문에 3개만 준비 상태로 남았을
+      것입니다. `maxSurge`는 롤아웃이 추가로 만들 수 있는 파드 수이며 올림합니다. 두 필드는 파드 템플릿에 속하지
+      않으므로 바꿔도 롤아웃이 시작되지 않습니다.
   probe:
     title: 파드는 언제 준비될까요?
     text: >-
@@ -124,8 +135,10 @@ steps:
       변경하세요. 컨테이너 이름은 `nginx`가 아닙니다.
     explanation: >-
       레플리카 4개가 모두 새 버전을 실행합니다. 대체 파드는 템플릿으로 생성되므로 항상 파드가 아니라 디플로이먼트를
-      변경하세요. 전용 명령이 없는 필드는 `kubectl edit deployment 이름`으로 편집합니다.
+      변경하세요. 전용 명령이 없는 필드는 `kubectl edit deployment 이름`으로 편집합니다. 공식 문서는 kubernetes.io의
+      "Deployments"입니다.
 expectations:
+  unavailable: catalog 디플로이먼트의 maxUnavailable 값 0
   created: nginx:1.27 레플리카가 2개인 catalog 디플로이먼트
   available: 모든 레플리카 준비(몇 초 걸립니다)
   scaled: 레플리카가 3개인 catalog 디플로이먼트

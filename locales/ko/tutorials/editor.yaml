@@ -138,6 +138,7 @@ steps:
       변수를 추가한 뒤 파드를 생성하세요.
     explanation: >-
       이제 자주 쓰는 검색, 입력, 삭제, 복사, 들여쓰기, 되돌리기를 모두 할 수 있습니다. 드릴로 이 키들을 손에 익히세요.
+      공식 문서는 kubernetes.io의 "Objects In Kubernetes"입니다.
 expectations:
   valid: 파드와 이미지가 그대로 있는 올바른 YAML. 들여쓰기를 확인하거나 단계를 복원하세요
   renamed: 저장된 파일의 이름이 first-draft

@@ -139,8 +139,9 @@ steps:
       `orders` 컨피그맵은 스냅샷을 저장하기 전에 삭제되었습니다. controlplane 노드에 있는 더 오래된 스냅샷
       `/srv/nightly.db`로 클러스터를 복원하여 되살리세요.
     explanation: >-
-      `orders`가 복구되었습니다. 스냅샷은 `etcdctl`과 인증서로 저장하고, `etcdutl`로 새 디렉터리에 복원합니다. 다른 컴포넌트를
-      중지한 상태에서 hostPath 볼륨이 그 디렉터리를 가리키게 합니다.
+      `orders`가 복구되었습니다. 스냅샷은 `etcdctl`과 인증서로 저장하고, `etcdutl`로 새 디렉터리에 복원합니다. 다른
+      컴포넌트를 중지한 상태에서 hostPath 볼륨이 그 디렉터리를 가리키게 합니다. 공식 문서는 kubernetes.io의 "Operating
+      etcd clusters for Kubernetes"입니다.
 expectations:
   saved: controlplane 노드의 /srv/backup.db에 저장된 스냅샷
   moved: 그 노드의 etcd 매니페스트를 /etc/kubernetes/manifests 밖으로 이동

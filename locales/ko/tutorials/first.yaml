@@ -132,7 +132,7 @@ steps:
     explanation: >-
       이것이 쿠버네티스의 동작 방식입니다. 사용자가 의도한 상태를 선언하면 컴포넌트가 클러스터를 그 상태에 맞춥니다.
       플래그를 외울 필요는 없습니다. `kubectl create deployment --help`에는 방금 사용한 플래그와 함께 컨테이너의 포트를
-      기록하는 `--port`가 나옵니다.
+      기록하는 `--port`가 나옵니다. 공식 문서는 kubernetes.io의 "Learn Kubernetes Basics"입니다.
 expectations:
   two: 레플리카가 2개인 hello 디플로이먼트
   nginx: nginx 이미지를 사용하는 컨테이너

@@ -97,8 +97,16 @@ steps:
     text: 이 매니페스트는 게이트웨이에 두 번째 리스너를 추가합니다.
     explanation: >-
       `mode: Terminate`는 게이트웨이에서 요청을 복호화하고, `certificateRefs`는 시크릿을 지정합니다. `parentRefs`의
-      `sectionName`으로 하나를 지정하지 않으면 라우트는 호스트 이름이 맞는 모든 리스너에 연결됩니다. 인그레스를
-      마이그레이션할 때는 `tls`를 리스너로, `rules`를 HTTPRoute로 옮깁니다.
+      `sectionName`으로 하나를 지정하지 않으면 라우트는 호스트 이름이 맞는 모든 리스너에 연결됩니다.
+  migrate:
+    title: 인그레스 마이그레이션하기
+    text: >-
+      `tutorial/docs-ingress.yaml`의 인그레스를 읽으세요. 같은 요청을 라우팅하도록 `tutorial/docs-route.yaml`의 대문자
+      단어를 바꾸고 적용하세요.
+    hints: 호스트, 경로, 백엔드를 옮기세요. `Prefix` 타입은 `PathPrefix`가 됩니다.
+    explanation: >-
+      인그레스의 각 호스트는 HTTPRoute가 되고 각 경로는 규칙이 됩니다. `tls` 항목은 앞 단계와 같은 HTTPS 리스너가
+      됩니다. 사용 중인 인그레스는 새 라우트를 테스트한 뒤에 삭제하세요.
   challenge:
     title: '직접 해 보기: 라우트 추가하기'
     text: >-
@@ -107,8 +115,9 @@ steps:
     explanation: >-
       문제가 생기면 순서대로 확인하세요. 게이트웨이는 `Programmed`, 라우트는 `Accepted`와 `ResolvedRefs`가 참이어야
       하고, 서비스에는 엔드포인트가 있어야 합니다. 필드가 기억나지 않으면 `kubectl explain httproute.spec.rules`를
-      사용하세요.
+      사용하세요. 공식 문서는 gateway-api.sigs.k8s.io의 "HTTP routing"입니다.
 expectations:
+  migrated: 인그레스와 호스트, 경로 접두사, 백엔드가 같은 docs HTTPRoute
   gateway: edge 클래스의 public 게이트웨이
   programmed: 게이트웨이에 주소 할당(몇 초 소요)
   route: app HTTPRoute

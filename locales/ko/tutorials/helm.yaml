@@ -112,7 +112,7 @@ steps:
       사용하세요.
     explanation: >-
       대부분의 차트는 이름이 틀린 값을 오류 없이 무시합니다. `helm show values`로 이름을 확인하고 kubectl로 결과를
-      검증하세요.
+      검증하세요. 공식 문서는 helm.sh의 "Using Helm"입니다.
 expectations:
   installed: 차트 버전 1.3.2, 레플리카 2개인 post의 card 릴리스
   greeting: greeting 값이 Hello

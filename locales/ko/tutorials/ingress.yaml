@@ -131,7 +131,7 @@ steps:
       `shop` 서비스로 라우팅하고 그 밖에는 라우팅하지 마세요. 포트는 직접 확인하세요.
     explanation: >-
       API 서버는 백엔드가 존재하는지 확인하지 않으므로 인그레스는 항상 `curl`로 테스트하세요. `404`이면 호스트, 경로,
-      클래스를, `503`이면 서비스나 파드를 확인합니다.
+      클래스를, `503`이면 서비스나 파드를 확인합니다. 공식 문서는 kubernetes.io의 "Ingress"입니다.
 expectations:
   shop: shop.example을 shop:80으로 라우팅하는 edge 클래스의 shop 인그레스
   cart: cart 인그레스

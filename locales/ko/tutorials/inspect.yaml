@@ -137,7 +137,8 @@ steps:
       클러스터 어딘가에서 `app=ledger` 레이블이 있는 파드가 실행 중입니다. 이 파드를 찾아 로그를 홈 디렉터리의
       `ledger.log` 파일에 저장하세요.
     explanation: >-
-      오브젝트를 찾고, 조사하고, 결과를 저장했습니다. 거의 모든 문제가 이렇게 시작합니다. `get`으로 무엇이 있는지
-      보고, `describe`로 상세 정보와 이벤트를, `logs`로 애플리케이션의 출력을 확인합니다.
+      오브젝트를 찾고, 조사하고, 결과를 저장했습니다. 거의 모든 문제가 이렇게 시작합니다. `get`으로 무엇이 있는지 보고,
+      `describe`로 상세 정보와 이벤트를, `logs`로 애플리케이션의 출력을 확인합니다. 공식 문서는 kubernetes.io의 "kubectl
+      Quick Reference"입니다.
 expectations:
   log: '`~/ledger.log` 파일에 저장된 파드의 로그'

@@ -149,7 +149,8 @@ steps:
       있습니다.
     explanation: >-
       노드 세 개로 클러스터를 구성했습니다. 사전 점검이 실패하면 무시하지 말고 원인을 해결하세요. 여기서는 `kubeadm
-      reset`이 이전 CA와 kubeconfig를 제거했습니다. `--force` 플래그는 확인 질문을 생략합니다.
+      reset`이 이전 CA와 kubeconfig를 제거했습니다. `--force` 플래그는 확인 질문을 생략합니다. 공식 문서는
+      kubernetes.io의 "Creating a cluster with kubeadm"입니다.
 expectations:
   swapless: n1의 스왑 끄기
   persistent: /etc/fstab에 활성화된 스왑 줄이 없음

@@ -116,7 +116,8 @@ steps:
       레플리카 3개, `nginx:1.29` 이미지를 사용하세요. 이 설정을 베이스에 넣지 마세요. 디렉터리는 `mkdir`로 만듭니다.
     explanation: >-
       이제 두 환경이 베이스 하나에서 만들어지고, 베이스의 변경은 다음 적용 때 각 환경에 반영됩니다. 일반 매니페스트를
-      조정할 때는 Kustomize를, 차트로 배포되는 소프트웨어에는 Helm을 사용하세요.
+      조정할 때는 Kustomize를, 차트로 배포되는 소프트웨어에는 Helm을 사용하세요. 공식 문서는 kubernetes.io의
+      "Declarative Management of Kubernetes Objects Using Kustomize"입니다.
 expectations:
   applied: wiki-dev의 dev-wiki 디플로이먼트
   count: dev 오버레이가 레플리카 2개인 디플로이먼트를 빌드

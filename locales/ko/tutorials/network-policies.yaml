@@ -128,7 +128,7 @@ steps:
       포트로만 `db` 파드에 연결할 수 있어야 합니다. 이그레스는 제한하지 마세요.
     explanation: >-
       정책마다 네 가지를 정하세요. 선택할 파드, 방향, 연결 상대, 파드의 포트입니다. kubectl로는 네트워크폴리시
-      매니페스트를 만들 수 없으므로 시험에서는 kubernetes.io의 Network Policies 페이지에서 예제를 복사하세요.
+      매니페스트를 만들 수 없으므로 시험에서는 kubernetes.io의 "Network Policies" 페이지에서 예제를 복사하세요.
 expectations:
   deny: bazaar의 deny 네트워크폴리시
   allow: bazaar의 api-web 네트워크폴리시

@@ -99,8 +99,9 @@ steps:
     title: '직접 해 보기: 노드 복구하기'
     text: node01을 다시 `Ready` 상태로 만들고, `beacon` 스태틱 파드를 영구적으로 삭제하세요.
     explanation: >-
-      노드가 `Ready` 상태이고 스태틱 파드는 사라졌습니다. 노드가 `NotReady`이면 로그인해서 `systemctl status
-      kubelet`을 확인하고 `journalctl -u kubelet`을 읽으세요. 아직 node01에 로그인해 있다면 `exit`를 실행하세요.
+      노드가 `Ready` 상태이고 스태틱 파드는 사라졌습니다. 노드가 `NotReady`이면 로그인해서 `systemctl status kubelet`을
+      확인하고 `journalctl -u kubelet`을 읽으세요. 아직 node01에 로그인해 있다면 `exit`를 실행하세요. 공식 문서는
+      kubernetes.io의 "Create static Pods"입니다.
 expectations:
   manifest: /etc/kubernetes/manifests의 beacon.yaml
   running: 실행 중인 파드(몇 초 걸립니다)

@@ -108,4 +108,4 @@ steps:
       `far`의 응답에도 라우트가 필요합니다. 그 노드에서 `near` 쪽으로 응답을 보내는 라우트를 출력하세요.
     explanation: >-
       node02는 node01의 파드로 가는 패킷을 같은 터널로 보냅니다. 연결이 실패하면 이름, 클러스터 IP, 다른 노드의 파드,
-      같은 노드의 파드 순서로 테스트하세요.
+      같은 노드의 파드 순서로 테스트하세요. 공식 문서는 kubernetes.io의 "Virtual IPs and Service Proxies"입니다.

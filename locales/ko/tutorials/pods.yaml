@@ -144,7 +144,7 @@ steps:
       매니페스트를 사용해도 됩니다.
     explanation: >-
       파드가 실행 중입니다. 플래그로 충분하면 명령 하나를 사용하세요. 그렇지 않으면 `--dry-run=client -o yaml`로
-      매니페스트를 생성하고 편집해서 적용하세요.
+      매니페스트를 생성하고 편집해서 적용하세요. 공식 문서는 kubernetes.io의 "Pods"입니다.
 expectations:
   homepage: nginx:1.27 이미지를 사용하는 homepage 파드
   ready: 준비된 파드(몇 초 걸립니다)

@@ -116,8 +116,8 @@ steps:
       `uploader` 서비스어카운트가 `studio` 네임스페이스에서 컨피그맵을 생성할 수 있게 하세요. 컨피그맵을 삭제하거나
       다른 네임스페이스에 생성할 수는 없어야 합니다.
     explanation: >-
-      서비스어카운트에 꼭 필요한 권한만 부여했습니다. 권한은 세 단계로 부여합니다. 롤에 규칙을 정의하고,
-      롤을 주체에 바인딩하고, `kubectl auth can-i`로 테스트합니다.
+      서비스어카운트에 꼭 필요한 권한만 부여했습니다. 권한은 세 단계로 부여합니다. 롤에 규칙을 정의하고, 롤을 주체에
+      바인딩하고, `kubectl auth can-i`로 테스트합니다. 공식 문서는 kubernetes.io의 "Using RBAC Authorization"입니다.
 expectations:
   role: 파드를 get, list할 수 있는 pod-reader 롤
   binding: studio의 mia-pods 롤바인딩

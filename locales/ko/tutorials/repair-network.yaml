@@ -141,6 +141,7 @@ steps:
     explanation: >-
       CoreDNS는 실행 중이었지만 `kube-dns` 서비스의 셀렉터가 파드와 맞지 않았습니다. 이름, 클러스터 IP, 파드 IP를 차례로
       테스트하면 점검할 컴포넌트를 알 수 있습니다. 이것이 마지막 튜토리얼입니다. 이어서 랩을 풀고 모의고사에 도전하세요.
+      공식 문서는 kubernetes.io의 "Debugging DNS Resolution"입니다.
 expectations:
   zero: 레플리카가 0개인 coredns 디플로이먼트
   gone: CoreDNS 파드 삭제(몇 초 걸립니다)

@@ -114,7 +114,7 @@ steps:
       보고하는 컴포넌트가 항상 고장 난 컴포넌트인 것은 아닙니다.
     explanation: >-
       인증서 파일이 없어 etcd가 종료되었고, API 서버는 etcd 없이 동작할 수 없습니다. API 서버의 로그에 2379번 포트가
-      나오면 다음으로 etcd를 확인하세요.
+      나오면 다음으로 etcd를 확인하세요. 공식 문서는 kubernetes.io의 "Debugging Kubernetes nodes with crictl"입니다.
 expectations:
   evidence: controlplane 노드의 /tmp/error.txt에 오류가 있는 한 줄만 저장
   corrected: 매니페스트의 `--authorization-mode=Node,RBAC` 플래그

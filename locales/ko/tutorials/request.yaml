@@ -106,7 +106,8 @@ steps:
       `picky` 파드에 `kubectl logs`가 다시 동작하게 하고 로그를 출력하세요.
     explanation: >-
       kubelet과 API 서버는 서로를 호출합니다. kubelet은 파드를 워치하고 상태를 보고하려고 API 서버를 호출하고, API
-      서버는 `logs`, `exec`, `port-forward`를 위해 kubelet을 호출합니다. 한쪽만 실패할 수도 있습니다.
+      서버는 `logs`, `exec`, `port-forward`를 위해 kubelet을 호출합니다. 한쪽만 실패할 수도 있습니다. 공식 문서는
+      kubernetes.io의 "Communication between Nodes and the Control Plane"입니다.
 expectations:
   created: echo 디플로이먼트
   applied: picky 파드

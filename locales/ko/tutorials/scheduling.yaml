@@ -125,8 +125,7 @@ steps:
       `kubectl scale`과 `kubectl get pods`를 사용하세요.
     explanation: >-
       워커 노드마다 이미 파드가 하나씩 있으므로 세 번째 파드는 `Pending` 상태입니다. 이런 제한 없이 고르게 분산하려면
-      `topologySpreadConstraints`를 사용합니다. 노드가 가득 차면, `priorityClassName`에 더 높은 프라이어리티클래스를
-      지정한 파드가 우선순위가 낮은 파드를 선점(축출)할 수 있습니다.
+      `topologySpreadConstraints`를 사용합니다.
   require:
     title: 노드 어피니티 작성하기
     text: >-
@@ -136,13 +135,24 @@ steps:
     explanation: >-
       노드 셀렉터는 값을 하나만 허용하지만 `In`은 여러 개를 허용합니다. `NotIn`, `Exists`, `DoesNotExist`, `Gt`, `Lt`
       연산자도 있습니다. 노드는 한 항목의 표현식을 모두 충족해야 하며, `nodeSelectorTerms` 중 하나만 맞으면 됩니다.
+  priority:
+    title: 파드에 우선순위 지정하기
+    text: >-
+      프라이어리티클래스는 우선순위에 이름을 붙입니다. 하나를 생성하고 `indexer`의 `restartPolicy` 위에
+      `priorityClassName: indexing`을 추가하세요.
+    explanation: >-
+      새 파드의 우선순위는 0이 아니라 1000입니다. 스케줄러는 값이 높은 파드를 먼저 처리하고, 들어갈 노드가 없으면
+      우선순위가 낮은 파드를 선점(축출)할 수 있습니다. `kubectl get priorityclasses`에는 내장된 `system-` 클래스 두 개도
+      표시됩니다.
   challenge:
     title: '직접 해 보기: 파드 스케줄링하기'
     text: 새 `trainer` 파드가 `Pending` 상태입니다. 원인을 찾아 node02에서 실행되게 하세요.
     explanation: >-
       파드가 node02에서 실행 중입니다. `Pending` 파드가 있으면 `FailedScheduling` 이벤트를 읽은 다음, 파드의 요구
-      사항이나 노드를 변경하세요.
+      사항이나 노드를 변경하세요. 공식 문서는 kubernetes.io의 "Assigning Pods to Nodes"입니다.
 expectations:
+  priority: 값이 1000인 indexing 프라이어리티클래스
+  prioritized: indexer 파드 템플릿의 priorityClassName 값 indexing
   label: node01의 disk=ssd 레이블
   running: 실행 중인 파드(몇 초 걸립니다)
   request: CPU 요청이 100m인 indexer 디플로이먼트

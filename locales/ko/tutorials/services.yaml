@@ -122,8 +122,9 @@ steps:
       새 `orders` 디플로이먼트의 파드는 5678번 포트에서 수신합니다. 클러스터 안에서는 `http://orders`의 80번
       포트로, 밖에서는 노드 포트로 접근할 수 있게 하세요.
     explanation: >-
-      `kubectl exec visitor -- wget -qO- http://orders`로 확인해 보세요. 서비스가 작동하려면 세 가지가 맞아야
-      합니다. 셀렉터가 파드의 레이블과 일치하고, 대상 포트가 애플리케이션의 포트이고, 파드가 준비되어 있어야 합니다.
+      `kubectl exec visitor -- wget -qO- http://orders`로 확인해 보세요. 서비스가 작동하려면 세 가지가 맞아야 합니다.
+      셀렉터가 파드의 레이블과 일치하고, 대상 포트가 애플리케이션의 포트이고, 파드가 준비되어 있어야 합니다. 공식 문서는
+      kubernetes.io의 "Service"입니다.
 expectations:
   service: 포트가 80, 대상 포트가 8080인 menu 서비스
   empty: 레플리카가 0개인 menu 디플로이먼트

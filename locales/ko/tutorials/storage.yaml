@@ -30,8 +30,7 @@ steps:
       스토리지클래스는 클러스터가 필요할 때 생성할 수 있는 스토리지의 종류를 나타냅니다. 짧은 이름은 `sc`입니다.
     explanation: >-
       `local-path`의 PROVISIONER(볼륨을 생성하는 프로그램)는 노드의 디렉터리를 사용합니다. `Delete`와
-      `WaitForFirstConsumer`의 효과는 곧 살펴봅니다. 기본 클래스는 오브젝트에 붙이는 메모인 어노테이션으로 정합니다.
-      `kubectl annotate sc 이름 키=true`로 설정하며, 키는 `storageclass.kubernetes.io/is-default-class`입니다.
+      `WaitForFirstConsumer`의 효과는 곧 살펴봅니다. 이 클래스가 기본 클래스입니다.
   manifest:
     title: 필요한 스토리지 기술하기
     text: >-
@@ -134,7 +133,8 @@ steps:
       새 `archiver` 파드는 사용하는 PVC가 없어서 `Pending` 상태입니다. 그 PVC의 이름을 찾아 `2Gi` 크기로 생성하세요.
     explanation: >-
       PVC가 바인딩되었고 파드가 실행 중입니다. 파드가 스토리지를 기다리면 파드에서 PVC로, 다시 스토리지클래스나 PV로
-      따라가세요. PVC가 바인딩되지 않는 이유는 `kubectl describe pvc`로 확인합니다.
+      따라가세요. PVC가 바인딩되지 않는 이유는 `kubectl describe pvc`로 확인합니다. 공식 문서는 kubernetes.io의
+      "Persistent Volumes"입니다.
 expectations:
   mounted: notes PVC를 사용하는 notebook 파드
   running: 실행 중인 파드(몇 초 걸립니다)

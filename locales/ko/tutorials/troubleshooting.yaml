@@ -92,7 +92,8 @@ steps:
       도구가 없습니다.
     explanation: >-
       `kubectl exec kiosk -n cinema -- wget -qO- http://posters`로 확인하세요. 이 방법은 노드와 컨트롤 플레인에도
-      적용됩니다. 문제를 재현하고, 전체를 파악하고, 단서를 읽고, 하나만 변경하고, 다시 테스트하세요.
+      적용됩니다. 문제를 재현하고, 전체를 파악하고, 단서를 읽고, 하나만 변경하고, 다시 테스트하세요. 공식 문서는
+      kubernetes.io의 "Debug Pods"입니다.
 expectations:
   image: busybox:1.36 이미지를 사용하는 tickets 디플로이먼트
   started: 새 파드(몇 초 걸립니다)

@@ -128,7 +128,8 @@ steps:
       노드가 다시 파드를 받을 수 있어야 합니다.
     explanation: >-
       두 노드 모두 새 버전입니다. 이 클러스터에는 워커 노드가 하나뿐이어서 드레인하는 동안 `shop` 파드가 `Pending`
-      상태였습니다. 노드가 더 많으면 하나씩 업그레이드하여 애플리케이션을 계속 제공할 수 있습니다.
+      상태였습니다. 노드가 더 많으면 하나씩 업그레이드하여 애플리케이션을 계속 제공할 수 있습니다. 공식 문서는
+      kubernetes.io의 "Upgrading kubeadm clusters"입니다.
 expectations:
   repository: kubernetes.list에 다음 마이너 버전의 저장소 지정
   kubeadm: 최신 버전의 kubeadm 설치

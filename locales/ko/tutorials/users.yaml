@@ -142,7 +142,8 @@ steps:
       거부하세요.
     explanation: >-
       `omar-desktop`은 컨트롤러 매니저의 사용자 이름을 요청했으므로, 승인했다면 그 권한을 얻었을 것입니다. 인증서는
-      사용자의 신원을 증명하고, RBAC는 허용되는 작업을 결정하며, 컨텍스트는 kubectl이 보낼 자격 증명을 선택합니다.
+      사용자의 신원을 증명하고, RBAC는 허용되는 작업을 결정하며, 컨텍스트는 kubectl이 보낼 자격 증명을 선택합니다. 공식
+      문서는 kubernetes.io의 "Issue a Certificate for a Kubernetes API Client Using A CertificateSigningRequest"입니다.
 expectations:
   extracted: admin.crt 파일에 저장된 PEM 인증서
   requested: mina.csr 파일에 저장된 인증서 서명 요청
