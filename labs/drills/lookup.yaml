@@ -1043,6 +1043,7 @@ drills:
         name: coredns
         conditions:
           - {that: 'object.data.Corefile.contains("__SPACE__.internal") && object.data.Corefile.contains("10.96.8.53")', expect: __SPACE__.internal and 10.96.8.53 in the Corefile, found: 'object.data.Corefile.findAll("\\S+:53|forward \\S+ \\S+")'}
+          - {that: 'object.data.Corefile.contains("/etc/resolv.conf")', expect: other queries still forwarded to /etc/resolv.conf, found: 'object.data.Corefile.findAll("forward \\S+ \\S+")'}
       - kind: dns
         within: 15
         lookups:

@@ -66,7 +66,7 @@ drills:
     title: patch svc
     par_seconds: 25
     goal: In namespace `__SPACE__`, change the type of the Service `__APP__-svc` to `__TYPE__` without recreating it.
-    tip: The type of a Service can change in place. It keeps its cluster IP and gets a node port.
+    tip: A ClusterIP Service can become a NodePort Service in place. It keeps its cluster IP and gets a node port.
     values:
       type: [LoadBalancer, NodePort]
     prepare:

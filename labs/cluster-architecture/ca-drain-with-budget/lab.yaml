@@ -92,6 +92,6 @@ checks:
     where: object.metadata.name != "__NODE__" && object.spec.?unschedulable.orValue(false)
     expect: no other unschedulable node
 explanation: |
-  `kubectl drain` evicts Pods, and the API server rejects an eviction while a PodDisruptionBudget allows no disruptions.
-  kubectl then retries every five seconds, without end. Deleting the Pod or the budget bypasses this protection, whereas
-  adding a replica satisfies it.
+  `kubectl drain` evicts Pods, and the API server does not evict a ready Pod while its PodDisruptionBudget allows no
+  disruptions. kubectl then retries every five seconds, without end. Deleting the Pod or the budget bypasses this
+  protection, whereas adding a replica satisfies it.

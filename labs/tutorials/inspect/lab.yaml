@@ -174,7 +174,7 @@ steps:
   - id: sorted
     title: Sort the list
     text: >-
-      `--sort-by=PATH` sorts a list by any field. List the Pods in `bookshop`, sorted by the value of their label
+      `--sort-by=PATH` sorts a list by a field. List the Pods in `bookshop`, sorted by the value of their label
       `tier`, which is in `metadata` under `labels`. Show the labels too.
     hints:
       - Use `--sort-by=.metadata.labels.tier` and `--show-labels`.

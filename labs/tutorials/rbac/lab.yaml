@@ -73,8 +73,8 @@ steps:
         user: mia
         allow: [{verbs: [get, list], resources: [pods], namespace: studio}]
     explanation: >-
-      The permission takes effect immediately. Kubernetes does not check that the user or the Role exists, so a typo in a
-      binding causes no error. Always test the result.
+      The permission takes effect immediately. A cluster administrator can bind a user or a Role that does not exist, so
+      a typo causes no error. Always test the result.
     diagram: |
       User <── RoleBinding ──> Role
       mia      mia-pods        get, list pods
@@ -160,7 +160,7 @@ steps:
           - {that: 'object.metadata.labels["pod-security.kubernetes.io/enforce"] == "restricted"', expect: enforced}
     explanation: >-
       The levels are `privileged` (no limits), `baseline` (no access to the host), and `restricted` (also no root user).
-      The warning says that `gallery` violates the new level. It keeps running, because admission checks only new Pods.
+      The warning says that `gallery` violates the new level. It keeps running, because admission does not evict Pods.
   - id: rejected
     title: Create a Pod that breaks the rules
     live: components

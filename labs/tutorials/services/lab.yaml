@@ -71,7 +71,7 @@ steps:
     output: ['^menu +ClusterIP ']
     explanation: >-
       The TYPE is `ClusterIP`, the default, which is reachable only from inside the cluster. The address under CLUSTER-IP
-      stays the same for as long as the Service exists. PORT(S) shows the port for clients.
+      stays the same when the Pods change. PORT(S) shows the port for clients.
   - id: endpoints
     title: Find the endpoints
     text: >-

@@ -60,7 +60,7 @@ checks:
   - id: admitted
     kind: converge
     title: New __APP__ Pods are admitted and run as user __UID__
-    why: Admission checks only new Pods, so a noncompliant Deployment keeps running until its Pods have to be replaced.
+    why: Admission does not evict Pods, so a noncompliant Deployment keeps running until its Pods have to be replaced.
     weight: 35
     resource: deployments.apps
     namespace: __NS__

@@ -160,7 +160,7 @@ describe('status and the short forms', () => {
       id: 'deployments',
       title: 'Deployments',
       summary: 'Keep several replicas running, scale them, roll out a new version, and roll back a bad one.',
-      minutes: 14,
+      minutes: 15,
       skills: ['deployments', 'rollouts', 'probes'],
       drills: [
         'dr-create-deploy',

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { commandsOf, Syllabus } from '#practice/labs/index.ts';
 import { findFollowUp } from '#practice/families/followUp.ts';
+import { tutorialPositionOf } from '#practice/progress/index.ts';
 import { readDrills, readIncidentCatalog, readLabs, readSkills, readTutorials } from '#app/content/labs.ts';
 import { loadLanguages } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';
@@ -73,6 +74,10 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
     expect(steps.at(-1)).toMatchObject({ challenge: true, also: expect.any(Object), wrong: expect.any(Object) });
   });
 
+  it('ends with a page on a site that the exam allows', () => {
+    expect(steps.at(-1)?.explanation).toMatch(/".+" on (kubernetes\.io|helm\.sh|gateway-api\.sigs\.k8s\.io)\.$/);
+  });
+
   it('takes 10 to 15 minutes, and has small diagrams', () => {
     expect(minutes).toSatisfy((count: number) => count >= 10 && count <= 15);
     expect(steps.length).toSatisfy((count: number) => count >= 8 && count <= 16);
@@ -116,6 +121,17 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
 
 it('gives each tutorial a position of its own', () => {
   expect(new Set(tutorials.map(({ order }) => order)).size).toBe(tutorials.length);
+});
+
+it.each([
+  ['deployments', 'probe'],
+  ['scheduling', 'challenge'],
+  ['gateway', 'challenge'],
+])('resumes %s at the saved step %s, although a step was inserted before it', (walk, step) => {
+  const resumed = tutorials
+    .filter(({ id }) => id === walk)
+    .map((tutorial) => tutorial.steps[tutorialPositionOf({ walk: { walk, step } }, tutorial).page - 1]?.id);
+  expect(resumed).toEqual([step]);
 });
 
 it('teaches every skill', () => {

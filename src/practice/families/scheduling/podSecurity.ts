@@ -159,7 +159,7 @@ const solveSecurity = (spec: SecuritySpec, note: string): string =>
     `${complyWith(spec)} 2>&1`,
     stepComment(
       'Verify the labels, and that the new Pods are admitted',
-      'Running Pods are never rejected, so only a new rollout tests the template.',
+      'Running Pods are not evicted, so only a new rollout tests the template.',
     ),
     withOutput(`kubectl describe namespace ${spec.namespace}`, `(${securityLabel}/\\S+)`),
     `kubectl rollout restart ${appArguments(spec)} 2>&1`,
@@ -232,7 +232,7 @@ export const securityGoal = defineGoal<SecuritySpec>({
         ),
       ],
       explanation: [
-        'Enforcement applies to new Pods only. A Deployment that violates the standard is accepted, but its ReplicaSet cannot create Pods.',
+        'Enforcement does not evict running Pods. A Deployment that violates the standard is accepted, but its ReplicaSet cannot create Pods.',
       ],
     };
   },

@@ -325,7 +325,7 @@ export const changeGoal = defineGoal<ExposureSpec>({
         inspect: inspectPorts(spec),
       }),
       run: editService(spec, features, true),
-      explanation: `The type of a Service can be changed in place, which keeps its cluster IP. ${requireType(spec, '').explanation}`,
+      explanation: `A Service keeps its cluster IP when it changes between ClusterIP, NodePort and LoadBalancer. ${requireType(spec, '').explanation}`,
     };
     return composeTask([subtask], {
       ...describeEnvironment(spec),

@@ -289,7 +289,7 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
       [requireRange(spec), requireMetric(spec), ...behaviors.map((behavior) => requireBehavior(spec, behavior))],
       (fields) => script(request, applyFields(fields)),
     );
-    const why = 'Without a request for the resource, the autoscaler cannot compute a utilization and does not scale.';
+    const why = 'Without a request for the resource, the autoscaler cannot compute a utilization or react to load.';
     const { also = [], wrong } = listSelectPolicyScripts(spec, task.run);
     const container = { ...webContainer(app), ...(!lacksRequest && { resources: { requests } }) };
     const subtask = {

@@ -145,7 +145,7 @@ describe('a mixed round', () => {
   it('has no lookup drills, even if they are missed or due', () => {
     const offers = session.drills.offers().map((offer, i) => ({ ...offer, runs: 1, missed: i % 2 === 0, isDue: true }));
     const lookups = planRound('lookup', offers, 1).ids;
-    expect(lookups).toHaveLength(21);
+    expect(lookups).toHaveLength(24);
     expect(planRound('mixed', offers, 1).ids.filter((id) => lookups.includes(id))).toEqual([]);
   });
 });
