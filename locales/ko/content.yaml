@@ -568,7 +568,7 @@ tips:
   dr-node-selector: '`nodeSelector`는 파드의 필드이므로 디플로이먼트에서는 `spec.template.spec` 아래에 있습니다.'
   dr-expose-clusterip: '`expose`는 디플로이먼트의 셀렉터를 복사합니다. `create svc`는 복사하지 않고 `app=SERVICE-NAME`을 선택합니다.'
   dr-expose-nodeport: '`expose`에는 노드 포트 플래그가 없으므로 나중에 패치하세요. 패치는 `port`로 항목을 식별합니다.'
-  dr-svc-type-change: '서비스의 유형은 다시 만들지 않고 바꿀 수 있습니다. 클러스터 IP는 유지되고 노드 포트가 할당됩니다.'
+  dr-svc-type-change: 'ClusterIP 서비스는 다시 만들지 않고 NodePort로 바꿀 수 있습니다. 클러스터 IP는 유지되고 노드 포트가 할당됩니다.'
   dr-headless: '헤드리스 서비스에는 `clusterIP: None`이 있습니다. 플래그는 `create svc`에서는 `--clusterip`, `expose`에서는 `--cluster-ip`입니다.'
   dr-externalname: 'ExternalName 서비스는 클러스터 DNS의 CNAME 레코드일 뿐입니다. 엔드포인트와 클러스터 IP가 없습니다.'
   dr-ingress: '규칙은 `HOST/PATH=SERVICE:PORT` 형식입니다. 경로 끝에 `*`를 붙이면 경로 유형이 `Exact` 대신 `Prefix`가 됩니다.'

@@ -124,7 +124,7 @@ steps:
   sorted:
     title: 목록 정렬하기
     text: >-
-      `--sort-by=경로`는 목록을 원하는 필드로 정렬합니다. `bookshop`의 파드를 `tier` 레이블의 값으로 정렬하고 레이블도
+      `--sort-by=경로`는 목록을 지정한 필드로 정렬합니다. `bookshop`의 파드를 `tier` 레이블의 값으로 정렬하고 레이블도
       함께 표시하세요. 레이블은 `metadata`의 `labels` 아래에 있습니다.
     hints: >-
       `--sort-by=.metadata.labels.tier`와 `--show-labels`를 사용하세요.

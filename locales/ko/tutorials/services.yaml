@@ -37,8 +37,8 @@ steps:
     hints: >-
       `kubectl get`에 타입과 이름 `menu`를 지정하세요.
     explanation: >-
-      TYPE은 기본값인 `ClusterIP`로, 클러스터 안에서만 접근할 수 있습니다. CLUSTER-IP의 주소는 서비스가 존재하는
-      동안 바뀌지 않습니다. PORT(S)에는 클라이언트용 포트가 표시됩니다.
+      TYPE은 기본값인 `ClusterIP`로, 클러스터 안에서만 접근할 수 있습니다. CLUSTER-IP의 주소는 파드가 바뀌어도
+      그대로입니다. PORT(S)에는 클라이언트용 포트가 표시됩니다.
   endpoints:
     title: 엔드포인트 찾기
     text: >-

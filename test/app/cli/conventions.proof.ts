@@ -170,12 +170,12 @@ describe('status and the short forms', () => {
         'dr-generate-readiness-probe',
       ],
       lab: expect.stringMatching(/^gen-workloads-1-\d+$/),
-      steps: 12,
+      steps: 13,
       state: 'new',
       step: null,
       finishedAt: null,
     });
-    expect(complete('tutorial s')).toBe('services scheduling storage :4');
+    expect(complete('tutorial s')).toBe('services scheduling storage storage-classes :4');
     expect(run('walk pod')).toBe(
       '2> cka-lab: Unknown tutorial "pod". Did you mean pods? Run `cka-lab tutorial list` to list the tutorials.\n=> 1\n',
     );
