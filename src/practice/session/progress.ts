@@ -191,9 +191,9 @@ export class ProgressTracker {
 
   /** Call when the user opens a documentation page. If it is on today's list, that item is done. */
   recordPageRead(id: string): void {
-    const { attempts, exams } = this.store.readProgress();
-    // A page is planned only after a failed task, and building the plan is slow.
-    if (attempts.length + exams.length === 0) return;
+    const { attempts, exams, goal } = this.store.readProgress();
+    // A page is planned only after a failed task or before the exam, and building the plan is slow.
+    if (attempts.length + exams.length === 0 && !goal?.examDate) return;
     if (!this.plan().items.some((item) => item.kind === 'page' && item.id === id && isPending(item))) return;
     this.store.changeProgress((draft) => {
       draft.readPages = { ...draft.readPages, [id]: this.store.now() };

@@ -14,7 +14,7 @@ import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 /** Opens the list with the first real tutorials. `first` is finished, and `pods` is at its last step. */
 async function openTutorialList(columns: number, rows: number, language = 'en') {
-  const tutorials = readTutorials().slice(0, 12);
+  const tutorials = readTutorials().slice(0, 13);
   const store = createMemorySessionStore(readLabs(), initialClusterState, () => 0, { tutorials });
   store.changeProgress((draft) => {
     draft.tutorials = { first: { finishedAt: 1 }, node: { position: { walk: 'node', step: 'kubelet' } } };

@@ -1,4 +1,4 @@
-description: You used a required anti-affinity, which leaves two Pods Pending on two nodes.
+description: You used a required anti-affinity, which allows only one Pod on each of the two nodes.
 replace:
   - from: |-
       preferredDuringSchedulingIgnoredDuringExecution:

@@ -148,7 +148,7 @@ export class DayList {
       const { value: task, done } = tests.next();
       if (done) return false;
       // A test that is longer than the user's day would otherwise never be planned.
-      if (!fitsIn(task.minutes) && this.items.some(({ kind, cause }) => kind !== 'drill' && cause.kind !== 'check-in')) {
+      if (!fitsIn(task.minutes) && this.items.some(({ kind }) => kind !== 'drill')) {
         misses += 1;
         continue;
       }
@@ -188,6 +188,7 @@ export class DayList {
     }
   }
 
+  /** Call last: the checklist must not take the place of practice. */
   addCheckIn(daysLeft: number | null): void {
     const item = planCheckIn(this.model, daysLeft);
     if (item) this.items.push(item);

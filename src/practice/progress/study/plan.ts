@@ -102,9 +102,9 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacement) list.addPlacementTest();
   else list.addLackingTests();
-  list.addCheckIn(daysLeft);
   if (isShortOfTime(calendar)) planTestsFirst(list);
   else planCorePath(model, list, mockExam !== undefined || needsPlacement);
+  list.addCheckIn(daysLeft);
 }
 
 /** The list is fixed for the day. Only a planned exam is followed by new items, which depend on its result. */
