@@ -976,8 +976,8 @@ drills:
     skills: [coredns]
     title: stub domain
     par_seconds: 180
-    goal: Find an example on kubernetes.io, and adapt it. Make CoreDNS forward only the queries for the domain `__SPACE__.internal` to the DNS server `10.96.8.53`, and restart CoreDNS.
-    tip: Search for `customizing dns`, open "Customizing DNS Service", and go to "Configuration of Stub-domain and upstream nameserver using CoreDNS".
+    goal: Find an example on kubernetes.io, and adapt it. Make CoreDNS forward only the queries for the domain `__SPACE__.internal` to the DNS server `10.96.8.53`.
+    tip: Search for `customizing dns`, open "Customizing DNS Service", and go to "Configuration of Stub-domain and upstream nameserver using CoreDNS". CoreDNS reloads the change within two minutes.
     files:
       server.yaml: |
         apiVersion: v1
@@ -1045,7 +1045,7 @@ drills:
           - {that: 'object.data.Corefile.contains("__SPACE__.internal") && object.data.Corefile.contains("10.96.8.53")', expect: __SPACE__.internal and 10.96.8.53 in the Corefile, found: 'object.data.Corefile.findAll("\\S+:53|forward \\S+ \\S+")'}
           - {that: 'object.data.Corefile.contains("/etc/resolv.conf")', expect: other queries still forwarded to /etc/resolv.conf, found: 'object.data.Corefile.findAll("forward \\S+ \\S+")'}
       - kind: dns
-        within: 15
+        within: 150
         lookups:
           - {from: {namespace: default, labels: {role: client}}, name: www.__SPACE__.internal, addresses: '["172.30.40.11"]'}
           - {from: {namespace: default, labels: {role: client}}, name: kubernetes.default}
@@ -1054,7 +1054,6 @@ drills:
       - kubectl get cm coredns -n kube-system -o yaml > coredns.yaml
       - vim coredns.yaml
       - kubectl replace -f coredns.yaml
-      - kubectl rollout restart deploy coredns -n kube-system
     edited:
       coredns.yaml: |
         apiVersion: v1
@@ -1090,6 +1089,8 @@ drills:
         metadata:
           name: coredns
           namespace: kube-system
+    also:
+      - - KUBE_EDITOR="sed -i 's/^kind/    __SPACE__.internal {\n        cache 30\n        forward . 10.96.8.53\n    }\n&/'" kubectl edit cm coredns -n kube-system
     wrong:
-      - [vim coredns.yaml, sed -i s/__SPACE__.internal/internal/ coredns.yaml, kubectl replace -f coredns.yaml, kubectl rollout restart deploy coredns -n kube-system]
-      - [vim coredns.yaml, 'sed -i s,/etc/resolv.conf,10.96.8.53, coredns.yaml', kubectl replace -f coredns.yaml, kubectl rollout restart deploy coredns -n kube-system]
+      - [vim coredns.yaml, sed -i s/__SPACE__.internal/internal/ coredns.yaml, kubectl replace -f coredns.yaml]
+      - [vim coredns.yaml, 'sed -i s,/etc/resolv.conf,10.96.8.53, coredns.yaml', kubectl replace -f coredns.yaml]

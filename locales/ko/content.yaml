@@ -493,7 +493,7 @@ tips:
   dr-lookup-ephemeral: '`local ephemeral storage` 검색 후 "Local ephemeral storage" 문서의 "Setting requests and limits for local ephemeral storage" 절을 보세요.'
   dr-lookup-https: '`tls` 검색 후 "TLS Configuration" 문서의 "Listeners with different certificates" 절을 보세요. 리스너는 하나만 남기세요.'
   dr-lookup-grant: '`referencegrant` 검색 후 "ReferenceGrant" 문서의 "Example" 절을 보세요. 서비스의 네임스페이스에 생성하고 `to` 아래에 `name`을 추가하세요.'
-  dr-lookup-stub-domain: '`customizing dns` 검색 후 "Customizing DNS Service" 문서의 "Configuration of Stub-domain and upstream nameserver using CoreDNS" 절을 보세요.'
+  dr-lookup-stub-domain: '`customizing dns` 검색 후 "Customizing DNS Service" 문서의 "Configuration of Stub-domain and upstream nameserver using CoreDNS" 절을 보세요. CoreDNS는 2분 안에 변경을 다시 읽습니다.'
   dr-lookup-pv: '`hostPath PersistentVolume` 검색 후 "Configure a Pod to Use a PersistentVolume for Storage" 문서의 "Create a PersistentVolume" 절을 보세요.'
   dr-lookup-pvc: '`persistent volumes` 검색 후 "Persistent Volumes" 문서의 "PersistentVolumeClaims" 절을 보세요. 셀렉터는 일치하는 PV가 없으므로 삭제하세요.'
   dr-lookup-mount: '`persistent volumes` 검색 후 "Persistent Volumes" 문서의 "Claims As Volumes" 절을 보세요.'
