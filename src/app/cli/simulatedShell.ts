@@ -9,6 +9,7 @@ import type { FollowingShell } from '../shell/followingShell.ts';
 import { isInteractiveSsh, ssh, sshLogin } from '../shell/ssh.ts';
 import { monotonicNow } from '../system/sleep.ts';
 import { createInProcessCli } from './inProcess.ts';
+import { describeClosedShell } from '../system/callingShell.ts';
 
 /** As in the app, the rest of a larger change runs between commands. */
 const reconcilesPerWrite = 100;
@@ -51,6 +52,8 @@ export async function runSimulatedShell(args: readonly string[], greeting = ''):
   const shell = await sshLogin(args, plainOutlet, lease, createInProcessCli(lease));
   if (typeof shell === 'number') return shell;
   plainOutlet.write(greeting);
+  // The shell's commands change the variables that this depends on.
+  const closingMessage = greeting && describeClosedShell();
   const setPaused = runInBackground(lease);
   const stopPreparing = prepareAhead(createDiskSessionStore(undefined, lease), shell);
   try {
@@ -59,5 +62,6 @@ export async function runSimulatedShell(args: readonly string[], greeting = ''):
     stopPreparing();
     setPaused(true);
   }
+  plainOutlet.write(closingMessage);
   return shell.status;
 }

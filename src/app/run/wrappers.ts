@@ -33,8 +33,6 @@ const programs: Readonly<Record<string, readonly string[]>> = {
 /** A request of these programs for an address of the lab runs on the simulated base host. */
 const networkPrograms = ['curl', 'wget', 'nc'];
 
-export const wrapperNames = Object.keys(programs);
-
 /**
  * The variables that the .cmd files need. cmd.exe reads a file in the console's code page, so it cannot contain a path,
  * which may have the user's name.
@@ -76,5 +74,9 @@ export function writeWrapperScripts(directory: string, platform = process.platfo
   }
   if (platform !== 'win32')
     for (const name of networkPrograms)
-      writeShellScript(directory, name, ...buildWrapperLines(['cka-lab.js', 'relay', name]));
+      writeShellScript(directory, name,
+        `program=$(${buildWrapperLines(['cka-lab.js', 'relay', '--locate', name]).join('; ')} < /dev/null) || exit`,
+        // The real program replaces the wrapper, so that it receives the wrapper's signals.
+        '[ -z "$program" ] || exec "$program" "$@"',
+        ...buildWrapperLines(['cka-lab.js', 'relay', name]));
 }

@@ -1,7 +1,5 @@
 // curl, wget and nc in the user's own shell. A request for an address of the lab must not reach the real network, so it
 // runs on the simulated base host. Any other one runs the user's program.
-import { spawnSync } from 'node:child_process';
-import { constants } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { allMachines, type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
 import { resolveProfile } from '#cluster/profiles/names.ts';
@@ -10,7 +8,6 @@ import { parseHostsFile, readFile } from '#linux/host/index.ts';
 import type { LabLease } from '../cluster/index.ts';
 import { withLease } from '../cluster/lease.ts';
 import { findOnPath } from '../editor/userEditor.ts';
-import { writeError } from '../system/stdio.ts';
 
 /** Its value is the name of an output file, which can be that of a host. */
 const outputOption = /^(?:-[a-zA-Z]*o|--output(?:-document)?)$/;
@@ -54,8 +51,8 @@ export function isRequestForLab(args: readonly string[], lease: LabLease): boole
   );
 }
 
-/** Runs the program that the wrapper in the lab home hides, and returns its exit status. */
-export function runRealProgram(name: string, args: readonly string[]): number {
+/** Returns the path of the program that a wrapper in the lab home hides. */
+export function findRealProgram(name: string): string | undefined {
   // A shell that was started from a shell of another lab home has that one's wrappers too.
   const isWrapperDirectory = (directory: string): boolean =>
     resolve(directory) === join(dirname(dirname(resolve(directory))), 'shell', 'bin');
@@ -63,13 +60,5 @@ export function runRealProgram(name: string, args: readonly string[]): number {
     .split(delimiter)
     .filter((directory) => !isWrapperDirectory(directory))
     .join(delimiter);
-  const program = findOnPath(name, { ...process.env, PATH });
-  if (program === undefined) {
-    writeError(`${name}: command not found\n`);
-    return 127;
-  }
-  // Ctrl-C is meant for the program.
-  process.on('SIGINT', () => {});
-  const { status, signal } = spawnSync(program, args, { stdio: 'inherit', argv0: name });
-  return status ?? 128 + (signal ? constants.signals[signal] : 0);
+  return findOnPath(name, { PATH });
 }

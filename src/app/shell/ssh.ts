@@ -1,8 +1,8 @@
 // ssh and scp from the user's computer to the lab's hosts.
-import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { quoteWord, singleQuoted } from '#lib/formats/stringFormat.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
 import { newTerminal, type TerminalState } from '#practice/session/index.ts';
-import { parseSshArguments } from '#node/commands/index.ts';
+import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
 import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';
 import type { RecordedLine } from './lineRecorder.ts';
 import { openSession } from '../session/diskSessionStore.ts';
@@ -16,6 +16,7 @@ import { FollowingShell } from './followingShell.ts';
 import { localFiles } from './localFiles.ts';
 import { createScriptReader, stdinChunks } from './pipedInput.ts';
 import { InteractiveShell } from './terminal.ts';
+import { HostFiles, type ShellFileSystem } from '#linux/shell/index.ts';
 
 /**
  * Builds the ssh command line that runs on the base host; the default destination is base itself. It runs as root,
@@ -126,6 +127,23 @@ export function scp(args: readonly string[]): Promise<number> {
   const usual = open(args.some((arg) => /^root@[^/:]+:/.test(arg)) ? 'root' : 'candidate');
   const shell = usual.login ? open(usual.login.user) : usual;
   return run(shell, ['scp', ...args].map(singleQuoted).join(' '), recorded);
+}
+
+/** The files from which the base host resolves names and finds its programs. */
+const systemPath = /^\/(?:etc\/(?:hosts|resolv\.conf)$|(?:usr\/(?:local\/)?)?s?bin\/)/;
+
+/** Runs curl, wget or nc with the network of the base host, and the files of the user's computer. */
+export async function runNetworkProgram(name: string, args: readonly string[]): Promise<number> {
+  const lease = openUserLab();
+  const systemFiles = () => new HostFiles(lease.cluster.state.base, getUserAccount('candidate'), () => lease.cluster.now);
+  const filesOf = (path: string): ShellFileSystem => (systemPath.test(path) ? systemFiles() : localFiles);
+  const shell = new InteractiveShell(lease, createBaseState('candidate', process.cwd()), () => {}, process.env, {
+    ...localFiles,
+    stat: (path, follows) => filesOf(path).stat(path, follows),
+    read: (path) => filesOf(path).read(path),
+  });
+  const line = [name, ...args].map(quoteWord).join(' ');
+  return run(shell, line, { line, isLocal: true, simulatedLine: line });
 }
 
 /** Opens an interactive remote shell. Resolves to ssh's exit status if the login fails. */

@@ -11,22 +11,29 @@ import {
   bashScriptLines,
   fishLines,
   fishScriptLines,
-  isClusterVariable,
   powershellLines,
   shLines,
   type LabShellConfig,
+  zshenvLines,
   zshLines,
   zshScriptLines,
 } from './userShellRc.ts';
 import type { FollowConfig } from './followHooks.ts';
-import { buildWrapperVariables, writeWrapperScripts, wrapperNames } from '../run/wrappers.ts';
+import { buildWrapperVariables, writeShellScript, writeWrapperScripts } from '../run/wrappers.ts';
 import { findWorkspace, formatWorkspace, workspacePath } from '../session/workspace.ts';
 import { overwriteFile } from '../store/atomicWrite.ts';
-import { shellKindVariable } from '../system/callingShell.ts';
+import { describeClosedShell, shellKindVariable } from '../system/callingShell.ts';
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { removeFile } from '../system/remove.ts';
+import { writeError } from '../system/stdio.ts';
+import { isClusterVariable } from './guardHooks.ts';
+import { findRealProgram } from './networkRelay.ts';
+
+const openingMessage = 'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.\n';
 
 interface ShellLaunch {
   words: string[];
-  env?: Record<string, string | undefined>;
+  env?: Record<string, string>;
 }
 
 type ShellLaunchers = Readonly<Record<string, (directory: string, config: LabShellConfig) => ShellLaunch>>;
@@ -38,17 +45,30 @@ function writeRcFile(directory: string, name: string, lines: readonly string[]):
   return path;
 }
 
+/** Sets a variable that selects a startup file, and saves the user's value, unless an outer lab shell has done so. */
+const redirectStartup = (name: string, value: string): Record<string, string> => ({
+  [name]: value,
+  [`CKA_LAB_${name}`]: process.env[`CKA_LAB_${name}`] ?? process.env[name] ?? '',
+});
+
+/** A shell expands the values of ENV and BASH_ENV, but not the result of that expansion. */
+const redirectExpandedStartup = (name: string, path: string): Record<string, string> => ({
+  ...redirectStartup(name, /[$`\\]/.test(path) ? `\${CKA_LAB_${name}_FILE}` : path),
+  [`CKA_LAB_${name}_FILE`]: path,
+});
+
 const posixShellLaunch = (directory: string, config: LabShellConfig): ShellLaunch => ({
   words: ['-i'],
-  env: { ENV: writeRcFile(directory, 'shrc', shLines(config)), CKA_LAB_ENV: process.env.ENV },
+  env: redirectExpandedStartup('ENV', writeRcFile(directory, 'shrc', shLines(config))),
 });
 
 /** How to configure each supported shell. Other shells get only PATH and a prompt through the environment. */
 const launchers: ShellLaunchers = {
   bash: (directory, config) => ({ words: ['--rcfile', writeRcFile(directory, 'bashrc', bashLines(config)), '-i'] }),
   zsh: (directory, config) => {
+    writeRcFile(directory, '.zshenv', zshenvLines(config));
     writeRcFile(directory, '.zshrc', zshLines(config));
-    return { words: ['-i'], env: { ZDOTDIR: directory, CKA_LAB_ZDOTDIR: process.env.ZDOTDIR } };
+    return { words: ['-i'], env: redirectStartup('ZDOTDIR', directory) };
   },
   fish: (_folder, config) => ({ words: ['-i', '-C', fishLines(config).join('\n')] }),
   sh: posixShellLaunch,
@@ -61,17 +81,15 @@ const launchers: ShellLaunchers = {
 const scriptLaunchers: ShellLaunchers = {
   bash: (directory, config) => ({
     words: [],
-    env: {
-      BASH_ENV: writeRcFile(join(directory, 'script'), 'bashrc', bashScriptLines(config)),
-      CKA_LAB_ENV: process.env.BASH_ENV,
-    },
+    env: redirectExpandedStartup('BASH_ENV', writeRcFile(join(directory, 'script'), 'bashrc', bashScriptLines(config))),
   }),
   zsh: (directory, config) => {
     writeRcFile(join(directory, 'script'), '.zshenv', zshScriptLines(config));
-    return { words: [], env: { ZDOTDIR: join(directory, 'script'), CKA_LAB_ZDOTDIR: process.env.ZDOTDIR } };
+    return { words: [], env: redirectStartup('ZDOTDIR', join(directory, 'script')) };
   },
   fish: (_directory, config) => ({ words: ['-C', fishScriptLines(config).join('\n')] }),
-  powershell: () => ({ words: ['-NoLogo', '-Command', '-'] }),
+  // No code can run between the profile and the script.
+  powershell: () => ({ words: ['-NoLogo', '-NoProfile', '-Command', '-'] }),
 };
 
 function prepareShellLaunch(shell: string, directory: string, config: LabShellConfig): ShellLaunch {
@@ -85,6 +103,31 @@ function prepareShellLaunch(shell: string, directory: string, config: LabShellCo
       env: { PS1: '(cka-lab) \\$ ', PROMPT: '(cka-lab) $P$G' },
     }
   );
+}
+
+/**
+ * A shell that is started in the lab's, as by `exec bash`, reads the user's startup files again, so a wrapper gives it the
+ * lab's too. Returns the value for SHELL.
+ */
+function wrapNestedShells(shell: string, directory: string, config: LabShellConfig): string {
+  const wrapped = ['bash', 'zsh', 'fish'].filter((name) => {
+    const program = findRealProgram(name);
+    if (program === undefined) {
+      removeFile(join(config.programs, name));
+      return false;
+    }
+    const { words, env = {} } = prepareShellLaunch(name, directory, config);
+    const exports = Object.entries(env).map(([variable, value]) => `export ${variable}=${singleQuoted(value)}`);
+    writeShellScript(
+      config.programs,
+      name,
+      `case $* in '' | -[il] | -il | -li | --login) [ -t 0 ] ;; *) false ;; esac || exec ${singleQuoted(program)} "$@"`,
+      ...exports,
+      `exec ${[program, ...words].map(singleQuoted).join(' ')}`,
+    );
+    return true;
+  });
+  return wrapped.includes(basename(shell)) ? join(config.programs, basename(shell)) : shell;
 }
 
 /** From now on, every switch of tasks updates the file. */
@@ -108,18 +151,15 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   const cwd = follow.place && store.directoryOf(follow.place);
   const kubeconfig = join(resolve(home), 'kubeconfig');
   const program = process.env.SHELL || (process.platform === 'win32' ? (process.env.ComSpec ?? 'cmd.exe') : '/bin/sh');
-  const { words, env } = prepareShellLaunch(program, directory, {
-    programs,
-    names: wrapperNames,
-    kubeconfig,
-    ...follow,
-  });
+  const config = { programs, kubeconfig, ...follow };
+  const { words, env } = prepareShellLaunch(program, directory, config);
   const outer = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isClusterVariable(name)));
   const options: SpawnOptions = {
     stdio: 'inherit',
     env: {
       ...outer,
       ...env,
+      ...(isatty(0) && process.platform !== 'win32' && { SHELL: wrapNestedShells(program, directory, config) }),
       ...buildWrapperVariables(),
       PATH: `${programs}${delimiter}${process.env.PATH ?? ''}`,
       KUBECONFIG: kubeconfig,
@@ -134,14 +174,17 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   const visits = setInterval(visit, keepAliveInterval);
   // Ignore Ctrl-C here; it is meant for the programs in the shell.
   process.on('SIGINT', () => {});
+  if (isatty(0)) writeError(openingMessage);
   try {
-    return await new Promise<number>((left, failed) => {
+    const exitStatus = await new Promise<number>((left, failed) => {
       const shell = spawn(program, words, options);
       shell.once('error', ({ code }: NodeJS.ErrnoException) =>
         failed(new Error(`could not start the shell ${program} (${code})`)),
       );
       shell.once('exit', (status, signal) => left(status ?? 128 + (signal ? constants.signals[signal] : 0)));
     });
+    if (isatty(0)) writeError(describeClosedShell());
+    return exitStatus;
   } finally {
     clearInterval(visits);
   }

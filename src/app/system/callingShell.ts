@@ -12,4 +12,10 @@ export function detectLabShell({ env } = process): LabShellKind | undefined {
   return kind === 'simulated' || kind === 'following' ? kind : 'fixed';
 }
 
+/** The last line of an interactive `cka-lab shell`. */
+export const describeClosedShell = (): string =>
+  detectLabShell()
+    ? 'cka-lab: you are back in the previous lab shell.\n'
+    : 'cka-lab: you have left the lab shell. kubectl, helm, and ssh are your own again.\n';
+
 export const simulatedShellVariables = { CKA_LAB_SHELL: 'cka-lab', [shellKindVariable]: 'simulated' };

@@ -1,25 +1,30 @@
 // cka-lab relay PROGRAM ARGS: a hidden command behind curl, wget and nc in the user's own shell.
-import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { openUserLab } from '../../run/kubectl.ts';
-import { isRequestForLab, runRealProgram } from '../../shell/networkRelay.ts';
-import { isStderrTerminal, writeError } from '../../system/stdio.ts';
-import { runSimulatedShell } from '../simulatedShell.ts';
+import { findRealProgram, isRequestForLab } from '../../shell/networkRelay.ts';
+import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
+import { runNetworkProgram } from '../../shell/ssh.ts';
 import type { AddCommand } from './types.ts';
+
+function printRealProgram(name: string): void {
+  const program = findRealProgram(name);
+  if (program) writeOut(program);
+  else {
+    writeError(`${name}: command not found\n`);
+    process.exitCode = 127;
+  }
+}
 
 export const relay: AddCommand = (program) =>
   program
     .command('relay', { hidden: true })
+    .option('--locate', "print the path of the user's program, or nothing if the request is for the lab")
     .argument('<program>')
     .argument('[args...]')
     .allowUnknownOption()
     .passThroughOptions()
     .helpOption(false)
-    .action(async (name: string, args: string[]) => {
-      if (!isRequestForLab(args, openUserLab())) {
-        process.exitCode = runRealProgram(name, args);
-        return;
-      }
-      if (isStderrTerminal())
-        writeError(`cka-lab: this address is simulated, so ${name} runs as \`cka-lab ssh base ${name} ...\`.\n`);
-      process.exitCode = await runSimulatedShell(['base', ...[name, ...args].map(quoteWord)]);
+    .action(async (name: string, args: string[], { locate }: { locate?: boolean }) => {
+      if (locate) return isRequestForLab(args, openUserLab()) ? undefined : printRealProgram(name);
+      if (isStderrTerminal()) writeError(`cka-lab: this address is simulated, so the lab's ${name} sends the request from base.\n`);
+      process.exitCode = await runNetworkProgram(name, args);
     });
