@@ -1,6 +1,7 @@
 // Reads a file that the user names, which can be of any size, or endless like a device.
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { formatMebibytes, maxStoredFileBytes } from '#lib/limits.ts';
+import { readAllStdin } from './stdio.ts';
 
 export const fileLimitMessage = `exceeds the cka-lab limit of ${formatMebibytes(maxStoredFileBytes)} per file`;
 
@@ -34,4 +35,11 @@ export function readUserFile(path: string, name = path): Buffer {
   const bytes = readPastLimit(path, maxStoredFileBytes);
   if (bytes.length > maxStoredFileBytes) throw new FileTooLargeError(name);
   return bytes;
+}
+
+/** Reads standard input in place of a file. */
+export function readUserInput(): string {
+  const text = readAllStdin(false, maxStoredFileBytes);
+  if (Buffer.byteLength(text) > maxStoredFileBytes) throw new FileTooLargeError('the input');
+  return text;
 }

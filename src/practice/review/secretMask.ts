@@ -1,6 +1,7 @@
 // Removes the values of Secrets from the objects and the text of a bug report.
 import type { CommandEffects } from '#lib/effects.ts';
 import { isObject, type Json } from '#lib/json.ts';
+import { tryOr } from '#lib/errors.ts';
 
 const omitted = '<omitted>';
 
@@ -11,6 +12,16 @@ const distinctLength = 8;
 const isPublicField = ({ type = '' }: Json, key: string): boolean =>
   /kubernetes\.io\/(?:service-account-)?token$/.test(type) && /^(?:usage-bootstrap-|namespace$)/.test(key);
 
+/** The credentials inside a Docker configuration, whose `auth` is `USER:PASSWORD` in base64. */
+function listRegistryCredentials(text: string): string[] {
+  const config: Json = tryOr(() => JSON.parse(text), undefined);
+  return Object.values<Json>(config?.auths ?? (isObject(config) ? config : {})).flatMap((entry) => {
+    const { password, auth, identitytoken, registrytoken } = entry ?? {};
+    const decoded = typeof auth === 'string' && Buffer.from(auth, 'base64').toString().replace(/^[^:]*:/, '');
+    return [password, auth, decoded, identitytoken, registrytoken].filter((value) => typeof value === 'string');
+  });
+}
+
 function listValues(secret: Json): string[] {
   return Object.entries<string>(secret.data ?? {}).flatMap(([key, encoded]) => {
     const lines = Buffer.from(encoded ?? '', 'base64')
@@ -19,7 +30,8 @@ function listValues(secret: Json): string[] {
       .split('\n')
       .map((line) => line.trim());
     const isOwnLine = (line: string): boolean => lines.length === 1 || line.length >= distinctLength;
-    return isPublicField(secret, key) ? [] : [encoded ?? '', lines.join('\n'), ...lines.filter(isOwnLine)];
+    const text = lines.join('\n');
+    return isPublicField(secret, key) ? [] : [encoded ?? '', text, ...lines.filter(isOwnLine), ...listRegistryCredentials(text)];
   });
 }
 

@@ -7,8 +7,8 @@ import { completeStagedResult } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
 import { canAsk, confirm } from '../../system/confirm.ts';
-import { readAllStdin, writeOut } from '../../system/stdio.ts';
-import { readUserFile } from '../../system/userFile.ts';
+import { writeOut } from '../../system/stdio.ts';
+import { readUserFile, readUserInput } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectTextStyle } from '../text/outputStyle.ts';
 import { formatProgress, slipFields } from '../text/progressText.ts';
@@ -77,7 +77,7 @@ export const progress: AddCommand = (program) => {
     .description('merge an exported file into your existing progress')
     .argument('<file>', 'the file, or - for standard input')
     .action((file: string) => {
-      const read = (): string => (file === '-' ? readAllStdin() : decodeText(readUserFile(file, 'the file')));
+      const read = (): string => (file === '-' ? readUserInput() : decodeText(readUserFile(file, 'the file')));
       const text = withFileErrors('read', file, read);
       const { attempts, drills, exams } = openSession().progress.imported(text, file);
       writeOut(
