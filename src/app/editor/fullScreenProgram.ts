@@ -39,6 +39,8 @@ const isUnsafeForBatchFile = (word: string): boolean => /["%!\r\n]/.test(word);
 export class FullScreenProgram {
   private child: ChildProcess | undefined;
   private outcome: FullScreenOutcome | undefined;
+  /** The program was stopped before it could leave the alternate screen, and does so when it continues. */
+  private leavesScreenLater = false;
   /** Called when the program exits or fails to start. */
   private onExit = (): void => {};
 
@@ -54,13 +56,17 @@ export class FullScreenProgram {
   /** Starts or resumes the program. */
   async run(): Promise<FullScreenOutcome> {
     const { child } = this;
+    // This saves the cursor position that the program then restores.
+    if (this.leavesScreenLater && process.stdout.isTTY) process.stdout.write('\x1b[?1049h');
     if (child) child.kill('SIGCONT');
     else this.start();
     const interrupt = (): void => this.signal('SIGINT');
     const resized = (): void => this.signal('SIGWINCH');
     process.on('SIGINT', interrupt);
     process.on('SIGWINCH', resized);
-    if (child) resized();
+    // Vim reads the size itself, and the signal would make it draw while it is on the normal screen.
+    if (child && !this.leavesScreenLater) resized();
+    this.leavesScreenLater = false;
     this.isInForeground = true;
     try {
       return await this.ended();
@@ -125,6 +131,7 @@ export class FullScreenProgram {
     const pid = this.child?.pid;
     if (existsSync(stopNote)) {
       this.child?.kill('SIGSTOP');
+      this.leavesScreenLater = true;
       removeFile(stopNote);
       return true;
     }

@@ -49,6 +49,16 @@ function! s:ReportWrite()
   call writefile([], s:folder . '/written')
 endfunction
 
+" cka-lab stops this process and then removes the marker.
+function! s:AwaitStop()
+  call writefile([], s:folder . '/stopped')
+  for l:attempt in range(500)
+    if filereadable(s:folder . '/stopped')
+      sleep 10m
+    endif
+  endfor
+endfunction
+
 function! s:Version(path)
   return [getftime(s:root . a:path), getfsize(s:root . a:path)]
 endfunction
@@ -182,7 +192,7 @@ if has('win32unix')
   " Nothing could resume the vim of Git for Windows. The native Vim also opens a shell instead.
   execute "noremap \\<C-Z> :\\<C-U>shell\\<CR>"
 elseif !has('win32') && exists('##VimSuspend')
-  autocmd VimSuspend * call writefile([], s:folder . '/stopped') | sleep 500m
+  autocmd VimSuspend * call s:AwaitStop()
 endif
 ${referenceScript}`;
 
