@@ -15,6 +15,12 @@ export function explainMissingProgram(name: string, location: 'host' | 'containe
   return found && formatLimitNotice(name, found[1]);
 }
 
+const labCommands = 'check drill exam hint labs next progress review skip solution start status stop submit task';
+
+/** For a command of cka-lab that was typed without the program's name. */
+export const suggestLabCommand = (name: string): string | undefined =>
+  labCommands.split(' ').includes(name) ? `cka-lab: Did you mean "cka-lab ${name}"?\n` : undefined;
+
 export const explainMissingKubectlPlugin = (name: string): string | undefined =>
   kubectlPlugins.includes(name)
     ? formatLimitNotice(`the kubectl plugin ${name}`, 'Run "kubectl --help" to list the built-in commands.')

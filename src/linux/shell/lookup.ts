@@ -1,5 +1,5 @@
 // Resolves a command name that is not a builtin or function to a program on the PATH or an executable file.
-import { explainMissingProgram } from '#lib/unsimulated/index.ts';
+import { suggestLabCommand, explainMissingProgram } from '#lib/unsimulated/index.ts';
 import { type CommandCall, deriveCall, type ShellCommand, type ShellMachine } from './machine.ts';
 import { parseExecutableName } from '../host/index.ts';
 import type { Shell } from './types.ts';
@@ -129,7 +129,8 @@ function commandNotFound({ machine }: Shell, name: string): CommandLookupFailure
   // An installed program is not found only if the PATH is wrong. Only containers have their own error formatter.
   const notice = machine.program(name)
     ? undefined
-    : explainMissingProgram(name, machine.errorFormatter ? 'container' : 'host');
+    : (explainMissingProgram(name, machine.errorFormatter ? 'container' : 'host') ??
+      (machine.program('cka-lab') && suggestLabCommand(name)));
   return { problem: `${name}: command not found`, status: 127, notice };
 }
 

@@ -4,6 +4,7 @@ import { quote } from '../quote.ts';
 import { isShellOptionOn, setOptionNames, optionOfLetter, shoptNames, setShellOption } from '../options.ts';
 import { formatVariableValue } from './declarations.ts';
 import { reportBuiltinError, parseShortOptions, reportBuiltinUsageError, syncCommand } from './helpers.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 
 const row = (name: string, on: boolean): string => `${name.padEnd(15)}\t${on ? 'on' : 'off'}\n`;
 const command = (name: string, on: boolean): string => `set ${on ? '-' : '+'}o ${name}\n`;
@@ -44,6 +45,8 @@ export const set = syncCommand((call) => {
           ? reportBuiltinError(call, `${name}: invalid option name`, 2)
           : reportBuiltinUsageError(call, `${arg[0]}${letter}: invalid option`);
       setShellOption(shell, name, on);
+      if (on && name === 'vi' && shell.interactive)
+        call.err.push(formatLimitNotice('vi mode', 'The prompt keeps the Emacs keys.'));
     }
   }
   return 0;
