@@ -110,6 +110,10 @@ export const sharedChunks = {
   migrations: ['src/app/store/migrations.ts'],
   /** Switching clusters, which kubectl does only to repair the lab home of an earlier release. */
   switching: ['src/app/cluster/switch.ts'],
+  /** The check for another task's cluster, which kubectl needs only during an exam. */
+  exam: ['src/app/run/selectedTask.ts'],
+  /** Only a command that is about to prompt needs this. */
+  prompts: ['src/app/system/typedCommand.ts'],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */
   configs: ['src/kubernetes/componentconfig/encryption.ts', 'src/kubernetes/componentconfig/pem.ts'],
   /** The commands of hosts, which kubectl needs only if a container runs one. `appChunks` has a longer list. */

@@ -496,6 +496,7 @@ report:
   time: time {time} of {duration}
   change: '{change} compared with your previous exam'
   started: started {at}, seed {seed}
+  lateWork: The changes that you made after the time was up did not count.
   allSeen: You had seen every task before, so this exam does not affect your estimate.
   someSeen: You had seen {seen} of the {total} tasks before. You earned {score}% of the other tasks' points.
   pointsOf: '{earned} of {weight}'
@@ -1665,6 +1666,7 @@ exam:
       other: 'Finish the exam? {count} tasks are not marked as answered.'
   stop:
     command: '"{command}" in terminal {tab}'
+    elsewhere: '"{command}" in another window'
     connect: Only one task's cluster can run at a time. Connect to the cluster of task {n}?
     pause: Pause the exam?
     effect: This stops {commands}.

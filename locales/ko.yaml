@@ -457,6 +457,7 @@ report:
   time: '{duration} 중 {time} 사용'
   change: 이전 시험 대비 {change}점
   started: '{at} 시작, 시드 {seed}'
+  lateWork: 시간이 끝난 뒤에 변경한 내용은 채점에 반영되지 않았습니다.
   allSeen: 모든 문제를 이미 본 적이 있어 이 시험은 예상 점수에 반영되지 않습니다.
   someSeen: 문제 {total}개 중 {seen}개는 전에 본 문제입니다. 나머지 문제에서는 배점의 {score}%를 받았습니다.
   pointsOf: '{earned}/{weight}'
@@ -1583,6 +1584,7 @@ exam:
     finishEarly: '시험을 제출할까요? 완료 표시가 없는 문제가 {count}개입니다.'
   stop:
     command: '터미널 {tab}의 "{command}"'
+    elsewhere: '다른 창의 "{command}"'
     connect: 클러스터는 한 번에 하나만 실행할 수 있습니다. {n}번 문제의 클러스터에 연결할까요?
     pause: 시험을 일시 정지할까요?
     effect: '{commands} 명령이 중지됩니다.'

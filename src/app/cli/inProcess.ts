@@ -38,10 +38,18 @@ async function parse(args: readonly string[]): Promise<number> {
   }
 }
 
-export const createInProcessCli = (lease: LabLease): CommandLineInterface => ({
+export const createInProcessCli = (
+  lease: LabLease,
+  formatCompletions: (program: Command, words: readonly string[]) => string,
+): CommandLineInterface => ({
   // A real cluster's credential plugin may need the terminal.
   canRunInProcess: ([name = '', ...rest]) =>
     inProcessCommands.has(name) && (name === 'why' || !rest.some((arg) => arg.startsWith('--kubeconfig'))),
+  readsInput: ([name, ...rest]) =>
+    name === 'shell' ||
+    (name === 'drill' && !rest.includes('--list')) ||
+    (name === 'progress' && rest[0] === 'import' && rest.includes('-')),
+  complete: ([, ...words]) => (createProgram ? formatCompletions(createProgram(), words) : ''),
   async run(from: SimulatedCaller, streams: StreamRedirect) {
     Object.assign(process.env, simulatedShellVariables);
     const restores = [redirectStreams(streams), shareUserLab(lease)];

@@ -3,6 +3,8 @@ import { Command } from 'commander';
 import { isStdoutTerminal, outputColumns, writeError, writeOut } from '../system/stdio.ts';
 import { commands } from './commands/index.ts';
 import { briefHelp, formatHelpFooter } from './text/helpText.ts';
+import { setAssumesYes } from '../system/confirm.ts';
+import { createYesOption } from './commands/yesOption.ts';
 
 /** With `throwsOnExit`, an error in the arguments and the help throw a `CommanderError` instead of ending the process. */
 export function createProgram(throwsOnExit = false): Command {
@@ -12,6 +14,8 @@ export function createProgram(throwsOnExit = false): Command {
     )
     .version(__VERSION__, '-V, --version', 'show the version')
     .helpOption('-h, --help', 'show the help')
+    .addOption(createYesOption().hideHelp())
+    .hook('preAction', (_, command) => setAssumesYes(command.optsWithGlobals().yes === true))
     .configureHelp(briefHelp)
     .configureOutput({
       writeOut,

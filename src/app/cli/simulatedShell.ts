@@ -10,6 +10,9 @@ import { isInteractiveSsh, ssh, sshLogin } from '../shell/ssh.ts';
 import { monotonicNow } from '../system/sleep.ts';
 import { createInProcessCli } from './inProcess.ts';
 import { describeClosedShell } from '../system/callingShell.ts';
+import { displayedTaskOf } from '#practice/session/exams/clock.ts';
+import { createExamTimer } from './examTimer.ts';
+import { formatCompletions } from './completion/candidates.ts';
 
 /** As in the app, the rest of a larger change runs between commands. */
 const reconcilesPerWrite = 100;
@@ -20,7 +23,7 @@ const maxIdleTime = 110_000;
 
 function listUpcomingItems(store: SessionStore, drawnAt: number): UpcomingItem[] {
   const exam = store.readExam();
-  if (exam) return [1, 2].map((step) => ({ kind: 'examTask', n: (exam.current ?? 0) + step }));
+  if (exam) return [1, 2].map((step) => ({ kind: 'examTask', n: (displayedTaskOf(exam) ?? 0) + step }));
   return [{ kind: 'recommended' }, { kind: 'today', position: 0, drawnAt }];
 }
 
@@ -45,19 +48,20 @@ function prepareAhead(store: SessionStore, shell: FollowingShell): () => void {
 export async function runSimulatedShell(args: readonly string[], greeting = ''): Promise<number> {
   if (!isInteractiveSsh(args) || !process.stdin.isTTY || !process.stdout.isTTY) {
     const lease = openUserLab();
-    return ssh(args, lease, createInProcessCli(lease));
+    return ssh(args, lease, createInProcessCli(lease, formatCompletions));
   }
   const { plainOutlet, runInline } = await import('../ui/inline/index.ts');
   const lease = openUserLab(reconcilesPerWrite);
-  const shell = await sshLogin(args, plainOutlet, lease, createInProcessCli(lease));
+  const shell = await sshLogin(args, plainOutlet, lease, createInProcessCli(lease, formatCompletions));
   if (typeof shell === 'number') return shell;
   plainOutlet.write(greeting);
   // The shell's commands change the variables that this depends on.
   const closingMessage = greeting && describeClosedShell();
   const setPaused = runInBackground(lease);
-  const stopPreparing = prepareAhead(createDiskSessionStore(undefined, lease), shell);
+  const store = createDiskSessionStore(undefined, lease);
+  const stopPreparing = prepareAhead(store, shell);
   try {
-    await runInline(shell);
+    await runInline(shell, undefined, createExamTimer(store));
   } finally {
     stopPreparing();
     setPaused(true);

@@ -90,6 +90,9 @@ export function recreateCluster(lease: LabLease): void {
   replaceCluster(lease, { state: createSandboxLike(lease.cluster.state) });
 }
 
+/** The directory of an exam's suspended clusters. */
+export const suspendedClustersPath = (directory: string): string => join(directory, 'shelf');
+
 /** The file in which `cka-lab serve` records its port while it is listening. */
 export const servePortPath = (directory: string): string => join(directory, 'serve.port');
 

@@ -305,15 +305,14 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     }
   }
 
-  private replace(state: State, { end, guest = false }: ClusterReplaceOptions = {}): void {
+  private replace(state: State, { end, guest = false, id }: ClusterReplaceOptions = {}): void {
     this.instance = this.life.instantiate(state);
     // A stored cluster was asleep for the time that it was stored.
     this.instance.sleep?.(this.clock.wall());
-    const id = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`;
     this.clock.set(this.instance.now, {
       end: end && { ...end, folder: relative(this.directory, end.folder).replaceAll(sep, '/') },
       guest,
-      id,
+      id: id ?? `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`,
     });
     this.unchanged = undefined;
   }

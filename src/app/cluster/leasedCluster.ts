@@ -41,6 +41,8 @@ export interface ClusterLifecycle<State, Instance extends LeasedCluster<State>> 
 export interface ClusterReplaceOptions {
   end?: SnapshotDeadline | undefined;
   guest?: boolean;
+  /** The ID of a cluster that can be suspended and return. */
+  id?: string | undefined;
 }
 
 /** Fast in practice: unchanged lines are the same string instances, so their characters are not compared. */

@@ -33,7 +33,7 @@ export function replaceCluster(
 }
 
 /** Replaces the cluster with that of a lab or an exam task. The sandbox is backed up if it is in use. */
-export function enterGuestCluster(lease: Lease, state: ClusterState, end?: SnapshotDeadline): void {
+export function enterGuestCluster(lease: Lease, state: ClusterState, end?: SnapshotDeadline, id?: string): void {
   lease.transact((transaction) => {
     const home = lease.directory;
     const attempts = new DiskAttemptStore(home);
@@ -42,7 +42,7 @@ export function enterGuestCluster(lease: Lease, state: ClusterState, end?: Snaps
     if (!lease.isGuest)
       backUpSandbox(transaction, home, { state: previous, kubeconfig: readKubeconfig(home, previous) });
     attempts.recordLeaving(previous);
-    replaceCluster(lease, { state }, { guest: true, end });
+    replaceCluster(lease, { state }, { guest: true, end, id });
     attempts.recordEntering(state);
   });
 }

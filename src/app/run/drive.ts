@@ -27,8 +27,8 @@ export interface PendingListen {
 }
 
 /**
- * Runs the program to completion, or returns undefined as soon as `isOver` returns true. The lease is held on entry and
- * on return.
+ * Runs the program to completion, or returns undefined if `isOver`, which is called before each wait, returns true. The
+ * lease is held on entry and on return.
  */
 export function driveProgram<Result>(
   program: Program<Result>,

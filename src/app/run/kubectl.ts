@@ -1,5 +1,6 @@
 // Runs one kubectl or helm command from the user's computer: loads the cluster, runs the command, and saves.
 import { awakeBetween } from '#lib/sim/index.ts';
+import { existsSync } from 'node:fs';
 import { sep } from 'node:path';
 import { download } from '#kubernetes/addons/published.ts';
 import { fromOutside } from '#cluster/externalTraffic.ts';
@@ -9,10 +10,16 @@ import type { Program, Wait } from '#lib/sim/index.ts';
 import { endLocalCommand, formatLocalCommand, recordEnvironment, recordWaits } from '../store/attempts/localCommand.ts';
 import { recordStep } from '../store/attempts/stepRecorder.ts';
 import { driveProgram } from './drive.ts';
-import { createLabPathRedirect, createRealFileSystem } from './files.ts';
+import { type BlockingReadWrapper, createLabPathRedirect, createRealFileSystem } from './files.ts';
 import { currentAccount, labHome, userHomeDirectory } from '../system/home.ts';
 import { fetchFromLoopback } from './loopback.ts';
-import { connectThroughLease, type LabLease, openLab, type LabProfile } from '../cluster/index.ts';
+import {
+  connectThroughLease,
+  type LabLease,
+  openLab,
+  type LabProfile,
+  suspendedClustersPath,
+} from '../cluster/index.ts';
 import { BufferedOutput } from './output.ts';
 import { createAdvanceReporter, reportInternalErrors } from '../system/report.ts';
 import { isStderrTerminal, isStdoutTerminal, brokenPipeExitStatus } from '../system/stdio.ts';
@@ -20,6 +27,9 @@ import { explainPowerShellChanges, restoreGitBashPaths } from '../system/windows
 import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
 import { type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
+import { createCommandPublisher } from '../cluster/runningCommands.ts';
+import { guardForeignKubeconfigs } from './foreignKubeconfig.ts';
+import { connectSelectedTask } from './selectedTask.ts';
 
 const userName = (): string =>
   process.env.USER ?? process.env.USERNAME ?? currentAccount()?.username ?? String(process.getuid?.());
@@ -79,7 +89,7 @@ function* recordFailure(
   }
 }
 
-function createUserEnvironment(lease: LabLease): KubectlEnvironment {
+function createUserEnvironment(lease: LabLease, isCompletion: boolean): KubectlEnvironment {
   const output = new BufferedOutput(() => withoutLease(lease, () => {}));
   lease.whenSaved = () => output.show();
   const home = userHomeDirectory();
@@ -87,15 +97,15 @@ function createUserEnvironment(lease: LabLease): KubectlEnvironment {
   const terminal = isStdoutTerminal();
   const restrict = (text: string, isTerminal: () => boolean): string =>
     lease.cluster.state.isUntrusted && isTerminal() ? restrictEscapes(text) : text;
-  return {
+  const redirect = createLabPathRedirect(home, lease.directory, process.env);
+  const release: BlockingReadWrapper = (read) => withoutLease(lease, read);
+  const environment: KubectlEnvironment = {
     ...describeUserComputer(lease.cluster.state, cwd),
     env: process.env,
     stdout: (text) => output.out(restrict(text, () => terminal)),
     stderr: (text) => output.error(restrict(text, isStderrTerminal)),
     // A pipe may be fed by another kubectl, which needs the lease to produce its output.
-    files: createRealFileSystem(cwd, createLabPathRedirect(home, lease.directory, process.env), (read) =>
-      withoutLease(lease, read),
-    ),
+    files: createRealFileSystem(cwd, redirect, release),
     terminal,
     ...(terminal ? { width: process.stdout.columns } : {}),
     connect(server) {
@@ -112,6 +122,8 @@ function createUserEnvironment(lease: LabLease): KubectlEnvironment {
     servedSince: (from) => awakeBetween(lease.cluster.state.sim, from, lease.cluster.now),
     now: () => lease.cluster.now,
   };
+  if (!isCompletion) guardForeignKubeconfigs(environment, lease, redirect, release);
+  return environment;
 }
 
 let sharedLab: LabLease | undefined;
@@ -144,23 +156,29 @@ export function runUserCommand(
   // As on a real cluster, a write returns before the controllers react. The next access runs them.
   const lease = openUserLab(0);
   lease.passing = createAdvanceReporter(false);
+  if (existsSync(suspendedClustersPath(lease.directory)) && !connectSelectedTask(lease, argv)) return 1;
   lease.resume();
-  const isCompletion = argv[0]?.startsWith('__complete');
+  const isCompletion = argv[0]?.startsWith('__complete') === true;
+  const publish = createCommandPublisher(lease);
   const recorder = isCompletion
     ? undefined
     : recordStep(lease, () => ({ kind: 'command', line: formatLocalCommand(name, argv) }));
   const statusOf = (own: number | undefined): number => {
+    publish([]);
     const status = brokenPipeExitStatus() ?? own ?? 0;
     if (recorder) endLocalCommand(recorder, [name, ...argv], status);
     return status;
   };
   try {
-    const environment = createUserEnvironment(lease);
+    const environment = createUserEnvironment(lease, isCompletion);
     if (recorder) recordEnvironment(environment, argv, recorder);
     const start = (): Program<number> => run(argv, environment);
     const own = isCompletion ? start() : recordFailure(lease, [name, ...argv], environment, start);
     const program = recorder ? recordWaits(own, recorder) : own;
-    const status = driveProgram(program, lease, () => brokenPipeExitStatus() !== undefined);
+    const status = driveProgram(program, lease, () => {
+      publish([[name, ...argv].join(' ')]);
+      return brokenPipeExitStatus() !== undefined;
+    });
     if (typeof status === 'object') return listen(program, status.listens, lease).then(statusOf);
     reportInternalErrors(lease.cluster);
     const notices = isCompletion ? '' : takeUnseenNotices(lease.cluster.state);

@@ -74,9 +74,12 @@ export function writeWrapperScripts(directory: string, platform = process.platfo
   }
   if (platform !== 'win32')
     for (const name of networkPrograms)
-      writeShellScript(directory, name,
+      writeShellScript(
+        directory,
+        name,
         `program=$(${buildWrapperLines(['cka-lab.js', 'relay', '--locate', name]).join('; ')} < /dev/null) || exit`,
         // The real program replaces the wrapper, so that it receives the wrapper's signals.
         '[ -z "$program" ] || exec "$program" "$@"',
-        ...buildWrapperLines(['cka-lab.js', 'relay', name]));
+        ...buildWrapperLines(['cka-lab.js', 'relay', name]),
+      );
 }

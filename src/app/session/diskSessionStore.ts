@@ -16,7 +16,13 @@ import { labHome } from '../system/home.ts';
 import { openUserLab } from '../run/kubectl.ts';
 import { describeProfileCluster, ensurePrebuiltCluster } from '../content/prebuiltClusters.ts';
 import { loadDeployedCluster } from '../content/deployedClusters.ts';
-import { createClusterState, createSandboxLike, type LabLease, openLab } from '../cluster/index.ts';
+import {
+  createClusterState,
+  createSandboxLike,
+  type LabLease,
+  openLab,
+  suspendedClustersPath,
+} from '../cluster/index.ts';
 import { enterGuestCluster, leaveGuestCluster, replaceCluster } from '../cluster/switch.ts';
 import {
   readDrills,
@@ -119,7 +125,7 @@ export function createDiskSessionStore(
   const progress = new ProgressFile(home);
   const exam = new ExamFile(home);
   const kept = new LabsFile(home);
-  const suspendedDirectory = join(home, 'shelf');
+  const suspendedDirectory = suspendedClustersPath(home);
   const directoryOf = (directory: string): string => join(resolve(home), 'work', directory);
   const open = { readProgress: () => progress.read(), readExam: () => exam.read() };
   return {
@@ -150,8 +156,8 @@ export function createDiskSessionStore(
     // When running from source, nothing identifies the program.
     starts: typeof __BUILD_ID__ === 'undefined' ? undefined : createStartCache(home, __BUILD_ID__),
     transact: (action) => transactWithWorkspace(lease, open, action),
-    enter: (state, end) =>
-      enterGuestCluster(lease, state, end && { wall: end.at, folder: join(suspendedDirectory, end.name) }),
+    enter: (state, end, id) =>
+      enterGuestCluster(lease, state, end && { wall: end.at, folder: join(suspendedDirectory, end.name) }, id),
     leave: () => leaveGuestCluster(lease, createSandboxLike),
     withCluster: (action, options) =>
       withSyncedCluster(lease, (cluster) => {

@@ -19,10 +19,11 @@ export const workspacePath = (home: string): string => join(home, 'shell', 'work
 
 export function findWorkspace(store: WorkspaceSource): Workspace {
   const exam = store.readExam();
+  const task = exam?.selected ?? exam?.current;
   if (exam)
-    return exam.current === undefined || exam.pausedAt !== undefined
+    return task === undefined || exam.pausedAt !== undefined
       ? { label: 'exam', place: '' }
-      : { label: `exam task ${exam.current}`, place: taskStorageKey(exam.current) };
+      : { label: `exam task ${task}`, place: taskStorageKey(task) };
   const id = store.readProgress().opened?.lab;
   // A prompt interprets some characters.
   return { label: id?.replace(/[^\w./-]/g, '-') ?? 'cka-lab', place: id ?? '' };

@@ -3,12 +3,24 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { join } from 'node:path';
-import { type CommandCall, readLine, runProgram, type ShellCommand, type ShellProgram } from '#linux/shell/index.ts';
+import {
+  type CommandCall,
+  readAll,
+  readLine,
+  runProgram,
+  toBytes,
+  type ShellCommand,
+  type ShellProgram,
+} from '#linux/shell/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { packageDirectory } from '../content/packageFolder.ts';
 import { simulatedShellVariables } from '../system/callingShell.ts';
 import { QuestionPending, type StreamRedirect } from '../system/stdio.ts';
 import type { CommandLineContext } from './waits.ts';
+import { declareTyped } from '../system/typedCommand.ts';
+import type { Dotfiles } from './dotfiles.ts';
+import { exportShellSettings } from './drillShells.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 
 /** The simulated shell in which a command was typed. */
 export interface SimulatedCaller {
@@ -21,6 +33,10 @@ export interface SimulatedCaller {
 /** The command line, which is in a higher layer than the shell. */
 export interface CommandLineInterface {
   canRunInProcess(args: readonly string[]): boolean;
+  /** The input of any other command must remain for the next one, as in a piped script. */
+  readsInput(args: readonly string[]): boolean;
+  /** Returns the output of a `__complete` command. */
+  complete(args: readonly string[]): string;
   /** Resolves to the exit status. Rejects only with a `QuestionPending` from `streams.ask`. */
   run(caller: SimulatedCaller, streams: StreamRedirect): Promise<number>;
 }
@@ -41,6 +57,9 @@ export interface CliProgramHost {
   readonly cli: CommandLineInterface;
   readonly line: CommandLineContext;
   readonly isUntrusted: boolean;
+  readonly dotfiles: Dotfiles;
+  /** The host of the displayed exam task. */
+  readonly taskHost: string | undefined;
   describeShell(call: CommandCall): SavedShell;
   /** Runs a command that may replace the cluster. The lease is not held. */
   runCommand(call: CommandCall, run: () => Promise<CliResult>): Promise<CliResult>;
@@ -95,6 +114,7 @@ async function runInProcess(
     isOutTerminal: call.out.terminal === true,
     isErrorTerminal: call.err.terminal === true,
     columns: line.window.columns,
+    isTyped: call.shell.atPrompt,
     ...(call.input.terminal && call.out.terminal && !line.isBackground && { ask }),
   };
   try {
@@ -106,15 +126,27 @@ async function runInProcess(
 }
 
 /** For the commands that open a screen, wait for something, or use real files. */
-async function runInChildProcess({ line }: CliProgramHost, call: CommandCall): Promise<CliResult> {
+async function runInChildProcess(
+  { line, dotfiles }: CliProgramHost,
+  call: CommandCall,
+  { shell }: SimulatedCaller,
+  input: string,
+): Promise<CliResult> {
   const { chunks, write } = createOutput(call, line);
   const hasTerminal = line.isInteractive && call.input.terminal && call.out.terminal && call.err.terminal;
   const run = (): Promise<number> =>
     new Promise((resolve, reject) => {
       const child = spawn(process.execPath, [join(packageDirectory(), 'bin', 'cka-lab.js'), ...call.args], {
-        stdio: hasTerminal ? 'inherit' : ['ignore', 'pipe', 'pipe'],
-        env: { ...process.env, ...simulatedShellVariables },
+        stdio: hasTerminal ? 'inherit' : 'pipe',
+        env: {
+          ...process.env,
+          ...simulatedShellVariables,
+          ...declareTyped(hasTerminal === true && call.shell.atPrompt),
+          ...exportShellSettings(shell, dotfiles),
+        },
       });
+      // The command may exit before it has read everything.
+      child.stdin?.on('error', () => {}).end(toBytes(input));
       child.stdout?.setEncoding('utf8').on('data', (text: string) => write('out', text));
       child.stderr?.setEncoding('utf8').on('data', (text: string) => write('err', text));
       line.control.signal.addEventListener('abort', () => child.kill('SIGINT'));
@@ -127,16 +159,23 @@ async function runInChildProcess({ line }: CliProgramHost, call: CommandCall): P
 function* runCli(host: CliProgramHost, call: CommandCall): ShellProgram<number> {
   const { args } = call;
   const [name = ''] = args;
-  if (hostPrograms.includes(name)) return yield* runProgram(call, args.join() === 'ssh' ? ['ssh', 'base'] : args);
+  if (hostPrograms.includes(name)) {
+    // The base host of an exam has neither kubectl nor helm.
+    const taskHost = call.shell.machine.program(name) ? undefined : host.taskHost;
+    if (taskHost)
+      return yield* runProgram(call, ['ssh', call.input.terminal ? '-qt' : '-q', taskHost, ...args.map(quoteWord)]);
+    return yield* runProgram(call, args.join() === 'ssh' ? ['ssh', 'base'] : args);
+  }
   const isInProcess = host.cli.canRunInProcess(args);
   if (host.isUntrusted && !(isInProcess && scenarioCommands.includes(name))) {
     call.err.push(refusal);
     return 1;
   }
   const caller = { args, shell: host.describeShell(call), files: listFiles(call) };
+  const input = !call.input.terminal && host.cli.readsInput(args) ? yield* readAll(call.input) : '';
   const answers: string[] = [];
   const run = (): Promise<CliResult> =>
-    isInProcess ? runInProcess(host, call, caller, answers) : runInChildProcess(host, call);
+    isInProcess ? runInProcess(host, call, caller, answers) : runInChildProcess(host, call, caller, input);
   for (;;) {
     const { status, question, chunks }: CliResult = yield { for: 'callback', run: () => host.runCommand(call, run) };
     host.afterCommand(call);

@@ -23,6 +23,8 @@ export interface CommandLineDriverDeps extends TerminalWaitDeps {
   isClosed(): boolean;
   /** Called after the program's first step. */
   onStart(): void;
+  /** Called before each wait, while the lease is held. */
+  onWait(wait: DriverWait): void;
   /** Called before the program resumes after a wait. */
   onResume(line: CommandLineContext): void;
   /** Called after the program ends, while the lease is still held. */
@@ -72,6 +74,7 @@ export class CommandLineDriver {
           continue;
         }
         this.deps.services.reconcile(this.deps.terminal.serving);
+        this.deps.onWait(wait);
         let result: unknown;
         if (wait.for === 'editing') result = await this.deps.editors.edit(wait, line, () => output.show());
         else {

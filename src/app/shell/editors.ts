@@ -14,6 +14,7 @@ import { withEditorDirectories } from '../editor/windowsEditors.ts';
 const refuse = (message: string, status = 1): ShellEditorResult => ({ status, complaints: [message] });
 
 export class EditorManager {
+  private foreground: RunningEditor | undefined;
   private readonly open = new Map<ShellEditorWait, RunningEditor>();
 
   constructor(
@@ -60,7 +61,9 @@ export class EditorManager {
     this.open.set(wait, editing);
     this.lease.suspend();
     showOutput();
+    this.foreground = editing;
     const { status, complaints: warnings, isSuspended } = await editing.run(line.window);
+    this.foreground = undefined;
     // Printed directly: if the cluster cannot be saved, the command line is aborted and its output is discarded.
     for (const warning of warnings) line.window.write(`${wait.command}: ${warning}\n`);
     if (isSuspended) {
@@ -71,10 +74,10 @@ export class EditorManager {
     return { status, complaints: [] };
   }
 
-  /** Syncs and kills every editor. Returns the messages that have not been shown. */
-  close(): string[] {
-    const messages = [...this.open.values()].flatMap((editing) => editing.close());
-    this.open.clear();
-    return messages;
+  /** Syncs and kills the editors. Returns the messages that have not been shown. */
+  close(sparesForeground = false): string[] {
+    const closed = [...this.open].filter(([, editing]) => !sparesForeground || editing !== this.foreground);
+    for (const [wait] of closed) this.open.delete(wait);
+    return closed.flatMap(([, editing]) => editing.close());
   }
 }

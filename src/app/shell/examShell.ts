@@ -1,31 +1,39 @@
-// A tab of the exam's terminal. Only one task's cluster runs at a time, but the tab's shells outlive every switch: ssh
-// connects to the cluster of its destination, and a command connects to the cluster of the host on which it is typed.
+// A terminal during an exam, in the app or on the command line. Only one task's cluster runs at a time, but the shells
+// outlive every switch: ssh connects to the cluster of its destination, and a command to that of its own host.
 import type { Cluster } from '#cluster/index.ts';
-import { errorMessage } from '#lib/errors.ts';
 import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
-import { ShellInterrupted } from '#linux/shell/index.ts';
+import { type DriverWait, ShellInterrupted } from '#linux/shell/index.ts';
 import type { ShellWait } from '#linux/shell/program.ts';
 import type { ExamTerminal } from '#practice/session/exams/terminal.ts';
 import type { LineCompletions, TerminalState } from '#practice/session/index.ts';
 import { connectThroughLease, connectToApiServer, type LabLease } from '../cluster/index.ts';
-import type { SharedLease } from '../cluster/sharedLease.ts';
+import { createCommandPublisher } from '../cluster/runningCommands.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
-import { InteractiveShell, type RunningCommandLine } from './terminal.ts';
+import type { RecordedLine } from './lineRecorder.ts';
+import { type AppTerminalOptions, formatLabError, InteractiveShell, type RunningCommandLine } from './terminal.ts';
+import type { CommandLineContext } from './waits.ts';
 
 /** Connects to a task's cluster, and displays the task for a login. Resolves to false if the user declines. */
-export type ExamTabHandler = (task: number, isLogin: boolean) => Promise<boolean>;
+export type ExamTabHandler = (task: number, isLogin: boolean, isTyped: boolean) => Promise<boolean>;
 
-interface ExamShellOptions {
+interface ExamShellOptions extends AppTerminalOptions {
   lease: LabLease;
-  sharedLease: SharedLease | undefined;
   exam: ExamTerminal;
   state: TerminalState;
   save(state: TerminalState): void;
   connectTask: ExamTabHandler;
+  /** Whether one command line or script may use the hosts of several tasks. */
+  allowsSeveralTasks?: boolean;
 }
 
 /** These need no running cluster, so leaving an earlier task's host never disturbs another tab. */
 const offlineCommands = ['exit', 'logout', 'clear'];
+
+/** Matches a command that uses nothing of its host, such as each part of `clear; cka-lab exam task 2 | less`. */
+const hostlessCommand =
+  /^(?:clear|cka-lab(?! +(?:kubectl|helm|ssh|scp)\b)[\w =-]*|(?:less|more|cat|head|tail|grep(?: +[-\d]\w*)* +\w+)(?: +[-\d]\w*)*)$/;
+
+const needsHost = (text: string): boolean => text.split(/;|&&|\|/).some((part) => !hostlessCommand.test(part.trim()));
 
 const findTaskOfTab = (exam: ExamTerminal, { shells }: TerminalState): number | undefined =>
   exam.findTaskOf(shells.map(({ host }) => host));
@@ -36,28 +44,31 @@ function findSuspendedTask(exam: ExamTerminal, state: TerminalState): number | u
   return task === exam.connectedTask ? undefined : task;
 }
 
-class ExamShell extends InteractiveShell {
-  private readonly terminalId: string | undefined;
+export class ExamShell extends InteractiveShell {
+  protected terminalId: string | undefined;
   /** The running command line, and the task whose hosts it uses. */
-  private line: { text: string; task: number | undefined } | undefined;
+  private foreground: { text: string; task: number | undefined; isEditing?: boolean } | undefined;
+  private readonly publish: (commands: readonly string[]) => void;
 
   constructor(
-    private readonly options: ExamShellOptions,
+    protected readonly options: ExamShellOptions,
     /** While this has a cluster, the shells use it instead of the connected one. */
-    private readonly suspended: { cluster: Cluster | undefined },
+    private readonly suspended: { cluster: Cluster | undefined } = { cluster: undefined },
   ) {
-    const { lease, sharedLease, state, save, exam } = options;
+    const { lease, sharedLease, state, save, exam, access } = options;
     const connect = connectThroughLease(lease);
     super(lease, state, save, process.env, undefined, {
       sharedLease,
       access: {
         cluster: () => suspended.cluster ?? lease.cluster,
         connect: (server) => (suspended.cluster ? connectToApiServer(suspended.cluster, server) : connect(server)),
-        beforeSsh: (host, isLogin) => this?.beforeSsh(host, isLogin),
+        beforeSsh: (...args) => this?.beforeSsh(...args),
+        ...access,
       },
     });
     suspended.cluster = undefined;
     this.terminalId = exam.id;
+    this.publish = createCommandPublisher(lease);
   }
 
   override get isReplaced(): boolean {
@@ -65,23 +76,37 @@ class ExamShell extends InteractiveShell {
   }
 
   override get hasExited(): boolean {
-    return this.terminal.hasExited;
+    return this.terminal.depth <= this.outermost;
   }
 
   private get suspendedTask(): number | undefined {
-    return findSuspendedTask(this.options.exam, this.terminal.state);
+    return this.isReplaced ? undefined : findSuspendedTask(this.options.exam, this.terminal.state);
   }
 
   listCommands(sparesForeground = false): string[] {
-    return [...(this.line && !sparesForeground ? [this.line.text] : []), ...this.terminal.jobs];
+    return [...(this.foreground && !sparesForeground ? [this.foreground.text] : []), ...this.terminal.jobs];
   }
 
   killCommands(sparesForeground = false): string[] {
-    const messages = this.editors.close();
+    const messages = this.editors.close(sparesForeground);
     void this.quiet();
     this.held(() => this.terminal.killTasks(sparesForeground));
     this.services.reconcile([]);
+    this.publish([]);
     return messages;
+  }
+
+  /** A command line that waits for a callback is about to connect or is running cka-lab, and must not ask about itself. */
+  protected override onActivity(wait?: DriverWait): void {
+    if (this.foreground) this.foreground.isEditing = wait?.for === 'editing' || wait?.for === 'editor';
+    // The line of a resumed editor is only `fg`.
+    if (wait?.for === 'editing') this.publish([[wait.command, ...wait.args].join(' '), ...this.terminal.jobs]);
+    else this.publish(this.listCommands(!wait || wait.for === 'callback'));
+  }
+
+  override close(screen?: string): void {
+    super.close(screen);
+    this.publish([]);
   }
 
   override complete(line: string): LineCompletions {
@@ -94,7 +119,7 @@ class ExamShell extends InteractiveShell {
     try {
       this.changeHost(() => super.endOfInput(write));
     } catch (error) {
-      write(`${errorMessage(error)}\n`);
+      write(formatLabError(error));
     }
   }
 
@@ -102,24 +127,53 @@ class ExamShell extends InteractiveShell {
     return this.changeHost(() => super.writeHomeFile(name, text));
   }
 
-  override run(text: string, window: TerminalWindow): RunningCommandLine {
-    this.line = { text, task: findTaskOfTab(this.options.exam, this.terminal.state) };
-    const running = super.run(text, window);
-    const done = running.done.finally(() => {
-      this.line = undefined;
-    });
-    return { ...running, done };
+  override run(text: string, window: TerminalWindow, recorded?: RecordedLine): RunningCommandLine {
+    const editing: Pick<TerminalWindow, 'handOver' | 'edit'> = {
+      handOver: (action) => this.reconnectAfter(window, () => window.handOver(action)),
+      edit: (...args) => this.reconnectAfter(window, () => window.edit(...args)),
+    };
+    const end = this.beginForeground(text);
+    // The size of the window can change while the command runs, so it is inherited and not copied.
+    const running = super.run(text, Object.assign(Object.create(window), editing), recorded);
+    return { ...running, done: running.done.finally(end) };
+  }
+
+  override script(...args: Parameters<InteractiveShell['script']>): Promise<number> {
+    const [text, , , recorded] = args;
+    const end = this.beginForeground(recorded?.line ?? text);
+    return super.script(...args).finally(end);
+  }
+
+  /** Returns the function to call when the command line has ended. */
+  private beginForeground(text: string): () => void {
+    this.foreground = { text, task: findTaskOfTab(this.options.exam, this.terminal.state) };
+    return () => {
+      this.foreground = undefined;
+      this.onActivity();
+    };
+  }
+
+  /** An editor stays open if another window connects to another task, and needs its own cluster back to save. */
+  private async reconnectAfter<Result>({ write }: TerminalWindow, edit: () => Promise<Result>): Promise<Result> {
+    const { exam } = this.options;
+    const task = this.foreground?.isEditing ? exam.connectedTask : undefined;
+    const result = await edit();
+    if (task === undefined || task === exam.connectedTask || this.isReplaced) return result;
+    write(`cka-lab: reconnecting to task ${task} to save your changes.\n`);
+    await this.connectTask(task, false, true).catch((error) => write(formatLabError(error)));
+    return result;
   }
 
   protected override async startLine(
     text: string,
-    window: TerminalWindow,
+    { window }: CommandLineContext,
     run: () => Promise<number>,
   ): Promise<number> {
     this.followCluster();
     const task = this.suspendedTask;
     if (task !== undefined && offlineCommands.includes(text.trim())) return this.runOffline(text, window);
-    if (task !== undefined && !(await this.connectTask(task, false))) throw new ShellInterrupted();
+    if (task !== undefined && needsHost(text) && !(await this.connectTask(task, false, true)))
+      throw new ShellInterrupted();
     return run();
   }
 
@@ -133,22 +187,24 @@ class ExamShell extends InteractiveShell {
     });
   }
 
-  private beforeSsh(host: string, isLogin: boolean): ShellWait | undefined {
-    const { line, options } = this;
+  private beforeSsh(host: string, isLogin: boolean, isTyped: boolean): ShellWait | undefined {
+    const { foreground: line, options } = this;
     const task = options.exam.findTaskOf([host]);
-    if (task === undefined || !line) return undefined;
+    if (task === undefined || !line || this.isUntrusted) return undefined;
     line.task ??= task;
-    if (line.task === task && task === options.exam.connectedTask && !isLogin) return undefined;
+    if (options.allowsSeveralTasks) line.task = task;
+    if (line.task === task && task === options.exam.connectedTask && !isLogin && isTyped) return undefined;
     const connect = async (): Promise<string | undefined> => {
       if (line.task !== task)
         return formatLimitNotice('using the hosts of two tasks in one command line', 'Use one line for each task.');
-      return (await this.connectTask(task, isLogin)) ? undefined : '';
+      return (await this.connectTask(task, isLogin, isTyped)) ? undefined : '';
     };
-    return { for: 'callback', run: () => connect().catch((error) => `cka-lab: ${errorMessage(error)}\n`) };
+    return { for: 'callback', run: () => connect().catch(formatLabError) };
   }
 
-  private async connectTask(task: number, isLogin: boolean): Promise<boolean> {
-    if (!(await this.options.connectTask(task, isLogin))) return false;
+  private async connectTask(...args: Parameters<ExamTabHandler>): Promise<boolean> {
+    if (!(await this.options.connectTask(...args))) return false;
+    this.lease.refresh();
     this.attachedTo = this.lease.clusterId;
     return true;
   }

@@ -1,9 +1,7 @@
 // The simulated bash of `cka-lab shell --simulated` and `cka-lab ssh`. Unlike a terminal of the app, it outlives its
-// cluster: it moves on to the next lab or exam task.
+// cluster: it moves on to the next lab or exam.
 import { allMachines } from '#cluster/state.ts';
-import { errorMessage } from '#lib/errors.ts';
-import type { CommandCall } from '#linux/shell/index.ts';
-import type { ShellWait } from '#linux/shell/program.ts';
+import type { CommandCall, DriverWait } from '#linux/shell/index.ts';
 import { Session, type TerminalState } from '#practice/session/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { returnHome } from '#practice/terminal/login.ts';
@@ -11,16 +9,20 @@ import type { LabLease } from '../cluster/index.ts';
 import { ClusterReplacedError } from '../cluster/lease.ts';
 import { createDiskSessionStore } from '../session/diskSessionStore.ts';
 import { monotonicNow } from '../system/sleep.ts';
-import type { TerminalWindow } from '../system/terminalWindow.ts';
+import { isYes } from '../system/confirm.ts';
+import { abbreviateCommand, formatConnectQuestion } from '../cluster/runningCommands.ts';
 import { type CliProgramHost, type CliResult, type CommandLineInterface, createCliProgram } from './cliProgram.ts';
-import { InteractiveShell } from './terminal.ts';
+import { Dotfiles } from './dotfiles.ts';
+import { ExamShell } from './examShell.ts';
 import type { CommandLineContext } from './waits.ts';
 
 type ActionRunner = <Result>(action: () => Result) => Result;
 
-export class FollowingShell extends InteractiveShell implements CliProgramHost {
+export class FollowingShell extends ExamShell implements CliProgramHost {
   /** The command line that is running, or that ran last. */
   line!: CommandLineContext;
+  readonly dotfiles = new Dotfiles();
+  private readonly exam: Session['exam'];
   /** The monotonic time at which the last command line ended. */
   lastUsedAt = monotonicNow();
   /** The cluster in which the shells were opened, or to which they have moved. */
@@ -31,22 +33,27 @@ export class FollowingShell extends InteractiveShell implements CliProgramHost {
   private switchStatus: number | undefined;
   private exitStatus = 0;
   /** False if the shell runs a script instead of showing a prompt. */
-  private isTyped = false;
+  private hasPrompt = false;
   private runAction: ActionRunner = (action) => action();
 
   constructor(
-    private readonly labLease: LabLease,
+    lease: LabLease,
     state: TerminalState,
     readonly cli: CommandLineInterface,
   ) {
-    super(labLease, state, () => {}, process.env, undefined, {
+    const { exam } = new Session(createDiskSessionStore(undefined, lease));
+    super({
+      ...{ lease, state, exam: exam.terminal, save: () => {}, allowsSeveralTasks: true },
+      connectTask: (...args) => this.askAndConnect(...args),
       access: {
         programs: { 'cka-lab': createCliProgram(() => this) },
-        beforeSsh: (host) => this?.beforeSsh(host),
-        clusterId: () => labLease.clusterId,
+        completeLabCommand: cli.complete,
+        clusterId: () => lease.clusterId,
       },
     });
-    this.attachedTo = this.settledIn = labLease.clusterId;
+    this.exam = exam;
+    this.attachedTo = this.settledIn = lease.clusterId;
+    this.dotfiles.watch(lease.cluster.state);
   }
 
   /** Lets the user cancel the commands of cka-lab. */
@@ -54,8 +61,10 @@ export class FollowingShell extends InteractiveShell implements CliProgramHost {
     this.runAction = run;
   }
 
-  override get hasExited(): boolean {
-    return this.terminal.depth <= this.outermost;
+  /** The clusters of an exam's tasks do not replace each other. */
+  override get isReplaced(): boolean {
+    this.lease.refresh();
+    return this.terminalId === undefined ? this.lease.clusterId !== this.settledIn : super.isReplaced;
   }
 
   override get status(): number {
@@ -65,6 +74,24 @@ export class FollowingShell extends InteractiveShell implements CliProgramHost {
   override notices(write: (text: string) => void): void {
     this.follow(write);
     super.notices(write);
+  }
+
+  protected override onActivity(wait?: DriverWait): void {
+    super.onActivity(wait);
+    if (wait) this.saveDotfiles();
+  }
+
+  protected override note(): void {
+    super.note();
+    this.saveDotfiles();
+  }
+
+  private saveDotfiles(): void {
+    if (this.lease.clusterId === this.settledIn) this.dotfiles.save(this.lease.cluster.state);
+  }
+
+  get taskHost(): string | undefined {
+    return this.exam.view()?.tasks.find(({ state }) => state === 'current')?.hosts[0];
   }
 
   describeShell({ shell: { machine, cwd } }: CommandCall): SavedShell {
@@ -79,9 +106,11 @@ export class FollowingShell extends InteractiveShell implements CliProgramHost {
     if (this.lease.clusterId === this.attachedTo) return result;
     // What a scenario has typed must not continue in a cluster that is trusted. If the new cluster lacks the host, the
     // rest of a typed line runs on the base host, but a script stops.
-    if (!this.isUntrusted && (this.isTyped || this.hasHost(shell.machine.hostname))) {
+    if (!this.isUntrusted && ((this.hasPrompt && this.isReplaced) || this.hasHost(shell.machine.hostname))) {
       this.attachedTo = this.lease.clusterId;
-      this.hasSwitched = true;
+      this.hasSwitched = this.isReplaced;
+      // Once the line resumes, this would be recorded as the user's work on the new task.
+      if (this.hasSwitched) this.held(() => this.dotfiles.restore(this.lease.cluster.state));
     } else {
       // The driver ends the line, because its cluster was replaced.
       for (const { text } of result.chunks) this.line.window.write(text);
@@ -96,7 +125,7 @@ export class FollowingShell extends InteractiveShell implements CliProgramHost {
       this.readClusterRules();
       this.terminal.killTasks(true);
       returnHome(shell);
-      if (!this.isUntrusted && this.terminal.returnHome()) this.settledIn = this.lease.clusterId;
+      if (!this.isUntrusted && this.terminal.returnHome()) this.settle();
     } else this.terminal.applyLoginChanges();
   }
 
@@ -105,19 +134,21 @@ export class FollowingShell extends InteractiveShell implements CliProgramHost {
   }
 
   protected override async startLine(
-    _: string,
-    { write }: TerminalWindow,
+    text: string,
+    line: CommandLineContext,
     run: () => Promise<number>,
   ): Promise<number> {
-    const { promptHost } = this;
-    if (this.follow(write) && this.promptHost !== promptHost) {
+    const { write } = line.window;
+    const { hostname } = this.terminal.machine;
+    this.line = line;
+    if (this.follow(write) && this.terminal.machine.hostname !== hostname) {
       write('cka-lab: the command was not run, because another window has replaced the cluster of its host.\n');
       return 1;
     }
     this.switchStatus = undefined;
-    this.isTyped = true;
+    this.hasPrompt = true;
     try {
-      this.exitStatus = await run();
+      this.exitStatus = await super.startLine(text, line, run);
     } catch (error) {
       if (!(error instanceof ClusterReplacedError) || this.switchStatus === undefined) throw error;
       this.exitStatus = this.switchStatus;
@@ -134,16 +165,14 @@ export class FollowingShell extends InteractiveShell implements CliProgramHost {
 
   /** Moves to where the user starts in the cluster that is now in use. Returns false if the shell is already there. */
   private follow(write: (text: string) => void): boolean {
-    this.lease.refresh();
-    if (this.hasExited || this.lease.clusterId === this.settledIn) return false;
-    for (const message of this.editors.close()) write(`cka-lab: ${message}\n`);
+    if (this.hasExited || !this.isReplaced) return false;
+    for (const message of this.killCommands()) write(`cka-lab: ${message}\n`);
     this.held(() => {
       const wasUntrusted = this.isUntrusted;
       const { hostname } = this.terminal.machine;
-      this.attachedTo = this.settledIn = this.lease.clusterId;
+      this.settle();
       this.readClusterRules();
-      this.terminal.killTasks();
-      this.services.reconcile([]);
+      this.dotfiles.restore(this.lease.cluster.state);
       this.terminal.reopenAtLogin(this.outermost, !wasUntrusted);
       this.outermost = 0;
       if (this.terminal.machine.hostname !== hostname) write(`Connection to ${hostname} closed.\n`);
@@ -152,20 +181,33 @@ export class FollowingShell extends InteractiveShell implements CliProgramHost {
     return true;
   }
 
-  /** In an exam, connecting to a host of another task opens that task. */
-  private beforeSsh(host: string): ShellWait | undefined {
-    if (!host.startsWith('cka') || this.isUntrusted) return undefined;
-    const open = (): string | undefined => {
-      try {
-        const { exam } = new Session(createDiskSessionStore(undefined, this.labLease));
-        this.runAction(() => exam.openTaskOfHost(host));
-      } catch (error) {
-        return `cka-lab: ${errorMessage(error)}\n`;
+  private settle(): void {
+    this.attachedTo = this.settledIn = this.lease.clusterId;
+    this.terminalId = this.exam.terminal.id;
+  }
+
+  /** In a script, every ssh counts as a login, as `cka-lab ssh` does. */
+  private async askAndConnect(task: number, isLogin: boolean, isTyped: boolean): Promise<boolean> {
+    const { exam, hasPrompt } = this;
+    const { window, input, control } = this.line;
+    const switches = task !== exam.terminal.connectedTask;
+    const question = switches && hasPrompt && isTyped && formatConnectQuestion(this.options.lease, task);
+    if (question) {
+      window.write(`${question} [y/N] `);
+      if (!isYes(await input.next(control.signal))) {
+        // The rest of the line and the lines that were pasted after it are meant for the other host.
+        window.discardTypeahead?.();
+        this.running?.interrupt();
+        return false;
       }
-      if (this.lease.clusterId !== this.attachedTo) this.held(() => this.terminal.killTasks(true));
-      this.attachedTo = this.settledIn = this.lease.clusterId;
-      return undefined;
-    };
-    return { for: 'callback', run: open };
+    }
+    const stopped = switches
+      ? this.listCommands(true).map((command) => `"${abbreviateCommand(command)}" was stopped.`)
+      : [];
+    const messages = stopped.length > 0 ? [...stopped, ...this.killCommands(true)] : [];
+    if (hasPrompt) for (const message of messages) window.write(`cka-lab: ${message}\n`);
+    this.runAction(() => (isLogin || !hasPrompt ? exam.logIn(task) : exam.connect(task)));
+    this.settle();
+    return true;
   }
 }

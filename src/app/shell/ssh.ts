@@ -1,11 +1,11 @@
 // ssh and scp from the user's computer to the lab's hosts.
 import { quoteWord, singleQuoted } from '#lib/formats/stringFormat.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
-import { newTerminal, type TerminalState } from '#practice/session/index.ts';
+import { newTerminal, Session, type TerminalState } from '#practice/session/index.ts';
 import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
 import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';
 import type { RecordedLine } from './lineRecorder.ts';
-import { openSession } from '../session/diskSessionStore.ts';
+import { createDiskSessionStore } from '../session/diskSessionStore.ts';
 import type { LabLease } from '../cluster/index.ts';
 import { openUserLab } from '../run/kubectl.ts';
 import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal, writeError, writeOut } from '../system/stdio.ts';
@@ -17,6 +17,10 @@ import { localFiles } from './localFiles.ts';
 import { createScriptReader, stdinChunks } from './pipedInput.ts';
 import { InteractiveShell } from './terminal.ts';
 import { HostFiles, type ShellFileSystem } from '#linux/shell/index.ts';
+import { parseIpAddress } from '#lib/formats/ip.ts';
+import { formatConnectQuestion } from '../cluster/runningCommands.ts';
+import { connectSelectedTask } from '../run/selectedTask.ts';
+import { confirmIfTyped } from '../system/confirm.ts';
 
 /**
  * Builds the ssh command line that runs on the base host; the default destination is base itself. It runs as root,
@@ -52,9 +56,16 @@ export const isInteractiveSsh = (args: readonly string[]): boolean => {
   return args.length === 0 || (name !== undefined && command.length === 0);
 };
 
-/** In an exam, connecting to a host of another task opens that task. */
-function openExamTaskOf(host: string | undefined): void {
-  if (host?.startsWith('cka')) openSession().exam.openTaskOfHost(host);
+/** In an exam, connecting to a host of another task opens that task. Returns false if the user declines. */
+function openExamTaskOf(host: string | undefined, lease: LabLease): boolean {
+  const { exam } = new Session(createDiskSessionStore(undefined, lease));
+  const task = exam.terminal.findTaskOf(host === undefined ? [] : [host]);
+  // All tasks use the same addresses.
+  if (task === undefined) return !parseIpAddress(host ?? '') || connectSelectedTask(lease);
+  const question = task !== exam.terminal.connectedTask && formatConnectQuestion(lease, task);
+  if (question && !confirmIfTyped(question)) return false;
+  exam.logIn(task);
+  return true;
 }
 
 const describeSsh = (args: readonly string[]): RecordedLine => ({
@@ -92,10 +103,10 @@ async function run(
 }
 
 /** Runs a remote command, or the script on standard input. */
-export function ssh(received: readonly string[], lease: LabLease, cli: CommandLineInterface): Promise<number> {
+export async function ssh(received: readonly string[], lease: LabLease, cli: CommandLineInterface): Promise<number> {
   const args = restoreGitBashPaths(received, 0);
   const { name, command } = parseSshArguments(args);
-  openExamTaskOf(name);
+  if (!openExamTaskOf(name, lease)) return 1;
   const base = new FollowingShell(lease, createBaseState(), cli);
   const terminal = openLabTerminal(args, base, lease);
   const line = terminal ? command.join(' ') || 'bash' : buildSshCommand(args, base);
@@ -103,8 +114,9 @@ export function ssh(received: readonly string[], lease: LabLease, cli: CommandLi
 }
 
 /** Copies files between the user's computer and the lab's hosts. */
-export function scp(args: readonly string[]): Promise<number> {
-  openExamTaskOf(args.map((arg) => /^(?:[^/:@]+@)?([^/:]+):/.exec(arg)?.[1]).findLast(Boolean));
+export async function scp(args: readonly string[]): Promise<number> {
+  const lease = openUserLab();
+  if (!openExamTaskOf(args.map((arg) => /^(?:[^/:@]+@)?([^/:]+):/.exec(arg)?.[1]).findLast(Boolean), lease)) return 1;
   let recordFile: ReturnType<typeof createFileRecorder> | undefined;
   const recorded: RecordedLine = {
     line: formatLocalCommand('scp', args),
@@ -119,7 +131,7 @@ export function scp(args: readonly string[]): Promise<number> {
     return text;
   };
   const open = (user: string): InteractiveShell =>
-    new InteractiveShell(openUserLab(), createBaseState(user, process.cwd()), () => {}, process.env, {
+    new InteractiveShell(lease, createBaseState(user, process.cwd()), () => {}, process.env, {
       ...localFiles,
       read,
     });
@@ -135,7 +147,9 @@ const systemPath = /^\/(?:etc\/(?:hosts|resolv\.conf)$|(?:usr\/(?:local\/)?)?s?b
 /** Runs curl, wget or nc with the network of the base host, and the files of the user's computer. */
 export async function runNetworkProgram(name: string, args: readonly string[]): Promise<number> {
   const lease = openUserLab();
-  const systemFiles = () => new HostFiles(lease.cluster.state.base, getUserAccount('candidate'), () => lease.cluster.now);
+  if (!connectSelectedTask(lease)) return 1;
+  const systemFiles = () =>
+    new HostFiles(lease.cluster.state.base, getUserAccount('candidate'), () => lease.cluster.now);
   const filesOf = (path: string): ShellFileSystem => (systemPath.test(path) ? systemFiles() : localFiles);
   const shell = new InteractiveShell(lease, createBaseState('candidate', process.cwd()), () => {}, process.env, {
     ...localFiles,
@@ -154,7 +168,7 @@ export async function sshLogin(
   cli: CommandLineInterface,
 ): Promise<FollowingShell | number> {
   if (args.length === 0) return new FollowingShell(lease, newTerminal(), cli).attach();
-  openExamTaskOf(parseSshArguments(args).name);
+  if (!openExamTaskOf(parseSshArguments(args).name, lease)) return 1;
   const shell = new FollowingShell(lease, createBaseState(), cli);
   const terminal = openLabTerminal(args, shell, lease);
   if (terminal) return terminal.attach();

@@ -3,6 +3,7 @@ import { isatty } from 'node:tty';
 import { errorMessage } from '#lib/errors.ts';
 import {
   type DriverProgram,
+  type DriverWait,
   type ShellFileSystem,
   ShellInterrupted,
   type ShellWindowSize,
@@ -15,7 +16,7 @@ import {
   type TerminalState,
 } from '#practice/session/index.ts';
 import { connectThroughLease, type LabLease } from '../cluster/index.ts';
-import { isUnwritable } from '../system/disk.ts';
+import { isUnwritable, toDiskError } from '../system/disk.ts';
 import { EditorManager } from './editors.ts';
 import { recoverMirrors } from '../editor/recovery.ts';
 import type { BufferedOutput } from '../run/output.ts';
@@ -30,7 +31,7 @@ import { LineInputBuffer } from './lineInputBuffer.ts';
 import { recordBackgroundJobs, type RecordedLine } from './lineRecorder.ts';
 import { writeHomeFile } from './homeFile.ts';
 import { recordLineAsSteps } from './splitRecording.ts';
-import type { CommandLineContext } from './waits.ts';
+import { type CommandLineContext, createLineContext } from './waits.ts';
 
 /** A handle to a running command line. */
 export interface RunningCommandLine {
@@ -45,7 +46,7 @@ export interface RunningCommandLine {
   done: Promise<{ status: number; unread: string }>;
 }
 
-interface AppTerminalOptions {
+export interface AppTerminalOptions {
   /** The lease of the other terminals in this process that use the same cluster. */
   sharedLease?: SharedLease | undefined;
   /** Installs the `cka-lab` program. */
@@ -53,6 +54,9 @@ interface AppTerminalOptions {
   /** Replaces how the shells reach their cluster. */
   access?: Partial<Omit<TerminalDeps, 'window' | 'files'>>;
 }
+
+/** The prefix tells an error of the lab or the real computer from one of a simulated program. */
+export const formatLabError = (error: unknown): string => `cka-lab: ${errorMessage(toDiskError(error))}\n`;
 
 /** The delay before the terminal state and history are saved, in milliseconds. */
 const saveDelay = 250;
@@ -62,7 +66,7 @@ export class InteractiveShell {
   private window: ShellWindowSize = stdioWindow;
   readonly lease: SharedLease;
   readonly services: TerminalPorts;
-  private running: RunningCommandLine | undefined;
+  protected running: RunningCommandLine | undefined;
   /** The driver of background jobs while no foreground command is running. */
   private idling: { end(): void; ended: Promise<void> } | undefined;
   private saveTimer: NodeJS.Timeout | undefined;
@@ -80,8 +84,6 @@ export class InteractiveShell {
   login: { host: string; user: string } | undefined;
   prompt = '';
   innerPrompt = '';
-  /** The host of the shell that `prompt` belongs to. */
-  protected promptHost = '';
 
   constructor(
     lease: LabLease,
@@ -104,6 +106,7 @@ export class InteractiveShell {
             window: () => this.window,
             files,
             programs: labCommand && { 'cka-lab': createLabCommand(labCommand, () => this.terminal.state) },
+            completeLabCommand: labCommand && ((args) => labCommand(args, false).stdout ?? ''),
             ...access,
           },
           state,
@@ -118,6 +121,7 @@ export class InteractiveShell {
       attachedTo: () => this.attachedTo,
       isClosed: () => this.isClosed,
       onStart: () => this.scheduleSave(),
+      onWait: (wait) => this.onActivity(wait),
       onResume: (line) => {
         this.window = line.window;
         this.onLine(line);
@@ -138,6 +142,9 @@ export class InteractiveShell {
 
   /** Called before a command line starts or resumes. */
   protected onLine(_line: CommandLineContext): void {}
+
+  /** Called before each wait, and when the background jobs have ended or paused. */
+  protected onActivity(_wait?: DriverWait): void {}
 
   /** Call after a lab's foreground script has run. */
   applyLoginChanges(): void {
@@ -190,7 +197,6 @@ export class InteractiveShell {
   private notePrompts(): void {
     this.prompt = this.terminal.prompt;
     this.innerPrompt = this.terminal.innerPrompt;
-    this.promptHost = this.terminal.machine.hostname;
   }
 
   private scheduleSave(): void {
@@ -255,17 +261,10 @@ export class InteractiveShell {
   run(text: string, window: TerminalWindow, recorded: RecordedLine = { line: text }): RunningCommandLine {
     this.window = window;
     const input = new LineInputBuffer();
-    const line: CommandLineContext = {
-      window,
-      input,
-      control: new AbortController(),
-      isSuspended: false,
-      isBackground: false,
-      isInteractive: true,
-    };
+    const line = createLineContext(window, input, { isInteractive: true });
     const run = (): Promise<number> =>
       this.drive(recorded, line, window.write, (emit) => this.terminal.run(text, (more) => emit(window.write, more)));
-    const start = (): Promise<number> => this.startLine(text, window, run);
+    const start = (): Promise<number> => this.startLine(text, line, run);
     const child: RunningCommandLine = {
       input: (more) => input.add(more),
       endInput: () => input.end(),
@@ -280,7 +279,7 @@ export class InteractiveShell {
       done: (this.idling ? this.quiet().then(start) : start())
         .catch((error): number => {
           if (error instanceof ShellInterrupted) return 130;
-          window.write(`${errorMessage(error)}\n`);
+          window.write(formatLabError(error));
           return 1;
         })
         .then((status) => {
@@ -294,7 +293,7 @@ export class InteractiveShell {
   }
 
   /** Called when the background jobs have paused. An exam's shell first connects to the cluster of its host. */
-  protected startLine(_text: string, _window: TerminalWindow, run: () => Promise<number>): Promise<number> {
+  protected startLine(_text: string, _line: CommandLineContext, run: () => Promise<number>): Promise<number> {
     return run();
   }
 
@@ -306,14 +305,7 @@ export class InteractiveShell {
     recorded: RecordedLine = { line: text },
     input = stdinChunks,
   ): Promise<number> {
-    const line: CommandLineContext = {
-      window,
-      input,
-      control: new AbortController(),
-      isSuspended: false,
-      isBackground: false,
-      isInteractive: isatty(0) && isatty(1),
-    };
+    const line = createLineContext(window, input, { isInteractive: isatty(0) && isatty(1) });
     return this.drive(recorded, line, write.err, (emit) =>
       this.terminal.script(
         text,
@@ -348,18 +340,12 @@ export class InteractiveShell {
   /** Runs background jobs while the prompt is idle. */
   private startIdling(window: TerminalWindow): void {
     if (this.isClosed || this.hasExited || !this.terminal.hasBackground) return;
-    const line: CommandLineContext = {
-      window,
-      input: new LineInputBuffer(),
-      control: new AbortController(),
-      isSuspended: false,
-      isBackground: true,
-      isInteractive: false,
-    };
+    const line = createLineContext(window, new LineInputBuffer(), { isBackground: true });
     this.onLine(line);
     const ended = this.driver
       .drive(() => recordBackgroundJobs(this.lease, this.terminal), line)
-      .catch((error) => window.write(`${errorMessage(error)}\n`));
+      .catch((error) => window.write(formatLabError(error)))
+      .finally(() => this.onActivity());
     this.idling = { end: () => line.control.abort(), ended };
   }
 

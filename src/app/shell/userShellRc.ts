@@ -2,7 +2,14 @@
 import { completionScriptFor } from '#clients/kubectl/verbs/completion/scripts.ts';
 import { fishFollowLines, type FollowConfig, posixFollowLines, powershellFollowLines } from './followHooks.ts';
 import {
-  bashGuardLines, bashScriptGuardLines, fishGuardLines, type GuardConfig, posixRestoreLines, powershellGuardLines, shGuardLines, zshGuardLines,
+  bashGuardLines,
+  bashScriptGuardLines,
+  fishGuardLines,
+  type GuardConfig,
+  posixRestoreLines,
+  powershellGuardLines,
+  shGuardLines,
+  zshGuardLines,
 } from './guardHooks.ts';
 
 export type LabShellConfig = FollowConfig & GuardConfig;
@@ -75,7 +82,10 @@ export const shLines = (config: LabShellConfig): string[] => [
   `PS1='(cka-lab) \\$ '`,
 ];
 
-export const fishScriptLines = (config: LabShellConfig): string[] => [...fishGuardLines(config), ...fishFollowLines(config)];
+export const fishScriptLines = (config: LabShellConfig): string[] => [
+  ...fishGuardLines(config),
+  ...fishFollowLines(config),
+];
 
 export const fishLines = (config: LabShellConfig): string[] => [
   ...fishScriptLines(config),

@@ -23,6 +23,19 @@ export interface CommandLineContext {
   isInteractive: boolean;
 }
 
+export const createLineContext = (
+  window: TerminalWindow,
+  input: CommandLineContext['input'],
+  { isInteractive = false, isBackground = false },
+): CommandLineContext => ({
+  window,
+  input,
+  control: new AbortController(),
+  isSuspended: false,
+  isBackground,
+  isInteractive,
+});
+
 export interface TerminalWaitDeps {
   readonly lease: SharedLease;
   readonly services: TerminalPorts;

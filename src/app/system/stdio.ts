@@ -49,6 +49,8 @@ export interface StreamRedirect {
   isOutTerminal: boolean;
   isErrorTerminal: boolean;
   columns: number;
+  /** False for a command of a script. */
+  isTyped: boolean;
   /** Returns the answer to a prompt, or throws `QuestionPending`. Undefined if the user is not at a terminal. */
   ask?(prompt: string): string;
 }

@@ -24,6 +24,8 @@ export interface TerminalWindow extends ShellWindowSize {
   write(text: string): void;
   /** Turns input echo off or back on. */
   conceal?(isHidden: boolean): void;
+  /** Discards the lines that are waiting for the next prompt. */
+  discardTypeahead?(): void;
   /** Hands the terminal to another program while `action` runs. */
   handOver<Result>(action: () => Result | Promise<Result>): Promise<Result>;
   /**

@@ -105,6 +105,8 @@ export interface AppDeps {
   readLastRequest(): RequestTrace | undefined;
   /** Returns the terminal tabs of the current lab, task or sandbox in their saved state. */
   openTabs(options?: ShellOptions): TabShells;
+  /** Returns the commands that other windows are running in the cluster of the connected exam task. */
+  listCommandsElsewhere(): string[];
   /** Opens a new shell on the drill cluster. */
   openDrillShell(): AppShell;
   /** Watches the current cluster until closed. `changed` is called on each update. */

@@ -9,7 +9,11 @@ const bashrc = `# ~/.bashrc: executed by bash(1) for shells that are not login s
 alias ll='ls -alF'
 `;
 
+const bashrcWithAlias = `${bashrc}alias k=kubectl\n`;
+
 const vimrc = 'set ts=2 sw=2 expandtab\n';
+
+export const isDefaultDotfile = (text: string | null): boolean => [bashrc, bashrcWithAlias, vimrc].includes(text ?? '');
 
 const directory = (owner: string, mode = 0o755) => ({ text: '', mode, owner, directory: true as const });
 const file = (text: string, owner: string, mode = 0o644) => ({ text, mode, owner });
@@ -18,7 +22,7 @@ const file = (text: string, owner: string, mode = 0o644) => ({ text, mode, owner
 function buildHomeDirectories(kubeconfig?: string): HostState['files'] {
   const of = (home: string, owner: string): HostState['files'] => ({
     [home]: directory(owner, owner === 'root' ? 0o700 : 0o755),
-    [`${home}/.bashrc`]: file(kubeconfig === undefined ? bashrc : `${bashrc}alias k=kubectl\n`, owner),
+    [`${home}/.bashrc`]: file(kubeconfig === undefined ? bashrc : bashrcWithAlias, owner),
     [`${home}/.vimrc`]: file(vimrc, owner),
     ...(kubeconfig
       ? { [`${home}/.kube`]: directory(owner), [`${home}/.kube/config`]: file(kubeconfig, owner, 0o600) }

@@ -50,7 +50,7 @@ export interface CommandEnvironment {
    * Called before the starting host connects to `host`. In an exam, returns a wait that switches to that host's cluster.
    * Its result is an error message if it did not.
    */
-  beforeSsh?: ((host: string, isLogin: boolean) => ShellWait | undefined) | undefined;
+  beforeSsh?: ((host: string, isLogin: boolean, isTyped: boolean) => ShellWait | undefined) | undefined;
   /** The log of the running command line, if its effects are recorded. */
   effects?(): EffectLog | undefined;
   /** Connects to the API server at a URL. */

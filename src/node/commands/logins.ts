@@ -86,7 +86,8 @@ export function* connectOverSsh(
 ): ShellProgram<HostMachine | undefined> {
   const machine = machineOf({ shell });
   const { environment } = machine;
-  const wait = machine.host === environment.hosts()[0] ? environment.beforeSsh?.(name, isLogin) : undefined;
+  const wait =
+    machine.host === environment.hosts()[0] ? environment.beforeSsh?.(name, isLogin, shell.atPrompt) : undefined;
   const refusal = wait && (yield wait);
   if (typeof refusal === 'string') {
     err.push(refusal);

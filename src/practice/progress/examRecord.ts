@@ -76,6 +76,8 @@ export interface ExamRecord {
   tasks: readonly TaskRecord[];
   /** One line for each deviation from the plan. Missing in records from older versions. */
   notes?: readonly string[];
+  /** The user made changes after the deadline, which were not graded. */
+  hasLateWork?: true;
   /** The contents of the user's notepad. */
   notepad?: string;
 }

@@ -61,6 +61,8 @@ export interface RunningExam {
   tasks: RunningTask[];
   /** The connected task, whose cluster is in use. During a pause, that cluster is suspended too. */
   current?: number;
+  /** The task whose cluster the commands on the user's computer connect to, if not the connected one. A login resets it. */
+  selected?: number;
   /**
    * Each change of the displayed task, oldest first. `at` is on the computer's clock, like the times in the record of an
    * attempt. Earlier releases always displayed the connected task.

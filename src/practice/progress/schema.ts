@@ -169,7 +169,7 @@ const schema = shape(
           pass: nonNegativeNumber,
           tasks: each(task),
         },
-        { notes: each(text), notepad: text },
+        { notes: each(text), notepad: text, hasLateWork: bool },
       ),
     ),
   },

@@ -164,6 +164,8 @@ export interface AttemptStore {
   recordFiles(id: number, place: string): void;
   /** Ends the record with its final state. Events and files from after `deadline` do not count. */
   close(state: ClusterState, deadline?: Instant, displayed?: readonly TimeSpan[]): void;
+  /** Whether a step has changed the cluster after this time, or a file of the working directory is newer. */
+  hasChangesAfter(attempt: { id: number; place: string }, time: Instant): boolean;
   /** Oldest first. */
   ids(): number[];
   readHeader(id: number): AttemptHeader;

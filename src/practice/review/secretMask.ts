@@ -17,7 +17,11 @@ function listRegistryCredentials(text: string): string[] {
   const config: Json = tryOr(() => JSON.parse(text), undefined);
   return Object.values<Json>(config?.auths ?? (isObject(config) ? config : {})).flatMap((entry) => {
     const { password, auth, identitytoken, registrytoken } = entry ?? {};
-    const decoded = typeof auth === 'string' && Buffer.from(auth, 'base64').toString().replace(/^[^:]*:/, '');
+    const decoded =
+      typeof auth === 'string' &&
+      Buffer.from(auth, 'base64')
+        .toString()
+        .replace(/^[^:]*:/, '');
     return [password, auth, decoded, identitytoken, registrytoken].filter((value) => typeof value === 'string');
   });
 }
@@ -31,7 +35,9 @@ function listValues(secret: Json): string[] {
       .map((line) => line.trim());
     const isOwnLine = (line: string): boolean => lines.length === 1 || line.length >= distinctLength;
     const text = lines.join('\n');
-    return isPublicField(secret, key) ? [] : [encoded ?? '', text, ...lines.filter(isOwnLine), ...listRegistryCredentials(text)];
+    return isPublicField(secret, key)
+      ? []
+      : [encoded ?? '', text, ...lines.filter(isOwnLine), ...listRegistryCredentials(text)];
   });
 }
 

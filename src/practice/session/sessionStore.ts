@@ -76,8 +76,8 @@ export interface SessionStore {
    * that it still applies. A nested call joins the transaction in progress.
    */
   transact<Result>(action: () => Result): Result;
-  /** Makes this the cluster that kubectl uses and backs up the user's own cluster. */
-  enter(state: ClusterState, end?: ClusterDeadline): void;
+  /** Makes this the cluster that kubectl uses and backs up the user's own cluster. One that returns keeps its `id`. */
+  enter(state: ClusterState, end?: ClusterDeadline, id?: string): void;
   /** Restores the user's own cluster. */
   leave(): void;
   /**

@@ -55,6 +55,7 @@ export interface TerminalDeps {
   readonly clusterId?: CommandEnvironment['clusterId'];
   /** Programs that exist only in this terminal, on every host. */
   readonly programs?: Readonly<Record<string, ShellCommand>> | undefined;
+  readonly completeLabCommand?: ((args: readonly string[]) => string) | undefined;
   /** The file system to use when the first shell runs on the user's own computer. */
   readonly files?: ShellFileSystem | undefined;
 }
@@ -280,10 +281,10 @@ export class UserTerminal {
     return yield* runWithFileWatch(this.cluster, this.shell.run(text, io));
   }
 
-  /** Returns completions for the word before the cursor: commands, files, and the suggestions of kubectl and helm. */
+  /** Returns completions for the word before the cursor: commands, files, and the suggestions of programs. */
   complete(line: string): LineCompletions {
-    const { cluster, connect } = this.surroundings;
-    return completeLine(this.shell, line, createCompletionRunner(this.shell, cluster(), connect));
+    const { cluster, connect, completeLabCommand } = this.surroundings;
+    return completeLine(this.shell, line, createCompletionRunner(this.shell, cluster(), connect, completeLabCommand));
   }
 
   private environment(): CommandEnvironment {

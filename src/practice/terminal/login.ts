@@ -1,13 +1,19 @@
 // Where the user's terminals start, and the changes that a lab's foreground scripts made to their shells.
 import type { ClusterState, ShellChange, TerminalLogin } from '#cluster/state.ts';
 import type { Shell } from '#linux/shell/index.ts';
-import { restoreShellState } from './shellState.ts';
+import { restoreShellState, type ShellStateDiff } from './shellState.ts';
 
 export const loginOf = ({ login, bastion, base }: ClusterState): TerminalLogin =>
   login ?? { host: (bastion?.host ?? base).name, user: 'candidate', changes: [] };
 
 /** These variables point a client to one cluster, or to its files. */
 const clusterVariable = /^(?:KUBECONFIG$|HELM_KUBE|HELM_NAMESPACE$|ETCDCTL_)/;
+
+/** Returns the state for a shell in another cluster. KUBECONFIG is unset even if ~/.bashrc sets it. */
+export const resetClusterVariables = (memory: ShellStateDiff = {}): ShellStateDiff => ({
+  ...Object.fromEntries(Object.entries(memory).filter(([key]) => !clusterVariable.test(key.replace(/^variable /, '')))),
+  'variable KUBECONFIG': null,
+});
 
 /** Prepares a shell for the next lab, in which its directory and its settings for the last cluster would mislead. */
 export function returnHome(shell: Shell): void {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { node, programs } from '../../shipped/package.ts';
 import { findOnTestPath, ShellUser } from '../../shipped/shellUser.ts';
+import { fileLimitMessage } from '#app/system/userFile.ts';
 
 const [first, second] = ['wl-daemonset-everywhere', 'ts-top-pod-to-file'];
 
@@ -23,8 +24,8 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
     const question = /^Your work in the current lab, ".*", will be lost\. Continue\? \[y\/N\]$/;
     expect(await user.type(start)).toMatch(question);
     await user.interrupt();
-    expect(await user.type('cka-lab exam start a')).toMatch(question);
-    expect(await user.type('n')).toBe('');
+    expect(await user.type('cka-lab exam start a; echo $?')).toMatch(question);
+    expect(await user.type('n')).toBe('1\n');
     expect(await user.type(start)).toMatch(question);
     expect(await user.type('y')).toMatch(/~\/hot-pod\.txt[\s\S]*was discarded\.\n\/home\/candidate 1 \[\]\n$/);
     expect(await user.type('mkdir d; cd d; echo x > hot-pod.txt; cka-lab check | tail -1')).toBe(
@@ -46,9 +47,8 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
     await user.open(['ssh']);
     const [one, two] = (await user.type('cka-lab exam start random --tasks 3 --seed 1')).match(/cka\d{4}(?= )/g) ?? [];
     await user.type(`ssh ${one}`);
-    expect(await user.type('cka-lab exam task 2 | head -1')).toMatch(
-      /^Task 2 of 3, \d+%\nConnection to cka\d+ closed\.\n$/,
-    );
+    expect(await user.type('cka-lab exam task 2 | head -1')).toMatch(/^Task 2 of 3, \d+%\n$/);
+    expect(await user.type('exit')).toBe(`logout\nConnection to ${one} closed.\n`);
     expect(await user.type(`ssh ${two} hostname`)).toBe(`${two}\n`);
     expect(await user.type('cka-lab exam finish')).toMatch(
       /^You have [\d:]+ left, and have not opened 1 of 3 tasks\. Finish the exam\? \[y\/N\]$/,
@@ -80,6 +80,42 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
     );
     await user.type('n');
     expect(readFileSync(join(user.home, 'notes.txt'), 'utf8')).toBe('notes');
+  });
+
+  it('keeps the startup files in the next lab and in a drill, but not in an exam', async () => {
+    const user = createUser();
+    await user.open(['shell', '--simulated']);
+    await user.type(`echo 'set nu' > .vimrc; echo 'export do=dry KUBECONFIG=/old' > .bashrc; . .bashrc`);
+    const show = 'cat .vimrc; echo "$do [$KUBECONFIG]"';
+    expect(await user.type(`echo '${show}' | cka-lab drill sprint --seed 1 | grep -E '^(set|dry)'`)).toBe(
+      'set nu\ndry []\n',
+    );
+    expect(await user.type(`cka-lab start ${first.slice(0, -3)}\t> /dev/null; ${show}`)).toBe('set nu\ndry []\n');
+    await user.type('cka-lab exam start random --tasks 1 --seed 1 --yes; cka-lab exam task 1');
+    expect(await user.type('cat .vimrc; echo exam > .vimrc')).toBe('set ts=2 sw=2 expandtab\n');
+    user.run(['exam', 'finish']);
+    expect(await user.type(show)).toBe('set nu\ndry []\n');
+  });
+
+  it('passes input only to a command that reads it, and limits an import', () => {
+    const user = createUser();
+    const input = 'cka-lab progress export - > p\ncka-lab progress import - < p\n';
+    expect(user.run(['shell', '--simulated'], { input }).stdout).toBe(
+      'Imported 0 lab attempts, 0 drills, and 0 exams from -.\n',
+    );
+    expect(user.run(['shell'], { input: 'cka-lab progress import - < /dev/zero' }).stderr).toBe(
+      `cka-lab: Cannot read -: the input ${fileLimitMessage}\n`,
+    );
+  });
+
+  it('names itself in an error of the real computer', async () => {
+    const user = createUser();
+    const directory = join(user.root, 'tmp');
+    rmSync(directory, { recursive: true });
+    await user.open(['shell', '--simulated']);
+    expect(await user.type('kubectl edit namespace default')).toBe(
+      `cka-lab: the temporary directory ${directory} does not exist. Set TMPDIR to another directory\n`,
+    );
   });
 
   it('runs a piped script across labs and users', () => {
@@ -149,11 +185,11 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     await user.open(['shell'], 'bash', { KUBECONFIG: '/prod', HELM_KUBEAPISERVER: 'https://prod' });
     const seen = `helm: ${join(user.labHome, 'kubeconfig')}\n`;
     expect(await user.type('./helm; unset KUBECONFIG')).toBe(seen);
-    expect(await user.type('./helm; . ~/.bashrc; PS1="(cka-lab) $PS1"')).toBe(seen);
+    expect(await user.type('./helm; . ~/.bashrc')).toBe(seen);
     expect(await user.type('HELM_KUBECONTEXT= ./helm; ssh node01 hostname')).toBe(`${seen}node01\n`);
     expect(
       await user.type('echo sent > sent; scp -q sent node02:; ssh node02 cat sent; type kubectl; complete -p k'),
-    ).toBe("sent\nkubectl is aliased to `kubecolor'\ncomplete -o default -F __start_kubectl k\n");
+    ).toBe(`sent\nkubectl is ${user.labHome}/shell/bin/kubectl\ncomplete -o default -F __start_kubectl k\n`);
   });
 
   it('sends a request for an address of the lab only to the simulated host', () => {

@@ -79,7 +79,7 @@ it.each(['vim a.txt; echo rest', '(vim a.txt; echo rest) | cat', 'kubectl edit n
       throw new Error('no editor');
     };
     await typed('sleep 1000 &');
-    expect(await typed(line, { edit })).toMatchObject({ status: 1, text: 'no editor\n' });
+    expect(await typed(line, { edit })).toMatchObject({ status: 1, text: 'cka-lab: no editor\n' });
     expect(await typed('echo $?; sleep 0.1; jobs -r | wc -l', { edit })).toMatchObject({ status: 0, text: '1\n1\n' });
   },
 );

@@ -146,7 +146,7 @@ Vim had unsaved changes. To recover them, run this on your computer and save wit
     resetCluster(terminal.openLease(), 'plain');
     terminal.release();
     expect(await line.done).toBe(`vi: Your changes were not saved because the cluster was replaced in another window.
-vi: Your copy of /home/candidate/x is in DIR/tmp/cka-lab-unsaved-X/root/home/candidate/x on your computer.\n${replacedMessage}\n`);
+vi: Your copy of /home/candidate/x is in DIR/tmp/cka-lab-unsaved-X/root/home/candidate/x on your computer.\ncka-lab: ${replacedMessage}\n`);
     expect(
       readFileSync(join(terminal.folder, 'tmp', terminal.temporaryFiles[0] as string, 'root/home/candidate/x'), 'utf8'),
     ).toBe('text\n');
@@ -196,8 +196,8 @@ describe('a cluster that is replaced in another window', () => {
     expect(terminal.shell.isReplaced).toBe(false);
     resetCluster(terminal.openLease(), 'plain');
     terminal.keptStates.length = 0;
-    expect(await line.done).toBe(`service/kubernetes\n${replacedMessage}\n`);
-    expect(await terminal.type('touch x')).toBe(`${replacedMessage}\n`);
+    expect(await line.done).toBe(`service/kubernetes\ncka-lab: ${replacedMessage}\n`);
+    expect(await terminal.type('touch x')).toBe(`cka-lab: ${replacedMessage}\n`);
     expect([terminal.shell.isReplaced, terminal.shell.hasExited]).toEqual([true, true]);
     terminal.shell.close('screen');
     expect(terminal.keptStates).toEqual([]);
@@ -255,7 +255,7 @@ describe('a lab home that cannot be written', () => {
     Object.assign(disk, { code, pattern });
     expect(new ProgressFile(terminal.home).read().terminal).toEqual({});
     expect(await terminal.type('kubectl get svc -o name')).toBe('service/kubernetes\n');
-    expect(await terminal.type('kubectl create service clusterip web --tcp=80')).toBe(`${message}\n`);
+    expect(await terminal.type('kubectl create service clusterip web --tcp=80')).toBe(`cka-lab: ${message}\n`);
     disk.pattern = undefined;
     expect(await terminal.type('kubectl get svc -o name')).toBe('service/kubernetes\n');
   });

@@ -301,6 +301,7 @@ export function fakeMachine(): AppDeps & {
     watchObjects: () => () => {},
     kubernetes: currentRelease.name,
     newCluster: () => {},
+    listCommandsElsewhere: () => [],
     togglePlaceholders: () => true,
     readPreferences: () => preferences,
     savePreferences: (changed) => Object.assign(preferences, changed),

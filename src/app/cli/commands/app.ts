@@ -31,6 +31,7 @@ import type { AddCommand } from './types.ts';
 import { getChosenRelease } from '../../content/release.ts';
 import { removeTree } from '../../system/remove.ts';
 import { createClockReader, steadyTime } from '#lib/steadyClock.ts';
+import { listRunningCommands } from '../../cluster/runningCommands.ts';
 
 /** Screens count on from the last time that they read, so their clock must not go back. */
 const readClock = createClockReader(() => Date.now());
@@ -125,6 +126,7 @@ export function createAppEnvironment(language?: string): AppDeps {
         session.saveTerminal(newTerminal());
       }),
     openTabs: createTabsOpener(lease, session),
+    listCommandsElsewhere: () => listRunningCommands(lease).flatMap((each) => (each.isElsewhere ? each.command : [])),
     openWhy: (shell) => (target, all) =>
       explainForUser(store, target, { ...createWhyCaller(lease, shell), isInTutorial: watcher?.isOpen }, all),
     readPreferences,

@@ -8,6 +8,7 @@ import { createAdvanceReporter, reportInternalErrors } from '../../system/report
 import { writeError, writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
+import { connectSelectedTask } from '../../run/selectedTask.ts';
 
 const units: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
@@ -41,6 +42,7 @@ export const clock: AddCommand = (program) => {
     .argument('<duration>', 'time to skip, such as 90s, 5m, or 1h30m', parseAdvanceArgument)
     .action((span: number) => {
       const lease = openUserLab();
+      if (!connectSelectedTask(lease)) process.exit(1);
       lease.passing = createAdvanceReporter(false);
       withLease(lease, () => {
         lease.passing = createAdvanceReporter(true);

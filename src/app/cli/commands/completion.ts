@@ -6,7 +6,7 @@ import { getOwn } from '#lib/json.ts';
 import { helm } from '../../run/helm.ts';
 import { kubectl } from '../../run/kubectl.ts';
 import { writeOut } from '../../system/stdio.ts';
-import { completeCommandLine } from '../completion/candidates.ts';
+import { formatCompletions } from '../completion/candidates.ts';
 import type { AddCommand } from './types.ts';
 
 function addCandidateCommand(program: Command, name: string, hasDescriptions: boolean): void {
@@ -23,9 +23,7 @@ function addCandidateCommand(program: Command, name: string, hasDescriptions: bo
         process.exitCode = await wrappedProgram([name, ...rest]);
         return;
       }
-      const { words, directive } = completeCommandLine(program, line);
-      const lines = words.map(({ word, text }) => (hasDescriptions && text ? `${word}\t${text}\n` : `${word}\n`));
-      writeOut(`${lines.join('')}:${directive}\n`);
+      writeOut(formatCompletions(program, line, hasDescriptions));
     });
 }
 

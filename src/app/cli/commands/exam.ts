@@ -10,7 +10,7 @@ import {
 } from '#practice/session/index.ts';
 import { completeStagedResult } from '#practice/session/review/index.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
-import { canAsk, confirm } from '../../system/confirm.ts';
+import { confirm, confirmIfTyped, shouldAsk } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
@@ -28,6 +28,9 @@ import { readExams } from '../../content/labs.ts';
 import { rejectUnknownCommand } from './help.ts';
 import { parseNumber } from './parseNumber.ts';
 import { confirmDiscard } from './start.ts';
+import { createYesOption } from './yesOption.ts';
+import { formatStopQuestion } from '../../cluster/runningCommands.ts';
+import { openUserLab } from '../../run/kubectl.ts';
 
 /** Also diagnoses the tasks, which takes some seconds the first time. */
 function readReport(n: number | undefined): ExamReport {
@@ -57,20 +60,27 @@ function revealSolutions({ tasks, startedAt }: ExamReport): TaskSolutions {
   return revealed;
 }
 
-/** Asks only in a terminal, and only if the user could still open a task that they have not seen. */
+function decline(): void {
+  process.exitCode = 1;
+}
+
+/** Asks only if time is left, and the user has not seen a task or a command is running. */
 function confirmFinish(view: ExamView | undefined): boolean {
-  const count = view?.tasks.filter(({ state }) => state === 'new').length ?? 0;
-  if (!view || view.state === 'over' || count === 0 || !canAsk()) return true;
-  const left = formatClockDuration(view.remaining);
-  return confirm(
-    `You have ${left} left, and have not opened ${count} of ${formatCount(view.tasks.length, 'task')}. Finish the exam?`,
-  );
+  if (!view || view.state === 'over') return true;
+  const count = view.tasks.filter(({ state }) => state === 'new').length;
+  const unopened = count === 0 ? '' : `, and have not opened ${count} of ${formatCount(view.tasks.length, 'task')}`;
+  const question = `You have ${formatClockDuration(view.remaining)} left${unopened}. Finish the exam?`;
+  const stopping = formatStopQuestion(openUserLab(), question);
+  return stopping ? confirmIfTyped(stopping) : count === 0 || !shouldAsk() || confirm(question);
 }
 
 /** Does not wait for the diagnoses. Repeats the score at the end, because the report is longer than a screen. */
 function finishExam(style: TextStyle): void {
   const { exam, reviews } = openSession();
-  if (!confirmFinish(exam.view())) return;
+  if (!confirmFinish(exam.view())) {
+    decline();
+    return;
+  }
   const report = exam.finish();
   writeOut(formatExamReport(report, style));
   if (reviews.openExamDiagnoses(report).nextJob())
@@ -119,10 +129,11 @@ function addStart(command: Command): void {
         .argParser(parseNumber)
         .conflicts('minutes'),
     )
-    .action((id: string, options: ExamOptions) => {
+    .addOption(createYesOption())
+    .action((id: string, { yes: _, ...options }: ExamOptions & { yes?: boolean }) => {
       const session = openSession();
       const [{ exam }, before] = [session, session.current()];
-      if (before && !before.solved && !confirmDiscard(before)) return;
+      if (before && !before.solved && shouldAsk() && !confirmDiscard(before)) return decline();
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));
@@ -133,13 +144,13 @@ function addStart(command: Command): void {
 function addTask(command: Command): void {
   command
     .command('task')
-    .description('switch to a task and its cluster, or show the current task')
+    .description('show a task, and select its cluster for kubectl in your own shell')
     .argument('[n]', 'task number (default: the current task, or else the first)', parseNumber)
     .action((n: number | undefined) => {
       const { exam } = openSession();
       const { current, tasks } = exam.running();
       const number = n ?? current ?? tasks[0]?.n ?? 1;
-      writeOut(formatExamTask(exam.open(number), exam.running(), detectOutputStyle()));
+      writeOut(formatExamTask(exam.select(number), exam.running(), detectOutputStyle()));
       exam.warningSeen();
     });
 }
@@ -154,6 +165,28 @@ function addMark(command: Command, name: 'flag' | 'answer', description: string,
       const task = name === 'flag' ? exam.flag(n) : exam.markDone(n);
       const on = name === 'flag' ? task.flagged : task.answered;
       writeOut(`Task ${n} is ${on ? words[0] : words[1]}.\n`);
+    });
+}
+
+function addPauseAndResume(command: Command): void {
+  command
+    .command('pause')
+    .description('pause an exam that was started with --practice')
+    .addOption(createYesOption())
+    .action(() => {
+      const session = openSession();
+      const question = session.exam.running().practice && formatStopQuestion(openUserLab(), 'Pause the exam?');
+      if (question && !confirmIfTyped(question)) return decline();
+      session.exam.pause();
+      printExamClock(session);
+    });
+  command
+    .command('resume')
+    .description('resume a paused exam')
+    .action(() => {
+      const session = openSession();
+      session.exam.resume();
+      printExamClock(session);
     });
 }
 
@@ -204,6 +237,10 @@ export const exam: AddCommand = (program) => {
     });
   addTask(command);
   command
+    .command('connect', { hidden: true })
+    .argument('<n>', 'task number', parseNumber)
+    .action((n: number) => openSession().exam.connect(n));
+  command
     .command('notes')
     .description('print your notes from the current or most recent exam')
     .action(() =>
@@ -217,19 +254,11 @@ export const exam: AddCommand = (program) => {
     'marked as answered',
     'no longer marked as answered',
   ]);
-  for (const name of ['pause', 'resume'] as const) {
-    command
-      .command(name)
-      .description(name === 'pause' ? 'pause an exam that was started with --practice' : 'resume a paused exam')
-      .action(() => {
-        const session = openSession();
-        session.exam[name]();
-        printExamClock(session);
-      });
-  }
+  addPauseAndResume(command);
   command
     .command('finish')
     .description('finish the exam and show the report')
+    .addOption(createYesOption())
     .action(() => finishExam(detectTextStyle(program.opts().lang)));
   report(command);
 };

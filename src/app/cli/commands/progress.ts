@@ -6,7 +6,7 @@ import { isProgressExport } from '#practice/session/progressExport.ts';
 import { completeStagedResult } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
-import { canAsk, confirm } from '../../system/confirm.ts';
+import { confirm, shouldAsk } from '../../system/confirm.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { readUserFile, readUserInput } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
@@ -16,6 +16,7 @@ import type { AddCommand } from './types.ts';
 import { errorCode } from '../../system/errors.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { overwriteFile } from '../../store/atomicWrite.ts';
+import { createYesOption } from './yesOption.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
@@ -62,10 +63,15 @@ export const progress: AddCommand = (program) => {
     .command('export')
     .description('export your progress to a file')
     .argument('<file>', 'the file, or - for standard output')
+    .addOption(createYesOption())
     .action((file: string) => {
       const text = openSession().progress.exported();
       if (file === '-') return writeOut(text);
-      if (canAsk() && isOtherFile(file) && !confirm(`${file} exists and is not an export of cka-lab. Overwrite it?`)) {
+      if (
+        isOtherFile(file) &&
+        shouldAsk() &&
+        !confirm(`${file} exists and is not an export of cka-lab. Overwrite it?`)
+      ) {
         process.exitCode = 1;
         return;
       }

@@ -25,6 +25,7 @@ export const relay: AddCommand = (program) =>
     .helpOption(false)
     .action(async (name: string, args: string[], { locate }: { locate?: boolean }) => {
       if (locate) return isRequestForLab(args, openUserLab()) ? undefined : printRealProgram(name);
-      if (isStderrTerminal()) writeError(`cka-lab: this address is simulated, so the lab's ${name} sends the request from base.\n`);
+      if (isStderrTerminal())
+        writeError(`cka-lab: this address is simulated, so the lab's ${name} sends the request from base.\n`);
       process.exitCode = await runNetworkProgram(name, args);
     });

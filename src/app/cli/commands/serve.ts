@@ -17,6 +17,7 @@ import { errorCode } from '../../system/errors.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { removeFile } from '../../system/remove.ts';
 import { readUserFile } from '../../system/userFile.ts';
+import { connectSelectedTask } from '../../run/selectedTask.ts';
 
 const defaultPort = 6443;
 
@@ -76,6 +77,7 @@ export const serve: AddCommand = (program) =>
     )
     .action(async ({ port, kubeconfig }: { port: number; kubeconfig?: string }) => {
       const lease = openUserLab();
+      if (!connectSelectedTask(lease)) process.exit(1);
       const terminated = waitForTerminationSignal();
       const served = await listen(lease, port);
       const file = resolve(kubeconfig ?? join(lease.directory, 'serve.kubeconfig'));

@@ -2,7 +2,7 @@
 import { joinLines } from '#lib/strings.ts';
 import type { OpenLab } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
-import { canAsk, confirm } from '../../system/confirm.ts';
+import { confirm, shouldAsk } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { finalCheckJson, formatFinalCheck } from '../text/finalCheckText.ts';
@@ -12,6 +12,7 @@ import { describeTestResult } from '../text/resultText.ts';
 import { printScore } from './check.ts';
 import { confirmDiscard, parseSeed, printStartedLab } from './start.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 const seenMessage = 'You have recently seen this task or one like it, so it opened as a lab and not as a test.\n';
 const repeatMessage =
@@ -49,7 +50,7 @@ export const test: AddCommand = (program) => {
 function confirmStrayFiles(open: OpenLab, json = false): boolean {
   const lines = describeStrayFiles(open);
   (json ? writeError : writeOut)(joinLines(lines));
-  return lines.length === 0 || !canAsk() || confirm('Submit anyway?');
+  return lines.length === 0 || !shouldAsk() || confirm('Submit anyway?');
 }
 
 export const submit: AddCommand = (program) => {
@@ -57,6 +58,7 @@ export const submit: AddCommand = (program) => {
     .command('submit')
     .description('grade the current test (exits with 0 only if all checks pass)')
     .option('--json', 'print the result as JSON')
+    .addOption(createYesOption())
     .action((options: { json?: boolean }) => {
       const session = openSession();
       const current = session.current();

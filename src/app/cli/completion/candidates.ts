@@ -74,7 +74,7 @@ function filterByPrefix(words: readonly CompletionWord[] | undefined, prefix: st
 }
 
 /** Completes the last word, which may be empty. For `--flag=value`, the candidates are the values alone, as in Cobra. */
-export function completeCommandLine(program: Command, words: readonly string[]): CompletionCandidates {
+function completeCommandLine(program: Command, words: readonly string[]): CompletionCandidates {
   const current = words.at(-1) ?? '';
   const prefix = parsePrefix(program, words.slice(0, -1));
   const { command, pending } = prefix;
@@ -84,4 +84,11 @@ export function completeCommandLine(program: Command, words: readonly string[]):
   if (flag === undefined) return filterByPrefix(listFlags(command), current);
   const option = findOption(command, flag);
   return filterByPrefix(option ? listValues(command, option) : [], value ?? '');
+}
+
+/** Returns the response of Cobra's protocol. */
+export function formatCompletions(program: Command, line: readonly string[], hasDescriptions = true): string {
+  const { words, directive } = completeCommandLine(program, line);
+  const lines = words.map(({ word, text }) => (hasDescriptions && text ? `${word}\t${text}\n` : `${word}\n`));
+  return `${lines.join('')}:${directive}\n`;
 }

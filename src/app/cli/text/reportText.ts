@@ -11,7 +11,7 @@ import {
   describeSuggestion,
   describeTaskResult,
   describeTimeAndTrend,
-  describeUnseen,
+  listCaveats,
   describeVerdict,
   formatReportTitle,
   formatSuggestionTitle,
@@ -173,7 +173,7 @@ export function reportMarkdown(report: ExamReport, translations: Translations, s
     `# ${formatReportTitle(report, translations)}`,
     '',
     `**${describeVerdict(report, translations)}**${describeTimeAndTrend(report, translations)}, ${started}.`,
-    ...describeUnseen(report, translations).flatMap((line) => ['', line]),
+    ...listCaveats(report, translations).flatMap((line) => ['', line]),
     '',
     ...formatTable(['domain', 'points', 'share'], domains, translations),
     ...section(

@@ -36,7 +36,13 @@ import {
   sizeOfFile,
 } from './journal.ts';
 import { appendState, readStateLines, statesPath } from './states.ts';
-import { fileVersionPath, fileVersionsDirectory, recordWorkFiles, sizeOfFileVersions } from './workFiles.ts';
+import {
+  fileVersionPath,
+  fileVersionsDirectory,
+  hasFileNewerThan,
+  recordWorkFiles,
+  sizeOfFileVersions,
+} from './workFiles.ts';
 import { removeTree } from '../../system/remove.ts';
 import { migrateLab } from '../migrations.ts';
 import { runTransaction } from '../transaction.ts';
@@ -185,6 +191,11 @@ export class DiskAttemptStore implements AttemptStore {
         at: deadline ?? Date.now(),
       },
     ]);
+  }
+
+  hasChangesAfter({ id, place }: { id: number; place: string }, time: number): boolean {
+    if (this.readEvents(id)?.some(({ type, at }) => type === 'change' && at > time)) return true;
+    return ignoreErrors(() => hasFileNewerThan(this.workDirectoryOf(place), time)) === true;
   }
 
   /** Call when a cluster comes into use. */

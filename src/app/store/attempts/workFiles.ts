@@ -36,6 +36,9 @@ function listFiles(root: string): [name: string, version: FileVersion][] {
   return found;
 }
 
+export const hasFileNewerThan = (root: string, time: number): boolean =>
+  listFiles(root).some(([, { modifiedAt }]) => Math.floor(modifiedAt) > time);
+
 /** Copies the new versions to the attempt's directory, and returns the current ones. */
 export function recordWorkFiles(directory: string, root: string, until = Number.POSITIVE_INFINITY): FileVersions {
   const files = listFiles(root).filter(([, { modifiedAt }]) => Math.floor(modifiedAt) <= until);

@@ -13,9 +13,12 @@ class PassThroughScrollback extends Scrollback {
     super();
   }
 
+  /** A repeated switch of screens is dropped, because it would save or restore the wrong cursor position. */
   protected override append(text: string): void {
-    if (text !== '') this.pass(text);
-    super.append(text);
+    for (const piece of text.split(/(\x1b\[\?1049[hl])/)) {
+      if (piece !== '' && piece !== `\x1b[?1049${this.isAlternate ? 'h' : 'l'}`) this.pass(piece);
+      super.append(piece);
+    }
   }
 
   override clearScreen(): void {
@@ -59,7 +62,8 @@ export class InlineDisplay extends TerminalDisplay {
     if (!this.painted) return;
     const { y = 0 } = this.painted.cursor ?? {};
     this.painted = undefined;
-    this.write(`${y > 0 ? `\x1b[${y}A` : ''}\r\x1b[J${this.last}`);
+    // tmux copies the screen to its scrollback if it is erased from the top left corner, so start in the second column.
+    this.write(`${y > 0 ? `\x1b[${y}A` : ''}\r\x1b[K\x1b[C\x1b[J\r${this.last}`);
   }
 
   paint(drawing: TerminalFrame): void {

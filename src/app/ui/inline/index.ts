@@ -7,6 +7,7 @@ import { Keyboard, type KeyPress } from '../tty/keyboard.ts';
 import { RawTerminal, readWindowSize } from '../tty/rawTerminal.ts';
 import { Terminal } from '../terminal/terminal.ts';
 import { InlineDisplay } from './display.ts';
+import { type InlineStatus, StatusDisplay } from './statusDisplay.ts';
 
 /** The built-in editor needs the app's screens. */
 function explainMissingEditor(): string {
@@ -32,8 +33,11 @@ interface InlineListener {
 }
 
 /** Runs the shell until it exits. */
-export const runInline = (shell: AppShell, listener?: InlineListener): Promise<void> =>
-  new Promise((resolve) => new InlineSession(shell, resolve, listener).open());
+export const runInline = (
+  shell: AppShell,
+  listener?: InlineListener,
+  readStatus?: () => InlineStatus | undefined,
+): Promise<void> => new Promise((resolve) => new InlineSession(shell, resolve, listener).open(readStatus));
 
 /** The terminal window for a command line that runs before the first prompt. */
 export const plainOutlet: TerminalWindow = {
@@ -61,6 +65,7 @@ class InlineSession {
     redraw: () => this.changed(),
   });
   private readonly terminal: Terminal;
+  private status: StatusDisplay | undefined;
   private waiting: NodeJS.Immediate | undefined;
   private isClosed = false;
 
@@ -77,6 +82,7 @@ class InlineSession {
         edit: plainOutlet.edit,
         onExit: () => this.close(),
         onCommand: (line, keys) => {
+          this.status?.update();
           if (listener) this.runAction(() => listener.onCommand(line, keys, this.terminal));
         },
       },
@@ -86,7 +92,7 @@ class InlineSession {
     shell.setActionRunner?.((action) => this.actions.run(action));
   }
 
-  open(): void {
+  open(readStatus?: () => InlineStatus | undefined): void {
     // While an editor has the terminal, Ctrl-C is meant for the editor.
     process.on('SIGINT', this.ignore).on('SIGHUP', this.terminate).on('SIGTERM', this.terminate);
     process.stdout.on('resize', this.changed);
@@ -94,7 +100,15 @@ class InlineSession {
     const { columns, rows } = readWindowSize();
     this.terminal.resize(columns, rows);
     this.window.acquire();
+    this.status = readStatus && new StatusDisplay(readStatus, (text) => this.printNotice(text));
+    this.status?.update();
     this.changed();
+  }
+
+  private printNotice(text: string): boolean {
+    const isVisible = this.window.isAcquired && !this.display.printed.isAlternate;
+    if (isVisible) this.terminal.printMessage(text);
+    return isVisible;
   }
 
   private press(key: KeyPress): void {
@@ -116,6 +130,7 @@ class InlineSession {
     clearImmediate(this.waiting);
     this.waiting = undefined;
     this.display.erase();
+    this.status?.close();
     this.window.release();
     this.actions.releaseTerminal();
     process.off('SIGINT', this.ignore).off('SIGHUP', this.terminate).off('SIGTERM', this.terminate);
@@ -127,6 +142,7 @@ class InlineSession {
   /** Saves what an open editor has written, and then lets the signal end the process. */
   private readonly terminate = (signal: NodeJS.Signals): void => {
     this.terminal.close();
+    this.status?.close();
     process.off(signal, this.terminate).kill(process.pid, signal);
   };
   private readonly ignore = (): void => {};

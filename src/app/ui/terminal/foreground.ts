@@ -22,7 +22,7 @@ export class ForegroundCommand {
   constructor(
     private readonly shell: AppShell,
     private readonly display: TerminalDisplay,
-    private readonly window: Pick<TerminalWindow, 'write' | 'handOver' | 'edit' | 'reference'>,
+    private readonly window: Pick<TerminalWindow, 'write' | 'handOver' | 'edit' | 'reference' | 'discardTypeahead'>,
   ) {}
 
   get isRunning(): boolean {
@@ -63,10 +63,12 @@ export class ForegroundCommand {
   }
 
   interrupt(): void {
+    this.display.printed.restoreScreen();
     this.running?.interrupt();
   }
 
   suspend(): void {
+    this.display.printed.restoreScreen();
     this.running?.suspend();
   }
 

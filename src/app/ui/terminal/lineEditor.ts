@@ -225,3 +225,6 @@ function undoLastEdit(line: EditedLine): EditedLine {
   const last = line.undo.at(-1);
   return last ? { ...line, ...last, undo: line.undo.slice(0, -1), last: undefined } : line;
 }
+
+/** Removes control characters other than newline and tab from pasted text. */
+export const sanitizePaste = (text: string): string => text.replace(/[^\n\t\x20-\x7e\x80-\u{10ffff}]/gu, '');

@@ -22,6 +22,7 @@ export class PromptLineReader {
   /** The previous search string, for Ctrl-R Ctrl-R. */
   private searched = '';
   private prefix: string | undefined;
+  private isAfterEscape = false;
   /** How far back in the history Alt-. has gone, and the line before it inserted a word. */
   private lastWords: { back: number; before: EditedLine } | undefined;
   /** The line before and after the last `putWord`. */
@@ -53,6 +54,7 @@ export class PromptLineReader {
   /** Discards the line, as Ctrl-C does. */
   reset(): void {
     this.endSearch();
+    this.isAfterEscape = false;
     this.history.reset();
     this.line = startNewLine(this.line);
   }
@@ -105,6 +107,10 @@ export class PromptLineReader {
     const { prefix } = this;
     this.prefix = undefined;
     if (prefix) return this.completeKey(prefix, key);
+    const { isAfterEscape } = this;
+    this.isAfterEscape = key.name === 'escape';
+    if (this.isAfterEscape) return false;
+    if (isAfterEscape && this.pressWithAlt(key)) return true;
     if (prefixes.has(key.name)) {
       this.prefix = key.name;
       return true;
@@ -130,6 +136,13 @@ export class PromptLineReader {
     'ctrl-s': () => this.beginSearch(1),
     'ctrl-g': () => {},
   };
+
+  /** Esc before a key stands for Alt. Esc also closes panels, so it never takes the first letter of a command. */
+  private pressWithAlt({ name, text }: KeyPress): boolean {
+    const [first = '', ...rest] = name === 'text' ? text : [name];
+    if ((this.text === '' && /^[a-z]/i.test(first)) || !this.press({ name: `alt-${first}`, text: '' })) return false;
+    return rest.length === 0 || this.press({ name: 'text', text: rest.join('') });
+  }
 
   private edit(name: string): boolean {
     const line = applyEditKey(this.line, name);

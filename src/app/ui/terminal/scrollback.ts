@@ -88,8 +88,17 @@ export class Scrollback {
 
   /** Call after a command exits. Moves to the last line, wherever the command left the cursor. */
   commandEnds(): void {
-    this.leaveScreen();
+    this.restoreScreen();
     this.toEnd();
+  }
+
+  get isAlternate(): boolean {
+    return this.screenSince !== undefined;
+  }
+
+  /** Leaves the alternate screen for a program that was stopped before it could. */
+  restoreScreen(): void {
+    if (this.isAlternate) this.append('\x1b[?1049l');
   }
 
   /** Replaces the first line of the last command's output that has the words of `line`. */

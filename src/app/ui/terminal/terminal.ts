@@ -7,7 +7,7 @@ import type { KeyPress } from '../tty/keyboard.ts';
 import { TabCompletion, formatCandidates } from './completion.ts';
 import { TerminalDisplay, type TerminalFrame } from './display.ts';
 import { ForegroundCommand } from './foreground.ts';
-import { applyEditKey, startNewLine, insertText } from './lineEditor.ts';
+import { applyEditKey, startNewLine, insertText, sanitizePaste } from './lineEditor.ts';
 import { PromptLineReader } from './lineReader.ts';
 
 export interface TerminalOptions {
@@ -70,6 +70,7 @@ export class Terminal {
       },
       handOver,
       edit,
+      discardTypeahead: () => void this.typeahead.splice(0),
       reference: () => this.reference(),
     });
   }
@@ -395,6 +396,3 @@ export class Terminal {
     return this.display.draw(width, height, textWithQuestion, textWithQuestion.length);
   }
 }
-
-/** Removes control characters other than newline and tab from pasted text. */
-const sanitizePaste = (text: string): string => text.replace(/[^\n\t\x20-\x7e\x80-\u{10ffff}]/gu, '');

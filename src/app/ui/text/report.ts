@@ -64,12 +64,18 @@ export function describeTimeAndTrend({ time, duration, change }: ExamReport, tra
 }
 
 /** Says which tasks do not count toward the estimate, because they were not new. */
-export function describeUnseen({ unseen, tasks }: ExamReport, translations: Translations): string[] {
+function describeUnseen({ unseen, tasks }: ExamReport, translations: Translations): string[] {
   const seen = tasks.length - unseen.tasks;
   if (seen === 0) return [];
   const params = { seen, total: tasks.length, score: Math.floor(unseen.score ?? 0) };
   return [translations.format(unseen.score === null ? 'report.allSeen' : 'report.someSeen', params)];
 }
+
+/** The sentences that qualify the score. */
+export const listCaveats = (report: ExamReport, translations: Translations): string[] => [
+  ...(report.hasLateWork ? [translations.format('report.lateWork')] : []),
+  ...describeUnseen(report, translations),
+];
 
 export function renderVerdict(report: ExamReport, { theme, translations, width }: TextStyle): string[] {
   const lowScoreColor = report.exam === placementTest.id ? theme.accent : theme.failure;
@@ -77,7 +83,7 @@ export function renderVerdict(report: ExamReport, { theme, translations, width }
   const verdict = { text: describeVerdict(report, translations), style: (text: string) => theme.strong(color(text)) };
   return [
     ...wrapSpans([verdict, { text: describeTimeAndTrend(report, translations) }], width),
-    ...describeUnseen(report, translations).flatMap((text) => wrapText(text, width)),
+    ...listCaveats(report, translations).flatMap((text) => wrapText(text, width)),
   ];
 }
 

@@ -15,9 +15,12 @@ interface RawTerminalOptions {
 export const readWindowSize = () => ({ columns: process.stdout.columns || 80, rows: process.stdout.rows || 24 });
 
 export class RawTerminal {
+  isAcquired = false;
+
   constructor(private readonly options: RawTerminalOptions) {}
 
   acquire(): void {
+    this.isAcquired = true;
     process.stdin.setRawMode(true).setEncoding('utf8').on('data', this.options.feed).resume();
     this.options.enter();
     if (process.platform !== 'win32') process.on('SIGTSTP', this.suspend).on('SIGCONT', this.resume);
@@ -25,6 +28,7 @@ export class RawTerminal {
 
   /** Also ends the job control, so that an editor or pager can stop together with this process. */
   release(): void {
+    this.isAcquired = false;
     process.off('SIGTSTP', this.suspend).off('SIGCONT', this.resume);
     this.options.leave();
     process.stdin.off('data', this.options.feed).pause();

@@ -121,28 +121,28 @@ export const watch = defineTool(
     const line = options.words.join(' ');
     const screen = new Screen(call, options);
     const [begin, clear, end] = out.terminal ? ['\u001b[?1049h', '\u001b[H\u001b[2J', '\u001b[?1049l'] : ['', '', ''];
-    // Switch to the terminal's alternate screen.
-    yield* write(out, begin);
-    for (let same = 0, isFirst = true; ; isFirst = false) {
-      const head = options.has('t') ? [] : [titleOf(call, seconds, line), ''];
-      const { text, status } = yield* captureOutput(call, options);
-      const { rows, isSame } = screen.next(text, shell.machine.rows - head.length);
-      yield* write(
-        out,
-        `${clear}${[...head, ...rows].join('\n')}${out.terminal ? '' : '\n'}${options.has('b') && status !== 0 ? '\u0007' : ''}`,
-      );
-      if (options.has('e') && status !== 0) {
-        yield* write(out, `\n${failed}`);
-        yield* readLine(call.input);
-        yield* write(out, end);
-        return 8;
+    try {
+      for (let same = 0, isFirst = true; ; isFirst = false) {
+        const head = options.has('t') ? [] : [titleOf(call, seconds, line), ''];
+        const { text, status } = yield* captureOutput(call, options);
+        const { rows, isSame } = screen.next(text, shell.machine.rows - head.length);
+        // Each frame switches to the alternate screen, because Ctrl-Z leaves it.
+        yield* write(
+          out,
+          `${begin}${clear}${[...head, ...rows].join('\n')}${out.terminal ? '' : '\n'}${options.has('b') && status !== 0 ? '\u0007' : ''}`,
+        );
+        if (options.has('e') && status !== 0) {
+          yield* write(out, `\n${failed}`);
+          yield* readLine(call.input);
+          return 8;
+        }
+        same = isSame ? same + 1 : 0;
+        if ((options.has('g') && !isFirst && !isSame) || (options.has('q') && same >= Number(options.value('q'))))
+          return 0;
+        yield { for: 'instant', at: shell.machine.now() + seconds * 1000 };
       }
-      same = isSame ? same + 1 : 0;
-      if ((options.has('g') && !isFirst && !isSame) || (options.has('q') && same >= Number(options.value('q')))) {
-        yield* write(out, end);
-        return 0;
-      }
-      yield { for: 'instant', at: shell.machine.now() + seconds * 1000 };
+    } finally {
+      if (end) out.push(end);
     }
   },
   { inOrder: true },

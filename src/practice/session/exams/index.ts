@@ -6,7 +6,6 @@ import { placementTest, StudyModel } from '../../progress/study/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
 import { displayedTaskOf, isOver, minute, readExamClock, setDisplayedTask } from './clock.ts';
-import { findTaskOfHost } from './hosts.ts';
 import { generateLabs } from '../generatedLabs.ts';
 import { endTest } from '../labs/grading.ts';
 import { type ExamSelection, type PlannedExam, planExam } from './plan.ts';
@@ -15,6 +14,11 @@ import { createRunningExam, type ExamSummary, type ExamOptions, listExams, listL
 import { ExamTasks } from './tasks.ts';
 import { type ExamTask, type ExamView, examWarnings, buildExamView } from './view.ts';
 import { ExamTerminal } from './terminal.ts';
+
+function refuseWhenObsolete(exam: RunningExam, latest: RunningExam): void {
+  if (latest.startedAt !== exam.startedAt || latest.pausedAt !== undefined)
+    throw new SessionError('The exam was paused or finished in another window.');
+}
 
 export class ExamRunner {
   readonly terminal: ExamTerminal;
@@ -75,51 +79,70 @@ export class ExamRunner {
 
   /** Displays a task and connects to its cluster. */
   open(n: number): ExamTask {
-    this.select({ displayed: n, connected: n });
+    this.change({ displayed: n, connected: n });
+    return this.taskOf(n);
+  }
+
+  /** Like `open`, but leaves the connected cluster running until a command on the user's computer needs this one. */
+  select(n: number): ExamTask {
+    const exam = this.atWork();
+    const task = this.taskIn(exam, n);
+    if (exam.current !== undefined && !this.terminal.isShared) return this.open(n);
+    // The user's own shell needs the task's working directory.
+    const prepared = task.before ? undefined : this.tasks.prepare(exam, task);
+    this.store.transact(() => {
+      const latest = this.saved();
+      refuseWhenObsolete(exam, latest);
+      if (latest.current === undefined) this.tasks.switchTo(latest, n, n, prepared);
+      this.tasks.select(this.saved(), n, prepared);
+    });
     return this.taskOf(n);
   }
 
   /** Displays a task. It is also connected if no task is, or if it has no host to log in to. */
   display(n: number): void {
     this.taskIn(this.atWork(), n);
-    this.select({ displayed: n, ...(!this.terminal.isShared && { connected: n }) });
+    this.change({ displayed: n, ...(!this.terminal.isShared && { connected: n }) });
   }
 
   /** Switches kubectl and the terminal to the cluster of a task, preparing it on first use. */
   connect(n: number): void {
-    this.select({ connected: n });
+    this.change({ connected: n });
   }
 
-  private select({ displayed, connected }: { displayed?: number; connected?: number }): void {
+  private change({ displayed, connected }: { displayed?: number; connected?: number }): void {
     const { store } = this;
     const exam = this.atWork();
-    const refuseWhenObsolete = (latest: RunningExam): void => {
-      if (latest.startedAt !== exam.startedAt || latest.pausedAt !== undefined)
-        throw new SessionError('The exam was paused or finished in another window.');
-    };
-    if (connected !== undefined && connected !== exam.current) {
-      const task = this.taskIn(exam, connected);
-      const prepared = task.before ? undefined : this.tasks.prepare(exam, task);
+    const dropsSelection = displayed === connected && (exam.selected ?? connected) !== connected;
+    const switches = connected !== undefined && connected !== exam.current;
+    if (!switches && !dropsSelection && (displayed ?? displayedTaskOf(exam)) === displayedTaskOf(exam)) return;
+    const task = switches ? this.taskIn(exam, connected) : undefined;
+    const prepared = task && !task.before ? this.tasks.prepare(exam, task) : undefined;
+    const display = (now = readExamClock(store)): void =>
+      this.save((draft) => {
+        refuseWhenObsolete(exam, draft);
+        if (dropsSelection) delete draft.selected;
+        if (displayed !== undefined) setDisplayedTask(draft, displayed, now, store.now());
+      });
+    if (connected === undefined) display();
+    else
       store.transact(() => {
         const latest = this.saved();
-        refuseWhenObsolete(latest);
+        refuseWhenObsolete(exam, latest);
         if (latest.current !== connected)
           this.tasks.switchTo(latest, connected, displayed ?? displayedTaskOf(latest) ?? connected, prepared);
+        if (!switches || dropsSelection) display();
       });
-    } else if (displayed !== undefined && displayed !== displayedTaskOf(exam)) {
-      const now = readExamClock(store);
-      this.save((draft) => {
-        refuseWhenObsolete(draft);
-        setDisplayedTask(draft, displayed, now, store.now());
-      });
-    }
   }
 
-  /** Opens the task whose cluster has this host. Does nothing if there is none. */
-  openTaskOfHost(host: string): void {
-    const exam = this.store.readExam();
-    const n = exam && findTaskOfHost(exam, host);
-    if (exam && n !== undefined && (exam.current !== n || displayedTaskOf(exam) !== n)) this.open(n);
+  /** Opens a task for a login. Unlike `open`, this succeeds after the deadline if the task is already open. */
+  logIn(n: number): void {
+    const exam = this.saved();
+    if (
+      [exam.current, displayedTaskOf(exam), exam.selected ?? n].some((task) => task !== n) ||
+      exam.pausedAt !== undefined
+    )
+      this.open(n);
   }
 
   /**

@@ -75,6 +75,7 @@ export interface ExamReport {
   /** Deviations from the exam plan. `notepad` holds the user's own notes. */
   notes?: readonly string[];
   notepad?: string;
+  hasLateWork?: true;
   /** Advice derived from the user's statistics. */
   advice: readonly string[];
   /** The cause of each piece of advice. */

@@ -95,6 +95,17 @@ export class ExamTasks {
     this.enter(n, displayed);
   }
 
+  /** Displays and selects task `n` without connecting to it. Call in a transaction. */
+  select(exam: RunningExam, n: number, prepared: PreparedTask | undefined): void {
+    const first = taskIn(exam, n).before ? undefined : prepared;
+    if (first) this.savePrepared(exam, taskIn(exam, n), first);
+    const now = readExamClock(this.store);
+    this.save((draft) => {
+      setDisplayedTask(draft, n, first?.startedAt ?? now, this.store.now());
+      Object.assign(draft, { selected: n, since: now });
+    });
+  }
+
   /** `now` is when the user left the task. Call in a transaction. */
   suspend(n: number, now: number): void {
     const { store } = this;
@@ -142,10 +153,9 @@ export class ExamTasks {
       delete draft.entering;
       delete taskIn(draft, task.n).ahead;
     });
-    store.enter(catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now)), {
-      at: wallDeadline(store, exam),
-      name: taskStorageKey(task.n),
-    });
+    const resumed = catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now));
+    const name = taskStorageKey(task.n);
+    store.enter(resumed, { at: wallDeadline(store, exam), name }, `${name}/${exam.startedAt}`);
   }
 
   /** Returns what the user did for other tasks in the cluster of task `n`, by their numbers. */
@@ -207,6 +217,8 @@ export class ExamTasks {
         duration,
       },
       ...{ score: Math.round(score * 10) / 10, pass, tasks, notes, ...(notepad ? { notepad } : {}) },
+      ...(deadline !== undefined &&
+        finalStates.some(({ state }) => hasLateWork(store, exam, state)) && { hasLateWork: true }),
     };
     return { record, finalStates, deadline };
   }
@@ -296,6 +308,11 @@ function hasChanges(store: SessionStore, { attempt }: ClusterState): boolean {
     if (error instanceof SessionError) return false;
     throw error;
   }
+}
+
+/** Whether the user changed the task's cluster or its working directory after the deadline. */
+function hasLateWork(store: SessionStore, exam: RunningExam, { attempt }: ClusterState): boolean {
+  return attempt !== undefined && store.attempts?.hasChangesAfter(attempt, wallDeadline(store, exam)) === true;
 }
 
 const taskIn = (exam: RunningExam, n: number): RunningTask => exam.tasks.find((task) => task.n === n) as RunningTask;

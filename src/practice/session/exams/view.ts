@@ -58,7 +58,8 @@ export function buildExamView(exam: RunningExam, store: SessionStore, tasks: Exa
   const used = Math.min(duration, elapsedExamTime(exam, now));
   const remaining = duration - used;
   const due = examWarnings.filter(
-    (minutes) => remaining <= minutes * minute && remaining > 0 && !exam.warned.includes(minutes),
+    (minutes) =>
+      remaining <= minutes * minute && remaining > 0 && minutes < exam.minutes && !exam.warned.includes(minutes),
   );
   return {
     exam: exam.exam,

@@ -12,8 +12,8 @@ export interface LineCompletions {
   descriptions?: readonly string[];
 }
 
-/** Runs kubectl or helm with these arguments and returns its output. */
-type RunProgram = (program: 'helm' | 'kubectl', args: readonly string[]) => string;
+/** Runs a program with these arguments and returns its output. */
+type RunProgram = (program: 'helm' | 'kubectl' | 'cka-lab', args: readonly string[]) => string;
 
 /** Commands that take another command as their arguments. */
 const wrapperCommands = new Set(['command', 'exec', 'nohup', 'sudo', 'time', 'watch', 'xargs']);
@@ -62,7 +62,9 @@ function completeCommand(shell: Shell, typed: PartialCommandLine, runProgram: Ru
   const [name = '', ...args] = typed.words;
   if (args.length === 0) return completeCommandName(shell, typed);
   const [program, ...more] = (shell.aliases.get(name) ?? name).split(' ');
-  if (program === 'kubectl' || program === 'helm')
+  if (name === 'cka-lab' && args.length > 1 && ['kubectl', 'helm', 'ssh'].includes(args[0] ?? ''))
+    return completeCommand(shell, { ...typed, words: args }, runProgram);
+  if (program === 'kubectl' || program === 'helm' || program === 'cka-lab')
     return completeWithCobra(shell, typed, [...more, ...args], (words) => runProgram(program, words));
   if (name === 'ssh') return completeHostname(shell, typed);
   if (name === 'systemctl' || name === 'journalctl') return completeSystemd(shell, typed);

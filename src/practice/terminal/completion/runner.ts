@@ -10,8 +10,14 @@ import { runToCompletion } from '../scripts/driver.ts';
 const programs = { helm, kubectl };
 
 export const createCompletionRunner =
-  (shell: Shell, cluster: Cluster, connect: (server: string) => Transport | undefined) =>
-  (program: keyof typeof programs, args: readonly string[]): string => {
+  (
+    shell: Shell,
+    cluster: Cluster,
+    connect: (server: string) => Transport | undefined,
+    runLabCommand?: (args: readonly string[]) => string,
+  ) =>
+  (program: keyof typeof programs | 'cka-lab', args: readonly string[]): string => {
+    if (program === 'cka-lab') return runLabCommand?.(args) ?? '';
     let text = '';
     const { files, user } = shell.machine;
     const invocation = programs[program](args, {

@@ -47,7 +47,8 @@ export class Candidate {
     const [host = 'base'] = exam.open(n).hosts;
     const readCluster = () => this.store.withCluster((cluster) => cluster);
     this.driver = new TerminalDriver(readCluster(), this.session.terminal(), undefined, (destination) => {
-      exam.openTaskOfHost(destination);
+      const task = exam.terminal.findTaskOf([destination]);
+      if (task !== undefined) exam.logIn(task);
       this.terminal.cluster = readCluster();
       return undefined;
     });

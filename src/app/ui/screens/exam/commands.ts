@@ -1,29 +1,26 @@
 // The commands that are running in the exam's terminal. None is stopped without a question or a message.
-import { printable } from '#practice/session/index.ts';
+import { abbreviateCommand } from '../../../cluster/runningCommands.ts';
 import type { App } from '../../context.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
-import { truncateToWidth } from '../../text/width.ts';
 import type { TaskRequest } from '../work/terminals.ts';
-
-const maxCommandWidth = 60;
 
 const listTerminals = (app: App): readonly Terminal[] => app.working?.screen.examTabs?.all ?? [];
 
 /** Here and below, the foreground command of `requester` is spared, because it is the one that needs another cluster. */
 const listCommands = (terminal: Terminal, requester?: Terminal): string[] =>
-  (terminal.options.shell.listCommands?.(terminal === requester) ?? []).map((command) =>
-    truncateToWidth(printable(command.trim().replace(/\s+/g, ' ')), maxCommandWidth),
+  (terminal.options.shell.listCommands?.(terminal === requester) ?? []).map(abbreviateCommand);
+
+const describeOwnCommands = (app: App, requester?: Terminal): string[] =>
+  listTerminals(app).flatMap((terminal, index) =>
+    listCommands(terminal, requester).map((command) => app.translate('exam.stop.command', { command, tab: index + 1 })),
   );
 
-/** Returns a list such as `"k drain node01" in terminal 2`, which is empty if nothing is running. */
+/** Returns a list such as `"k drain node01" in terminal 2`, which is empty if nothing is running in any window. */
 export const describeCommands = (app: App, requester?: Terminal): string =>
-  listTerminals(app)
-    .flatMap((terminal, index) =>
-      listCommands(terminal, requester).map((command) =>
-        app.translate('exam.stop.command', { command, tab: index + 1 }),
-      ),
-    )
-    .join(', ');
+  [
+    ...describeOwnCommands(app, requester),
+    ...app.deps.listCommandsElsewhere().map((command) => app.translate('exam.stop.elsewhere', { command })),
+  ].join(', ');
 
 /** Each terminal prints what was stopped in it. */
 export function stopCommands(app: App, requester?: Terminal): void {
@@ -42,10 +39,9 @@ export function confirmStop(
   app: App,
   question: string,
   yes: () => void,
-  requester?: Terminal,
+  commands = describeCommands(app),
   onCancel = (): void => {},
 ): void {
-  const commands = describeCommands(app, requester);
   const labels = {
     yes: app.translate('exam.stop.yes'),
     no: app.translate('exam.stop.no'),
@@ -60,15 +56,16 @@ export function confirmStop(
 export function confirmQuit(app: App, hasUnsavedText: boolean): void {
   const question = app.translate(hasUnsavedText ? 'app.quitUnsaved' : 'app.quitExam');
   const quit = (): void => app.quit();
-  if (hasUnsavedText && describeCommands(app) === '') app.confirmDiscard(question, quit);
-  else if (hasUnsavedText || app.exam.view?.state === 'running') confirmStop(app, question, quit);
+  const commands = describeOwnCommands(app).join(', ');
+  if (hasUnsavedText && commands === '') app.confirmDiscard(question, quit);
+  else if (hasUnsavedText || app.exam.view?.state === 'running') confirmStop(app, question, quit, commands);
   else quit();
 }
 
 /** Like `confirmStop`, but asks only if a command is running. */
 export function confirmIfRunning(...args: Parameters<typeof confirmStop>): void {
-  const [app, , yes, requester] = args;
-  if (describeCommands(app, requester) === '') yes();
+  const [app, , yes, commands = describeCommands(app)] = args;
+  if (commands === '') yes();
   else confirmStop(...args);
 }
 
@@ -80,7 +77,7 @@ async function confirmSwitch(app: App, { task, terminal, tab }: TaskRequest): Pr
       app,
       question,
       () => resolve(true),
-      terminal,
+      describeCommands(app, terminal),
       () => resolve(false),
     ),
   );

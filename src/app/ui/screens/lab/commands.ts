@@ -28,6 +28,9 @@ export const createLabCommandHandler =
   (app: App, commands: LabCommands): LabCommandHandler =>
   (args, isTerminal, shell, columns) => {
     const [name = 'help', extra] = args;
+    // In Cobra's protocol, directive 4 turns off the completion of files.
+    if (name === '__complete')
+      return { status: 0, stdout: [...(args.length === 2 ? [...commandNames, 'why'] : []), ':4\n'].join('\n') };
     const usage = formatUsage(app);
     const fail = (key: string, more = ''): LabCommandResult => ({
       status: 1,
