@@ -1,0 +1,173 @@
+// Tests that the user's own shell reaches only the lab, and that only a typed command prompts.
+import { appendFileSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { node, programs } from '../../shipped/package.ts';
+import { findOnTestPath, ShellUser } from '../../shipped/shellUser.ts';
+
+const names = ['kubectl', 'k', 'helm', 'ssh', 'scp'];
+const opening = 'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.\n';
+
+function addFile({ home }: ShellUser, name: string, text: string): void {
+  mkdirSync(dirname(join(home, name)), { recursive: true });
+  appendFileSync(join(home, name), `${text}\n`, { mode: 0o755 });
+}
+
+/** The user has stand-ins for their own programs in ~/own, and `~/probe` prints what a script would get. */
+function createUser(...tools: string[]): ShellUser {
+  const user = new ShellUser([node, programs['cka-lab']]);
+  onTestFinished(() => user.close());
+  for (const name of names) addFile(user, `own/${name}`, `#!/bin/sh\necho "own ${name}"`);
+  addFile(user, 'probe', '#!/bin/sh\necho "$(command -v kubectl) $KUBECONFIG"');
+  for (const tool of tools) symlinkSync(findOnTestPath(tool) ?? tool, join(user.root, 'bin', tool));
+  return user;
+}
+
+/** Replaces the lab's wrappers, so that a test starts no Node.js to see which program runs. */
+function markWrappers({ labHome }: ShellUser): void {
+  for (const name of names) writeFileSync(join(labHome, 'shell', 'bin', name), '#!/bin/sh\necho lab "$@"\n');
+}
+
+const useAll = `${names.join(' && ')} && ~/probe`;
+const fromLab = ({ labHome }: ShellUser, kubeconfig = `${labHome}/kubeconfig`): string =>
+  `${'lab\n'.repeat(names.length)}${labHome}/shell/bin/kubectl ${kubeconfig}\n`;
+
+const posixSettings =
+  'export PATH=~/own:$PATH KUBECONFIG=~/work; alias k=~/own/k; ssh() { ~/own/ssh; }\nhook() { PATH=~/own:$PATH KUBECONFIG=~/hook; }';
+const shells = [
+  { shell: 'bash', file: '.bashrc', settings: `${posixSettings}; PROMPT_COMMAND=hook` },
+  { shell: 'bash', file: '.bashrc', settings: `${posixSettings}; PROMPT_COMMAND=(: hook); trap : DEBUG` },
+  {
+    shell: 'zsh',
+    file: '.zshrc',
+    settings: `${posixSettings}; precmd_functions=(hook); preexec_functions=(hook); PROMPT='(a) own$ '`,
+  },
+  {
+    shell: 'fish',
+    file: '.config/fish/config.fish',
+    settings: `alias k ~/own/k; abbr ssh ~/own/ssh; set -gx KUBECONFIG ~/work; function fish_prompt; printf '(a) own$ '; end
+      function hook --on-event fish_prompt; set -gx PATH ~/own $PATH; set -gx KUBECONFIG ~/hook; end`,
+  },
+];
+
+describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
+  for (const [index, { shell, file, settings }] of shells.entries())
+    it.runIf(findOnTestPath(shell))(`${shell} overrules startup file ${index + 1}, however often it runs`, async () => {
+      const user = createUser();
+      const type = async (line: string) => (await user.type(line)).replace(/\(cka-lab\) $/, '');
+      addFile(user, file, settings);
+      await user.open(['shell'], shell);
+      markWrappers(user);
+      expect(await type(useAll)).toBe(fromLab(user));
+      expect(await type(`source ~/${file} && ${useAll}`)).toBe(fromLab(user));
+      expect(await type(useAll)).toBe(fromLab(user));
+      await type('exec $SHELL');
+      expect(await type(useAll)).toBe(fromLab(user));
+      await type('export KUBECONFIG=/task.conf');
+      expect(await type(useAll)).toBe(fromLab(user, '/task.conf'));
+      await type("alias k='kubectl -n web'");
+      expect(await type('k get')).toBe('lab -n web get\n');
+    });
+
+  for (const { shell, file } of shells.slice(1))
+    it.runIf(findOnTestPath(shell) && findOnTestPath('direnv'))(
+      `${shell} overrules direnv, and can be nested`,
+      async () => {
+        const user = createUser('direnv');
+        addFile(user, file, shell === 'fish' ? 'direnv hook fish | source' : `eval "$(direnv hook ${shell})"`);
+        addFile(user, 'project/.envrc', 'PATH_add ~/own; export KUBECONFIG=~/work LOADED=yes');
+        expect(await user.open(['shell'], shell, { DIRENV_LOG_FORMAT: '' })).toBe(opening);
+        markWrappers(user);
+        await user.type('direnv allow project');
+        expect(await user.type(`cd project && ${useAll}`)).toBe(fromLab(user));
+        expect(await user.type(`echo $LOADED; ${useAll}`)).toBe(`yes\n${fromLab(user)}`);
+        expect(await user.type('cka-lab shell')).toBe(opening);
+        markWrappers(user);
+        await user.type('cd');
+        expect(await user.type(`echo $LOADED; ${useAll}`)).toBe(`\n${fromLab(user)}`);
+        expect(await user.type('exit')).toMatch(/^(exit\n)?cka-lab: you are back in the previous lab shell\.\n$/);
+      },
+    );
+
+  it.runIf(findOnTestPath('zsh'))('zsh reads .zshenv, and the .zshrc that it selects', async () => {
+    const user = createUser();
+    addFile(user, '.zshenv', 'first=a ZDOTDIR=~/zsh');
+    addFile(user, 'zsh/.zshrc', "second=b PROMPT='own$ '");
+    await user.open(['shell'], 'zsh');
+    expect(await user.type('echo $first $second')).toBe('a b\n');
+  });
+
+  it('gives a piped script aliases, and does not expand the path of the data directory', () => {
+    const user = createUser();
+    addFile(user, 'inner', 'alias p=~/probe\n. ~/.bashrc\np');
+    addFile(user, '.bashrc', posixSettings);
+    const home = join(user.home, '$(touch MARK)');
+    const { stdout } = user.run(['shell'], { input: `CKA_LAB_HOME='${home}' cka-lab shell < inner` });
+    expect(stdout).toBe(`${home}/shell/bin/kubectl ${user.home}/work\n`);
+    expect(existsSync(join(user.home, 'MARK'))).toBe(false);
+  });
+
+  it('gives the simulated curl local files, and lets the real nc replace its wrapper', () => {
+    const user = createUser();
+    addFile(user, '../bin/nc', '#!/bin/sh\necho $$ > pid');
+    const input = `k config view --raw | awk '/authority-data/ { print $2 }' | base64 -d > ca.crt
+      curl -sS --cacert ca.crt -o out.txt https://controlplane:6443/healthz; cat out.txt
+      nc -h & wait; [ $! = $(cat pid) ]`;
+    expect(user.run(['shell'], { input })).toEqual({ stdout: 'ok', stderr: '', status: 0 });
+  });
+});
+
+describe.runIf(process.platform !== 'win32')('a prompt', () => {
+  it('precedes a typed change to the kubeconfig of a real cluster', async () => {
+    const user = createUser();
+    const path = join(user.home, 'work');
+    addFile(
+      user,
+      'work',
+      'clusters: [{name: a, cluster: {server: "https://127.0.0.1:6443", certificate-authority-data: YQ==}}]',
+    );
+    const before = readFileSync(path, 'utf8');
+    const notice = `cka-lab: KUBECONFIG names ${path}, which has no cluster of the lab. No real cluster is contacted. To use the lab, unset KUBECONFIG or run \`cka-lab shell\`.\n`;
+    await user.open(['shell']);
+    await user.type('k config view --raw > copy; export KUBECONFIG=~/work');
+    expect(await user.type('KUBECONFIG=copy k config set-context a')).toBe('Context "a" created.\n');
+    expect(await user.type('helm list 2>&1 | head -1')).toBe(notice);
+    expect(await user.type(': | k config set-context a; echo $?')).toBe(`${notice}Change ${path}? [y/N]`);
+    expect(await user.type('n')).toBe(`error: ${path} was not changed\n1\n`);
+    expect(readFileSync(path, 'utf8')).toBe(before);
+    expect(await user.type("sh -c 'k config set-context a; :'")).toBe(`${notice}Context "a" created.\n`);
+  });
+
+  it.runIf(findOnTestPath('npx'))('appears for a typed command, also through npm, but not for a script', async () => {
+    const user = createUser('node', 'npm', 'npx');
+    const args = 'progress export notes';
+    addFile(user, 'package.json', JSON.stringify({ scripts: { start: 'true && cka-lab', save: `cka-lab ${args}` } }));
+    addFile(user, 'node_modules/.bin/cka-lab', `#!/bin/sh\nexec '${node}' '${programs['cka-lab']}' "$@"`);
+    addFile(user, 'direct', `cka-lab ${args}`);
+    addFile(user, 'indirect', `npx cka-lab ${args}`);
+    const quiet = {
+      npm_config_offline: 'true',
+      npm_config_update_notifier: 'false',
+      npm_config_loglevel: 'silent',
+      npm_config_progress: 'false',
+    };
+    await user.open(['shell'], 'bash', quiet);
+    const expectPrompt = async (line: string): Promise<void> => {
+      expect(await user.type(`${line}; echo $?`), line).toBe(
+        'notes exists and is not an export of cka-lab. Overwrite it? [y/N]',
+      );
+      expect(await user.type('n')).toBe('1\n');
+    };
+    const expectNone = async (line: string): Promise<void> => {
+      expect(await user.type(line), line).toBe('Exported your progress to notes.\n');
+      writeFileSync(join(user.home, 'notes'), 'mine');
+    };
+    addFile(user, 'notes', 'mine');
+    for (const program of ['cka-lab', 'npx cka-lab', 'npm start --']) await expectPrompt(`${program} ${args}`);
+    for (const line of ['bash direct', 'bash indirect', 'npm run save', `cka-lab ${args} --yes`])
+      await expectNone(line);
+    await user.type('cka-lab shell --simulated');
+    await expectPrompt(`cka-lab ${args}`);
+    await expectNone(`bash -c 'cka-lab ${args}'`);
+  });
+});
