@@ -149,6 +149,9 @@ export class EffectLog {
     if (list === 'filesWritten') this.noteChange();
   }
 
+  /** Called for every file that is read, or only tested for. The record of a command line does not keep these. */
+  noteLookup(_file: FileAccess): void {}
+
   addWrite(write: WriteRequest): void {
     this.add('writes', { ...write, name: write.name && shorten(write.name) });
     if (write.outcome === 'accepted') this.noteChange();

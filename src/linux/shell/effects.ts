@@ -41,10 +41,14 @@ export function logFileAccess(files: ShellFileSystem, host: string, effects: Eff
     }
   };
   return {
-    stat: (path, follow) => files.stat(path, follow),
+    stat(path, follow) {
+      effects.noteLookup({ host, path });
+      return files.stat(path, follow);
+    },
     names: (path) => files.names(path),
     allows: (path, access) => files.allows(path, access),
     read(path) {
+      effects.noteLookup({ host, path });
       effects.addFile('filesRead', { host, path });
       return files.read(path);
     },

@@ -11,6 +11,7 @@ import { givenFilesOf, type Lab, taskHosts } from '../labs/index.ts';
 import { candidateHome, createAnswerFileReader, writeFilesToBase } from '../runner/userFiles.ts';
 import type { Place } from './compare/difference.ts';
 import type { DiagnosedTask } from './types.ts';
+import { listFileReaders } from '../runner/gradedFiles.ts';
 
 export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
@@ -70,7 +71,7 @@ export function parseDocument(path: string, text: string): object | undefined {
 export const isAnswerFile = (task: DiagnosedTask, { host, subject: path }: Place): boolean =>
   !path.startsWith('/etc/') &&
   !findFile(task.start, { host, subject: path })?.text &&
-  ((/\.(txt|log)$/.test(path) && task.lab.task.includes(path)) ||
+  ((/\.(txt|log)$/.test(path) && listFileReaders(task, task.start, { host, path }).length > 0) ||
     task.lab.checks.some(
       (spec) =>
         isFileCheck(spec) &&
@@ -79,14 +80,15 @@ export const isAnswerFile = (task: DiagnosedTask, { host, subject: path }: Place
         (path === spec.path || path === `${candidateHome}/${spec.path.replace(/^\.\//, '')}`),
     ));
 
-/** A file that only serves a later command, such as a manifest for `kubectl apply`. */
-export function isScratchFile(task: DiagnosedTask, host: string, path: string): boolean {
-  const name = /^\/(?:home\/candidate|root|tmp)\/([^/]+)$/.exec(path)?.[1];
-  if (name === undefined || hadFile(task, host, path) || name.startsWith('kustomization.')) return false;
-  return (
-    !task.lab.task.includes(name) && !task.lab.checks.some((spec) => isFileCheck(spec) && spec.path.endsWith(name))
-  );
-}
+/** A new file of the user's that no check reads in this state, such as a saved listing or a manifest. */
+export const isScratchFile = (task: DiagnosedTask, host: string, path: string, state = task.start): boolean =>
+  /^\/(home\/candidate|root|(var\/)?tmp)\/(?!\.(kube|config)\/)/.test(path) &&
+  !hadFile(task, host, path) &&
+  listFileReaders(task, state, { host, path }).length === 0;
+
+/** A scratch file of a script that only serves a later command. A chart or a kustomization is a part of the work. */
+export const isDraftFile = (task: DiagnosedTask, host: string, path: string, state: ClusterState): boolean =>
+  /^\/(home\/candidate|root|tmp)\/(?!kustomization\.)[^/]+$/.test(path) && isScratchFile(task, host, path, state);
 
 /**
  * Writes the user's files to the home directory of the work host, wherever the grader would have found them. The state

@@ -4,8 +4,7 @@ import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
 import { type CheckResult, checkStatusOf } from '../labs/index.ts';
 import { Attempts } from './blame/attempts.ts';
 import type { BlameContext } from './blame/index.ts';
-import { isRestart } from './compare/difference.ts';
-import { listStateDifferences } from './compare/index.ts';
+import { listUserChanges } from './compare/index.ts';
 import { listStoredObjects } from './compare/objects.ts';
 import { describeFinding, explainLoss, observe, observeHarm } from './explain/observed.ts';
 import { explainOwnChanges } from './explain/ownChanges.ts';
@@ -21,6 +20,7 @@ import { findLostCheck } from './search/losses.ts';
 import type { DiagnosedTask, Diagnosis, DiagnosisResult, Work } from './types.ts';
 import { waitFor } from './typing.ts';
 import { tryWithinBudget, type TypedRepair, Verifier, waits } from './verifier.ts';
+import { withInputs } from './trial.ts';
 
 export interface DiagnosisOptions {
   /** In the units of `spendWork`. */
@@ -94,7 +94,7 @@ function hasChanges(task: DiagnosedTask, { state }: Work): boolean {
   const hasCompletedDeletion = listStoredObjects(task.start).some(
     ({ metadata }) => metadata.deletionTimestamp && metadata.finalizers?.length && !uids.has(metadata.uid),
   );
-  return hasCompletedDeletion || !listStateDifferences(task, state, task.start).every(isRestart);
+  return hasCompletedDeletion || listUserChanges(task, state).length > 0;
 }
 
 /** `results` are those of the user's present state. */
@@ -105,7 +105,11 @@ export function diagnose(
   options: DiagnosisOptions,
 ): DiagnosisResult {
   const { lab } = task;
-  const [first, ...rest] = results.filter((result) => checkStatusOf(result) === 'failed');
+  const [first, ...rest] = withInputs(
+    task,
+    work.state,
+    results.filter((result) => checkStatusOf(result) === 'failed'),
+  );
   if (!first) return { diagnosis: undefined, hasStarted: true, isComplete: true };
   const failures: Failures = [first, ...rest];
   const checks = failures.map(({ id }) => id);

@@ -226,3 +226,10 @@ export function listFailures(
   const { results } = scoreLab({ ...lab, checks }, cluster, before, (path) => files[path]);
   return results.filter(({ findings }) => findings.length > 0);
 }
+
+/** A saved result does not say what its check has read, so that check is graded again. */
+export function withInputs(task: DiagnosedTask, state: ClusterState, results: readonly CheckResult[]): CheckResult[] {
+  const checks = task.lab.checks.filter(({ id }) => results.some((result) => result.id === id && !result.inputs));
+  const graded = checks.length > 0 && !task.lab.incident ? listFailures(task, forkCluster(state), checks) : [];
+  return results.map((result) => ({ ...graded.find(({ id }) => id === result.id), ...result }));
+}

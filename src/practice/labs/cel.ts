@@ -71,6 +71,26 @@ export function listCelReferences(expression: string): { variables: Set<string>;
   return found;
 }
 
+/** Whether other values than the operands can satisfy this node, as for a bound, a negation or a choice. */
+function allowsOtherValues({ op, args }: Node): boolean {
+  const operands: Node[] = Array.isArray(args) ? args : [];
+  if (op === 'in') return operands[1]?.op === 'list' && [operands[1].args].flat().length > 1;
+  if (op === '||') return operands.every((each) => each.op === '==' || each.op === '||');
+  return ['!_', '!=', '<', '<=', '>', '>='].includes(op);
+}
+
+/** The literals of a condition, except for bounds, choices, indexes and the defaults of `orValue`. */
+export const listRequiredLiterals = memoizeByText((expression: string): readonly string[] => {
+  const visit = (part: unknown): string[] => {
+    if (Array.isArray(part)) return part[0] === 'orValue' ? visit(part[1]) : part.flatMap(visit);
+    if (typeof part !== 'object' || !part) return [];
+    const node = part as Node;
+    if (node.op === 'value') return [String(node.args)];
+    return allowsOtherValues(node) ? [] : visit(/^\[\??]$/.test(node.op) ? [node.args].flat()[0] : node.args);
+  };
+  return visit(parseCel(expression).ast);
+});
+
 /**
  * Type-checks an expression. Returns its type (`bool`, or `dyn` if it depends on the objects) or the error. `variables`
  * are the names that it may use.

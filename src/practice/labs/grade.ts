@@ -11,7 +11,8 @@ import type { Lab } from './lab.ts';
 import { canGradeOnRealCluster, selectRealClusterChecks } from './realClusterChecks.ts';
 import { type CheckResult, type LabScore, computeScore } from './score.ts';
 import type { LabSnapshot } from './snapshot.ts';
-import { findLabHost, type LabCluster } from './labCluster.ts';
+import { findLabHost, type LabCluster, resolveLabHostname } from './labCluster.ts';
+import { getInputLog, InputLog, recordInputs } from './checks/inputs.ts';
 
 /** `world` must be a copy for grading only. `readUserFile` reads from the user's working directory. */
 export function gradeLab(
@@ -30,25 +31,29 @@ export function gradeLab(
     readFile: createCheckFileReader(world, readUserFile),
     onOutput: (id, output) => outputs.set(id, output),
   };
+  const logs = new Map(lab.checks.map((spec) => [spec, new InputLog()]));
   const polled = new Map<CheckSpec, readonly Finding[]>();
   /** Runs a check, together with the remaining checks that need the same copy of the cluster. */
   const run = (spec: CheckSpec): readonly Finding[] => {
     const kind = getCheckKind(spec.kind);
     if (kind.polling && !polled.has(spec)) {
       const others = lab.checks.filter((other) => other !== spec && !polled.has(other) && sharesCopy(spec, other));
-      for (const entry of pollOnCopy(kind.polling, [spec, ...others], context)) polled.set(...entry);
+      for (const entry of pollOnCopy(kind.polling, [spec, ...others], context, logs)) polled.set(...entry);
     }
-    return polled.get(spec) ?? kind.run(spec, context);
+    return polled.get(spec) ?? recordInputs(logs.get(spec), () => kind.run(spec, context));
   };
   // These copy the cluster before any other check reads it, which runs the programs in Pods up to now.
   for (const spec of lab.checks) if (isWaiting(spec) && canGradeOnRealCluster(spec)) run(spec);
+  const found = [...logs].map(([spec, log]) => ({
+    spec,
+    findings: catchApiErrors(spec, () => run(spec)),
+    inputs: log.summarize(),
+  }));
   return computeScore(
-    toCheckResults(lab.checks.map((spec) => ({ spec, findings: catchApiErrors(spec, () => run(spec)) }))).map(
-      (result) => {
-        const output = outputs.get(result.id);
-        return output ? { ...result, output } : result;
-      },
-    ),
+    toCheckResults(found).map((result) => {
+      const output = outputs.get(result.id);
+      return output ? { ...result, output } : result;
+    }),
   );
 }
 
@@ -91,7 +96,9 @@ export function gradeOnRealCluster(
     const { polling } = getCheckKind(spec.kind);
     return polling ? [[spec, polling.poll(spec, world, world)] as const] : [];
   });
-  const followed = pollTogether(new Map(polls), world, () => world.now > startedAt + grace && !world.isMoving());
+  const followed = pollTogether(new Map(polls), world, {
+    isSettled: () => world.now > startedAt + grace && !world.isMoving(),
+  });
   // Checks that do not wait run last, so that they see any state that became true in the meantime.
   const found = specs.map((spec) => ({
     spec,
@@ -104,9 +111,14 @@ export function gradeOnRealCluster(
 const grace = 5_000;
 
 /** Converts findings to results. Protective checks earn points only if at least one goal check passes. */
-function toCheckResults(found: readonly { spec: CheckSpec; findings: readonly Finding[] }[]): CheckResult[] {
+function toCheckResults(
+  found: readonly ({ spec: CheckSpec } & Pick<CheckResult, 'findings' | 'inputs'>)[],
+): CheckResult[] {
   const reached = found.some(({ spec, findings }) => findings.length === 0 && !protects(spec));
-  return found.map(({ spec, findings }) => resultOf(spec, findings, reached));
+  return found.map(({ spec, findings, inputs }) => ({
+    ...resultOf(spec, findings, reached),
+    ...(inputs && { inputs }),
+  }));
 }
 
 /** The zero score of a task that was never opened. It has no findings. */
@@ -152,6 +164,7 @@ function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolea
 export const createCheckFileReader =
   (world: LabCluster, readUserFile: (path: string) => string | undefined): CheckContext['readFile'] =>
   (path, name) => {
+    getInputLog()?.add('files', { host: name && resolveLabHostname(world, name), path });
     if (name === undefined) return readUserFile(path);
     const host = findLabHost(world, name);
     return host && readFile(host, path);

@@ -1,6 +1,7 @@
 // Scoring: each check earns its points independently, except that protective checks count only if a goal check passes.
 // A finding can limit the total.
 import type { AwaitedState, Finding } from './checks/kind.ts';
+import type { CheckInputs } from './checks/inputs.ts';
 
 export interface CheckResult {
   id: string;
@@ -23,6 +24,8 @@ export interface CheckResult {
   symptom?: Pick<Finding, 'expected' | 'found'>;
   /** What the check's script printed, without control characters. */
   output?: string;
+  /** What the check has read. Not saved with a result, and not recorded on a real cluster. */
+  inputs?: CheckInputs;
 }
 
 export type CheckStatus = 'passed' | 'failed' | 'not scored';

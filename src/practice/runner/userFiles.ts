@@ -18,7 +18,7 @@ export function writeFilesToBase(base: HostState, files: Readonly<Record<string,
 }
 
 /** `~` as the candidate user, and after `sudo -i`. */
-const homes = [candidateHome, '/root'];
+export const homes = [candidateHome, '/root'];
 
 /**
  * Returns a reader for answer files. A modified or new file in the working directory wins, then the home directory on

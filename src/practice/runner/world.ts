@@ -1,6 +1,6 @@
 // Adapts a simulated cluster for labs: administrator access, advancing time, and forking.
 import { download } from '#kubernetes/addons/published.ts';
-import type { Transport } from '#kubernetes/client/index.ts';
+import type { Client, Transport } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import { adminConf, findLockedOutCertificate } from '#cluster/lockout.ts';
@@ -8,10 +8,13 @@ import { bastionOf, workHostOf, selectedReleaseOf } from '#cluster/state.ts';
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
 import type { LabCommandResult, LabCluster } from '../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
 import { EndlessWait, runToCompletion } from '../terminal/scripts/driver.ts';
 import type { ProgramClock } from '../terminal/scripts/process.ts';
 import { createDisposableShell, runCheckScript, runScriptOnHost } from './scripts/run.ts';
 import type { WaitAnswers } from '../terminal/scripts/unattended.ts';
+import { getInputLog, type ObjectInput } from '../labs/checks/inputs.ts';
+import { kindOfResource } from '../labs/checks/target.ts';
 
 /** How long a cluster must go without a write to count as settled, and the size of each clock step while waiting. */
 const quietPeriod = 30_000;
@@ -29,8 +32,27 @@ interface LabWorldOptions {
   isGrader?: boolean;
 }
 
+/** Reports what a check reads through this client. */
+function reportReads(cluster: Cluster, client: Client): Client {
+  const report = (resource: string, selection: Omit<ObjectInput, 'kind'>): void =>
+    getInputLog()?.add('objects', {
+      kind: (findBuiltInByName(resource) ?? cluster.server.resourceNamed(resource))?.kind ?? kindOfResource(resource),
+      ...selection,
+    });
+  const reporting: Client = Object.create(client);
+  reporting.find = (resource, name, namespace) => {
+    report(resource, { namespace, name });
+    return client.find(resource, name, namespace);
+  };
+  reporting.list = (resource, options) => {
+    report(resource, { namespace: options?.namespace, selector: options?.labelSelector });
+    return client.list(resource, options);
+  };
+  return reporting;
+}
+
 export function createLabWorld(cluster: Cluster, { around, isGrader = false }: LabWorldOptions = {}): LabCluster {
-  const client = cluster.client('cka-lab', credential);
+  const client = reportReads(cluster, cluster.client('cka-lab', credential));
   const bastion = bastionOf(cluster.state);
   const copy = (): Cluster => new Cluster(copyClusterState(cluster.state), false);
   return {

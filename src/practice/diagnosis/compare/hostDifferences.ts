@@ -1,7 +1,7 @@
 // Compares the files, packages, kernel settings and units of a host in two states.
 import { deepEqual, withoutField } from '#lib/json.ts';
 import { fileAt, type HostState } from '#linux/host/index.ts';
-import { findHost, hadFile, isAnswerFile, isEditable, isKubeconfig, isScratchFile, parseDocument } from '../files.ts';
+import { findHost, hadFile, isAnswerFile, isEditable, isKubeconfig, parseDocument } from '../files.ts';
 import type { DiagnosedTask } from '../types.ts';
 import { compareBootstrap } from './bootstrap.ts';
 import { joinCredentials } from './credentials.ts';
@@ -39,7 +39,7 @@ function compareFiles(task: DiagnosedTask, mine: HostState, reference: HostState
     const [own, other] = [fileAt(mine, subject), fileAt(reference, counterpart ?? subject)].map(
       (file) => file && withoutField(file, 'at'),
     );
-    if (deepEqual(own, other) || (other && isScratchFile(task, mine.name, subject))) return [];
+    if (deepEqual(own, other)) return [];
     const place = { host: mine.name, subject, counterpart };
     const isAnswer = isAnswerFile(task, place);
     if (isAnswer && own?.text === other?.text) return [];

@@ -1,9 +1,9 @@
 // Compares two states of a task, and reads a place in any state.
 import type { ClusterState } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
-import { findFile, findHost, parseDocument } from '../files.ts';
+import { findFile, findHost, isDraftFile, isScratchFile, parseDocument } from '../files.ts';
 import type { DiagnosedTask } from '../types.ts';
-import type { Difference, Place } from './difference.ts';
+import { type Difference, isRestart, type Place } from './difference.ts';
 import { compareHosts } from './hostDifferences.ts';
 import { compareObjects } from './objectDifferences.ts';
 import { objectsOf, toWritten } from './objects.ts';
@@ -23,8 +23,18 @@ export function listStateDifferences(task: DiagnosedTask, mine: ClusterState, re
       const entry = etcd.keys[subject.replace(/^Secret/, '/registry/secrets')];
       return entry !== undefined && !valueAt(entry, ['value', 'kind']);
     });
+  const isDraft = ({ host = '', subject }: Place): boolean =>
+    findFile(reference, { host, subject }) !== undefined && isDraftFile(task, host, subject, reference);
   return [
     ...compareObjects(task, objectsOf(mine), objectsOf(reference)).filter((each) => !isEncrypted(each)),
-    ...allMachines(mine).flatMap((host) => compareHosts(task, host, findHost(reference, host.name) ?? host)),
+    ...allMachines(mine)
+      .flatMap((host) => compareHosts(task, host, findHost(reference, host.name) ?? host))
+      .filter((each) => !isDraft(each)),
   ];
 }
+
+/** Returns the edits that undo the user's work, which restarts and scratch files are no part of. */
+export const listUserChanges = (task: DiagnosedTask, state: ClusterState): Difference[] =>
+  listStateDifferences(task, state, task.start).filter(
+    (each) => !isRestart(each) && !(each.host && isScratchFile(task, each.host, each.subject, state)),
+  );

@@ -8,7 +8,6 @@ import { isAnswerFile } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import { phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
-import { CheckInputs } from '../search/comparison.ts';
 import { findBreakingStep } from '../search/losses.ts';
 import { describeFailure, describeOrigin, nameStep } from '../text/origins.ts';
 import { describeState } from '../text/states.ts';
@@ -16,6 +15,7 @@ import { listFailures } from '../trial.ts';
 import type { Phrase, Work, WorkStep } from '../types.ts';
 import { nameRequirement, type Statement } from './statement.ts';
 import { protects } from '../../labs/grade.ts';
+import { readsSubject } from '../inputs.ts';
 
 interface Observation {
   step: WorkStep;
@@ -45,11 +45,11 @@ export function describeFinding({ findings: [finding] }: CheckResult): Phrase {
 }
 
 function observeChanges({ task, work, comparison }: BlameContext, results: readonly CheckResult[]): Observation[] {
-  const [inputs, view] = [new CheckInputs(task, results), { task, state: work.state }];
+  const view = { task, state: work.state, results };
   return comparison.differences.flatMap((change) => {
     // Without a proof, the mode or the binary content of a file says nothing.
     if (change.type === 'file' && change.mine && change.reference && !isAnswerFile(task, change)) return [];
-    const origin = inputs.reads(change) && !comparison.isPending(change) ? traceWriter(work, change) : undefined;
+    const origin = readsSubject(view, change) && !comparison.isPending(change) ? traceWriter(work, change) : undefined;
     if (!origin?.step) return [];
     const state = phrase('verdict.none', { state: describeState(view, change) });
     return { step: origin.step, what: [state, ...describeOrigin(view, origin, change)] };

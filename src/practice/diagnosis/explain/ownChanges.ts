@@ -17,9 +17,9 @@ import {
   sectionOf,
   signatureOf,
 } from '../compare/difference.ts';
-import { listStateDifferences } from '../compare/index.ts';
+import { listUserChanges } from '../compare/index.ts';
 import { listScalars, subtract } from '../compare/values.ts';
-import { directoryOf, isScratchFile } from '../files.ts';
+import { directoryOf } from '../files.ts';
 import { phrase } from '../phrases.ts';
 import { typeRepair } from '../repair/index.ts';
 import { listSlipCorrections, tryCorrections } from '../search/corrections.ts';
@@ -44,9 +44,7 @@ type Sentences = readonly [Phrase, ...Phrase[]];
 
 /** Returns the edits that undo the user's changes. A lab with steps has no record, so every change counts. */
 const listChanges = ({ task, state }: Verifier, work: Work): Difference[] =>
-  listStateDifferences(task, state, task.start)
-    .filter((each) => !isRestart(each) && !(each.host && isScratchFile(task, each.host, each.subject)))
-    .filter((each) => work.steps.length === 0 || findWriter(work, each));
+  listUserChanges(task, state).filter((each) => work.steps.length === 0 || findWriter(work, each));
 
 /** Returns the changes of each command, the latest first. Scratch objects rarely do harm, so new objects come last. */
 function groupChanges(work: Work, changes: readonly Difference[]): Difference[][] {

@@ -6,10 +6,12 @@ import { listScriptWriters } from '../blame/writers.ts';
 import { type Difference, isExtra, isPart, isRestart, keyOf, pathOf, signatureOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
-import { baseNameOf } from '../files.ts';
+import { isScratchFile } from '../files.ts';
 import type { ScriptRun } from '../scripts.ts';
 import type { DiagnosedTask } from '../types.ts';
 import { hasValue } from '../words.ts';
+import { type GradedState, listReadObjects, readsField, readsSubject } from '../inputs.ts';
+import { hasKind } from '../../labs/checks/inputs.ts';
 
 export interface Comparison {
   reference: ScriptRun;
@@ -21,60 +23,36 @@ export interface Comparison {
   isPending(difference: Difference): boolean;
 }
 
-const kindsReadBy: Readonly<Record<string, RegExp>> = {
+/** What the cluster reads to answer the requests of a check. */
+const kindsReadFor: Readonly<Record<string, RegExp>> = {
   authz: /Role|ServiceAccount/,
-  permissions: /Role|ServiceAccount/,
   probe: /^(NetworkPolicy|Service|Ingress|HTTPRoute|Gateway|EndpointSlice|ReferenceGrant)/,
-  traffic: /^NetworkPolicy/,
   dns: /^(Service|ConfigMap|NetworkPolicy)/,
 };
 
-/** What some failed checks read, according to their definitions and their findings. */
-export class CheckInputs {
-  private readonly checks: CheckSpec[];
-  private readonly text: string;
+/** Generators add labels and port names, which rarely matter unless a check reads them. */
+const isCosmetic = (results: readonly CheckResult[], difference: Difference): boolean =>
+  pathOf(difference)[0] === 'metadata'
+    ? !readsField(results, difference)
+    : keyOf(difference) === 'name' && isExtra(difference);
 
-  constructor({ lab }: DiagnosedTask, results: readonly CheckResult[]) {
-    this.checks = lab.checks.filter(({ id }) => results.some((result) => result.id === id));
-    const conditions = this.checks.map((spec) => ({ ...spec, why: '', title: '' }));
-    this.text = JSON.stringify([conditions, results.map(({ findings }) => findings)]).toLowerCase();
-  }
-
-  mentions(word: string): boolean {
-    return word !== '' && this.text.includes(word.toLowerCase());
-  }
-
-  private mentionsKind(kind: string): boolean {
+function mayRead(view: GradedState, difference: Difference): boolean {
+  const [{ task, state, results }, { type, host, subject }] = [view, difference];
+  if (host !== undefined) {
+    const isOnHost = (spec: CheckSpec): boolean =>
+      'host' in spec && spec.host === host && spec.kind !== 'file' && results.some(({ id }) => id === spec.id);
     return (
-      this.mentions(`"${kind.replace(/y$/, '')}`) || this.checks.some((spec) => kindsReadBy[spec.kind]?.test(kind))
+      readsSubject(view, difference) || (task.lab.checks.some(isOnHost) && !isScratchFile(task, host, subject, state))
     );
   }
-
-  /** Generators add labels and port names, which rarely matter unless a check mentions them. */
-  isCosmetic(difference: Difference): boolean {
-    const [first, second] = pathOf(difference);
-    return first === 'metadata'
-      ? !this.mentions(`metadata.${second}`)
-      : keyOf(difference) === 'name' && isExtra(difference);
-  }
-
-  mayRead({ type, host, subject }: Difference): boolean {
-    if (host !== undefined)
-      return (
-        this.mentions(baseNameOf(subject)) ||
-        this.checks.some((spec) => 'host' in spec && spec.host === host && spec.kind !== 'file')
-      );
-    const { kind, name } = parseObjectId(subject);
-    return type === 'release' || this.mentionsKind(kind) || this.mentions(name);
-  }
-
-  /** Whether a check names this very object or file. */
-  reads(difference: Difference): boolean {
-    const { type, host, subject } = difference;
-    if (host !== undefined) return this.mentions(baseNameOf(subject));
-    const { kind, name } = parseObjectId(subject);
-    return (type === 'release' || this.mentionsKind(kind)) && hasValue(this.text, name) && !this.isCosmetic(difference);
-  }
+  const { kind, name } = parseObjectId(subject);
+  return (
+    type === 'release' ||
+    results.some((result) => kindsReadFor[result.kind]?.test(kind) || result.inputs?.values.includes(name)) ||
+    listReadObjects(results).some(
+      (input) => hasKind(input, kind) || input.name === name || input.selector?.endsWith(`=${name}`),
+    )
+  );
 }
 
 /** If so many objects are gone, etcd has other data. */
@@ -115,16 +93,15 @@ export function compareWith(
 ): Comparison {
   const pending = listPending(task, reference);
   const isPending = (difference: Difference): boolean => isRestart(difference) || pending.has(signatureOf(difference));
-  const [inputs, firstInputs] = [new CheckInputs(task, results), new CheckInputs(task, results.slice(0, 1))];
   const ranked = listOwnDifferences(task, state, reference).map((difference) => {
     const isNamedFile =
-      difference.host !== undefined && !isPending(difference) && task.lab.task.includes(difference.subject);
-    const isRead = isNamedFile || inputs.mayRead(difference);
+      difference.host !== undefined && !isPending(difference) && hasValue(task.lab.task, difference.subject);
+    const isRead = isNamedFile || mayRead({ task, state, results }, difference);
     const signs = [
       isRead,
-      !inputs.isCosmetic(difference),
-      isNamedFile || firstInputs.mayRead(difference),
-      keyOf(difference) !== 'name' && inputs.mentions(keyOf(difference)),
+      !isCosmetic(results, difference),
+      isNamedFile || mayRead({ task, state, results: results.slice(0, 1) }, difference),
+      keyOf(difference) !== 'name' && readsField(results, difference),
       isPart(difference) || !isExtra(difference),
       !isPending(difference),
       isPart(difference),

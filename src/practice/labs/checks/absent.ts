@@ -2,13 +2,15 @@
 import { isCelTrue, toCel } from '../cel.ts';
 import type { CheckKind, CheckSpec } from './kind.ts';
 import {
+  type CheckTarget,
   kindOfResource,
   listTargetObjects,
-  type CheckTarget,
-  targetFields,
+  reportTarget,
   resolveWithVariables,
+  targetFields,
   withField,
 } from './target.ts';
+import { withoutRecording } from './inputs.ts';
 
 export interface AbsentSpec extends CheckSpec, CheckTarget {
   with?: Record<string, CheckTarget>;
@@ -44,7 +46,8 @@ export const absent: CheckKind<AbsentSpec> = {
   run(spec, { world }) {
     const { name, where } = spec;
     const others = toCel(resolveWithVariables(world, spec.with)) as Record<string, unknown>;
-    const matches = listTargetObjects(world.client, spec).filter(
+    reportTarget(spec);
+    const matches = withoutRecording(() => listTargetObjects(world.client, spec)).filter(
       (object) =>
         (name === undefined || object.metadata.name === name) &&
         (where === undefined || isCelTrue(where, { ...others, object: toCel(object) })),

@@ -1,7 +1,15 @@
 // The conditions of a check: CEL expressions, each with the text that describes the expected result.
-import { describeCelResult, describeFoundValue, isCelTrue, listCelReferences, listCelWords } from '../cel.ts';
+import {
+  describeCelResult,
+  describeFoundValue,
+  isCelTrue,
+  listCelReferences,
+  listCelWords,
+  listRequiredLiterals,
+} from '../cel.ts';
 import type { CheckObservation, Finding, JsonSchema } from './kind.ts';
-import { describeNearMiss } from './nearMiss.ts';
+import { describeNearMiss, listReadFields } from './nearMiss.ts';
+import { getInputLog } from './inputs.ts';
 
 export interface CheckCondition {
   /** A CEL expression that must be true. */
@@ -81,17 +89,25 @@ function findAwaitedStatus({ that }: CheckCondition): Pick<Finding, 'awaited'> {
     : {};
 }
 
-export const evaluateConditions = (
+function reportFailure({ that }: CheckCondition, variables: Readonly<Record<string, unknown>>): void {
+  const log = getInputLog();
+  if (!log) return;
+  for (const field of listReadFields(that, variables)) log.add('fields', field);
+  for (const value of listRequiredLiterals(that)) log.add('values', value);
+}
+
+export function evaluateConditions(
   conditions: readonly CheckCondition[],
   variables: Readonly<Record<string, unknown>>,
-): Finding[] =>
-  conditions
-    .filter(({ that }) => !isCelTrue(that, variables))
-    .map((condition) => ({
-      expected: condition.expect,
-      found: describeFound(condition, variables),
-      ...findAwaitedStatus(condition),
-    }));
+): Finding[] {
+  const failed = conditions.filter(({ that }) => !isCelTrue(that, variables));
+  for (const condition of failed) reportFailure(condition, variables);
+  return failed.map((condition) => ({
+    expected: condition.expect,
+    found: describeFound(condition, variables),
+    ...findAwaitedStatus(condition),
+  }));
+}
 
 const isSameValue = (a: unknown, b: unknown): boolean =>
   a === b || (Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, i) => item === b[i]));

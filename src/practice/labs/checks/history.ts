@@ -7,7 +7,7 @@ import { isCelTrue, toCel } from '../cel.ts';
 import { keptField } from './client.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
-import { targetVariableName, type CheckTarget, targetFields } from './target.ts';
+import { type CheckTarget, reportTarget, targetFields, targetVariableName } from './target.ts';
 
 export interface HistorySpec extends CheckSpec, CheckTarget {
   with?: Record<string, CheckTarget>;
@@ -101,11 +101,12 @@ function checkAlways(condition: CheckCondition, spec: HistorySpec, past: Recorde
 
 /** Reports the current state if an `ever` condition has never been true. */
 function checkEver(condition: CheckCondition, spec: HistorySpec, past: RecordedHistory): Finding[] {
-  let last: Finding | undefined;
+  let latest: Record<string, unknown> | undefined;
   for (const { variables } of momentsOf(spec, past)) {
     if (isCelTrue(condition.that, variables)) return [];
-    [last] = evaluateConditions([condition], variables);
+    latest = variables;
   }
+  const [last] = latest ? evaluateConditions([condition], latest) : [];
   return last
     ? [{ expected: `${last.expected} at least once`, found: `this has not happened (currently: ${last.found})` }]
     : [];
@@ -145,6 +146,7 @@ export const history: CheckKind<HistorySpec> = {
     ...Object.values(others),
   ],
   run(spec, { world: { past } }) {
+    for (const target of [spec, ...Object.values(spec.with ?? {})]) reportTarget(target);
     if (!past)
       return [
         {

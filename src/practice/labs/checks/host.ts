@@ -19,6 +19,7 @@ import { lastErrorLine } from './converge.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { buildHostVariable } from './hostVariable.ts';
 import { type CheckTarget, resolveWithVariables, withField } from './target.ts';
+import { withoutRecording } from './inputs.ts';
 
 export interface HostSpec extends CheckSpec {
   host: string;
@@ -212,6 +213,7 @@ export const host: CheckKind<HostSpec> = {
     const seen = within > 0 || isHostDown(world, spec.host) ? world.fork() : world;
     waitForHost(seen, spec.host);
     const start = unpackBaseline<HostFiles>(before, spec.id);
-    return explainWrongHosts(spec, awaitConditions(spec, seen, start), seen, before);
+    const failures = awaitConditions(spec, seen, start);
+    return withoutRecording(() => explainWrongHosts(spec, failures, seen, before));
   },
 };

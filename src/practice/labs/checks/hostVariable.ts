@@ -15,6 +15,7 @@ import {
 } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { toCel } from '../cel.ts';
+import { getInputLog } from './inputs.ts';
 
 /** Creates an object whose properties are computed on first access. */
 function createLazyObject(makers: Readonly<Record<string, () => unknown>>): Record<string, unknown> {
@@ -101,6 +102,26 @@ function file(host: HostState, path: string): Record<string, unknown> {
   });
 }
 
+/** Reports each path that a condition looks up, but not those that it only iterates over. */
+function createFileMap(host: HostState): Record<string, unknown> {
+  const report = (path: string | symbol): void => {
+    if (typeof path === 'string' && path.startsWith('/')) getInputLog()?.add('files', { host: host.name, path });
+  };
+  return new Proxy(
+    createLazyMap(Object.keys(host.files), (path) => file(host, path)),
+    {
+      get(files, path) {
+        report(path);
+        return Reflect.get(files, path);
+      },
+      getOwnPropertyDescriptor(files, path) {
+        if (!Object.hasOwn(files, path)) report(path);
+        return Reflect.getOwnPropertyDescriptor(files, path);
+      },
+    },
+  );
+}
+
 interface ProcessInfo {
   argv: readonly string[];
   image?: string;
@@ -164,7 +185,7 @@ export function buildHostVariable(host: HostState, now: Instant): Record<string,
         unitNames(host).map((name) => name.replace(/\.service$/, '')),
         (name) => unit(host, name),
       ),
-    files: () => createLazyMap(Object.keys(host.files), (path) => file(host, path)),
+    files: () => createFileMap(host),
     processes: () => {
       const running = processes(host, now);
       return createLazyMap(Object.keys(running), (name) => process(running[name] as ProcessInfo));

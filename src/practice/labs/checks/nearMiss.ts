@@ -22,7 +22,7 @@ const childPath = (parent: object, path: string, key: string): string =>
   appendPath(path, Array.isArray(parent) ? Number(key) : key);
 
 /** Evaluates an expression, and returns what it has reached, by path. */
-function traceReads(expression: string, variables: Variables): Map<string, Visit> {
+function traceReads(expression: string, variables: Variables, names = Object.keys(variables)): Map<string, Visit> {
   const visits = new Map<string, Visit>();
   const observe = (value: unknown, path: string): unknown => {
     if (!isContainer(value)) return value;
@@ -45,8 +45,10 @@ function traceReads(expression: string, variables: Variables): Map<string, Visit
       },
     });
   };
-  const observed = Object.entries(variables).map(([name, value]) => [name, observe(value, name)]);
-  evaluateCel(expression, Object.fromEntries(observed));
+  evaluateCel(expression, {
+    ...variables,
+    ...Object.fromEntries(names.map((name) => [name, observe(variables[name], name)])),
+  });
   return visits;
 }
 
@@ -86,4 +88,13 @@ export function describeNearMiss(expression: string, variables: Variables): stri
   const visits = traceReads(expression, variables);
   const [first] = [...findSimilarKeys(visits), ...findFailedSearches(visits)];
   return first;
+}
+
+/** Returns the fields of API objects that an expression reads, such as `Deployment spec.replicas`. */
+export function listReadFields(expression: string, variables: Readonly<Record<string, Json>>): string[] {
+  const kindOf = (name: string): unknown => (variables[name]?.[0] ?? variables[name])?.kind;
+  const names = Object.keys(variables).filter(kindOf);
+  return [...(names.length > 0 ? traceReads(expression, variables, names) : [])].flatMap(([path, { value, keys }]) =>
+    [...keys].map((key) => `${kindOf(path.replace(/\W.*/s, ''))} ${displayPath(childPath(value, path, key))}`),
+  );
 }

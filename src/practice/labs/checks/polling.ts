@@ -4,6 +4,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { LabCluster } from '../labCluster.ts';
 import { catchApiErrors, describeApiError } from './apiErrors.ts';
 import type { CheckContext, CheckObservation, CheckPolling, CheckPolls, CheckSpec, Finding } from './kind.ts';
+import { type InputLog, recordInputs } from './inputs.ts';
 
 export const pollIntervalMs = 1000;
 
@@ -27,14 +28,14 @@ export function observeWithApi(spec: CheckSpec, observe: () => CheckObservation)
 export function pollTogether<Spec>(
   checks: ReadonlyMap<Spec, CheckPolls>,
   world: LabCluster,
-  isSettled = (): boolean => false,
+  { isSettled, logs }: { isSettled?(): boolean; logs?: ReadonlyMap<Spec, InputLog> | undefined },
 ): Map<Spec, readonly Finding[]> {
   const found = new Map<Spec, readonly Finding[]>();
   for (let waiting = [...checks]; waiting.length > 0; ) {
-    const hasSettled = isSettled();
+    const hasSettled = isSettled?.();
     const times: Instant[] = [];
     waiting = waiting.filter(([spec, polls]) => {
-      const { done, value } = polls.next();
+      const { done, value } = recordInputs(logs?.get(spec), () => polls.next());
       const isOver = done || (hasSettled && !value.passes);
       if (isOver) found.set(spec, done ? value : value.describe());
       else times.push(value.again);
@@ -53,11 +54,12 @@ export function pollOnCopy<Spec extends CheckSpec>(
   polling: CheckPolling<Spec>,
   specs: readonly [Spec, ...Spec[]],
   { world, files }: CheckContext,
+  logs?: ReadonlyMap<Spec, InputLog>,
 ): Map<Spec, readonly Finding[]> {
   const copy = world.fork();
-  const failure = polling.prepareCopy(specs[0], copy, files);
+  const failure = recordInputs(logs?.get(specs[0]), () => polling.prepareCopy(specs[0], copy, files));
   if (failure) return new Map([[specs[0], [failure]]]);
-  return pollTogether(new Map(specs.map((spec) => [spec, polling.poll(spec, copy, world)])), copy);
+  return pollTogether(new Map(specs.map((spec) => [spec, polling.poll(spec, copy, world)])), copy, { logs });
 }
 
 /** The `run` of a check that polls. */

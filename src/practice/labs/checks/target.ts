@@ -12,6 +12,7 @@ import {
 } from '#kubernetes/client/index.ts';
 import type { LabCluster } from '../labCluster.ts';
 import type { CheckSpec, Finding, JsonSchema } from './kind.ts';
+import { getInputLog, withoutRecording } from './inputs.ts';
 
 export interface CheckTarget {
   /** The full resource name, as kubectl accepts it: `pods`, `deployments.apps`. */
@@ -88,10 +89,15 @@ const isRecorded = ({ watched }: RecordedHistory, { resource, namespace, name, s
       each.resource === resource && each.namespace === namespace && each.name === name && each.selector === selector,
   );
 
+/** Reports a target that a check does not request from the API as it is written, such as one from the history. */
+export const reportTarget = ({ resource, namespace, name, selector }: ObjectSelection): void =>
+  getInputLog()?.add('objects', { kind: kindOfResource(resource), namespace, name, selector });
+
 /** Like `lookUpTarget`, but honors `when`. Without a recording, it falls back to the current state. */
 export function resolveTarget(world: LabCluster, target: CheckTarget): Json {
   const { past, client } = world;
   if (!target.when || !past || !isRecorded(past, target)) return lookUpTarget(client, target);
+  reportTarget(target);
   const selects = buildSelectionMatcher(target);
   const versions = (target.when === 'start' ? past.begin : [...past.begin, ...past.later]).filter(
     ({ resource, object }) => selects(resource, object),
@@ -142,7 +148,10 @@ const isLikelyTypo = (found: string, wanted: string): boolean =>
 /**
  * The finding for a missing object. Mentions an object with that name in another namespace, or one with a similar name.
  */
-export function missingObjectFinding(client: Client, target: CheckTarget): Finding {
+export const missingObjectFinding = (client: Client, target: CheckTarget): Finding =>
+  withoutRecording(() => describeMissingObject(client, target));
+
+function describeMissingObject(client: Client, target: CheckTarget): Finding {
   const expected = describeTarget(target);
   const elsewhere =
     target.namespace === undefined

@@ -25,13 +25,14 @@ import { EndlessWait, runScripts, runToCompletion } from '../../terminal/scripts
 import { ScriptProcess } from '../../terminal/scripts/process.ts';
 import { ScriptTrace } from './trace.ts';
 import type { EffectLog } from '#lib/effects.ts';
+import { getInputLog, ShellInputLog } from '../../labs/checks/inputs.ts';
 
 /** Opens a shell in the user's home directory. It has no terminal, so ssh, su and sudo run only commands. */
 export function openScriptShell(
   cluster: Cluster,
   { name, host = loginOf(cluster.state).host }: Partial<Pick<LabScript, 'name' | 'host'>>,
   user = 'root',
-  effects?: EffectLog,
+  effects: EffectLog | undefined = getInputLog() && new ShellInputLog(),
 ): ShellInterpreter {
   const environment = { ...createCommandEnvironment(() => cluster), effects: () => effects };
   const found = cluster.state.hosts.find((candidate) => candidate.name === host) ?? cluster.state.base;

@@ -245,7 +245,7 @@ export class ExamTasks {
       ...(this.store.readProgress().labs[lab.id] && { seen: true }),
       ...(pages && { pages }),
       points: score.points,
-      results: score.results.map(({ symptom: _, ...result }) => result),
+      results: score.results.map(({ symptom: _, inputs: __, ...result }) => result),
     };
   }
 

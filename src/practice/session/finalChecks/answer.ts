@@ -6,7 +6,7 @@ import { seededInt } from '#lib/sim/index.ts';
 import { removeFile } from '#linux/host/index.ts';
 import type { SealedAnswer } from '../../families/finalChecks/cases.ts';
 import type { Lab } from '../../labs/index.ts';
-import { isScratchFile } from '../../diagnosis/files.ts';
+import { isDraftFile } from '../../diagnosis/files.ts';
 import { selectEffectiveLines } from '../../diagnosis/lines.ts';
 import { forkCluster, openShell, splitScript } from '../../diagnosis/scripts.ts';
 import type { DiagnosedTask, WorkStep } from '../../diagnosis/types.ts';
@@ -69,7 +69,7 @@ export function plantAnswer(task: DiagnosedTask, name: string): PlantedAnswer {
   const { state } = cluster;
   for (const host of allMachines(state))
     for (const [path, { directory }] of Object.entries(host.files))
-      if (!directory && isScratchFile(task, host.name, path)) removeFile(host, path);
+      if (!directory && isDraftFile(task, host.name, path, state)) removeFile(host, path);
   delete state.server.writes;
   delete state.lastRequest;
   markNoticesSeen(state);

@@ -23,6 +23,7 @@ import type { AttemptRecord, AttemptStore, StateGrade } from '../../review/recor
 import type { GradeSeries } from '../../review/slips.ts';
 import { buildTimeline, type Checkpoint, listCheckpoints, type Timeline } from '../../review/timeline.ts';
 import type { GradingProgress } from '../../review/types.ts';
+import type { CheckSpec } from '../../labs/checks/kind.ts';
 
 /** With this, another process reads a record exactly as the app did, although the attempt may have continued. */
 export interface AttemptSnapshot {
@@ -50,7 +51,6 @@ export class RecordedAttempt {
   readonly checkpoints: readonly Checkpoint[];
   /** A copy of the cluster in use, if the attempt is in progress. */
   private readonly live: ClusterState | undefined;
-  private readonly checksText: string;
   private readonly checkpointKeys: readonly string[];
   /** The value is undefined for a state that turned out to be damaged. */
   private readonly grades: Map<string, StateGrade | undefined>;
@@ -75,8 +75,6 @@ export class RecordedAttempt {
       [this.record, this.live] =
         store.readProgress().opened?.attempt === id ? store.withCluster(readLive) : [attemptStore.read(id)];
     const recorded = labForTask(this.record.setup.template, this.record.setup);
-    // Saved grades are keyed by the checks as they were recorded.
-    this.checksText = JSON.stringify(recorded.checks);
     this.lab = resolveCheckAliases(recorded);
     this.timeline = buildTimeline(this.record.events, (name) => this.isGraded(name));
     const last = this.live ? 'live' : this.timeline.close?.state;
@@ -102,7 +100,10 @@ export class RecordedAttempt {
 
   isGraded(name: string): boolean {
     // A kustomization can refer to any file.
-    return this.checksText.includes(`${name}"`) || this.checksText.includes('"as":"kustomization"');
+    return this.lab.checks.some(
+      ({ as, path, paths = [] }: CheckSpec & { as?: string; path?: string; paths?: string[] }) =>
+        as === 'kustomization' || [path, ...paths].some((each) => each?.replace(/^\.\//, '') === name),
+    );
   }
 
   /** Returns a cluster that the caller may modify, or undefined if it is not available. */

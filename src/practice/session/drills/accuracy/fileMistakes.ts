@@ -4,12 +4,12 @@ import type { ClusterState } from '#cluster/index.ts';
 import type { FileAccess } from '#lib/effects.ts';
 import { fileAt, writeFile } from '#linux/host/index.ts';
 import { compareLines } from '../../../diagnosis/compare/values.ts';
-import { baseNameOf, findHost, maxComparedLength } from '../../../diagnosis/files.ts';
+import { findHost, maxComparedLength } from '../../../diagnosis/files.ts';
 import { forkCluster } from '../../../diagnosis/scripts.ts';
-import type { CheckSpec } from '../../../labs/checks/kind.ts';
 import { isSamePath, isUserFile } from './steps.ts';
 import { listFailedChecks, loadRightAnswer } from './trial.ts';
 import type { AnswerStep, DrillMistake, DrillSlip, DrillTask, HostPath } from './types.ts';
+import { listFileReaders } from '../../../runner/gradedFiles.ts';
 
 export function readText(state: ClusterState, { host, path }: HostPath): string | undefined {
   const machine = findHost(state, host);
@@ -17,13 +17,13 @@ export function readText(state: ClusterState, { host, path }: HostPath): string 
   return file?.directory ? undefined : file?.text;
 }
 
-const namesFile = (checks: readonly CheckSpec[], { path }: HostPath): boolean =>
-  new RegExp(`["/]${baseNameOf(path).replace(/\W/g, '\\$&')}(?![\\w.-])`).test(JSON.stringify(checks));
+const listReaders = (task: DrillTask, file: HostPath): string[] =>
+  listFileReaders(task, loadRightAnswer(task).state, file);
 
-/** The files of the right answer that a check names, and those that configure a host. */
+/** The files of the right answer that a check reads, and those that configure a host. */
 const listAnswerFiles = (task: DrillTask): HostPath[] =>
   loadRightAnswer(task).files.filter((file) =>
-    isUserFile(file.path) ? namesFile(task.lab.checks, file) : file.path.startsWith('/etc/'),
+    isUserFile(file.path) ? listReaders(task, file).length > 0 : file.path.startsWith('/etc/'),
   );
 
 /** Words, and line breaks with their indentation. */
@@ -94,8 +94,8 @@ export function findFileMistake(task: DrillTask, step: AnswerStep, hasGained: bo
   if (step.files.length === 0) return undefined;
   const answers = listAnswerFiles(task);
   const written = step.files.filter((file) => answers.some((answer) => isSamePath(answer, file)));
-  const failed = task.lab.checks.filter(({ id }) => step.failed.includes(id));
-  const isAccepted = (file: HostPath): boolean => hasGained && !namesFile(failed, file);
+  const isAccepted = (file: HostPath): boolean =>
+    hasGained && !listReaders(task, file).some((id) => step.failed.includes(id));
   const mistakes =
     written.length > 0
       ? written.map((file) => (isAccepted(file) ? undefined : judgeAnswerFile(task, step, file)))

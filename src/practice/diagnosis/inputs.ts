@@ -1,0 +1,49 @@
+// Matches differences with what the checks have read while they were graded.
+import type { ClusterState } from '#cluster/index.ts';
+import { appendPath } from '../labs/checks/differences.ts';
+import { coversObject, type ObjectInput } from '../labs/checks/inputs.ts';
+import type { CheckResult } from '../labs/index.ts';
+import { readsFile } from '../runner/gradedFiles.ts';
+import { type Difference, isPart, pathOf } from './compare/difference.ts';
+import { objectsOf, parseObjectId } from './compare/objects.ts';
+import type { DiagnosedTask } from './types.ts';
+import { hasValue } from './words.ts';
+
+/** A state of a task, with the results of its failed checks. */
+export interface GradedState {
+  task: DiagnosedTask;
+  state: ClusterState;
+  results: readonly CheckResult[];
+}
+
+export const listReadObjects = (results: readonly CheckResult[]): ObjectInput[] =>
+  results.flatMap(({ inputs }) => inputs?.objects ?? []);
+
+export function readsField(results: readonly CheckResult[], difference: Difference): boolean {
+  const path = pathOf(difference);
+  const field = (typeof path.at(-1) === 'number' ? path.slice(0, -1) : path).reduce(appendPath, '');
+  return results.some(({ inputs }) => inputs?.fields.includes(`${parseObjectId(difference.subject).kind} ${field}`));
+}
+
+/** Whether a check reads this very object or file. A list also has scratch objects, so it counts only for an edit. */
+export function readsSubject({ task, state, results }: GradedState, difference: Difference): boolean {
+  const { host, subject } = difference;
+  if (host !== undefined) return results.some((result) => readsFile(task.lab, state, result, { host, path: subject }));
+  if (pathOf(difference)[0] === 'metadata' && !readsField(results, difference)) return false;
+  const labels = objectsOf(state).get(subject)?.metadata.labels;
+  return listReadObjects(results).some(
+    (input) => (input.name || isPart(difference)) && coversObject(input, parseObjectId(subject), labels),
+  );
+}
+
+/** Whether the task has this value, and a failed check expects it. A check without conditions generates its findings. */
+export function isRequired({ task: { lab }, results }: GradedState, value: unknown, spelling = String(value)): boolean {
+  const expected = results.flatMap(({ kind, inputs, findings }) =>
+    /^(probe|authz|dns)$/.test(kind) ? findings.map((finding) => finding.expected) : (inputs?.values ?? []),
+  );
+  return (
+    typeof value !== 'object' &&
+    hasValue(lab.task.replace(/^ *\d+\. /gm, ''), spelling) &&
+    expected.some((text) => hasValue(text, String(value)) || hasValue(text, spelling))
+  );
+}
