@@ -26,6 +26,7 @@ state:
   notEnabled: '{subject} is not enabled'
   exists: '{subject} exists'
   orphaned: '{subject} no longer belongs to its controller'
+  unselected: '{subject} no longer matches the selector of its controller'
   remains: '{subject} still exists'
   field: '{subject} has {setting}'
   noField: '{subject} has no {setting}'
@@ -120,7 +121,7 @@ origin:
   ineffective: '{step} ran without an error, but left this undone.'
   otherHost: '{step} ran on {found}, and not on {wanted}.'
   onlyDefined: Your file {file} defines it, but you have not applied the file.
-  unapplied: You have corrected this in {file}, but you have not applied that version.
+  unapplied: You have changed this in {file}, but you have not applied that version.
 # The rules behind common traps. text/lessons.ts selects them.
 lesson:
   octalMode: 'A file mode is octal only with a leading zero: YAML reads `0440` as 288, and `440` as another mode.'

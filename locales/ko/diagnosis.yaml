@@ -25,6 +25,7 @@ state:
   notEnabled: '{subject} 유닛이 활성화(enable)되어 있지 않습니다'
   exists: '{subject}이(가) 있습니다'
   orphaned: '{subject}이(가) 더 이상 컨트롤러에 속하지 않습니다'
+  unselected: '{subject}이(가) 더 이상 컨트롤러의 셀렉터와 일치하지 않습니다'
   remains: '{subject}이(가) 아직 있습니다'
   field: '{subject}에 {setting} 설정이 있습니다'
   noField: '{subject}에 {setting} 설정이 없습니다'

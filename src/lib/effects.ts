@@ -44,6 +44,10 @@ export interface ProgramRun {
   status: number;
   /** The files that it read and then wrote, as `sed -i` does. Undefined if there are none. */
   filesEdited?: readonly string[];
+  /** For kubectl, that of its invocation. */
+  verb?: string;
+  /** The targets of its accepted write requests. Undefined if there are none, and in records from before 1.4.0. */
+  objectsWritten?: readonly ObjectTarget[];
 }
 
 export interface ProgramMessage {
@@ -128,6 +132,9 @@ export class EffectLog {
   private warning: ProgramMessage | undefined;
   /** The files that were read since a program last started or ended, and whether they were then written. */
   private readonly openedFiles = new Map<string, boolean>();
+  /** The objects that were written since an API client last ended. */
+  private readonly writtenObjects = new Map<string, ObjectTarget>();
+  private lastVerb: string | undefined;
   private isChangeLast = false;
   private hasContainerOutput = false;
   /** The standard error of the whole line, which also has the messages of the shell. */
@@ -154,10 +161,14 @@ export class EffectLog {
 
   addWrite(write: WriteRequest): void {
     this.add('writes', { ...write, name: write.name && shorten(write.name) });
-    if (write.outcome === 'accepted') this.noteChange();
+    if (write.outcome !== 'accepted') return;
+    const target = { kind: write.kind, namespace: write.namespace, name: write.name && shorten(write.name) };
+    if (this.writtenObjects.size < maxEntries) this.writtenObjects.set(JSON.stringify(target), target);
+    this.noteChange();
   }
 
   addKubectl(invocation: KubectlInvocation): void {
+    this.lastVerb = invocation.verb;
     const targets = invocation.targets.slice(0, maxEntries);
     this.add('kubectl', {
       ...invocation,
@@ -182,7 +193,13 @@ export class EffectLog {
   endProgram(run: ProgramRun, output: ErrorOutput): void {
     const argv = run.argv.slice(0, maxArguments).map(shorten);
     const filesEdited = [...this.openedFiles].flatMap(([path, isWritten]) => (isWritten ? shorten(path) : []));
-    const program = { ...run, argv, ...(filesEdited.length > 0 && { filesEdited }) };
+    const program: ProgramRun = { ...run, argv, ...(filesEdited.length > 0 && { filesEdited }) };
+    if (this.lastVerb && argv[0]?.endsWith('kubectl')) [program.verb, this.lastVerb] = [this.lastVerb, undefined];
+    // Another program of a pipeline can end while the client waits.
+    if (this.writtenObjects.size > 0 && /(^|\/)(kubectl|helm|kubeadm|curl)$/.test(argv[0] ?? '')) {
+      program.objectsWritten = [...this.writtenObjects.values()];
+      this.writtenObjects.clear();
+    }
     this.openedFiles.clear();
     const quote = (text: string | undefined): ProgramMessage | undefined =>
       text === undefined ? undefined : { program, text: shorten(text) };

@@ -61,7 +61,10 @@ const withTopics = (key: string, hints: readonly Hint[]): HintSeries => ({
 export function listDiagnosisHints(diagnosis: Diagnosis, words: Translations): HintSeries {
   const { key, where, what, concept, repair, evidence } = diagnosis;
   const asks = evidence !== undefined;
-  const [next, differs] = [what.filter((each) => each.key === 'next'), what.filter((each) => each.key !== 'next')];
+  const [next, differs] = [
+    what.filter((each) => each.role === 'heading'),
+    what.filter((each) => each.role !== 'heading'),
+  ];
   const look = [...next, phrase('hint.look', { place: where }), ...(asks ? [phrase('hint.find')] : [])];
   const series = withTopics(key, [
     { text: escapeText(formatPhrases(look, words)), ...(asks && { evidence }) },

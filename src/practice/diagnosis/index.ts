@@ -2,9 +2,9 @@
 // the record, and `explain/` states what has been proved. The repair that is displayed is typed on a copy first.
 import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
 import { type CheckResult, checkStatusOf } from '../labs/index.ts';
-import { Attempts } from './blame/attempts.ts';
+import { Attempts, isAttempt } from './blame/attempts.ts';
 import type { BlameContext } from './blame/index.ts';
-import { listUserChanges } from './compare/index.ts';
+import { listStateDifferences, listUserChanges } from './compare/index.ts';
 import { listStoredObjects } from './compare/objects.ts';
 import { describeFinding, explainLoss, observe, observeHarm } from './explain/observed.ts';
 import { explainOwnChanges } from './explain/ownChanges.ts';
@@ -21,6 +21,8 @@ import type { DiagnosedTask, Diagnosis, DiagnosisResult, Work } from './types.ts
 import { waitFor } from './typing.ts';
 import { tryWithinBudget, type TypedRepair, Verifier, waits } from './verifier.ts';
 import { withInputs } from './trial.ts';
+import { explainUnapplied } from './explain/unapplied.ts';
+import { isRestart } from './compare/difference.ts';
 
 export interface DiagnosisOptions {
   /** In the units of `spendWork`. */
@@ -43,6 +45,10 @@ function explainFailures(
 ): Statement | undefined {
   const lost = findLostCheck(verifier.task, verifier.state, results);
   if (lost) return explainLoss(context, lost, results);
+  const unapplied = tryWithinBudget(() =>
+    explainUnapplied(verifier, context.work, isQuick ? undefined : context.comparison.reference),
+  );
+  if (unapplied) return unapplied;
   const search = new RepairSearch(verifier, context, results);
   const repair = tryWithinBudget(() => search.find());
   if (isQuick && !repair?.proof.necessary.length && !verifier.mayContinue()) return observeHarm(context, results);
@@ -111,16 +117,20 @@ export function diagnose(
     results.filter((result) => checkStatusOf(result) === 'failed'),
   );
   if (!first) return { diagnosis: undefined, hasStarted: true, isComplete: true };
+  const isChanged = options.includesStart || hasChanges(task, work);
+  if (!isChanged && !work.steps.some(isAttempt) && listStateDifferences(task, work.state, task.start).every(isRestart))
+    return { diagnosis: undefined, hasStarted: false, isComplete: true };
   const failures: Failures = [first, ...rest];
   const checks = failures.map(({ id }) => id);
   const verifier = Verifier.of(task, work.state, new WorkBudget(options.maxWork), failures);
   return runCancelable(() => {
     const statement =
       lab.incident || lab.steps || lab.solution.trim() === ''
-        ? explainOwnChanges(verifier, work, failures, options.isQuick)
+        ? (tryWithinBudget(() => explainUnapplied(verifier, work)) ??
+          explainOwnChanges(verifier, work, failures, options.isQuick))
         : explainWithSolution(verifier, work, failures, options);
     const isComplete = !verifier.hasStoppedEarly;
-    const hasStarted = options.includesStart || statement?.step !== undefined || hasChanges(task, work);
+    const hasStarted = isChanged || (statement?.step ?? statement?.slip) !== undefined;
     if (!statement || !hasStarted) return { diagnosis: undefined, hasStarted, isComplete };
     const { kind, key, where, what, step, isHidden = false, subjects = [], others = 0, concept, evidence } = statement;
     const diagnosis: Diagnosis = {
@@ -128,6 +138,7 @@ export function diagnose(
       ...(statement.unexplained && { unexplained: statement.unexplained }),
       key: String(fnv32(key)),
       ...(statement.slip && { slip: statement.slip }),
+      ...(statement.gain && { gain: statement.gain }),
       command: step && work.steps.indexOf(step) + 1,
       repair: options.isQuick ? [] : listRepairSteps(statement.typeRepair?.()),
     };

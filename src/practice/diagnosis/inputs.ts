@@ -4,10 +4,12 @@ import { appendPath } from '../labs/checks/differences.ts';
 import { coversObject, type ObjectInput } from '../labs/checks/inputs.ts';
 import type { CheckResult } from '../labs/index.ts';
 import { readsFile } from '../runner/gradedFiles.ts';
-import { type Difference, isPart, pathOf } from './compare/difference.ts';
+import { type Difference, isMissing, isPart, pathOf } from './compare/difference.ts';
 import { objectsOf, parseObjectId } from './compare/objects.ts';
 import type { DiagnosedTask } from './types.ts';
-import { hasValue } from './words.ts';
+import { escapePattern, hasValue } from './words.ts';
+import { findFile, parseDocuments } from './files.ts';
+import { valueAt } from './compare/values.ts';
 
 /** A state of a task, with the results of its failed checks. */
 export interface GradedState {
@@ -45,5 +47,24 @@ export function isRequired({ task: { lab }, results }: GradedState, value: unkno
     typeof value !== 'object' &&
     hasValue(lab.task.replace(/^ *\d+\. /gm, ''), spelling) &&
     expected.some((text) => hasValue(text, String(value)) || hasValue(text, spelling))
+  );
+}
+
+/** Whether a missing object or drop-in file has a name that only the solution has chosen. */
+export function hasFreeName(view: GradedState, difference: Difference): boolean {
+  const [{ task, state, results }, { type, subject }] = [view, difference];
+  if (!isMissing(difference) || readsSubject(view, difference)) return false;
+  if (type === 'file') return /\.d\/[^/]+$/.test(subject) && !findFile(task.start, difference);
+  if (type !== 'object' || objectsOf(task.start).has(subject)) return false;
+  const { kind, name } = parseObjectId(subject);
+  if (kind === 'Namespace') return !listReadObjects(results).some(({ namespace }) => namespace === name);
+  const reference = new RegExp(
+    `${kind.replace(/.*(?=Claim)/, '')}(Name"|\\w*":\\{[^{}]*"name"):"${escapePattern(name)}"`,
+    'i',
+  );
+  const given = Object.values(task.lab.files).flatMap(parseDocuments);
+  return (
+    ![...objectsOf(state).values()].some(({ spec }) => reference.test(JSON.stringify(spec ?? {}))) &&
+    !given.some((each) => valueAt(each, ['kind']) === kind && valueAt(each, ['metadata', 'name']) === name)
   );
 }

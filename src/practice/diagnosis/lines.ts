@@ -27,7 +27,7 @@ export function selectEffectiveLines(lines: readonly string[]): Set<string> {
 
 /** A host, a deletion and a volume can still change what is compared while a script waits. A rollout cannot. */
 export function countLinesBeforeLastWaits(lines: readonly string[], effective: ReadonlySet<string>): number {
-  const hasLateEffects = [...effective].some((line) => /\b(ssh|delete|pvc?|hostPath)\b|Claim/.test(line));
+  const hasLateEffects = [...effective].some((line) => /\b(ssh|delete|pvc?|hostPath)\b|Claim|StorageClass/.test(line));
   const isPlainWait = (line: string): boolean => isWait(line) && isReadOnly(line);
   return hasLateEffects ? lines.length : lines.findLastIndex((line) => effective.has(line) && !isPlainWait(line)) + 1;
 }

@@ -6,7 +6,11 @@ import { shortenText } from '../labs/checks/differences.ts';
 import type { SlipSentence } from '../labs/slips.ts';
 import type { Diagnosis, Phrase } from './types.ts';
 
-export const phrase = (key: string, params: Phrase['params'] = {}): Phrase => ({ key, params });
+export const phrase = (key: string, params: Phrase['params'] = {}, role?: Phrase['role']): Phrase => ({
+  key,
+  params,
+  ...(role && { role }),
+});
 
 /** Marks the user's text as inline code on one line. A no-break space stays visible. */
 export const asCode = (text: string, maxLength = 70): string =>

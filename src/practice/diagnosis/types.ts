@@ -37,6 +37,8 @@ export interface Work {
 export interface Phrase {
   key: string;
   params: Readonly<Record<string, string | number | Phrase>>;
+  /** A `value` clause does not show that anything is wrong. A `change` names the original value, and `surplus` an addition. */
+  role?: 'value' | 'change' | 'surplus' | 'heading';
 }
 
 export interface RepairStep {
@@ -96,6 +98,8 @@ export interface Diagnosis {
   evidence: Evidence | undefined;
   /** Set if the mistake is a careless one. */
   slip?: DiagnosedSlip | undefined;
+  /** The points that the repair of this mistake alone gains, if they have been measured. */
+  gain?: number | undefined;
 }
 
 export interface DiagnosisResult {

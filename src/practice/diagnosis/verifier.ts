@@ -14,6 +14,7 @@ import { listImpliedRestarts } from './search/restarts.ts';
 import { applyEdits, listFailures, type Trial } from './trial.ts';
 import type { DiagnosedTask, RepairStep } from './types.ts';
 import { type Draft, RepairTerminal, waitFor } from './typing.ts';
+import { computePoints } from '../labs/grade.ts';
 
 const proof = Symbol('proof');
 
@@ -21,7 +22,7 @@ const proof = Symbol('proof');
 export interface Necessary {
   readonly [proof]: true;
   readonly edit: Difference;
-  readonly check: CheckSpec;
+  readonly check: CheckResult;
 }
 
 /** After the edits and then the lines, the verifier's checks pass, no other one gets worse, and no file is corrupted. */
@@ -121,6 +122,10 @@ export class Verifier {
     private readonly shared: Experiments,
   ) {}
 
+  get results(): readonly CheckResult[] {
+    return this.shared.results;
+  }
+
   private get passing(): readonly CheckSpec[] {
     return this.shared.passing;
   }
@@ -183,7 +188,7 @@ export class Verifier {
     return trial;
   }
 
-  private listFailed(cluster: Cluster, checks: readonly CheckSpec[]): CheckSpec[] {
+  private listFailed(cluster: Cluster, checks: readonly CheckSpec[]): CheckResult[] {
     const known = verdicts.get(cluster) ?? new Map<CheckSpec, CheckResult | undefined>();
     verdicts.set(cluster, known);
     const open = checks.filter((spec) => !known.has(spec));
@@ -193,28 +198,19 @@ export class Verifier {
         spec,
         failures.find(({ id }) => id === spec.id),
       );
-    return checks.filter((spec) => known.get(spec));
+    return checks.flatMap((spec) => known.get(spec) ?? []);
   }
 
   /** Returns the checks that the user's state and this cluster both fail, or undefined if one of them has got worse. */
-  private listRemaining(cluster: Cluster): CheckSpec[] | undefined {
+  private listRemaining(cluster: Cluster): CheckResult[] | undefined {
     const { results, passing } = this.shared;
     const remaining = this.listFailed(cluster, subtract(this.task.lab.checks, passing));
-    const isWorse = remaining.some((spec) => {
-      const after = verdicts.get(cluster)?.get(spec);
-      return (
-        after &&
-        addsFinding(
-          results.find(({ id }) => id === spec.id),
-          after,
-        )
-      );
-    });
-    return isWorse ? undefined : remaining;
+    const findEarlier = ({ id }: CheckResult): CheckResult | undefined => results.find((each) => each.id === id);
+    return remaining.some((after) => addsFinding(findEarlier(after), after)) ? undefined : remaining;
   }
 
   /** Grades the quick checks first, and stops at the first failure. Checks that are likely to pass share their copies. */
-  private findFailed(cluster: Cluster, checks: readonly CheckSpec[]): CheckSpec | undefined {
+  private findFailed(cluster: Cluster, checks: readonly CheckSpec[]): CheckResult | undefined {
     const slow = checks.filter((spec) => !isQuickCheck(spec));
     const doubtful = checks === this.passing ? 0 : 1;
     for (const group of [checks.filter(isQuickCheck), slow.slice(0, doubtful), slow.slice(doubtful)]) {
@@ -224,7 +220,7 @@ export class Verifier {
     return undefined;
   }
 
-  private findObjection({ cluster }: Trial): CheckSpec | undefined {
+  private findObjection({ cluster }: Trial): CheckResult | undefined {
     return this.findFailed(cluster, this.failed) ?? this.findFailed(cluster, this.passing);
   }
 
@@ -276,17 +272,27 @@ export class Verifier {
     return { [proof]: true, edits, lines, necessary, trial: this.run(edits, lines), remaining: 0 };
   }
 
+  /** Returns the points that a part of a proven repair gains by itself. */
+  measureGain(whole: ProvenRepair, edits = whole.edits, lines = whole.lines): number {
+    const { cluster } = this.run(edits, lines);
+    const isWhole = cluster === whole.trial.cluster;
+    const remaining =
+      isWhole && whole.remaining === 0 ? [] : this.listFailed(cluster, (isWhole ? this : this.hurried).failed);
+    return computePoints(this.task.lab, remaining) - computePoints(this.task.lab, this.results);
+  }
+
   /** Like `prove`, for the checks that these edits repair and that waiting does not. */
-  proveGain(edits: readonly Difference[]): ProvenRepair | undefined {
-    const remaining = corruptsFile(this.state, edits) ? undefined : this.listRemaining(this.run(edits).cluster);
-    const passed = subtract(this.failed, remaining ?? this.failed);
+  proveGain(edits: readonly Difference[], lines: readonly string[] = []): ProvenRepair | undefined {
+    const remaining = corruptsFile(this.state, edits) ? undefined : this.listRemaining(this.run(edits, lines).cluster);
+    const passed = this.failed.filter(({ id }) => remaining?.every((each) => each.id !== id));
     if (!remaining || passed.length === 0) return undefined;
-    const gained = this.listFailed(this.run([]).cluster, passed);
+    const unaided = this.listFailed(this.run([]).cluster, passed);
+    const gained = passed.filter(({ id }) => unaided.some((each) => each.id === id));
     // Each failing check of an incident waits for minutes, and one is proof enough. Its first trial can spend the budget.
     const prover = this.task.lab.incident
       ? this.narrow(gained.slice(0, 1), new WorkBudget(maxIncidentProofWork))
       : this.narrow(gained);
-    const proven = gained.length > 0 ? prover.prove(edits) : undefined;
+    const proven = gained.length > 0 ? prover.prove(edits, lines) : undefined;
     return proven && { ...proven, remaining: remaining.length };
   }
 

@@ -121,6 +121,14 @@ function toCheckResults(
   }));
 }
 
+/** The points of a task in which only these checks fail. */
+export const computePoints = ({ checks }: Lab, failures: readonly CheckResult[]): number =>
+  computeScore(
+    toCheckResults(
+      checks.map((spec) => ({ spec, findings: failures.find(({ id }) => id === spec.id)?.findings ?? [] })),
+    ),
+  ).points;
+
 /** The zero score of a task that was never opened. It has no findings. */
 export const unopenedScore = ({ checks }: Lab): LabScore => ({
   points: 0,

@@ -4,6 +4,7 @@ import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { isTypo } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { CommandEffects, KubectlInvocation, ObjectTarget } from '#lib/effects.ts';
+import { splitCommandList } from '#lib/formats/shellWords.ts';
 import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { baseNameOf, isScratchFile } from '../files.ts';
@@ -18,7 +19,9 @@ function hasRecovered({ error, kubectl }: CommandEffects): boolean {
   if (error?.program?.argv[0] !== 'kubectl' || last?.status !== 0) return false;
   const isRepeated = ({ verb, targets }: KubectlInvocation): boolean =>
     verb === last.verb && targets.every(({ name }) => last.targets.some((other) => isSimilar(name, other.name)));
-  return kubectl.filter(({ status }) => status !== 0).every(isRepeated);
+  const failed = kubectl.filter(({ status }) => status !== 0);
+  const isRespelled = error.program.argv.some((word) => isSimilar(word, last.verb.split(' ')[0]));
+  return failed.length > 0 ? failed.every(isRepeated) : isRespelled;
 }
 
 /** A pipeline or a list can succeed although one of its programs has failed, and `grep` fails without an error. */
@@ -43,7 +46,10 @@ function isOnOtherHost(a: WorkStep, b: WorkStep): boolean {
 /** A dry run that prints a manifest is a way to write one. */
 export function isPlainDryRun(step: WorkStep): boolean {
   const writes = listWrites(step);
-  return writes.length > 0 && writes.every(({ isDryRun, options }) => isDryRun && !options.includes('output'));
+  return writes.some(
+    ({ isDryRun, options, verb }) =>
+      isDryRun && !options.includes('output') && writes.every((other) => other.isDryRun || other.verb !== verb),
+  );
 }
 
 /** Whether a step has changed something, or would have if it had succeeded. */
@@ -55,6 +61,10 @@ function isMeantToChange(step: WorkStep): boolean {
   const { argv = [] } = error?.program ?? programs.at(-1) ?? {};
   return (argv[0] !== 'kubectl' || argv.includes('exec')) && !isReadOnly(argv.map(quoteWord).join(' '));
 }
+
+/** Whether a step has tried to make a change, of which the state may have no trace. */
+export const isAttempt = (step: WorkStep): boolean =>
+  step.effects && !hasError(step) ? listWrites(step).length > 0 || step.effects.endsWithChange : isMeantToChange(step);
 
 /** These words say where and how a command runs, and not what it does. */
 const incidentalWords = /^(ssh|sudo|k|kubectl|n|namespace|o|output|wait|EOF)$/;
@@ -91,7 +101,7 @@ const minResemblance = { intent: 0.7, repetition: 0.75 };
 const isSimilar = (a = '', b = ''): boolean => a === b || isTypo(a, b);
 
 /** Whether kubectl's verb could have made this edit. */
-function canMake(verb: string, edit: Difference): boolean {
+export function canMake(verb: string, edit: Difference): boolean {
   if (edit.type === 'object')
     return isExtra(edit) ? verb === 'delete' : /^(create|apply|run|expose|autoscale|replace)/.test(verb);
   const section = { label: 'labels', annotate: 'annotations', scale: 'replicas', taint: 'taints' }[verb];
@@ -112,10 +122,13 @@ export class Attempts {
     const changes = work.steps.filter((step) => step.kind === 'command' && isMeantToChange(step));
     const commands = solution?.steps.filter(({ effects }) => effects) ?? [];
     for (const step of changes) {
-      const rated = commands.map((command) => ({ command, resemblance: measureResemblance(step, command) }));
-      const [best] = rated.sort((a, b) => b.resemblance - a.resemblance);
-      if (best && best.resemblance >= minResemblance.intent && !this.isBackup(step, best.command))
-        this.intents.set(step, best);
+      const findIntent = (line: string) =>
+        commands
+          .map((command) => ({ command, resemblance: measureResemblance({ ...step, line }, command) }))
+          .filter(({ resemblance }) => resemblance >= minResemblance.intent)
+          .sort((a, b) => b.resemblance - a.resemblance)[0];
+      const best = [...new Set([step.line, ...splitCommandList(step.line)])].map(findIntent).find(Boolean);
+      if (best && !this.isBackup(step, best.command)) this.intents.set(step, best);
     }
     const isIneffective = (step: WorkStep): boolean => hasError(step) || isPlainDryRun(step);
     this.unresolved = changes.filter((step, i) => {
@@ -185,10 +198,8 @@ export class Attempts {
   }
 
   /** Returns the unresolved commands whose request was for this place, or for a misspelling of it. */
-  listAimedAt(edit: Difference): WorkStep[] {
+  listAimedAt(edit: Difference, hasFreeName: boolean): WorkStep[] {
     const { kind, name } = parseObjectId(edit.subject);
-    const isNamed = splitWords(this.task.lab.task).includes(name);
-    const hasFreeName = edit.type === 'object' && !edit.mine && !isNamed;
     const matches = (target: ObjectTarget): boolean =>
       target.kind === kind && (hasFreeName || isSimilar(target.name, name));
     // After another change of the object, a failed command matters only if it names this field.

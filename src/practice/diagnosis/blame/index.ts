@@ -1,6 +1,3 @@
-// States what the record shows about a place that needs an edit: which command wrote it, or why none did.
-import { workHostOf } from '#cluster/state.ts';
-import { deepEqual } from '#lib/json.ts';
 import {
   type Difference,
   isExtra,
@@ -11,9 +8,7 @@ import {
   type Restart,
 } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
-import { parseObjectId } from '../compare/objects.ts';
-import { compareValues, valueAt } from '../compare/values.ts';
-import { findFile, parseDocuments } from '../files.ts';
+import { directoryOf } from '../files.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
 import { addPreparation } from '../search/preparation.ts';
@@ -22,15 +17,7 @@ import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
 import { hasValue } from '../words.ts';
 import { type Attempts, hasError, isPlainDryRun } from './attempts.ts';
 import { isMisplaced } from './misplaced.ts';
-import {
-  findLastChange,
-  findOwnValue,
-  findSource,
-  findWriter,
-  listScriptWriters,
-  listSources,
-  toPlace,
-} from './writers.ts';
+import { findOwnValue, findSource, findWriter, listScriptWriters, listSources } from './writers.ts';
 
 /** `step` is the first command to name. */
 type OriginFacts =
@@ -42,8 +29,6 @@ type OriginFacts =
   | { kind: 'failed' | 'dryRun' | 'ineffective'; step: WorkStep }
   /** The step changed `configuration`, which a process reads only when it starts. */
   | { kind: 'reconfigured'; step: WorkStep; configuration: Difference }
-  /** The file has the change, and no command has applied it since. */
-  | { kind: 'unapplied'; step?: undefined; file: Place }
   | { kind: 'untouched'; step?: undefined };
 
 const recorded = Symbol('recorded');
@@ -100,47 +85,26 @@ function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | 
   return undefined;
 }
 
-function traceMisplaced({ work, comparison }: BlameContext, edit: Difference): Origin | undefined {
+function traceMisplaced(
+  { work, comparison }: BlameContext,
+  edit: Difference,
+  hasFreeName: boolean,
+): Origin | undefined {
   const { differences, isPending } = comparison;
   const candidates = differences.filter(
     (own) => (isPending(edit) || (isMissing(edit) && isExtra(own))) && isMisplaced(edit, own) && !isPending(own),
   );
   // A file on another host may be only the draft that the user has copied.
   const actual = candidates.find(({ host }) => host === edit.host) ?? candidates[0];
+  if (hasFreeName && actual && !edit.host && directoryOf(actual.subject) === directoryOf(edit.subject))
+    return undefined;
   const origin = actual && traceWriter(work, actual);
   if (!actual || origin?.kind !== 'wrote') return origin;
   const step = origin.via?.reader ?? origin.step;
   return toOrigin({ kind: 'misplaced', step, actual, writer: toOrigin({ kind: 'wrote', step }) });
 }
 
-/** Whether a manifest already has what an edit would write. The cluster adds defaults, which it may lack. */
-function containsEdit(manifest: object, edit: Difference): boolean {
-  const { kind, name } = parseObjectId(edit.subject);
-  if (!deepEqual([kind, name], [valueAt(manifest, ['kind']), valueAt(manifest, ['metadata', 'name'])])) return false;
-  if (edit.type === 'lines') return String(valueAt(manifest, edit.path)).includes(edit.reference.join('\n'));
-  if (edit.type !== 'field') return edit.type === 'object';
-  const value = valueAt(manifest, edit.path);
-  return value !== undefined && compareValues(value, edit.reference).every(({ mine }) => mine === undefined);
-}
-
-function traceUnapplied({ work }: BlameContext, edit: Difference, writer: WorkStep | undefined): Origin | undefined {
-  if (edit.host !== undefined || isExtra(edit)) return undefined;
-  const { name: host, files } = workHostOf(work.state);
-  for (const [subject, { text }] of Object.entries(files)) {
-    if (!/\.(ya?ml|json)$/.test(subject) || !parseDocuments(text).some((each) => containsEdit(each, edit))) continue;
-    const file = { host, subject };
-    const saved = findLastChange(work, (state) => findFile(state, file)?.text);
-    if (!saved) continue;
-    const applies = ({ effects }: WorkStep): boolean =>
-      !!effects?.writes.length && effects.filesRead.some((each) => isSameSubject(toPlace(work.state, each), file));
-    // A file from before the user's change is a backup.
-    if (!work.steps.slice(work.steps.indexOf(saved)).some((step) => step === writer || applies(step)))
-      return toOrigin({ kind: 'unapplied', file });
-  }
-  return undefined;
-}
-
-export function traceOrigin(context: BlameContext, edit: Difference): Origin {
+export function traceOrigin(context: BlameContext, edit: Difference, hasFreeName: boolean): Origin {
   const { task, work, attempts, comparison } = context;
   const { reference, isPending } = comparison;
   const writers = listScriptWriters(reference, edit);
@@ -151,7 +115,7 @@ export function traceOrigin(context: BlameContext, edit: Difference): Origin {
     ...listVersions(writers).filter((step) => attempts.unresolved.includes(step)),
     ...listVersions(writers.slice(-1)),
   ];
-  const attempt = traceAttempts(work, [...attempts.listAimedAt(edit), ...versions]);
+  const attempt = traceAttempts(work, [...attempts.listAimedAt(edit, hasFreeName), ...versions]);
   const failure = attempt && isMistake(attempt) ? attempt : undefined;
   if (isRestart(edit)) return failure ?? traceRestart(context, edit) ?? untouched();
   const written = isPending(edit) ? undefined : traceWriter(work, edit);
@@ -160,9 +124,8 @@ export function traceOrigin(context: BlameContext, edit: Difference): Origin {
   const isOutdated =
     written?.step && failure?.step && failure.step.at < written.step.at && attempts.isSuperseded(failure.step);
   return (
-    traceMisplaced(context, edit) ??
+    traceMisplaced(context, edit, hasFreeName) ??
     (isTyped || isOutdated ? undefined : failure) ??
-    traceUnapplied(context, edit, findWriter(work, edit)) ??
     written ??
     attempt ??
     untouched()

@@ -44,8 +44,8 @@ export const listStoredObjects = ({ etcd }: ClusterState): KubeObject[] =>
   Object.values(etcd.keys).flatMap(({ value }: Json) => (value?.kind && value.metadata?.name ? [value] : []));
 
 /** Such an object is not compared, so it appears as a new one if it loses its owner. */
-export const hasOwnedObject = (state: ClusterState, id: string): boolean =>
-  listStoredObjects(state).some((object) => identifyObject(object) === id && object.metadata.ownerReferences?.length);
+export const findOwnedObject = (state: ClusterState, id: string): KubeObject | undefined =>
+  listStoredObjects(state).find((object) => identifyObject(object) === id && object.metadata.ownerReferences?.length);
 
 /** Returns the stored objects by ID. */
 export const indexObjects = (state: ClusterState): Map<string, KubeObject> =>

@@ -47,10 +47,14 @@ function sharesValues(mine: unknown, reference: unknown): boolean {
 
 const minSimilarity = 0.15;
 
+const hasSameKeys = (a: unknown, b: unknown): boolean =>
+  isObject(a) && isObject(b) && deepEqual(Object.keys(a).sort(), Object.keys(b).sort());
+const isAlike = (a: unknown, b: unknown): boolean => hasSameKeys(a, b) || (sharesValues(a, b) && sharesValues(b, a));
+
 /** Pairs the indexes of the most similar entries, because their names and their order are often the user's choice. */
 export function pairEntries(mine: readonly unknown[], reference: readonly unknown[]): Map<number, number> {
   const scoreOf = (a: unknown, b: unknown): number =>
-    Math.max(measureSimilarity(a, b), sharesValues(a, b) && sharesValues(b, a) ? minSimilarity + 0.01 : 0) +
+    Math.max(measureSimilarity(a, b), isAlike(a, b) ? minSimilarity + 0.01 : 0) +
     (isObject(a) && a.name && a.name === valueAt(b, ['name']) ? 1 : 0);
   const candidates = mine.flatMap((a, i) => reference.map((b, j) => ({ i, j, score: scoreOf(a, b) })));
   const pairs = new Map<number, number>();

@@ -1,5 +1,6 @@
 // Without a repair, a diagnosis only observes: the failed check, the user's changes to what it reads, and failed commands.
 import { printable } from '#lib/formats/printable.ts';
+import type { ObjectTarget, ProgramRun } from '#lib/effects.ts';
 import { shortenText } from '../../labs/checks/differences.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import { type CheckResult, isQuickCheck } from '../../labs/index.ts';
@@ -9,13 +10,14 @@ import { hidesFault } from '../hidden.ts';
 import { phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
 import { findBreakingStep } from '../search/losses.ts';
-import { describeFailure, describeOrigin, nameStep } from '../text/origins.ts';
+import { describeFailure, describeOrigin, nameStep, narrowToWriter } from '../text/origins.ts';
 import { describeState } from '../text/states.ts';
 import { listFailures } from '../trial.ts';
 import type { Phrase, Work, WorkStep } from '../types.ts';
 import { nameRequirement, type Statement } from './statement.ts';
 import { protects } from '../../labs/grade.ts';
-import { readsSubject } from '../inputs.ts';
+import { listReadObjects, readsSubject } from '../inputs.ts';
+import { coversObject } from '../../labs/checks/inputs.ts';
 
 interface Observation {
   step: WorkStep;
@@ -73,8 +75,15 @@ function findViolation(
   return step && result && { result, step };
 }
 
-const describeViolation = ({ result, step }: Violation, key = 'observed.since'): Phrase =>
-  phrase(key, { title: printable(result.title), step: nameStep(step) });
+function describeViolation({ result, step }: Violation, key = 'observed.since'): Phrase {
+  const isRead = (target: ObjectTarget): boolean =>
+    listReadObjects([result]).some((input) => coversObject({ ...input, selector: undefined }, target));
+  const mayWrite = ({ objectsWritten, verb }: ProgramRun) =>
+    objectsWritten?.some(isRead) || verb === 'delete' || verb === 'drain';
+  // A deletion or a change on a host also affects objects for which it makes no request.
+  const writer = step.effects?.filesWritten.length ? step : narrowToWriter(step, mayWrite);
+  return phrase(key, { title: printable(result.title), step: nameStep(writer) });
+}
 
 /** States only what the user has broken, which needs no search and reveals no hidden fault. */
 export function observeHarm(context: BlameContext, results: readonly CheckResult[]): Statement | undefined {
@@ -128,8 +137,12 @@ export function explainLoss(context: BlameContext, lost: CheckSpec, results: rea
     where: nameRequirement(lost.title),
     what: [
       ...earlier.flatMap(({ what }) => what),
-      step ? phrase('observed.since', { title, step: nameStep(step) }) : phrase('observed.check', { title }),
-      ...results.filter(({ id }) => id === lost.id).map(describeFinding),
+      ...results
+        .filter(({ id }) => id === lost.id)
+        .flatMap((result) => [
+          step ? describeViolation({ result, step }) : phrase('observed.check', { title }),
+          describeFinding(result),
+        ]),
       phrase('observed.permanent'),
     ],
   };

@@ -30,12 +30,12 @@ import { describeOrigin } from '../text/origins.ts';
 import { findEvidence } from '../text/patterns.ts';
 import { namePlace } from '../text/places.ts';
 import { describeState } from '../text/states.ts';
-import { describeNecessary, describePartialRepair, describeUndoing } from '../text/verdicts.ts';
+import { describePartialRepair, describeUndoing, describeVerdict, judgeEdit } from '../text/verdicts.ts';
 import type { Phrase, Work } from '../types.ts';
 import { type Necessary, type ProvenRepair, tryWithinBudget, type TypedRepair, type Verifier } from '../verifier.ts';
 import { splitWords } from '../words.ts';
 import type { Statement } from './statement.ts';
-import { findSlip } from './slips.ts';
+import { findSlip } from './slipKinds.ts';
 
 const maxReverts = 4;
 
@@ -91,6 +91,7 @@ function explainProof(
   const context = { task: verifier.task, work, script: undefined, recreated: proof.trial.recreated };
   return {
     slip: findSlip(verifier, work, traceWriter(work, necessary.edit), { necessary, edit: necessary.edit }),
+    gain: verifier.measureGain(proof),
     ...explainChange(verifier, work, necessary.edit, describe(necessary)),
     typeRepair: () => typeRepair(verifier, context, { groups: [proof.edits] }),
   };
@@ -116,12 +117,12 @@ function explainTouchedFault(
   const type = (): TypedRepair | undefined => typeRepair(verifier, context, { groups: [proof.edits] });
   const own = proof.necessary.find(({ edit }) => !isRestart(edit) && changes.some((each) => isOwnValue(edit, each)));
   if (own) {
-    const verdict = describeNecessary(verifier, own, own.edit, true);
+    const verdict = describeVerdict(judgeEdit(verifier, own, own.edit, true));
     return { ...explainChange(verifier, work, own.edit, [verdict]), typeRepair: type };
   }
   const origin = traceWriter(work, change);
   if (!origin?.step) return undefined;
-  const rest = proof.edits.every(isRestart) ? [describeNecessary(verifier, first, first.edit, false)] : [];
+  const rest = proof.edits.every(isRestart) ? [describeVerdict(judgeEdit(verifier, first, first.edit, false))] : [];
   return {
     kind: 'unfinished',
     key: signatureOf(first.edit),
@@ -174,7 +175,7 @@ export function explainOwnChanges(
     tryWithinBudget(() => tryCorrections(verifier, alternatives, changes));
   const correct = (): Statement | undefined =>
     explainProof(verifier, work, test(listSlipCorrections(verifier, changes)), (necessary) => [
-      describeNecessary(verifier, necessary, necessary.edit, true),
+      describeVerdict(judgeEdit(verifier, necessary, necessary.edit, true)),
     ]);
   const undo = (alternatives: Difference[][]): Statement | undefined =>
     explainProof(verifier, work, test(alternatives), (necessary) => [

@@ -27,8 +27,8 @@ import { subtract } from '../compare/values.ts';
 import { isAnswerFile, isKubeconfig } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import { phrase } from '../phrases.ts';
-import { typeRepair } from '../repair/index.ts';
-import { isWrittenByTool, listNecessaryChanges, type Repair } from '../search/commands.ts';
+import { createTypist, typeRepair } from '../repair/index.ts';
+import { isWrittenByTool, listLines, listNecessaryChanges, type Repair } from '../search/commands.ts';
 import { addTypes } from '../search/edits.ts';
 import { addPreparation } from '../search/preparation.ts';
 import { findOwnCredentialLine, narrowAnswer } from '../text/answers.ts';
@@ -36,14 +36,21 @@ import { findConcept } from '../text/concepts.ts';
 import { findLesson } from '../text/lessons.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { findEvidence } from '../text/patterns.ts';
-import { type DescribedState, hasFreeName, namePlace } from '../text/places.ts';
-import { describeNecessary, describeRecreation, describeSwap, describeWrongNamespace } from '../text/verdicts.ts';
+import { namePlace } from '../text/places.ts';
+import {
+  describeRecreation,
+  describeSwap,
+  describeVerdict,
+  describeWrongNamespace,
+  judgeEdit,
+} from '../text/verdicts.ts';
 import { creationOrderOf } from '../trial.ts';
 import type { Phrase, WorkStep } from '../types.ts';
-import type { Necessary, TypedRepair, Verifier } from '../verifier.ts';
+import { type Necessary, tryWithinBudget, type TypedRepair, type Verifier } from '../verifier.ts';
 import { countOtherMistakes } from './otherMistakes.ts';
 import { nameRequirement, type Statement } from './statement.ts';
-import { findSlip } from './slips.ts';
+import { findSlip } from './slipKinds.ts';
+import { type GradedState, hasFreeName } from '../inputs.ts';
 
 interface TracedEdit {
   necessary: Necessary;
@@ -98,7 +105,7 @@ function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): 
     // One of two swapped values can also be the default, which looks like work that remains.
     const partner = proof.edits.find((other) => isSwap(edit, other));
     const swapper = partner && (traceWriter(context.work, edit) ?? traceWriter(context.work, partner));
-    const origin = swapper ?? (isRecreation ? untouched() : traceOrigin(context, place));
+    const origin = swapper ?? (isRecreation ? untouched() : traceOrigin(context, place, hasFreeName(verifier, edit)));
     return {
       necessary,
       edit,
@@ -128,22 +135,18 @@ function traceCommands(
   return attempt && isMistake(attempt) && (isEarlier || !isMistake(known)) ? attempt : undefined;
 }
 
-function describeEdit(view: DescribedState, [first, ...others]: readonly TracedEdit[], origin: Origin): Phrase[] {
+function describeEdit(view: GradedState, [first, ...others]: readonly TracedEdit[], origin: Origin): Phrase[] {
   if (!first) return [];
   const { necessary, edit, isRecreation } = first;
   const partner = others.find((other) => isSwap(edit, other.edit));
-  if (partner) {
-    const toPlural = (each: Phrase): Phrase =>
-      each.key === 'origin.set' ? phrase('origin.setBoth', each.params) : each;
-    return [describeSwap(view, necessary, partner.necessary), ...describeOrigin(view, origin, edit).map(toPlural)];
-  }
+  if (partner) return [describeSwap(view, necessary, partner.necessary), ...describeOrigin(view, origin, edit, true)];
   if (origin.kind === 'misplaced') {
     const moved = describeWrongNamespace(necessary, origin.actual);
     if (moved) return [moved, ...describeOrigin(view, origin.writer, origin.actual)];
   }
   const verdict = isRecreation
     ? describeRecreation(view, necessary)
-    : describeNecessary(view, necessary, edit, origin.kind === 'wrote');
+    : describeVerdict(judgeEdit(view, necessary, edit, origin.kind === 'wrote'));
   // The command that created an object has not left its recreation undone.
   return isRecreation && origin.kind === 'ineffective' ? [verdict] : [verdict, ...describeOrigin(view, origin, edit)];
 }
@@ -176,16 +179,33 @@ export function typeProvenRepair(
 ): TypedRepair | undefined {
   const { comparison } = context;
   const groups = groupEdits(traced, addTypes(proof.edits, comparison));
-  const unapplied = new Map(
-    traced.flatMap(({ edit, origin }) => (origin.kind === 'unapplied' ? [[edit.subject, origin.file]] : [])),
-  );
   const narrowed = new Map(traced.map(({ necessary, edit }) => [necessary.edit, edit]));
   const isComplete = proof.remaining === 0 && !proof.edits.some((edit) => isWrittenByTool(context, edit));
-  return typeRepair(
-    verifier,
-    { ...context, unapplied, narrowed, script: comparison.reference, recreated: proof.trial.recreated },
-    { groups, commands, isComplete },
-  );
+  const draft = { ...context, narrowed, script: comparison.reference, recreated: proof.trial.recreated };
+  // The checks may tolerate a value in the wrong place, but it should not stay there.
+  const listMisplaced = (group: readonly Difference[]): Difference[] =>
+    traced.flatMap(({ edit, origin }) =>
+      origin.kind === 'misplaced' && isPart(origin.actual) && group.includes(edit)
+        ? subtract([origin.actual], groups.flat())
+        : [],
+    );
+  const moves = groups.map((group) => [...group, ...new Set(listMisplaced(group))]);
+  const type = (edits: Difference[][]) => typeRepair(verifier, draft, { groups: edits, commands, isComplete });
+  return (moves.flat().length > groups.flat().length && type(moves)) || type(groups);
+}
+
+/** The repair of one command leaves out the edits for other commands, and the work that the user has not begun. */
+function measureGain(
+  verifier: Verifier,
+  context: BlameContext,
+  repair: Repair,
+  traced: readonly TracedEdit[],
+): number | undefined {
+  const [{ proof, commands }, { attempts }] = [repair, context];
+  const [edits = []] = commands.length > 0 ? [proof.edits] : groupEdits(traced, proof.edits);
+  const begun = commands.filter((each) => attempts.hasRun(each) || attempts.listVersionsOf([each]).length > 0);
+  const lines = begun.length > 0 ? listLines(context, begun) : proof.lines;
+  return tryWithinBudget(() => createTypist(verifier).measureGain(proof, edits, lines));
 }
 
 /** If a host needs an edit, a failure on that host explains a later one elsewhere, as that of a join does a missing Node. */
@@ -210,12 +230,13 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const isHidden = hidesFault(context.task.lab) && !(first && isOwnPlace(first.edit, origin));
   // The check that an edit protects may still pass.
   const { title = '' } = verifier.failed.find(({ id }) => id === first?.necessary.check.id) ?? verifier.failed[0] ?? {};
-  const next = phrase('next', { title: printable(title) });
+  const next = phrase('next', { title: printable(title) }, 'heading');
+  const slip = findSlip(verifier, context.work, linked, first);
   const statement: Statement = {
     kind: isWrong ? 'mistake' : 'unfinished',
     key: `${first ? signatureOf(first.edit) : repair.proof.lines.join()} ${isWrong}`,
     isHidden,
-    slip: findSlip(verifier, context.work, linked, first),
+    slip,
     step: origin.step,
     subjects: traced.map(({ edit }) => edit.subject),
     others: countOtherMistakes(context, traced, origin),
@@ -224,7 +245,8 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     what: [next, ...describeOrigin(verifier, origin, undefined)],
     typeRepair: () => typeProvenRepair(verifier, context, repair, traced),
   };
-  if (!first) return statement;
+  const measure = () => (slip || isWrong ? measureGain(verifier, context, repair, traced) : undefined);
+  if (!first) return { ...statement, gain: measure() };
   const { edit } = first;
   const concept = verifier.budget.isSpent
     ? undefined
@@ -240,6 +262,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
       ...(lesson ? [lesson] : []),
     ],
     concept,
+    gain: measure(),
     evidence: isEvident ? findEvidence(verifier.state, origin.kind === 'misplaced' ? origin.actual : edit) : undefined,
   };
 }

@@ -11,6 +11,7 @@ export interface Statement
   /** The first command that `what` names. */
   step?: WorkStep | undefined;
   slip?: Diagnosis['slip'];
+  gain?: Diagnosis['gain'];
   /** Slow. Returns undefined if no steps pass their trial. */
   typeRepair?(): TypedRepair | ProvenRetry | undefined;
 }

@@ -52,8 +52,6 @@ export interface DraftContext {
   script: ScriptRun | undefined;
   /** The IDs of the objects whose edited fields are immutable. */
   recreated: readonly string[];
-  /** By the ID of an object: the user's manifest that already has its edits. */
-  unapplied?: ReadonlyMap<string, Place>;
   /** By the edit of an answer file: the part of it that the checks need. */
   narrowed?: ReadonlyMap<Difference, Difference>;
 }
@@ -88,9 +86,7 @@ export class RepairDraft {
 
   /** Corrects the manifest from which a value came, so that applying it again does not bring the mistake back. */
   private correctSource(first: Difference, edits: readonly PartDifference[]): Draft | undefined {
-    const { work, recreated, unapplied } = this.context;
-    const ready = unapplied?.get(first.subject);
-    if (ready) return [this.sendFile(ready, first.subject)];
+    const { work, recreated } = this.context;
     const writer = isPart(first) && findWriter(work, first);
     const file = writer && findSource(work, writer, first)?.file;
     const text = (file && findFile(work.state, file)?.text) || '';

@@ -46,7 +46,10 @@ export function isWrittenByTool({ task, comparison }: BlameContext, edit: Differ
 }
 
 /** Includes the waits that follow the last command. */
-function listLines({ task, comparison: { reference } }: BlameContext, commands: readonly ScriptStep[]): string[] {
+export function listLines(
+  { task, comparison: { reference } }: BlameContext,
+  commands: readonly ScriptStep[],
+): string[] {
   const later = reference.steps.slice(reference.steps.findLastIndex((step) => commands.includes(step)) + 1);
   const next = later.find(({ line, effects }) => effects || isWait(line));
   const wait = next && /^sleep \d+$/.test(next.line) ? [next] : [];

@@ -11,7 +11,7 @@ import { baseNameOf, isAnswerFile, isFileCheck, isKubeconfig, maxComparedLength,
 import { asCode, phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
 import type { Phrase } from '../types.ts';
-import type { DescribedState } from './places.ts';
+import type { GradedState } from '../inputs.ts';
 
 const isPem = (text: string): boolean => text.startsWith('-----BEGIN ');
 
@@ -28,10 +28,10 @@ export function describeAnswer(text: string, expected: string, subject: Phrase):
   const [extra, missing] = [subtract(mine, reference), subtract(reference, mine)];
   const params = { subject, line: asCode(extra[0] ?? '') };
   if (mine.length === 0) return phrase('answer.empty', params);
-  if (findOwnCredentialLine(text, expected)) return phrase('state.credentials', params);
+  if (findOwnCredentialLine(text, expected)) return phrase('state.credentials', params, 'value');
   if (isPem(text) && extra.length > 1) return phrase('answer.otherPem', params);
-  if (extra.length === 1) return phrase(mine.length === 1 ? 'answer.value' : 'state.line', params);
-  if (extra.length > 1) return phrase('answer.lines', params);
+  if (extra.length === 1) return phrase(mine.length === 1 ? 'answer.value' : 'state.line', params, 'value');
+  if (extra.length > 1) return phrase('answer.lines', params, 'value');
   if (missing.length > 0) return phrase('answer.incomplete', params);
   if (mine.length > reference.length) return phrase('answer.repeated', params);
   return phrase(mine.join() === reference.join() ? 'answer.spacing' : 'answer.order', params);
@@ -58,7 +58,7 @@ function adoptSpelling(own: readonly string[], reference: string, passes: (text:
 const hasWord = (line: string, word: string): boolean => line.split(/[\s/]+/).includes(word);
 
 /** Keeps only the changes of an answer that its checks need, because ages, names and the order can differ harmlessly. */
-export function narrowAnswer({ task, state }: DescribedState, difference: Difference): Difference {
+export function narrowAnswer({ task, state }: GradedState, difference: Difference): Difference {
   if (difference.type !== 'file' || !isAnswerFile(task, difference)) return difference;
   const { subject, mine, reference } = difference;
   if (!mine || !reference || mine.text.length > maxComparedLength || isPem(mine.text)) return difference;

@@ -2,20 +2,22 @@
 import type { ProgramRun } from '#lib/effects.ts';
 import { formatClockDuration } from '#lib/formats/calendar.ts';
 import { printable } from '#lib/formats/printable.ts';
-import { splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
+import { splitCommandList, splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { deepEqual } from '#lib/json.ts';
 import { shortenText } from '../../labs/checks/differences.ts';
-import { findOnlyHost, hasError } from '../blame/attempts.ts';
+import { canMake, findOnlyHost } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
-import { findOwnValue } from '../blame/writers.ts';
+import { findOwnValue, isTarget } from '../blame/writers.ts';
 import { type Difference, isExtra, isMissing, isPart, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
-import { hasOwnedObject, parseObjectId } from '../compare/objects.ts';
+import { findOwnedObject, parseObjectId } from '../compare/objects.ts';
 import { baseNameOf, isAnswerFile, isEnablement, shortenPath } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase, WorkStep } from '../types.ts';
 import { hasValue } from '../words.ts';
-import { type DescribedState, formatPath, namePlace, nameSubject } from './places.ts';
+import { formatPath, namePlace, nameSubject } from './places.ts';
+import type { GradedState } from '../inputs.ts';
 
 const maxLengths = { line: 50, pipeline: 70, query: 120, argument: 45, message: 240 };
 
@@ -39,20 +41,16 @@ function shortenMiddle(line: string, maxLength: number): string {
 }
 
 /** Returns the main program of a line with its subcommand, such as `kubectl create cronjob`. */
-function nameProgram(step: WorkStep, line: string, value: string, maxLength: number): string {
-  const { kubectl = [] } = step.effects ?? {};
-  const [runs, error] = [listRuns(step), hasError(step) ? step.effects?.error : undefined];
-  const write = kubectl.findLast(({ isWrite }) => isWrite);
-  const known = error?.program ?? runs.findLast(({ argv }) => hasValue(argv.join(' '), value));
-  const main = known ?? (write ? undefined : runs[0]);
-  const invocation = error
-    ? kubectl.find(({ status, verb }) => status !== 0 && main?.argv.includes(verb.split(' ')[0] ?? ''))
-    : (write ?? kubectl[0]);
+function nameProgram(step: WorkStep, line: string, value: string): string | undefined {
+  const [kubectl, runs] = [step.effects?.kubectl ?? [], listRuns(step)];
+  const [write, ...otherWrites] = kubectl.filter(({ isWrite, isDryRun }) => isWrite && !isDryRun);
+  if (splitCommandList(line).length > 1 || otherWrites.length > 0) return undefined;
+  const known = runs.findLast(({ argv }) => hasValue(argv.join(' '), value));
+  const [main, invocation] = [known ?? (write ? undefined : runs[0]), write ?? kubectl[0]];
   if (invocation && (main?.argv[0] ?? 'kubectl') === 'kubectl') return `kubectl ${invocation.verb}`;
   // The record does not say which program of a pipeline matters.
-  if (!known && runs.length > 1)
-    return shortenMiddle(line.split('\n')[0] ?? '', Math.max(maxLength, maxLengths.pipeline));
-  const words = main && runs.includes(main) ? main.argv.join(' ') : line;
+  if (!known && runs.length > 1) return undefined;
+  const words = main?.argv.join(' ') ?? line;
   return /^\S+( [a-z][a-z-]*(?= |$)){0,2}/.exec(words)?.[0] ?? words;
 }
 
@@ -60,7 +58,9 @@ function nameProgram(step: WorkStep, line: string, value: string, maxLength: num
 function quoteLine(step: WorkStep, value = '', maxLength = maxLengths.line): string {
   const line = unwrapSsh(step.line.trim()).replace(/^((clear|sleep \d+) *(;|&&) *)+(?=\S)/, '');
   if (line.length <= maxLength && !/\n|^ssh \S+$/.test(line)) return asCode(line, maxLength);
-  const program = nameProgram(step, line, value, maxLength);
+  const program = nameProgram(step, line, value);
+  if (!program)
+    return asCode(shortenMiddle(line.split('\n')[0] ?? '', Math.max(maxLength, maxLengths.pipeline)), maxLengths.query);
   const words = splitShellWords(line.replace(/<<.*/s, ''));
   const index = words.findLastIndex((word) => hasValue(word, value) && word.length <= maxLengths.argument);
   if (index < 0 || hasValue(program, value)) return asCode(program, maxLengths.query);
@@ -69,7 +69,7 @@ function quoteLine(step: WorkStep, value = '', maxLength = maxLengths.line): str
     .slice(index - Number(hasFlag), index + 1)
     .join(' ')
     .replace(/;$/, '');
-  return asCode(`${program.replace(/ … .*/, '')} … ${argument}`, 100);
+  return asCode(`${program} … ${argument}`, 100);
 }
 
 function paramsOf(step: WorkStep, value?: string, maxLength?: number): Phrase['params'] {
@@ -86,7 +86,7 @@ const nameAction = (step: WorkStep, value?: string): Phrase =>
   phrase(step.kind === 'save' ? 'step.inEditor' : 'step.withCommand', paramsOf(step, value));
 
 /** The reason is at the end of a long message. */
-function quoteMessage(text: string): string {
+export function quoteMessage(text: string): string {
   const message = printable(text)
     .replaceAll('`', "'")
     .replace(/^((error( from server( \(\w+\))?)?|warning): )+(error when \w+ "[^"]*": )?/i, '');
@@ -96,14 +96,35 @@ function quoteMessage(text: string): string {
     : message;
 }
 
+/** Returns the step as if only this one of its programs had been typed. */
+function narrowStep(step: WorkStep, run: ProgramRun): WorkStep {
+  const { effects } = step;
+  const kubectl = effects?.kubectl.filter(({ verb }) => verb === run.verb).slice(0, 1) ?? [];
+  return {
+    ...step,
+    line: run.argv.map(quoteWord).join(' '),
+    effects: effects && { ...effects, programs: [run], kubectl },
+  };
+}
+
+/** Of the commands in a line, keeps the one that wrote a place. Of several, that is the one with the value, or none. */
+export function narrowToWriter(
+  step: WorkStep,
+  isWriter: (run: ProgramRun) => boolean | undefined,
+  value = '',
+): WorkStep {
+  const writers = listRuns(step).filter(isWriter);
+  const [writer, other] = writers.length > 1 ? writers.filter(({ argv }) => hasValue(argv.join(' '), value)) : writers;
+  return writer && !other && !nameProgram(step, unwrapSsh(step.line), '') ? narrowStep(step, writer) : step;
+}
+
 export function describeFailure(step: WorkStep): Phrase {
   const { error } = step.effects ?? {};
   // The other programs of the line may have succeeded.
-  const maxLength = error?.program && listRuns(step).length > 1 ? 0 : undefined;
-  return phrase(error ? 'origin.error' : 'origin.failed', {
-    step: nameStep(step, maxLength),
-    error: quoteMessage(error?.text ?? ''),
-  });
+  const failed =
+    error?.program && listRuns(step).length > 1 && listRuns(step).find((run) => deepEqual(run, error.program));
+  const named = failed ? nameStep(narrowStep(step, failed), 0) : nameStep(step);
+  return phrase(error ? 'origin.error' : 'origin.failed', { step: named, error: quoteMessage(error?.text ?? '') });
 }
 
 /** Correct commands print these too. */
@@ -117,39 +138,45 @@ function describeWarning(step: WorkStep): Phrase[] {
     : [];
 }
 
-/** Of the programs in a line, keeps only the one that edited the file. Of several, that is the one with the value. */
-function narrowToEditor(step: WorkStep, { host, subject }: Difference, value = ''): WorkStep {
-  const runs = listRuns(step);
-  const editors = runs.filter((run) => run.host === host && run.filesEdited?.includes(subject));
-  const [editor, other] = editors.length > 1 ? editors.filter(({ argv }) => hasValue(argv.join(' '), value)) : editors;
-  if (!step.effects || !editor || other || runs.length === 1) return step;
-  const effects = { ...step.effects, programs: [editor], kubectl: [], error: undefined };
-  return { ...step, line: editor.argv.map(quoteWord).join(' '), effects };
-}
+const narrowToEdit = (step: WorkStep, edit: Difference): WorkStep =>
+  narrowToWriter(
+    step,
+    ({ host, filesEdited, objectsWritten, verb, argv }) =>
+      edit.host
+        ? host === edit.host && filesEdited?.includes(edit.subject)
+        : (!verb || canMake(verb, edit)) &&
+          objectsWritten?.some((each) => (edit.type === 'release' ? argv[0] === 'helm' : isTarget(each, edit))),
+    findOwnValue(edit),
+  );
 
-function describeWriter(view: DescribedState, origin: Extract<Origin, { kind: 'wrote' }>, edit: Difference): Phrase {
+function describeWriter(
+  view: GradedState,
+  origin: Extract<Origin, { kind: 'wrote' }>,
+  edit: Difference,
+  isPair: boolean,
+): Phrase {
   const { via } = origin;
   const value = findOwnValue(edit);
-  const step = isPart(edit) && !isAnswerFile(view.task, edit) ? narrowToEditor(origin.step, edit, value) : origin.step;
+  const step = isAnswerFile(view.task, edit) ? origin.step : narrowToEdit(origin.step, { ...edit, ...via?.file });
   const action = nameAction(step, value);
   if (via)
     return phrase('origin.viaFile', {
       action,
       file: asCode(shortenPath(view.state, via.file)),
-      step: nameStep(via.reader),
+      step: nameStep(narrowToEdit(via.reader, edit)),
     });
   const before = edit.type === 'object' && origin.step.loadBefore();
-  if (before && hasOwnedObject(before, edit.subject)) return phrase('origin.result', { step: nameStep(step) });
+  if (before && findOwnedObject(before, edit.subject)) return phrase('origin.result', { step: nameStep(step) });
   if (['object', 'release', 'file'].includes(edit.type) && isExtra(edit))
     return phrase('origin.created', { action: nameAction(step, edit.host && baseNameOf(edit.subject)) });
   if (['object', 'release'].includes(edit.type) && isMissing(edit)) return phrase('origin.deleted', { action });
-  const isTyped = value !== undefined && (step.kind === 'save' || hasValue(`${step.line} ${step.input}`, value));
-  if (isTyped) return phrase('origin.set', { action });
+  const isTyped = value !== undefined && (step.kind === 'save' || hasValue(`${origin.step.line} ${step.input}`, value));
+  if (isTyped) return phrase(isPair ? 'origin.setBoth' : 'origin.set', { action });
   // Any part of the command that wrote a file can be the reason for its content.
   return phrase('origin.result', { step: nameStep(step, edit.type === 'file' ? maxLengths.query : undefined) });
 }
 
-function describeMisplaced(view: DescribedState, step: WorkStep, actual: Difference, edit: Difference): Phrase {
+function describeMisplaced(view: GradedState, step: WorkStep, actual: Difference, edit: Difference): Phrase {
   if (!isPart(actual))
     return phrase('origin.createdInstead', {
       actual: nameSubject(view, actual),
@@ -160,19 +187,23 @@ function describeMisplaced(view: DescribedState, step: WorkStep, actual: Differe
     const params = { name: parseObjectId(actual.subject).name, action: nameAction(step) };
     return phrase(isDrained ? 'origin.drainedInstead' : 'origin.cordonedInstead', params);
   }
-  const place = isSameSubject(actual, edit)
-    ? asCode(formatPath(readDocument(view.state, actual), pathOf(actual)), 120)
-    : namePlace(view, actual);
+  const field = formatPath(readDocument(view.state, actual), pathOf(actual));
+  // The name of the field alone would not say where it is.
+  const path = field === keyOf(edit) ? pathOf(actual).join('.') : field;
+  const place = isSameSubject(actual, edit) ? asCode(path, 120) : namePlace(view, actual);
   return phrase('origin.setInstead', { actual: place, action: nameAction(step, findOwnValue(actual)) });
 }
 
 /** The error for a missing object does not say in which namespace kubectl has looked. */
-function describeNamespace({ effects }: WorkStep, edit: Difference | undefined): Phrase[] {
+export function findOtherNamespace(
+  { effects }: WorkStep,
+  edit?: Difference,
+): { found: string; wanted: string } | undefined {
   const { name, namespace: wanted } = parseObjectId(edit?.host ? '' : (edit?.subject ?? ''));
   const failed = effects?.kubectl.find(({ status }) => status !== 0);
   const found = failed?.targets.find((target) => target.name === name)?.namespace;
   const isElsewhere = wanted && found && found !== wanted && effects?.error?.text.includes(`"${name}" not found`);
-  return isElsewhere ? [phrase('origin.namespace', { found: printable(found), wanted })] : [];
+  return isElsewhere ? { found: printable(found), wanted } : undefined;
 }
 
 function describeIneffective(step: WorkStep, edit: Difference | undefined): Phrase {
@@ -183,19 +214,26 @@ function describeIneffective(step: WorkStep, edit: Difference | undefined): Phra
 }
 
 /** `edit` is undefined if only a missing command is known, and no place. */
-export function describeOrigin(view: DescribedState, origin: Origin, edit: Difference | undefined): Phrase[] {
+export function describeOrigin(
+  view: GradedState,
+  origin: Origin,
+  edit: Difference | undefined,
+  isPair = false,
+): Phrase[] {
   switch (origin.kind) {
     case 'wrote':
       if (!edit) return [];
       // A warning goes to the terminal, and not into an answer.
       return [
-        describeWriter(view, origin, edit),
+        describeWriter(view, origin, edit, isPair),
         ...(isAnswerFile(view.task, edit) ? [] : describeWarning(origin.via?.reader ?? origin.step)),
       ];
     case 'misplaced':
-      return edit ? [describeMisplaced(view, origin.step, origin.actual, edit)] : [];
-    case 'failed':
-      return [describeFailure(origin.step), ...describeNamespace(origin.step, edit)];
+      return edit ? [describeMisplaced(view, narrowToEdit(origin.step, origin.actual), origin.actual, edit)] : [];
+    case 'failed': {
+      const namespaces = findOtherNamespace(origin.step, edit);
+      return [describeFailure(origin.step), ...(namespaces ? [phrase('origin.namespace', namespaces)] : [])];
+    }
     case 'dryRun':
       return [phrase('origin.dryRun', { step: nameStep(origin.step) })];
     case 'ineffective':
@@ -205,13 +243,7 @@ export function describeOrigin(view: DescribedState, origin: Origin, edit: Diffe
       return [
         phrase('origin.reconfigured', {
           subject: nameSubject(view, origin.configuration),
-          action: nameAction(origin.step),
-        }),
-      ];
-    case 'unapplied':
-      return [
-        phrase(edit?.type === 'object' ? 'origin.onlyDefined' : 'origin.unapplied', {
-          file: asCode(shortenPath(view.state, origin.file)),
+          action: nameAction(narrowToEdit(origin.step, origin.configuration)),
         }),
       ];
     case 'untouched':

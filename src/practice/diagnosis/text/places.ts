@@ -1,26 +1,16 @@
-// Names the place of a difference: an object and its field, or a file, a unit or a setting on a host.
-import type { ClusterState } from '#cluster/index.ts';
-import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { type Difference, type FieldPath, isPart, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { isNamedInTask } from '../compare/objectDifferences.ts';
-import { type ObjectName, objectsOf, parseObjectId, provisionedPrefix } from '../compare/objects.ts';
+import { objectsOf, parseObjectId, provisionedPrefix } from '../compare/objects.ts';
 import { valueAt } from '../compare/values.ts';
-import { baseNameOf, findFile, shortenPath } from '../files.ts';
+import { shortenPath } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
-import type { DiagnosedTask, Phrase } from '../types.ts';
-import { escapePattern } from '../words.ts';
-import { kindOfResource } from '../../labs/checks/target.ts';
-
-/** The task, and the state that a sentence describes. */
-export interface DescribedState {
-  task: DiagnosedTask;
-  state: ClusterState;
-}
+import type { Phrase } from '../types.ts';
+import type { GradedState } from '../inputs.ts';
 
 /** It does if the task does not name it, or if another one has an object with the same name. */
-function namespaceMatters({ task, state }: DescribedState, id: string): boolean {
+function namespaceMatters({ task, state }: GradedState, id: string): boolean {
   const { kind, name, namespace = '' } = parseObjectId(id);
   const hasTwin = [...objectsOf(state)].some(
     ([other, each]) => other !== id && each.kind === kind && each.metadata.name === name,
@@ -28,7 +18,7 @@ function namespaceMatters({ task, state }: DescribedState, id: string): boolean 
   return hasTwin || !isNamedInTask(task, namespace);
 }
 
-export function nameSubject(view: DescribedState, difference: Difference, hasNamespace = false): Phrase {
+export function nameSubject(view: GradedState, difference: Difference, hasNamespace = false): Phrase {
   const { type, host, subject } = difference;
   if (type === 'bootstrap') return phrase('subject.object', { kind: 'Node', name: host ?? '' });
   if (host !== undefined) {
@@ -69,7 +59,7 @@ export function formatPath(document: unknown, path: FieldPath): string {
 }
 
 export function namePlace(
-  view: DescribedState,
+  view: GradedState,
   difference: Difference,
   path = pathOf(difference),
   hasNamespace = false,
@@ -77,33 +67,4 @@ export function namePlace(
   const subject = nameSubject(view, difference, hasNamespace);
   const field = isPart(difference) ? formatPath(readDocument(view.state, difference), path) : '';
   return field ? phrase('subject.field', { field: asCode(field, 120), subject }) : subject;
-}
-
-/** A solution often names an object after another one, such as a RoleBinding after its ServiceAccount. */
-function prescribesName({ lab }: DiagnosedTask, { kind, name }: ObjectName): boolean {
-  const isTarget = (spec: object): boolean =>
-    valueAt(spec, ['name']) === name &&
-    kindOfResource(String(valueAt(spec, ['resource']))).toLowerCase() === kind.toLowerCase();
-  const isOtherKind = (word: string): boolean =>
-    word.toLowerCase() !== kind.toLowerCase() &&
-    (/^(namespace|user|group|container)$/.test(word) || builtInResources.some((each) => each.kind === word));
-  const mentions = [...lab.task.matchAll(new RegExp(`(\\w*)\\W*\`${escapePattern(name)}\``, 'g'))];
-  const isStated = mentions.some(([, before = '']) => !isOtherKind(before));
-  return isStated || lab.checks.some((spec) => [spec, ...Object.values(valueAt(spec, ['with']) ?? {})].some(isTarget));
-}
-
-/** Whether a missing object or drop-in file has a name that only the solution has chosen. */
-export function hasFreeName({ task, state }: DescribedState, difference: Difference): boolean {
-  if (difference.type === 'file' && !difference.mine && !findFile(task.start, difference))
-    return /\.d\/[^/]+$/.test(difference.subject) && !task.lab.task.includes(baseNameOf(difference.subject));
-  if (difference.type !== 'object' || difference.mine || objectsOf(task.start).has(difference.subject)) return false;
-  const { name } = parseObjectId(difference.subject);
-  const isReferenced = [...objectsOf(state).values()].some(({ spec }) =>
-    JSON.stringify(spec ?? {}).includes(`Name":"${name}"`),
-  );
-  return (
-    !isReferenced &&
-    !prescribesName(task, parseObjectId(difference.subject)) &&
-    !JSON.stringify(task.lab.files).includes(`name: ${name}\\n`)
-  );
 }

@@ -16,14 +16,14 @@ import {
   type Restart,
 } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
-import { hasOwnedObject, objectsOf, parseObjectId } from '../compare/objects.ts';
+import { findOwnedObject, objectsOf, parseObjectId } from '../compare/objects.ts';
 import { applyLines, compareValues, listScalars, subtract, valueAt } from '../compare/values.ts';
 import { baseNameOf, findFile, findHost, isAnswerFile, isEnablement } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
-import type { DiagnosedTask, Phrase } from '../types.ts';
-import { hasValue } from '../words.ts';
+import type { Phrase } from '../types.ts';
 import { describeAnswer } from './answers.ts';
-import { type DescribedState, formatPath, hasFreeName, labelOf, namePlace, nameSubject } from './places.ts';
+import { formatPath, labelOf, namePlace, nameSubject } from './places.ts';
+import { type GradedState, hasFreeName, isRequired } from '../inputs.ts';
 
 const maxValueLength = 100;
 
@@ -39,14 +39,8 @@ export function formatValue(value: unknown): string {
 
 const quoteValue = (value: unknown): string => asCode(formatValue(value), maxValueLength);
 
-/** Whether the text of the task has this value: a number anywhere, or another scalar as code. */
-export function isStated({ lab }: DiagnosedTask, value: unknown): boolean {
-  if (typeof value === 'number') return hasValue(lab.task.replace(/^ *\d+\. /gm, ''), String(value));
-  return typeof value === 'string' && hasValue((lab.task.match(/`[^`]+`/g) ?? []).join(' '), value);
-}
-
 function describeList(
-  task: DiagnosedTask,
+  view: GradedState,
   mine: unknown[],
   reference: unknown[],
   params: Phrase['params'],
@@ -55,23 +49,18 @@ function describeList(
   const [extra, missing] = [subtract(own, wanted), subtract(wanted, own)];
   if (extra.length + missing.length === 0 && mine.length === reference.length) return phrase('state.order', params);
   if (mine.every(isObject) && extra.length === 2 && missing.length === 1) return phrase('state.split', params);
+  const quoted = extra.slice(0, 4).map((each) => asCode(each, maxValueLength));
   if (extra.length > 0 && extra.length < mine.length)
-    return phrase('state.entry', {
-      ...params,
-      value: extra
-        .slice(0, 4)
-        .map((each) => asCode(each, maxValueLength))
-        .join(', '),
-    });
+    return phrase('state.entry', { ...params, value: quoted.join(', ') }, 'value');
   if (extra.length > 0) return undefined;
   const values = subtract(listScalars(reference), listScalars(mine));
   const labels = reference.map(labelOf).filter((label) => label !== undefined && values.includes(label));
-  const stated = [...labels, ...values].find((value) => isStated(task, value));
+  const stated = [...labels, ...values].find((value) => isRequired(view, value));
   return stated ? phrase('state.noEntryFor', { ...params, value: asCode(stated) }) : undefined;
 }
 
 function describeValue(
-  task: DiagnosedTask,
+  view: GradedState,
   document: unknown,
   { path, mine, reference }: FieldChange,
   subject: Phrase,
@@ -80,7 +69,7 @@ function describeValue(
   const [renamed] = isObject(mine) && isObject(reference) ? subtract(Object.keys(mine), Object.keys(reference)) : [];
   if (renamed !== undefined)
     return describeValue(
-      task,
+      view,
       document,
       { type: 'field', path: [...path, renamed], mine: valueAt(mine, [renamed]), reference: undefined },
       subject,
@@ -91,47 +80,50 @@ function describeValue(
     field: asCode(formatPath(document, typeof key === 'number' ? parent : path) || 'spec', 120),
   };
   if (typeof key === 'number') {
-    if (mine !== undefined) return phrase('state.entry', { ...params, value: quoteValue(mine) });
+    if (mine !== undefined) return phrase('state.entry', { ...params, value: quoteValue(mine) }, 'value');
     const list = [valueAt(document, parent)].flat();
-    return describeList(task, list, [...list, reference], params) ?? phrase('state.noEntry', params);
+    return describeList(view, list, [...list, reference], params) ?? phrase('state.noEntry', params);
   }
-  const list = Array.isArray(mine) && Array.isArray(reference) && describeList(task, mine, reference, params);
+  const list = Array.isArray(mine) && Array.isArray(reference) && describeList(view, mine, reference, params);
   if (list) return list;
   const section = formatPath(document, parent);
   const code = asCode(mine === undefined ? key : `${key}: ${formatValue(mine)}`, maxValueLength);
   const setting = section ? phrase('subject.setting', { code, section: asCode(section, 120) }) : code;
-  return phrase(mine === undefined ? 'state.noField' : 'state.field', { subject, setting });
+  return mine === undefined
+    ? phrase('state.noField', { subject, setting })
+    : phrase('state.field', { subject, setting }, 'value');
 }
 
-function describeField(view: DescribedState, difference: FieldDifference): Phrase {
+function describeField(view: GradedState, difference: FieldDifference): Phrase {
   const { task, state } = view;
   const { path, reference } = difference;
   const [subject, document] = [nameSubject(view, difference), readDocument(state, difference)];
   if (isCredentials(difference)) {
     const isOld = deepEqual(valueAt(readDocument(task.start, difference), path), difference.mine);
-    return phrase(isOld ? 'state.oldContent' : 'state.credentials', { subject });
+    return isOld ? phrase('state.oldContent', { subject }) : phrase('state.credentials', { subject }, 'value');
   }
   const { kind, name } = parseObjectId(difference.subject);
   // The comparison leaves out what the cluster has allocated, but kubectl shows it.
   const stored = valueAt(objectsOf(state).get(difference.subject), path);
   const mine = difference.mine ?? (typeof stored === 'object' ? undefined : stored);
   if (kind === 'Node' && path[1] === 'unschedulable') {
-    const key = valueAt(readDocument(task.start, difference), path) ? 'state.cordoned' : 'state.nowCordoned';
-    return phrase(mine ? key : 'state.notCordoned', { name });
+    if (mine && !valueAt(readDocument(task.start, difference), path))
+      return phrase('state.nowCordoned', { name }, 'value');
+    return phrase(mine ? 'state.cordoned' : 'state.notCordoned', { name });
   }
   if (kind === 'Secret' && path[0] === 'data' && mine !== undefined)
-    return phrase('state.secret', { subject, key: asCode(keyOf(difference)), value: quoteValue(mine) });
+    return phrase('state.secret', { subject, key: asCode(keyOf(difference)), value: quoteValue(mine) }, 'value');
   const wasGiven = reference !== undefined && deepEqual(valueAt(readDocument(task.start, difference), path), reference);
   if (!wasGiven || typeof mine === 'object' || typeof path.at(-1) === 'number')
-    return describeValue(task, document, { ...difference, mine }, subject);
+    return describeValue(view, document, { ...difference, mine }, subject);
   const params = { place: namePlace(view, difference), old: quoteValue(reference), value: quoteValue(mine) };
-  return phrase(mine === undefined ? 'state.removed' : 'state.changed', params);
+  return phrase(mine === undefined ? 'state.removed' : 'state.changed', params, 'change');
 }
 
 export const listOwnLines = ({ mine, reference }: LinesDifference): string[] =>
   subtract(mine, reference).filter((line) => line.trim() !== '');
 
-function describeLines(view: DescribedState, difference: LinesDifference): Phrase {
+function describeLines(view: GradedState, difference: LinesDifference): Phrase {
   const { mine, reference } = difference;
   const [line] = listOwnLines(difference);
   const subject = namePlace(view, difference);
@@ -145,18 +137,22 @@ function describeLines(view: DescribedState, difference: LinesDifference): Phras
   const section = text && /^@@ (?:spec\.)?(.+)/.exec(diffEdit(text, applyLines(text, [difference]))[0] ?? '')?.[1];
   const code = asCode(line, maxValueLength);
   const params = { subject, line: section ? phrase('subject.setting', { code, section: asCode(section, 120) }) : code };
-  return phrase(reference.some((other) => other.trim() === line.trim()) ? 'state.indentation' : 'state.line', params);
+  const isShifted = reference.some((other) => other.trim() === line.trim());
+  return isShifted ? phrase('state.indentation', params) : phrase('state.line', params, 'value');
 }
 
 /** For an object, a release or a file that only one side has. */
-function describePresence(view: DescribedState, difference: Difference, subject: Phrase): Phrase {
+function describePresence(view: GradedState, difference: Difference, subject: Phrase): Phrase {
   const { start } = view.task;
   const { host, subject: id } = difference;
-  if (!isMissing(difference) && hasOwnedObject(start, id)) return phrase('state.orphaned', { subject });
-  if (!isMissing(difference))
-    return phrase(objectsOf(start).has(id) || findFile(start, difference) ? 'state.remains' : 'state.exists', {
+  const [owned, present] = [findOwnedObject(start, id), objectsOf(view.state).get(id)];
+  if (owned && present)
+    return phrase(deepEqual(owned.metadata.labels, present.metadata.labels) ? 'state.orphaned' : 'state.unselected', {
       subject,
     });
+  const wasGiven = objectsOf(start).has(id) || findFile(start, difference);
+  if (!isMissing(difference))
+    return wasGiven ? phrase('state.remains', { subject }) : phrase('state.exists', { subject }, 'surplus');
   const nameOnHost = (name: string): Phrase => nameSubject(view, { ...difference, subject: name });
   if (isEnablement(difference)) return phrase('state.notEnabled', { subject: nameOnHost(baseNameOf(id)) });
   if (!hasFreeName(view, difference)) return phrase('state.missing', { subject });
@@ -165,12 +161,12 @@ function describePresence(view: DescribedState, difference: Difference, subject:
     : phrase('state.missingKind', { kind: parseObjectId(id).kind });
 }
 
-function describeFile(view: DescribedState, difference: FileDifference, subject: Phrase): Phrase {
+function describeFile(view: GradedState, difference: FileDifference, subject: Phrase): Phrase {
   const { mine, reference } = difference;
   if (!mine || !reference) return describePresence(view, difference, subject);
   if (isAnswerFile(view.task, difference)) return describeAnswer(mine.text, reference.text, subject);
   if (mine.text === reference.text)
-    return phrase('state.permissions', { subject, mode: mine.mode.toString(8), owner: mine.owner });
+    return phrase('state.permissions', { subject, mode: mine.mode.toString(8), owner: mine.owner }, 'value');
   return phrase(findFile(view.task.start, difference)?.text === mine.text ? 'state.oldContent' : 'state.newContent', {
     subject,
   });
@@ -180,13 +176,13 @@ function describeFile(view: DescribedState, difference: FileDifference, subject:
 export const findReleaseChange = ({ mine, reference }: ReleaseDifference): FieldChange | undefined =>
   mine && reference && compareValues(mine, reference).find((each) => each.type === 'field');
 
-function describeRelease(view: DescribedState, difference: ReleaseDifference, subject: Phrase): Phrase {
+function describeRelease(view: GradedState, difference: ReleaseDifference, subject: Phrase): Phrase {
   const change = findReleaseChange(difference);
   if (!change) return describePresence(view, difference, subject);
   if (change.path[0] === 'chartVersion')
-    return phrase('state.chartVersion', { subject, version: quoteValue(change.mine) });
+    return phrase('state.chartVersion', { subject, version: quoteValue(change.mine) }, 'value');
   if (change.path[0] === 'revision') return phrase('state.history', { subject });
-  return describeValue(view.task, difference.mine, change, subject);
+  return describeValue(view, difference.mine, change, subject);
 }
 
 /** systemd does not notice a drop-in in a directory that it has not read yet. */
@@ -194,7 +190,7 @@ const needsReload = (host: HostState, unit: string): boolean =>
   hasChangedOnDisk(host, unit) ||
   !deepEqual(readUnitDefinition(host, unit), readUnitDefinition(host, unit, host.dropInFolders));
 
-function describeRestart({ state }: DescribedState, { method, host, subject: id }: Restart, subject: Phrase): Phrase {
+function describeRestart({ state }: GradedState, { method, host, subject: id }: Restart, subject: Phrase): Phrase {
   const machine = findHost(state, host);
   if (method === 'unit' && machine?.units[id]?.active === 'inactive') return phrase('state.stopped', { subject });
   if (method === 'unit')
@@ -210,10 +206,10 @@ const ruleFlags = { chain: '-A', source: '-s', destination: '-d', protocol: '-p'
 function describeFirewall(mine: unknown, host: string): Phrase {
   if (!isObject(mine) || !mine.chain) return phrase('state.otherRules', { host });
   const words = Object.entries(ruleFlags).flatMap(([key, flag]) => (mine[key] ? [flag, mine[key]] : []));
-  return phrase('state.rule', { host, rule: asCode(words.join(' '), maxValueLength) });
+  return phrase('state.rule', { host, rule: asCode(words.join(' '), maxValueLength) }, 'value');
 }
 
-export function describeState(view: DescribedState, difference: Difference): Phrase {
+export function describeState(view: GradedState, difference: Difference): Phrase {
   const subject = nameSubject(view, difference);
   const { host = '' } = difference;
   switch (difference.type) {
@@ -236,13 +232,13 @@ export function describeState(view: DescribedState, difference: Difference): Phr
         return phrase('state.swap', { host });
       if (difference.subject === 'filter') return describeFirewall(difference.mine, host);
       const path = difference.path.slice(difference.path[0] === 'parameters' ? 1 : 0);
-      return describeValue(view.task, {}, { ...difference, type: 'field', path }, phrase('subject.kernel', { host }));
+      return describeValue(view, {}, { ...difference, type: 'field', path }, phrase('subject.kernel', { host }));
     }
     case 'package': {
       const { mine, reference } = difference;
       if (!mine) return phrase('state.notInstalled', { subject });
       if (mine.version !== reference?.version)
-        return phrase('state.version', { subject, version: asCode(mine.version) });
+        return phrase('state.version', { subject, version: asCode(mine.version) }, 'value');
       return phrase(mine.held ? 'state.held' : 'state.notHeld', { subject });
     }
     case 'bootstrap': {

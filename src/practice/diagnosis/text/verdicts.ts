@@ -5,15 +5,15 @@ import { type Difference, isMissing, isPart, keyOf, pathOf } from '../compare/di
 import { readDocument } from '../compare/index.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { subtract, valueAt } from '../compare/values.ts';
-import { findFile } from '../files.ts';
 import { asCode, phrase } from '../phrases.ts';
-import type { DiagnosedTask, Phrase, WorkStep } from '../types.ts';
+import type { Phrase, WorkStep } from '../types.ts';
 import type { Necessary } from '../verifier.ts';
 import { splitWords } from '../words.ts';
-import { type DescribedState, formatPath, nameSubject } from './places.ts';
-import { describeState, findReleaseChange, isStated } from './states.ts';
+import { formatPath, nameSubject } from './places.ts';
+import { describeState, findReleaseChange } from './states.ts';
 import type { Origin } from '../blame/index.ts';
 import { nameStep } from './origins.ts';
+import { type GradedState, isRequired } from '../inputs.ts';
 
 const splitSettings = (lines: readonly unknown[]): string[] => lines.join(' ').split(/[\s=,;"']+/);
 
@@ -22,31 +22,20 @@ function findNewValue(edit: Difference): unknown {
   if (edit.type === 'release') return findReleaseChange(edit)?.reference;
   if (edit.type !== 'kernel' && !isPart(edit)) return undefined;
   const { mine, reference } = edit;
-  if (/^(defaultMode|mode)$/.test(keyOf(edit)) && typeof reference === 'number') return `0${reference.toString(8)}`;
   if (!Array.isArray(mine) || !Array.isArray(reference)) return reference;
   const [own, wanted] = [splitSettings(mine), splitSettings(reference)];
   const [added, ...others] = subtract(wanted, own);
   return others.length === 0 && subtract(own, wanted).length === 1 && !isMissing(edit) ? added : undefined;
 }
 
-/** Whether the task lists the two values as choices, such as "`a`, `b` or `c`". */
-function areChoices({ lab }: DiagnosedTask, values: readonly unknown[]): boolean {
-  const lists = lab.task.match(/`[^`]+`(?:(?:,|,?\s+(?:or|and))\s+`[^`]+`)+/g) ?? [];
-  return lists.some((list) => values.every((value) => list.includes(`\`${value}\``)));
-}
-
-/** The value of a label is often also the name of an object, so the task states it only together with its key. */
-const isUnstatedLabel = (task: DiagnosedTask, edit: Difference): boolean =>
-  /^(selector|matchLabels)$/.test(String(pathOf(edit).at(-2))) && !isStated(task, keyOf(edit));
-
-function findStatedValue(task: DiagnosedTask, edit: Difference): string | undefined {
+function findStatedValue(view: GradedState, edit: Difference): string | undefined {
   const value = findNewValue(edit);
-  // A task can mention the original value of a line without asking for it.
-  const original = findFile(task.start, edit)?.text ?? String(valueAt(readDocument(task.start, edit), pathOf(edit)));
-  const isOriginal = edit.type === 'lines' && subtract(edit.reference, original.split('\n')).length === 0;
-  if (isOriginal || !isStated(task, value) || isUnstatedLabel(task, edit)) return undefined;
-  if (edit.type === 'field' && pathOf(edit).at(-1) === 'name' && areChoices(task, [edit.mine, value])) return undefined;
-  return typeof value === 'number' ? String(value) : asCode(String(value));
+  const isMode = /^(defaultMode|mode)$/.test(keyOf(edit)) && typeof value === 'number';
+  const spelling = isMode ? `0${value.toString(8)}` : String(value);
+  // The value of a label is often also the name of an object, so it counts only together with its key.
+  const isLabel = /^(selector|matchLabels)$/.test(String(pathOf(edit).at(-2)));
+  if (!isRequired(view, value, spelling) || (isLabel && !isRequired(view, keyOf(edit)))) return undefined;
+  return typeof value === 'number' && !isMode ? spelling : asCode(spelling);
 }
 
 /** Returns the user's word, if the edit only corrects its letters. */
@@ -58,29 +47,31 @@ function findTypo(edit: Difference): string | undefined {
   return isOneWord && wanted.some((other) => isTypo(word, other)) ? word : undefined;
 }
 
-/** These clauses do not show by themselves that something is left to do. */
-const neutralStates =
-  /^(state\.(field|entry|secret|line|version|chartVersion|credentials|rule|permissions|nowCordoned)|answer\.(value|lines))$/;
+/** What is wrong with a place. Its sentence and its slip are both derived from this. */
+type Verdict = { state: Phrase } & (
+  | { kind: 'stated'; value: string }
+  | { kind: 'typo'; word: string }
+  | { kind: 'fails'; title: string }
+  | { kind: 'remove' | 'change' | 'none' }
+);
 
 /** `shown` is the edit, or the part of it that matters. */
-export function describeNecessary(
-  view: DescribedState,
-  { check }: Necessary,
-  shown: Difference,
-  isOwn: boolean,
-): Phrase {
+export function judgeEdit(view: GradedState, { check }: Necessary, shown: Difference, isOwn: boolean): Verdict {
   const state = describeState(view, shown);
-  const [value, typo] = [findStatedValue(view.task, shown), isOwn && findTypo(shown)];
-  if (value && !['state.changed', 'state.removed'].includes(state.key))
-    return phrase('verdict.stated', { state, value });
-  if (typo) return phrase('verdict.typo', { state, word: asCode(typo) });
-  if (isOwn) return phrase('verdict.fails', { state, title: printable(check.title) });
-  if (state.key === 'state.exists') return phrase('verdict.remove', { state });
-  return phrase(neutralStates.test(state.key) ? 'verdict.change' : 'verdict.none', { state });
+  const [value, typo] = [
+    findStatedValue({ task: view.task, state: view.state, results: [check] }, shown),
+    isOwn && findTypo(shown),
+  ];
+  if (value && state.role !== 'change') return { kind: 'stated', state, value };
+  if (typo) return { kind: 'typo', state, word: asCode(typo) };
+  if (isOwn) return { kind: 'fails', state, title: printable(check.title) };
+  return { kind: state.role === 'surplus' ? 'remove' : state.role === 'value' ? 'change' : 'none', state };
 }
 
+export const describeVerdict = ({ kind, ...params }: Verdict): Phrase => phrase(`verdict.${kind}`, params);
+
 /** Each of the two edits is necessary, and gives its field the other one's value. */
-export function describeSwap(view: DescribedState, { edit }: Necessary, { edit: other }: Necessary): Phrase {
+export function describeSwap(view: GradedState, { edit }: Necessary, { edit: other }: Necessary): Phrase {
   const document = readDocument(view.state, edit);
   const isSibling = pathOf(edit).slice(0, -1).join() === pathOf(other).slice(0, -1).join();
   const [first = '', second = ''] = [edit, other].map((each) =>
@@ -91,7 +82,7 @@ export function describeSwap(view: DescribedState, { edit }: Necessary, { edit: 
 
 /** A further edit is necessary after the user's `change` of a faulty place. Only the hints name it. */
 export function describePartialRepair(
-  view: DescribedState,
+  view: GradedState,
   { check }: Necessary,
   change: Difference,
   { step }: Origin & { step: WorkStep },
@@ -116,5 +107,5 @@ export function describeWrongNamespace({ edit }: Necessary, actual: Difference):
 }
 
 /** For an object that a repair deletes only so that a command can create it again. */
-export const describeRecreation = (view: DescribedState, { edit }: Necessary): Phrase =>
+export const describeRecreation = (view: GradedState, { edit }: Necessary): Phrase =>
   phrase('verdict.none', { state: phrase('state.staleObject', { subject: nameSubject(view, edit) }) });

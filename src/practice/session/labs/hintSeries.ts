@@ -19,6 +19,7 @@ import type { SessionStore } from '../sessionStore.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import { gradeOpenLab } from './grading.ts';
 import { commandNameOf } from './stepHint.ts';
+import { hidesFault } from '../../diagnosis/hidden.ts';
 
 const noEvidenceHint = 'The evidence of the original causes is gone. Check your work.';
 
@@ -99,10 +100,14 @@ export function chooseHints(
         : toSeries('repaired', [noEvidenceHint]))
     );
   const own = toSeries('lab', lab.hints);
+  if (!failed && results.length > 0 && hidesFault(lab)) return toSeries('repaired', [noEvidenceHint]);
   if (!words || !failed || !hasStarted) return own;
-  const [chain, requirement] = [findChain(), listRequirementHints(failed, lab.hints.at(-1), words)];
+  // The lab's own hints describe its first fault, and its last one nearly names it.
+  const isUnrepaired = results.some(({ symptom }) => symptom) && !results.some(({ passed }) => passed);
+  const advice = isUnrepaired || !hidesFault(lab) ? lab.hints.at(-1) : undefined;
+  const [chain, requirement] = [findChain(), listRequirementHints(failed, advice, words)];
   if (!diagnosis) return chain ?? requirement;
-  // The lab's own hints lead to its first fault, and its last one nearly names it.
-  const series = listHiddenHints(diagnosis, (chain ?? (own.hints.length > 2 ? own : requirement)).hints, words);
+  const leads = chain ?? (isUnrepaired && own.hints.length > 2 ? own : requirement);
+  const series = listHiddenHints(diagnosis, leads.hints, words);
   return addChain(series, diagnosis, () => chain);
 }

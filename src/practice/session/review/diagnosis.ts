@@ -15,7 +15,7 @@ import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import { RecordedAttempt } from './grading.ts';
-import { proveSlips } from './slips.ts';
+import { proveSlips } from './provedSlips.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { isFailureStatus } from '../../review/slips.ts';
 import { createAttemptClock } from '../../review/time.ts';

@@ -56,7 +56,7 @@ function listCheckedSlips(attempt: RecordedAttempt, results: readonly CheckResul
 }
 
 const describeMistake = ({ kind, what, slip }: Diagnosis): SlipSentence | undefined => {
-  const verdict = kind === 'mistake' ? what.find(({ key }) => key !== 'next') : undefined;
+  const verdict = kind === 'mistake' ? what.find(({ role }) => role !== 'heading') : undefined;
   return slip?.sentence ?? (verdict && toSlipSentence(verdict));
 };
 
@@ -67,13 +67,15 @@ function findDiagnosedSlip(
   results: readonly CheckResult[],
   isGradedOnce: boolean,
 ): ProvedSlip | undefined {
-  const { slip, kind, command } = diagnosis;
+  const { slip, kind, command, gain = 0 } = diagnosis;
   const failed = results.filter((result) => checkStatusOf(result) === 'failed');
   const { weight = 0 } = failed.find(({ id }) => id === slip?.check) ?? failed[0] ?? {};
-  if (slip) return { ...slip, points: sumPointsLostTo(slip.kind, results) || weight };
+  // A repair gains nothing by itself if another mistake fails the same check.
+  const points = gain > 0 ? gain : weight;
+  if (slip) return { ...slip, points };
   const isUnverified = isGradedOnce && kind === 'mistake' && findUnverifiedCommand(timeline.steps) !== undefined;
   return isUnverified && command !== undefined
-    ? { kind: 'unverified', command, sentence: describeMistake(diagnosis), points: weight }
+    ? { kind: 'unverified', command, sentence: describeMistake(diagnosis), points }
     : undefined;
 }
 
@@ -95,7 +97,9 @@ export function proveSlips(
 ): Pick<SavedDiagnosis, 'slips' | 'mistake'> {
   const diagnosis = found?.isHidden ? undefined : found;
   const own = diagnosis && findDiagnosedSlip(attempt, diagnosis, results, isGradedOnce);
-  const checked = listCheckedSlips(attempt, results, own?.kind);
+  const checked = listCheckedSlips(attempt, results, own?.kind).map((slip) =>
+    slip.command === diagnosis?.command ? { ...slip, points: Math.max(slip.points, diagnosis.gain ?? 0) } : slip,
+  );
   const isGeneral = own?.kind === 'value' || own?.kind === 'unverified';
   const proved = (isGeneral ? [...checked, own] : [own, ...checked])
     .flatMap((slip) => slip ?? [])

@@ -2,18 +2,18 @@
 import { type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
 import { hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
-import { findLastChange, findOwnValue } from '../blame/writers.ts';
+import { findOwnValue } from '../blame/writers.ts';
 import { type Difference, isPart, isSameSubject } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
-import { findFile, isEnablement, shortenPath } from '../files.ts';
-import { asCode, toSlipSentence } from '../phrases.ts';
-import { describeOrigin } from '../text/origins.ts';
-import { type DescribedState, nameSubject } from '../text/places.ts';
-import { describeState } from '../text/states.ts';
-import { describeNecessary } from '../text/verdicts.ts';
-import type { DiagnosedSlip, Phrase, Work, WorkStep } from '../types.ts';
+import { isAnswerFile, isEnablement } from '../files.ts';
+import { toSlipSentence } from '../phrases.ts';
+import { findOtherNamespace, quoteMessage } from '../text/origins.ts';
+import { nameSubject } from '../text/places.ts';
+import { describeVerdict, judgeEdit } from '../text/verdicts.ts';
+import type { DiagnosedSlip, Work, WorkStep } from '../types.ts';
 import type { Necessary } from '../verifier.ts';
 import { hasValue } from '../words.ts';
+import type { GradedState } from '../inputs.ts';
 
 interface SlipFacts {
   kind: SlipKind;
@@ -36,7 +36,7 @@ function classifyPlace(edit: Difference, actual: Difference): SlipKind | undefin
   return wanted.kind === 'Node' ? 'machine' : wanted.namespace === found.namespace ? 'name' : 'namespace';
 }
 
-function describeMisplacement(view: DescribedState, edit: Difference, actual: Difference): SlipSentence {
+function describeMisplacement(view: GradedState, edit: Difference, actual: Difference): SlipSentence {
   const [wanted, found] = [parseObjectId(edit.subject), parseObjectId(actual.subject)];
   if (edit.host === undefined && !isPart(actual) && wanted.name === found.name)
     return slipSentence('namespace', {
@@ -50,36 +50,36 @@ function describeMisplacement(view: DescribedState, edit: Difference, actual: Di
 }
 
 /** A user who has tried again has noticed the error. */
-function classifyFailure({ steps }: Work, step: WorkStep, phrases: readonly Phrase[]): SlipFacts | undefined {
-  const [failure, ...notes] = phrases;
-  const elsewhere = notes.find(({ key }) => key === 'origin.namespace');
-  if (elsewhere) return { kind: 'namespace', step, sentence: slipSentence('notFound', elsewhere.params) };
+function classifyFailure({ steps }: Work, step: WorkStep, edit: Difference | undefined): SlipFacts | undefined {
+  const [namespaces, error] = [findOtherNamespace(step, edit), step.effects?.error];
+  if (namespaces) return { kind: 'namespace', step, sentence: slipSentence('notFound', namespaces) };
   const programOf = ({ effects }: WorkStep): string | undefined => effects?.error?.program?.argv.slice(0, 2).join(' ');
   const later = steps.slice(steps.indexOf(step) + 1);
-  if (!failure?.params.error || later.some((each) => hasError(each) && programOf(each) === programOf(step)))
-    return undefined;
-  return { kind: 'error', step, sentence: slipSentence('error', { error: String(failure.params.error) }) };
+  if (!error || later.some((each) => hasError(each) && programOf(each) === programOf(step))) return undefined;
+  return { kind: 'error', step, sentence: slipSentence('error', { error: quoteMessage(error.text) }) };
 }
 
 /** A value that the user has not typed may only be work that remains. */
 function classifyValue(
-  view: DescribedState,
+  view: GradedState,
   { step, via }: Extract<Origin, { kind: 'wrote' }>,
   { necessary, edit }: NeededEdit,
 ): SlipFacts | undefined {
-  if (describeState(view, edit).key === 'answer.empty')
+  if (edit.type === 'file' && edit.reference && edit.mine?.text.trim() === '' && isAnswerFile(view.task, edit))
     return {
       kind: 'unwritten',
       step,
       sentence: slipSentence('empty', { subject: toSlipSentence(nameSubject(view, edit)) }),
     };
-  const [value, verdict] = [findOwnValue(edit), describeNecessary(view, necessary, edit, true)];
+  const [value, verdict] = [findOwnValue(edit), judgeEdit(view, necessary, edit, true)];
   const isTyped = value !== undefined && (via || step.kind === 'save' || hasValue(`${step.line} ${step.input}`, value));
-  const differsFromTask = ['verdict.stated', 'verdict.typo'].includes(verdict.key);
-  return isTyped && differsFromTask ? { kind: 'value', step, sentence: toSlipSentence(verdict) } : undefined;
+  const differsFromTask = verdict.kind === 'stated' || verdict.kind === 'typo';
+  return isTyped && differsFromTask
+    ? { kind: 'value', step, sentence: toSlipSentence(describeVerdict(verdict)) }
+    : undefined;
 }
 
-function classify(view: DescribedState, work: Work, origin: Origin, needed?: NeededEdit): SlipFacts | undefined {
+function classify(view: GradedState, work: Work, origin: Origin, needed?: NeededEdit): SlipFacts | undefined {
   switch (origin.kind) {
     case 'misplaced': {
       const kind = needed && classifyPlace(needed.edit, origin.actual);
@@ -90,7 +90,7 @@ function classify(view: DescribedState, work: Work, origin: Origin, needed?: Nee
     case 'wrote':
       return needed && classifyValue(view, origin, needed);
     case 'failed':
-      return classifyFailure(work, origin.step, describeOrigin(view, origin, needed?.edit));
+      return classifyFailure(work, origin.step, needed?.edit);
     case 'dryRun':
       return { kind: 'unapplied', step: origin.step, sentence: slipSentence('dryRun') };
     case 'reconfigured': {
@@ -98,19 +98,13 @@ function classify(view: DescribedState, work: Work, origin: Origin, needed?: Nee
       const subject = toSlipSentence(nameSubject(view, origin.configuration));
       return { kind: 'unapplied', step: origin.step, sentence: slipSentence('notRestarted', { subject }) };
     }
-    case 'unapplied': {
-      const step = findLastChange(work, (state) => findFile(state, origin.file)?.text);
-      const file = asCode(shortenPath(view.state, origin.file));
-      return { kind: 'unapplied', step, sentence: slipSentence('notApplied', { file }) };
-    }
     default:
       return undefined;
   }
 }
 
-/** The cost is that of the check for which the edit is proved to be necessary. */
 export function findSlip(
-  view: DescribedState,
+  view: GradedState,
   work: Work,
   origin: Origin | undefined,
   needed: NeededEdit | undefined,
