@@ -116,6 +116,8 @@ export class ErrorOutput {
   }
 }
 
+export const isPermissionError = (text = ''): boolean => /permission denied|not permitted/i.test(text);
+
 const isWarning = (line: string): boolean => /^(\[?warn(ing)?\b|W\d{4} |W: )/i.test(line);
 
 /** Collects the effects of one command line. */

@@ -48,3 +48,7 @@ shift: This line is indented by {from} spaces. With {to}, it becomes {field}, an
 shiftBlock: This block of {count} lines is indented by {from} spaces. Shifted to {to}, it becomes {field}, and the manifest is valid.
 replaced: '`{usage}` exists only in older versions. Use `{replacement}` instead.'
 removed: '`{usage}` exists only in older versions. Omit `{part}`.'
+otherVersion: A {kind} has the field {field} in {version}, but not in {used}.
+needsRoot: The command needs root permissions. With sudo, it succeeds.
+releaseNamespace: The release {name} is in namespace {namespace}, and Helm looks in only one namespace.
+staleVersion: '{name} has changed since you saved {file}, so the resourceVersion in the file is stale. Without that line, the command succeeds, but it can overwrite the newer change.'

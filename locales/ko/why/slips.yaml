@@ -47,3 +47,7 @@ shift: 이 줄의 들여쓰기는 {from}칸입니다. {to}칸으로 바꾸면 {f
 shiftBlock: '{count}줄짜리 이 블록의 들여쓰기는 {from}칸입니다. {to}칸으로 옮기면 {field} 필드가 되어 매니페스트가 유효해집니다.'
 replaced: '`{usage}`은(는) 이전 버전에만 있습니다. 대신 `{replacement}`을(를) 사용하세요.'
 removed: '`{usage}`은(는) 이전 버전에만 있습니다. `{part}` 부분을 생략하세요.'
+otherVersion: '{kind}의 {field} 필드는 {version}에는 있지만 {used}에는 없습니다.'
+needsRoot: 이 명령에는 root 권한이 필요합니다. sudo로 실행하면 성공합니다.
+releaseNamespace: '{name} 릴리스는 {namespace} 네임스페이스에 있으며, Helm은 한 네임스페이스에서만 찾습니다.'
+staleVersion: '{file} 파일을 저장한 뒤 {name}이(가) 변경되어 파일의 resourceVersion이 오래되었습니다. 그 줄을 지우면 명령이 성공하지만, 이후의 변경을 덮어쓸 수 있습니다.'

@@ -1,6 +1,6 @@
 // Records the command lines of a terminal on the simulated hosts, if its cluster belongs to an attempt.
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
-import type { EffectLog } from '#lib/effects.ts';
+import { EffectLog } from '#lib/effects.ts';
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
@@ -8,7 +8,7 @@ import type { SavedShell } from '#practice/terminal/index.ts';
 import type { StepOrigin } from '#practice/review/record.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
-import { usesCluster } from '#practice/diagnosis/why/usesCluster.ts';
+import { classifyOutcome } from '#practice/terminal/lineOutcome.ts';
 import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
 import { type RecordedLease, recordStep, type StepRecorder } from '../store/attempts/stepRecorder.ts';
 
@@ -135,21 +135,27 @@ export function* recordLine(
       }
     };
   });
-  const logged = recorded.effects ? terminal.observer.log(recorded.effects, tracked) : tracked;
+  const effects = recorded.effects ?? recorder?.effects ?? new EffectLog();
+  const logged = effects === recorder?.effects ? tracked : terminal.observer.log(effects, tracked);
   const status = yield* finishStep(logged, terminal, recorder);
-  const line = recorded.isLocal ? recorded.simulatedLine : recorded.line;
+  const line = recorded.isLocal
+    ? recorded.simulatedLine
+    : recorded.line.replace(/^\s*cka-lab +(?=(kubectl|helm|ssh) )/, '');
   // A pipeline or a script can succeed although one of its commands is not simulated. In a task, that is rarely what
   // the user wants explained.
   const hasLimit =
     isWork && output.split('\n').some(parseLimitNotice) && (status !== 0 || lease.cluster.state.isSandbox);
-  if (shell && line && (hasLimit || usesCluster(line)))
-    recordOutcome(lease, `${line}\n${input}`, hasLimit ? 1 : status, () => ({
-      command: {
-        shell: { ...shell, history: [] },
-        line,
-        shown: recorded.line,
-        input: input.length > maxInputLength ? '' : input,
-      },
+  const outcome = hasLimit
+    ? 'failed'
+    : /\bcka-lab\b/.test(line ?? '')
+      ? 'ordinary'
+      : classifyOutcome(status, effects.summarize(status));
+  const shown = recorded.isLocal ? recorded.line : (line ?? '');
+  if (shell && outcome !== 'ordinary')
+    recordOutcome(lease, `${line}\n${input}`, outcome === 'failed' ? status || 1 : 0, () => ({
+      command: line
+        ? { shell: { ...shell, history: [] }, line, shown, input: input.length > maxInputLength ? '' : input }
+        : { shown },
       output,
     }));
   return status;

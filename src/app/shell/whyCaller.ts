@@ -98,10 +98,22 @@ function localCommand(
   };
 }
 
+/** A failed command that cannot be repeated. */
+const replayOutput = (line: string, output: string): UserCommand => ({
+  line,
+  host: 'base',
+  // biome-ignore lint/correctness/useYield: nothing runs
+  *start(_, write) {
+    write(output);
+    return 1;
+  },
+});
+
 function readFailure(lease: LabLease): RecordedFailure | undefined {
   const failure = readLastFailure(lease);
   if (!failure) return undefined;
   const { command: saved, output, isLatest } = failure;
+  if (!('shell' in saved || 'argv' in saved)) return { command: replayOutput(saved.shown, output), isLatest };
   const command =
     'shell' in saved
       ? { ...commandInShell(saved.shell, saved.line, saved.input), line: saved.shown }

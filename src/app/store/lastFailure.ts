@@ -3,13 +3,15 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { ignoreErrors } from './attempts/journal.ts';
-import { mayFailSilently } from '#practice/diagnosis/why/usesCluster.ts';
+import { interruptedStatus, mayFailSilently } from '#practice/terminal/lineOutcome.ts';
 
 type FailedCommand =
   /** kubectl or helm in the user's own shell. */
   | { argv: readonly string[]; cwd: string; kubeconfig: string | undefined; input: string | undefined }
   /** A line on a simulated host. `shown` is what the user has typed, if that differs, and `input` was piped to it. */
-  | { shell: SavedShell; line: string; shown: string; input?: string };
+  | { shell: SavedShell; line: string; shown: string; input?: string }
+  /** scp in the user's own shell, which cannot be repeated without writing the user's files. */
+  | { shown: string };
 
 interface SavedFailure {
   clusterId: string;
@@ -29,8 +31,6 @@ const earlierPath = ({ directory }: FailureOwner): string => join(directory, 'ea
 export const maxFailureOutput = 16 * 1024;
 /** After this many milliseconds, the user has moved on. */
 const maxAge = 15 * 60_000;
-/** The exit status after Ctrl-C, which also ends a connection that hangs. */
-const interrupted = 130;
 
 /** Never fails the command. curl exits with 0 after an HTTP error, so `why` has to run it again to find out. */
 export function recordOutcome(
@@ -40,7 +40,7 @@ export function recordOutcome(
   describe: () => Pick<SavedFailure, 'command' | 'output'>,
 ): void {
   ignoreErrors(() => {
-    if ((status === 0 || status === interrupted) && !mayFailSilently(line))
+    if ((status === 0 || status === interruptedStatus) && !mayFailSilently(line))
       return renameSync(latestPath(owner), earlierPath(owner));
     const failure: SavedFailure = { clusterId: owner.clusterId, at: Date.now(), ...describe() };
     writeFileSync(latestPath(owner), JSON.stringify(failure), { mode: 0o600 });

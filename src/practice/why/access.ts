@@ -93,7 +93,9 @@ function findSubjectDefect(
     );
   const isSameName = near.name === identity.name || groups.includes(near.name);
   const field = !isSameName ? 'name' : near.kind === 'ServiceAccount' && identity.namespace ? 'namespace' : 'kind';
-  const caller = pod ? locatePodField(pod, 'serviceAccountName', context) : { text: sentence('access.caller') };
+  const caller: Location = pod
+    ? locatePodField(pod, 'serviceAccountName', context)
+    : { text: sentence('access.caller'), part: 'client' };
   const at = locate(binding, `subjects[${index}].${field}`);
   return isSameName ? defect(1, evidence, text, at) : defect(1.5, evidence, text, at, caller);
 }

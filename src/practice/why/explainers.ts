@@ -20,7 +20,7 @@ import { explainOutput } from './output.ts';
 import { explainRequest, findFailedRequest } from './requests.ts';
 import { explainScheduling } from './scheduling.ts';
 import { findCommandError } from './input/command.ts';
-import { findManifestError } from './input/manifest.ts';
+import { findManifestError, findStaleVersion } from './input/manifest.ts';
 import { explainStatus, listStatusSymptoms } from './status.ts';
 import { explainClaim } from './storage.ts';
 import { listUnhealthyWorkloads } from './subjects.ts';
@@ -32,7 +32,10 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
   // Commands, workloads, storage and access
   command: ({ trace }, context) => {
     const rejected =
-      trace.shell && (findCommandError(trace, trace.shell, context) ?? findManifestError(trace, context));
+      trace.shell &&
+      (findCommandError(trace, trace.shell, context) ??
+        findManifestError(trace, context) ??
+        findStaleVersion(trace, context));
     if (rejected) return rejected;
     const next = findCommandFailure(trace, context);
     return next ? { steps: [], next } : explainOutput(trace, context);

@@ -12,6 +12,7 @@ const listLimits = (lines: readonly string[]): LimitNotice[] => lines.flatMap((l
 const toCause = ({ subject, alternative }: LimitNotice): Cause => ({
   text: sentence('limits.notSimulated', { subject, alternative: alternative || '<none>' }),
   where: [{ text: sentence('limits.lab') }],
+  kind: 'limit',
 });
 
 /** Returns the cause for the last notice among these lines, which is the closest to the failure. */
@@ -20,7 +21,7 @@ export function findLimitCause(lines: readonly string[]): Cause | undefined {
   return limit && toCause(limit);
 }
 
-export const isLimitCause = (cause: Cause | undefined): boolean => cause?.text.key === 'limits.notSimulated';
+export const isLimitCause = (cause: Cause | undefined): boolean => cause?.kind === 'limit';
 
 /** The lab is offline, so it cannot know whether a file exists on a site that it lacks, such as that of a course. */
 function findOfflineDownload({ command, output }: CommandTrace): LimitNotice | undefined {

@@ -3,7 +3,7 @@ import { textAfterLast } from '#lib/strings.ts';
 import { joinSentences, quoteMessage } from './objects.ts';
 import { locateInput } from './requests.ts';
 import { sentence, step } from './steps.ts';
-import type { Answer, CommandTrace, WhyContext } from './types.ts';
+import type { Answer, Cause, CommandTrace, WhyContext } from './types.ts';
 
 /** Errors that kubectl finds by itself, with the sentence for each, and a command that lists what exists. */
 const clientErrors: readonly (readonly [pattern: RegExp, key: string, list?: string])[] = [
@@ -85,7 +85,8 @@ export function explainOutput(trace: CommandTrace, context: WhyContext): Answer 
     const where = [{ text: sentence('requests.host', { host: trace.effects?.error?.program?.host ?? host }) }];
     return { steps, cause: { text: sentence('requests.preflight', { checks }), where } };
   }
-  const cause = {
+  const cause: Cause = {
+    kind: 'echo',
     text: sentence('requests.rejected', { program, line: line.replace(/^error: /i, '') }),
     where: [locateInput(trace)],
   };

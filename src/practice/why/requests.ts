@@ -69,7 +69,7 @@ function findAwaitedObject({ requests, output, status }: CommandTrace, context: 
 
 export const locateInput = ({ command }: CommandTrace): Location =>
   /\b(apply|create|replace|delete)\b.* (-[fk]|--filename|--kustomize)/.test(command)
-    ? { text: sentence('requests.command') }
+    ? { text: sentence('requests.command'), part: 'input' }
     : inCommand;
 
 /** The types of an aggregated API are unknown, so they count as served. */

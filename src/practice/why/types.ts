@@ -36,20 +36,22 @@ export type Location =
   | { kind: string; name: string; namespace?: string | undefined; field?: string | undefined }
   /** `path` is a file, a directory or a systemd unit. */
   | { host: string; path: string; field?: string | undefined }
-  /** Anything else, such as an argument of the user's command. */
-  | { text: Sentence };
+  /** Anything else. `input` is what the user typed, and `client` a part of a request. */
+  | { text: Sentence; part?: 'input' | 'client' };
 
 export interface Cause {
   text: Sentence;
   /** Alternatives: if two objects disagree, either one may be wrong. */
   where: readonly Location[];
+  /** A `limit` is one of the lab, an `echo` only repeats the command's error, and `wrongPort` is a Service's target port. */
+  kind?: 'limit' | 'echo' | 'wrongPort';
   /** The user's command without the mistake. */
   fix?: string | undefined;
 }
 
 /** The place where the user has typed a command. Nothing changes the cluster or a file. */
 export interface UserShell {
-  run(line: string): Pick<CommandTrace, 'status' | 'output'>;
+  run(line: string, input?: string): Pick<CommandTrace, 'status' | 'output' | 'effects'>;
   /** `path` is a word of a command line. */
   readFile(path: string): string | undefined;
   /** Returns the paths of the files in a directory. On a simulated host, it includes the next level. */

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import { commandOnHost, traceCommand } from '#practice/diagnosis/why/context.ts';
-import { mayFailSilently, usesCluster } from '#practice/diagnosis/why/usesCluster.ts';
+import { classifyOutcome, mayFailSilently } from '#practice/terminal/lineOutcome.ts';
 import { findRemovedUsage, removedUsages } from '#practice/why/input/removed.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { apply } from './hostMistakes.ts';
@@ -108,7 +108,8 @@ it('recognizes every removed usage, and none of the replacements', () => {
   for (const [usage, replacement] of Object.entries(removedUsages)) {
     const trace = run(usage);
     expect.soft(findRemovedUsage(trace)?.text.params.usage, trace.output).toBe(usage);
-    expect.soft(usesCluster(usage) && (trace.status !== 0 || mayFailSilently(usage)), usage).toBe(true);
+    const outcome = trace.effects && classifyOutcome(trace.status ?? 1, trace.effects);
+    expect.soft(outcome === 'failed' || (outcome === 'succeeded' && mayFailSilently(usage)), usage).toBe(true);
     if (!replacement) continue;
     const replaced = run(replacement.startsWith('-') ? usage.replace(/\S+$/, replacement) : replacement);
     expect.soft(replaced.output, replacement).not.toMatch(/unknown (shorthand )?(flag|command)|command not found/);

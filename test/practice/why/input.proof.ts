@@ -8,7 +8,7 @@ import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { commandOnHost, copyCluster, traceCommand } from '#practice/diagnosis/why/context.ts';
 import type { RecordedFailure } from '#practice/session/why/index.ts';
-import { usesCluster } from '#practice/diagnosis/why/usesCluster.ts';
+import { classifyOutcome } from '#practice/terminal/lineOutcome.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { askWhy, askWhyIn, newSandbox, runSetup } from './sandbox.ts';
 
@@ -30,8 +30,8 @@ function explainInput(line: string, setup = 'true'): string {
   const cluster = copyCluster(prepared.state);
   runSetup(cluster, setup);
   const command = commandOnHost('base', line);
-  const { output } = traceCommand(cluster, command);
-  expect(usesCluster(line)).toBe(true);
+  const { output, status = 0, effects = { programs: [] } } = traceCommand(cluster, command);
+  expect(classifyOutcome(status, effects)).toBe('failed');
   return askWhy(cluster, '', { command: { ...command, recordedOutput: output }, isLatest: true });
 }
 

@@ -25,12 +25,13 @@ import { fetchInitConfigurationQuietly, fetchInitConfiguration, isControlPlane }
 import { wrapErrors } from './wrapErrors.ts';
 import {
   adminConfPath,
-  seededRandomBytes,
-  pathExists,
-  kubernetesDir,
-  printLines,
-  tryReadHostFile,
+  filesOf,
   getInstalledVersion,
+  kubernetesDir,
+  pathExists,
+  printLines,
+  seededRandomBytes,
+  tryReadHostFile,
   writeFileWithParents,
 } from './host.ts';
 import { createKubeadmPrinter, formatKubeadmTable } from './output.ts';
@@ -74,7 +75,7 @@ function listFileCertificates({ certificatesDir: directory, etcd }: ClusterConfi
 function embeddedCertificate(call: CommandCall, path: string): string {
   const { certificate } = wrapErrors(
     `failed to load kubeConfig file ${path}: error loading config file ${JSON.stringify(path)}`,
-    () => parseCurrentContext(call, tryReadHostFile(call, path) ?? ''),
+    () => parseCurrentContext(call, filesOf(call).readFile(path)),
   );
   if (!certificate) throw new CobraError(`kubeConfig file ${path} does not have an embedded client certificate`);
   wrapErrors(`kubeConfig file ${path} does not contain a valid client certificate`, () =>

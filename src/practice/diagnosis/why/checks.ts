@@ -113,9 +113,7 @@ function* askAboutCheck(spec: CheckSpec, result: CheckResult, context: WhyContex
 
 /** The task defines a check's request, so the mistake is never in its client, name, port or identity. */
 const isInRequest = (location: Location): boolean =>
-  'text' in location
-    ? /^(network\.client|access\.caller)/.test(location.text.key)
-    : 'name' in location && location.name.startsWith(checkClientName);
+  'text' in location ? location.part === 'client' : 'name' in location && location.name.startsWith(checkClientName);
 
 function findChain(spec: CheckSpec, result: CheckResult, context: WhyContext): Chain | undefined {
   for (const { steps, cause, state } of askAboutCheck(spec, result, context)) {

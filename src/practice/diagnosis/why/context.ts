@@ -25,7 +25,7 @@ export interface UserCommand {
   host: string;
   start(cluster: Cluster, write: (text: string) => void, effects: EffectLog): DriverProgram<number>;
   /** Returns another command line in the same shell. */
-  withLine?(line: string): UserCommand;
+  withLine?(line: string, input?: string): UserCommand;
   /** Set if its files are on the user's own computer. */
   files?: Pick<UserShell, 'readFile' | 'listFiles'>;
   /** Its standard input. */
@@ -44,10 +44,10 @@ export const copyCluster = (state: ClusterState): Cluster =>
   withHostPrograms(new Cluster(copyClusterState(state), false));
 
 /** A command line in a new login shell. */
-export const commandOnHost = (host: string, line: string): UserCommand => ({
+export const commandOnHost = (host: string, line: string, input?: string): UserCommand => ({
   line,
   host,
-  withLine: (other) => commandOnHost(host, other),
+  withLine: (...other) => commandOnHost(host, ...other),
   start(cluster, write, effects) {
     const { state } = cluster;
     const shell = openScriptShell(
@@ -57,7 +57,7 @@ export const commandOnHost = (host: string, line: string): UserCommand => ({
       effects,
     );
     const out = new CallbackSink(write);
-    const io: ShellIo = { input: new TextSource(), out, err: out, more: new Map() };
+    const io: ShellIo = { input: new TextSource(input), out, err: out, more: new Map() };
     return runWithFileWatch(() => cluster, shell.run(line, io));
   },
 });
@@ -66,7 +66,8 @@ export const commandOnHost = (host: string, line: string): UserCommand => ({
 export const commandInShell = (shell: SavedShell, line: string, input?: string): UserCommand => ({
   line,
   host: shell.host,
-  withLine: (other) => commandInShell(shell, other),
+  input,
+  withLine: (...other) => commandInShell(shell, ...other),
   start(cluster, write, effects) {
     const connect = (server: string): ReturnType<typeof connectToApiServer> => connectToApiServer(cluster, server);
     const window = (): { columns: number; rows: number } => ({ columns: 80, rows: 24 });
@@ -147,7 +148,8 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
 /** Each call of the result runs on a new copy of `state`. */
 export function openUserShell(state: ClusterState, { withLine, files, input }: UserCommand): UserShell | undefined {
   if (!withLine) return undefined;
-  const run = (line: string): CommandTrace => traceCommand(copyCluster(state), { ...withLine(line), input });
+  const run = (line: string, text = input): CommandTrace =>
+    traceCommand(copyCluster(state), { ...withLine(line, text), input: text });
   const read = (line: string): string | undefined => {
     const { status, output } = run(line);
     return status === 0 ? output : undefined;

@@ -24,6 +24,7 @@ import { askAbout } from '../../why/subjects.ts';
 import { explainUnusedChange } from '../../why/unusedChanges.ts';
 import type { Chain, Sentence, WhyContext } from '../../why/types.ts';
 import { copyCluster, createWhyContext, openUserShell, traceCommand, type UserCommand } from './context.ts';
+import { retryAsRoot, retryInReleaseNamespace } from '../../why/input/retries.ts';
 
 export interface Explanation extends Chain {
   /** The object or the command line that the chain is about. */
@@ -34,6 +35,7 @@ export interface Explanation extends Chain {
   verdict?: Sentence | undefined;
   /** Within how many seconds the subject recovers, or the evidence of the cause appears. */
   seconds?: number;
+  isRejectedEdit?: true;
 }
 
 export interface ObjectName {
@@ -158,7 +160,11 @@ function askAboutCommand(state: ClusterState, command: UserCommand): Explanation
   // The objects that the command has created may be what fails.
   const context = createWhyContext(cluster.state);
   const subject = command.line;
-  const cause = findCommandLimit(trace, context) ?? findRemovedUsage(trace);
+  const shell = trace.status || trace.effects?.error ? openUserShell(state, command) : undefined;
+  const cause =
+    findCommandLimit(trace, context) ??
+    findRemovedUsage(trace) ??
+    (shell && (retryAsRoot(trace, shell) ?? retryInReleaseNamespace(trace, shell, context)));
   if (cause) return { steps: [], cause, state: 'failing', subject };
   const question = findCommandFailure(trace, context);
   const isOver = trace.status !== undefined;
@@ -170,8 +176,9 @@ function askAboutCommand(state: ClusterState, command: UserCommand): Explanation
       subject,
       verdict: sentence(isOver ? 'output.succeeds' : 'output.neverEnds'),
     };
-  const output = question ? trace.output : command.recordedOutput || trace.output;
-  const shell = trace.status ? openUserShell(state, command) : undefined;
+  // A copy has no terminal, so it would not show an error that was formatted for one.
+  const output =
+    question || command.recordedOutput?.includes('\x1b') ? trace.output : command.recordedOutput || trace.output;
   const chain = followChain({ about: 'command', trace: { ...trace, output, shell } }, context);
   // A chain without a cause may have followed something other than the command's own error.
   const isOpen = question && trace.status && chain.state === 'failing' && !chain.cause;
@@ -189,13 +196,12 @@ function explainRejectedEdit(state: ClusterState, command: UserCommand): Explana
   const { steps, cause } = askAboutCommand(state, replace);
   const word = quoteWord(file);
   const first = { ...step(sentence('slips.edit', { file }), `head -20 ${word}`, '', host), file: word };
-  return { steps: [first, ...steps], cause, state: 'failing', subject };
+  return { steps: [first, ...steps], cause, state: 'failing', subject, isRejectedEdit: true };
 }
 
 /** Whether the mistake is in what the user has typed, and not in the cluster. */
-export const isInInput = ({ cause, steps }: Chain): boolean =>
-  steps[0]?.text.key === 'slips.edit' ||
-  cause?.where.some((place) => 'text' in place && /^(requests\.command|slips\.)/.test(place.text.key)) === true;
+export const isInInput = ({ cause, isRejectedEdit }: Explanation): boolean =>
+  isRejectedEdit ?? cause?.where.some((place) => 'text' in place && place.part === 'input') ?? false;
 
 export function explainCommand(state: ClusterState, command: UserCommand): Explanation {
   const edit = explainRejectedEdit(state, command);

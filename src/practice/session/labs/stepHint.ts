@@ -24,3 +24,12 @@ export function formatStepHint(translations: Translations, { id }: Tutorial, ste
   const commands = [...names].map((name) => `\`${name}\``).join(', ');
   return translations.format(`tutorial.derivedHint.${step.challenge ? 'challenge' : 'demonstration'}`, { commands });
 }
+
+/** The letters of kubectl in any order, at the start of a line. */
+const misspelledKubectl = /^\s*(?!kubelet)k[ubectl]{4,7}\s/i;
+
+/** Whether the failure of a line can mean that something in the tutorial's cluster is broken. */
+export const usesCluster = (line: string): boolean =>
+  !/\bcka-lab\b/.test(line) &&
+  (misspelledKubectl.test(line) ||
+    /(^|[\s;|&('])(kubectl|k|helm|kubeadm|etcdctl|etcdutl|crictl|ssh|curl|wget|nc|nslookup|dig|ping)['\s]/.test(line));

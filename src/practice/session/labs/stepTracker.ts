@@ -15,9 +15,8 @@ import {
   type UnmetCondition,
 } from '../../labs/index.ts';
 import { createAnswerFileReader } from '../../runner/userFiles.ts';
-import { usesCluster } from '../../diagnosis/why/usesCluster.ts';
 import { createLabWorld } from '../../runner/world.ts';
-import { commandNameOf } from './stepHint.ts';
+import { commandNameOf, usesCluster } from './stepHint.ts';
 import { findStepTypo, type StepTypo } from './stepTypo.ts';
 
 export interface TypedCommand {

@@ -18,13 +18,13 @@ import { verifyChain } from '../../diagnosis/why/evidence.ts';
 import {
   type Explanation,
   changesConfiguration,
-  explainCommand,
   explainObject,
   explainSymptoms,
   isInInput,
   readDefaultNamespace,
 } from '../../diagnosis/why/explain.ts';
 import { explainOpenTask, findOpenTutorialStep, isRelatedToCheck } from './requirement.ts';
+import { explainUserCommand } from './userCommand.ts';
 
 export type WhyTarget =
   | { type: string; name: string; namespace: string | undefined }
@@ -122,16 +122,20 @@ function explainWithoutTarget(
   const symptoms = explainSymptoms(state);
   const isIntended = step?.output && matchesStepOutput(step, failure?.command.recordedOutput ?? '');
   const isOutdated = failure?.isLatest === false && changesConfiguration(state, failure.command);
-  const failed = failure && !isIntended && !isOutdated && explainCommand(state, failure.command);
-  if (failed && isStillRelevant(failed, failure.isLatest))
-    return { ...verifyChain(state, failed, failure), others: listOthers(failed, symptoms), origin: 'failure' };
+  const failed = failure && !isIntended && !isOutdated && explainUserCommand(state, failure.command);
+  if (failed && isStillRelevant(failed.explanation, failure.isLatest))
+    return {
+      ...verifyChain(state, failed.explanation, failed),
+      others: listOthers(failed.explanation, symptoms),
+      origin: 'failure',
+    };
   return addOpenTask(store, cluster, symptoms, step !== undefined || store.readProgress().opened !== undefined);
 }
 
 function explainTarget(state: ClusterState, target: NonNullable<WhyTarget>, caller: WhyCaller): Explanation | Sentence {
   if ('argv' in target) {
-    const command = caller.command(target.argv);
-    return verifyChain(state, explainCommand(state, command), { command });
+    const { explanation, command } = explainUserCommand(state, caller.command(target.argv));
+    return verifyChain(state, explanation, { command });
   }
   const found = explainObject(state, {
     ...target,

@@ -8,7 +8,7 @@ import type { Container } from '#kubernetes/apis/types.ts';
 import { splitShellWords } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { sentence } from '../steps.ts';
-import type { Answer, CommandTrace, Sentence, UserShell, WhyContext } from '../types.ts';
+import type { Answer, CommandTrace, Location, Sentence, UserShell, WhyContext } from '../types.ts';
 
 interface TypedCommand {
   /** The words after `kubectl`. */
@@ -260,7 +260,7 @@ function findFlags(args: readonly string[], { cluster }: WhyContext): FlagSet {
   }
 }
 
-export const inCommand = { text: sentence('slips.command') };
+export const inCommand: Location = { text: sentence('slips.command'), part: 'input' };
 
 /** Examines the first kubectl command of a line. */
 export function findCommandError(trace: CommandTrace, shell: UserShell, context: WhyContext): Answer | undefined {

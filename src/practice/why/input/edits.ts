@@ -69,14 +69,21 @@ export const listEditsNear = (lines: readonly string[], line: number): LineEdit[
     .filter((index) => index >= line - 8 && index <= line + 4 && /^\s*[^\s#]/.test(lines[index] ?? ''))
     .flatMap((index) => [...listRewrites(lines, index), ...listShifts(lines, index)]);
 
-/** Returns the object if it is valid and has all required fields. */
+/** The parser stops at a line that is indented less than the first one, and a repeated key replaces the earlier one. */
+function hasEveryKey(lines: readonly string[], value: Json): boolean {
+  const keys = lines.flatMap((line) => /^[ -]*([a-z][\w./-]*):(?: |$)/i.exec(line)?.[1] ?? []);
+  const text = JSON.stringify(value).replaceAll('":', ':');
+  return keys.every((key) => text.split(`${key}:`).length > keys.filter((each) => each === key).length);
+}
+
+/** Returns the object if it is valid, has all required fields, and has lost no content. */
 function readValidObject(lines: readonly string[], release: Release): Json {
   const { value, schema, error } = checkDocument(lines, release);
   const isComplete = (): boolean =>
     listNodes(value, schema).every((node) =>
       (node.schema.required ?? []).every((key) => node.value[key] !== undefined),
     );
-  return schema && !error && value.metadata?.name && isComplete() ? value : undefined;
+  return schema && !error && value.metadata?.name && isComplete() && hasEveryKey(lines, value) ? value : undefined;
 }
 
 /** Returns undefined if equally likely edits lead to different objects. */

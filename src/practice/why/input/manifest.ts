@@ -5,6 +5,7 @@ import { specialTypeNames } from '#kubernetes/apis/schema.ts';
 import { splitShellWords } from '#lib/formats/shellWords.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn } from '#lib/json.ts';
+import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { joinSentences, quoteMessage } from '../objects.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Location, Sentence, WhyContext } from '../types.ts';
@@ -44,6 +45,7 @@ const readManifests = ({ command, shell }: CommandTrace, context: WhyContext): M
     .flatMap((file) => readDocuments(file, shell?.readFile(file), context));
 
 const locateLine = ({ file, offset }: ManifestDocument, index: number | undefined): Location => ({
+  part: 'input',
   text:
     index === undefined
       ? sentence('slips.inFile', { file })
@@ -129,12 +131,37 @@ function diagnoseKind({ lines, value }: ManifestDocument, { cluster }: WhyContex
   return { text: sentence('slips.noKind'), index: undefined, edits };
 }
 
-function diagnose(document: ManifestDocument): Diagnosis | undefined {
+/** `kubectl explain` shows the preferred version of a kind, whose fields can differ from those of the manifest's. */
+function diagnoseVersion(
+  { lines, value }: ManifestDocument,
+  field: string,
+  { cluster }: WhyContext,
+): Diagnosis | undefined {
+  const index = findFieldLine(lines, 'apiVersion');
+  for (const resource of cluster.server.resources().filter(({ kind }) => kind === value.kind)) {
+    const version = formatGroupVersion(resource);
+    const { schema } = checkDocument([JSON.stringify({ ...value, apiVersion: version })], cluster.server.release());
+    if (!listNodes(value, schema).some(({ path }) => path === field)) continue;
+    const line = `apiVersion: ${version}`;
+    return {
+      text: sentence('slips.otherVersion', { kind: value.kind, field, version, used: value.apiVersion }),
+      index: findFieldLine(lines, field),
+      edits:
+        index === undefined
+          ? []
+          : [{ index, lines: lines.with(index, line), text: sentence('slips.header', { line }), cost: 0 }],
+    };
+  }
+  return undefined;
+}
+
+function diagnose(document: ManifestDocument, context: WhyContext): Diagnosis | undefined {
   const { error, stoppedAt } = document;
   if (error === undefined) return undefined;
   if (stoppedAt !== undefined) return diagnoseSyntax(document);
   const unknown = /^unknown field "(.+)"$/.exec(error)?.[1];
-  return unknown ? diagnoseUnknownField(document, unknown) : (diagnoseType(document) ?? diagnoseQuantity(document));
+  if (unknown) return diagnoseVersion(document, unknown, context) ?? diagnoseUnknownField(document, unknown);
+  return diagnoseType(document) ?? diagnoseQuantity(document);
 }
 
 function explainDiagnosis(document: ManifestDocument, found: Diagnosis, { cluster }: WhyContext): Answer {
@@ -153,7 +180,7 @@ function explainDiagnosis(document: ManifestDocument, found: Diagnosis, { cluste
 /** Explains the first mistake in a file that no command has read. */
 export function findFileError(file: string, text: string | undefined, context: WhyContext): Answer | undefined {
   const document = readDocuments(file, text, context).find(({ error }) => error);
-  const diagnosis = document && diagnose(document);
+  const diagnosis = document && diagnose(document, context);
   return diagnosis && explainDiagnosis(document, diagnosis, context);
 }
 
@@ -165,7 +192,7 @@ export function findManifestError(trace: CommandTrace, context: WhyContext): Ans
     const { error, schema, value, stoppedAt } = document;
     // The patch of `kubectl apply` fails with other words than the decoder.
     const isPrinted = output.includes(error ?? '') || (stoppedAt === undefined && /unmarshal|patch/.test(output));
-    const diagnosis = isPrinted ? diagnose(document) : undefined;
+    const diagnosis = isPrinted ? diagnose(document, context) : undefined;
     if (diagnosis) return explainDiagnosis(document, diagnosis, context);
     if (schema || !value || !/no (matches for )?kind "|(apiVersion|kind) not set|'Kind' is missing/.test(output))
       continue;
@@ -174,6 +201,30 @@ export function findManifestError(trace: CommandTrace, context: WhyContext): Ans
       return explainDiagnosis(document, kind, context);
   }
   return undefined;
+}
+
+/** After a conflict, sends the same file without its `resourceVersion`. */
+export function findStaleVersion(trace: CommandTrace, context: WhyContext): Answer | undefined {
+  const { command, requests, shell } = trace;
+  const name: string | undefined = requests.find(({ response }) => response.body?.reason === 'Conflict')?.response.body
+    .details?.name;
+  const document =
+    name &&
+    readManifests(trace, context).find(({ value }) =>
+      [value?.items ?? value].flat().some((each) => each?.metadata?.name === name),
+    );
+  if (!document || !shell) return undefined;
+  const { file, lines } = document;
+  const pattern = /^ *"?resourceVersion"?:.*\r?\n?/gm;
+  const line = splitShellWords(command.replace(/ (-f|--filename)=/g, ' -f ')).map((word, i, words) =>
+    word === file && /^(-f|--filename)$/.test(words[i - 1] ?? '') ? '-' : word,
+  );
+  const index = lines.findIndex((each) => each.match(pattern));
+  if (index < 0 || shell.run(line.join(' '), shell.readFile(file)?.replace(pattern, '')).status !== 0) return undefined;
+  return {
+    steps: [],
+    cause: { text: sentence('slips.staleVersion', { name, file }), where: [locateLine(document, index)] },
+  };
 }
 
 /** Returns the file that defines an object, and the line of a field in it, or of `key` somewhere below that field. */

@@ -136,7 +136,7 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
     // Allowing a port on which nothing listens would not help.
     const isForwarded = service && server && flow.protocol === 'TCP' && podExists(server, context);
     const closed = isForwarded ? explainClosedPort(server, port, service, context) : undefined;
-    if (closed?.cause?.text.key === 'network.targetPort') return closed;
+    if (closed?.cause?.kind === 'wrongPort') return closed;
     const servicePort = flow.server ? flow.asked.port : findOnly(service?.spec.ports ?? [])?.port;
     const peers = { from: { ip: flow.client, pod: client }, to: { ip, pod: server } };
     return explainPolicyDenial({ ...peers, port, protocol: flow.protocol, servicePort }, context);

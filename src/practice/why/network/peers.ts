@@ -40,6 +40,7 @@ export const describePeer = (ip: string, pod: KubeObject | undefined): Sentence 
 /** Something that the client chose, which is not a field of an object. */
 export const locateInClient = (what: 'clientPort' | 'clientName' | 'clientRequest' | 'clientHost'): Location => ({
   text: sentence(`network.${what}`),
+  part: 'client',
 });
 
 /** Returns the item if there is exactly one. */

@@ -89,7 +89,11 @@ export function explainClosedPort(pod: Pod, port: number, service: Service | und
     };
   return {
     steps,
-    cause: { text: sentence(service ? 'network.targetPort' : 'network.podPort', params), where: [...where, container] },
+    cause: {
+      text: sentence(service ? 'network.targetPort' : 'network.podPort', params),
+      where: [...where, container],
+      ...(service && { kind: 'wrongPort' }),
+    },
   };
 }
 

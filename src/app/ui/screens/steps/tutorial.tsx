@@ -101,7 +101,7 @@ function restartAction(app: App, { lab, steps, status }: OpenTutorial): Action {
 /** Returns what `why` knows about the command that has just failed, unless that only repeats its output. */
 function explainFailure(app: App): string | undefined {
   const report = app.deps.openWhy()(undefined, true);
-  return 'key' in report || !report.cause || report.cause.text.key === 'requests.rejected'
+  return 'key' in report || !report.cause || report.cause.kind === 'echo'
     ? undefined
     : printable(formatSentence(report.cause.text, app.deps.translations));
 }

@@ -1,0 +1,37 @@
+// Decides whether a command line is a failure that `why` should explain.
+import { type CommandEffects, isPermissionError, type ProgramRun } from '#lib/effects.ts';
+import { textAfterLast } from '#lib/strings.ts';
+
+/** These programs only look around, or answer with their exit status. Their failure would hide the one before it. */
+const ordinaryCommand =
+  /^([ef]?grep|ls|cat|head|tail|less|more|find|stat|file|wc|diff|cmp|test|\[|true|false|which|pgrep|pidof|ps|id|whoami|hostname|date|sleep|clear|man|vim?|view|nano|systemctl( -\S+)* (status|is-\w+))( |$)/;
+
+const nameOf = ({ argv: [path = ''] }: ProgramRun): string => textAfterLast(path, '/');
+
+const isOrdinary = (run: ProgramRun): boolean => ordinaryCommand.test([nameOf(run), ...run.argv.slice(1)].join(' '));
+
+/** These pass on the status of another program. ssh exits with 255 for an error of its own. */
+const isWrapper = (run: ProgramRun): boolean => /^(ssh|sudo|sh|bash)$/.test(nameOf(run)) && run.status !== 255;
+
+/** The shell's statuses for a program that it cannot find or execute. */
+const launchFailures = [126, 127];
+/** The exit status after Ctrl-C, which also ends a connection that hangs. */
+export const interruptedStatus = 130;
+
+/** An `ordinary` line neither replaces the last failure nor makes it outdated. */
+export function classifyOutcome(
+  status: number,
+  { programs, error }: Pick<CommandEffects, 'programs' | 'error'>,
+): 'failed' | 'succeeded' | 'ordinary' {
+  if (isPermissionError(error?.text) || launchFailures.includes(status)) return 'failed';
+  const notable = programs.filter((run) => !isOrdinary(run) && !isWrapper(run));
+  // Ctrl-C ends a program before it is logged.
+  if (status !== 0 && (status === interruptedStatus || notable.some((run) => run.status !== 0))) return 'failed';
+  return notable.length > 0 || programs.some((run) => nameOf(run) === 'sudo' && run.status === 0)
+    ? 'succeeded'
+    : 'ordinary';
+}
+
+/** An HTTP error has the exit status 0, and so has a removed subcommand, for which the parent prints its help. */
+export const mayFailSilently = (line: string): boolean =>
+  /\b(curl|wget|etcdctl\b[^;|&]*snapshot\W+(restore|status)|(kubeadm|kubectl)\W+alpha|helm\W+search)\b/.test(line);
