@@ -104,6 +104,16 @@ export function recordBackgroundJobs(lease: RecordedLease, terminal: UserTermina
   return finishStep(trackProgram(terminal.rest(), recorder), terminal, recorder);
 }
 
+/** scp on the user's own computer has no simulated line, and no effects. A copy of the cluster cannot run `cka-lab`. */
+function classifyLine(
+  line: string | undefined,
+  status: number,
+  effects: EffectLog,
+): ReturnType<typeof classifyOutcome> {
+  if (line === undefined) return status === 0 ? 'succeeded' : 'failed';
+  return /\bcka-lab\b/.test(line) ? 'ordinary' : classifyOutcome(status, effects.summarize(status));
+}
+
 /** `begin` creates the line's program, which passes its output to `show`. The lease is held whenever the program runs. */
 export function* recordLine(
   lease: RecordedLease & { readonly clusterId: string },
@@ -145,11 +155,7 @@ export function* recordLine(
   // the user wants explained.
   const hasLimit =
     isWork && output.split('\n').some(parseLimitNotice) && (status !== 0 || lease.cluster.state.isSandbox);
-  const outcome = hasLimit
-    ? 'failed'
-    : /\bcka-lab\b/.test(line ?? '')
-      ? 'ordinary'
-      : classifyOutcome(status, effects.summarize(status));
+  const outcome = hasLimit ? 'failed' : classifyLine(line, status, effects);
   const shown = recorded.isLocal ? recorded.line : (line ?? '');
   if (shell && outcome !== 'ordinary')
     recordOutcome(lease, `${line}\n${input}`, outcome === 'failed' ? status || 1 : 0, () => ({

@@ -40,13 +40,18 @@ export function readsSubject({ task, state, results }: GradedState, difference: 
 
 /** Whether the task has this value, and a failed check expects it. A check without conditions generates its findings. */
 export function isRequired({ task: { lab }, results }: GradedState, value: unknown, spelling = String(value)): boolean {
-  const expected = results.flatMap(({ kind, inputs, findings }) =>
-    /^(probe|authz|dns)$/.test(kind) ? findings.map((finding) => finding.expected) : (inputs?.values ?? []),
+  const expected = results.flatMap(({ kind, inputs, findings }) => [
+    ...(inputs?.values ?? []),
+    ...(/^(probe|authz|dns)$/.test(kind) ? findings.map((finding) => finding.expected) : []),
+  ]);
+  // A literal can join several values, such as a chart and its version.
+  const pattern = new RegExp(
+    `(?<![\\w.])(${escapePattern(String(value))}|${escapePattern(spelling)})(?![\\w-]|\\.\\w)`,
   );
   return (
     typeof value !== 'object' &&
     hasValue(lab.task.replace(/^ *\d+\. /gm, ''), spelling) &&
-    expected.some((text) => hasValue(text, String(value)) || hasValue(text, spelling))
+    expected.some((text) => pattern.test(text))
   );
 }
 

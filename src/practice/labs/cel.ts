@@ -71,22 +71,24 @@ export function listCelReferences(expression: string): { variables: Set<string>;
   return found;
 }
 
-/** Whether other values than the operands can satisfy this node, as for a bound, a negation or a choice. */
-function allowsOtherValues({ op, args }: Node): boolean {
+/** Returns the alternatives of a choice, such as `x in [1, 2]`. */
+function listChoices({ op, args }: Node): unknown[] | undefined {
   const operands: Node[] = Array.isArray(args) ? args : [];
-  if (op === 'in') return operands[1]?.op === 'list' && [operands[1].args].flat().length > 1;
-  if (op === '||') return operands.every((each) => each.op === '==' || each.op === '||');
-  return ['!_', '!=', '<', '<=', '>', '>='].includes(op);
+  if (op === 'in' && operands[1]?.op === 'list') return [operands[1].args].flat();
+  return op === '||' && operands.every((each) => each.op === '==' || each.op === '||') ? operands : undefined;
 }
 
-/** The literals of a condition, except for bounds, choices, indexes and the defaults of `orValue`. */
+/** The literals of a condition, without bounds, negations, indexes and defaults. Of a choice, only the common words. */
 export const listRequiredLiterals = memoizeByText((expression: string): readonly string[] => {
   const visit = (part: unknown): string[] => {
     if (Array.isArray(part)) return part[0] === 'orValue' ? visit(part[1]) : part.flatMap(visit);
     if (typeof part !== 'object' || !part) return [];
     const node = part as Node;
     if (node.op === 'value') return [String(node.args)];
-    return allowsOtherValues(node) ? [] : visit(/^\[\??]$/.test(node.op) ? [node.args].flat()[0] : node.args);
+    if (['!_', '!=', '<', '<=', '>', '>='].includes(node.op)) return [];
+    const [first, ...others] = listChoices(node)?.map((each) => visit(each).flatMap((text) => text.split(' '))) ?? [];
+    if (first) return first.filter((word) => others.every((words) => words.includes(word)));
+    return visit(/^\[\??]$/.test(node.op) ? [node.args].flat()[0] : node.args);
   };
   return visit(parseCel(expression).ast);
 });

@@ -382,3 +382,33 @@ repeated names with an accepted prefix:
 a wrong line in an answer on the task's host:
   lab: ca-cluster-facts
   script: header-counted.sh
+
+a deadline in the Pod spec:
+  lab: wl-cronjob-controls
+  values: {job: bell, ns: tower, every: 10, kept: 2, deadline: 40, retries: 1}
+  script: |
+    kubectl apply -f - <<EOF
+    kind: CronJob
+    apiVersion: batch/v1
+    metadata: {name: bell, namespace: tower}
+    spec:
+      {schedule: '*/10 * * * *', concurrencyPolicy: Forbid, successfulJobsHistoryLimit: 2, jobTemplate: {spec: {backoffLimit: 1,
+       template: {spec: {activeDeadlineSeconds: 40, restartPolicy: Never,
+       containers: [{name: ringer, image: 'busybox:1.37', command: [sh, -c, date; echo ding]}]}}}}}
+    EOF
+
+a wrong topology key next to a valid selector:
+  lab: wl-affinity-rules
+  script: |
+    kubectl patch deployment previewer -n studio -p 'spec: {template: {spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: topology.kubernetes.io/zone, labelSelector: {matchExpressions: [{key: app, operator: In, values: [frame-cache]}]}}]}}}}}'
+
+a volume that was provisioned before its class was corrected:
+  lab: ca-csi-driver-install
+  values: {kind: KK}
+  script: |
+    kubectl apply -f csi
+    printf 'apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: vault-fast}\nprovisioner: vault.csi.example.com\nparameters: {kind: KK}\n' > sc.yaml
+    kubectl apply -f sc.yaml
+    sleep 60
+    echo 'reclaimPolicy: Retain' >> sc.yaml
+    kubectl replace --force -f sc.yaml

@@ -152,6 +152,14 @@ leftovers:
   mistakes:
     a Pod that left its ReplicaSet: [kubectl scale, "kubectl label pods -l app=web app=old --overwrite\nkubectl scale"]
 
+deletion:
+  prepare:
+    - kubectl create deployment web --image=nginx:1.29 --replicas=0
+  solution: kubectl delete deployment web
+  read: kubectl get replicasets -o name
+  mistakes:
+    an orphan: [web, web --cascade=orphan]
+
 maintenance:
   prepare:
     - kubectl cordon node01

@@ -73,6 +73,8 @@ it.each([
   ['one space too many', 's/^    name/     name/'],
   ['no dash', 's/^  - image/    image/'],
   ['a number for a string', 's/run: blog/version: 2/'],
+  ['a number in a list', 's/resources: {}/command: ["sleep", 900]/; /labels\\|run:\\|creationTimestamp/d'],
+  ['a string for a list', 's/resources: {}/command: sleep 900/; /labels\\|run:\\|creationTimestamp/d'],
   ['a wrong unit', 's/resources: {}/resources:\\n      limits:\\n        memory: 1GB/'],
   ['a misspelled field', 's/restartPolicy/restartpolicy/'],
   ['a block at the wrong level', 's/^    name: blog/&\\n  ports:\\n  - containerPort: 80/'],
@@ -84,6 +86,34 @@ it.each([
   ],
 ])('finds the line of %s', (_, edit) => {
   expect(explainInput('kubectl apply -f notes/blog.yaml', `sed -i '${edit}' notes/blog.yaml`)).toMatchSnapshot();
+});
+
+it.each([
+  ['ssh controlplane crictl ps', 'true'],
+  ['ssh controlplane kubeadm certs check-expiration', 'true'],
+  ["ssh node01 'sudo echo overlay > /etc/modules'", 'true'],
+  ['ssh node01 sudo systemctl restart kubelt', 'true'],
+  ['helm status site -n default', 'helm create site; helm install site ./site -n kube-public --set replicaCount=0'],
+  ['kubectl replace -f a.yaml', 'kubectl create cm old; kubectl get cm old -o yaml > a.yaml; kubectl label cm old a=b'],
+  [
+    'ssh controlplane kubectl apply -f hpa.yaml',
+    "printf 'apiVersion: autoscaling/v1\\nkind: HorizontalPodAutoscaler\\nmetadata: {name: a}\\nspec:\\n  targetCPUUtilizationPercentage: 50\\n  behavior: {}\\n' | ssh controlplane tee hpa.yaml",
+  ],
+])('tries %s again on a copy', (line, setup) => {
+  expect(explainInput(line, setup)).toMatchSnapshot();
+});
+
+it.each([
+  ['grep nope /etc/hosts', 'ordinary'],
+  ['ssh node01 ls /nope', 'ordinary'],
+  ['ssh node01 systemctl is-active nope', 'ordinary'],
+  ['kubectl get pods | grep nope', 'succeeded'],
+  ['ssh controlplane cat /etc/kubernetes/admin.conf', 'failed'],
+  ['ssh node01 sudo dpkg -i nope.deb', 'failed'],
+  ['ssh nope true', 'failed'],
+])('classifies %s as %s', (line, outcome) => {
+  const { status = 0, effects } = traceCommand(copyCluster(prepared.state), commandOnHost('base', line));
+  expect(effects && classifyOutcome(status, effects)).toBe(outcome);
 });
 
 describe('without a failure', () => {

@@ -20,6 +20,7 @@ import { kubeadmCertificates, type CertificateAndKey } from './phases/certificat
 import { type ClusterConfiguration, clusterConfiguration, type InitConfiguration } from './phases/configuration.ts';
 import { kubeconfigs, kubeconfigServerUrlOf } from './phases/kubeconfigs.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { createKubeadmClient, loadKubeconfig, parseCurrentContext } from './client.ts';
 import { fetchInitConfigurationQuietly, fetchInitConfiguration, isControlPlane } from './fetchConfig.ts';
 import { wrapErrors } from './wrapErrors.ts';
@@ -73,9 +74,10 @@ function listFileCertificates({ certificatesDir: directory, etcd }: ClusterConfi
 }
 
 function embeddedCertificate(call: CommandCall, path: string): string {
-  const { certificate } = wrapErrors(
-    `failed to load kubeConfig file ${path}: error loading config file ${JSON.stringify(path)}`,
-    () => parseCurrentContext(call, filesOf(call).readFile(path)),
+  const prefix = `failed to load kubeConfig file ${path}`;
+  const text = withErrorPrefix(`${prefix}: `, () => filesOf(call).readFile(path), CobraError);
+  const { certificate } = wrapErrors(`${prefix}: error loading config file ${JSON.stringify(path)}`, () =>
+    parseCurrentContext(call, text),
   );
   if (!certificate) throw new CobraError(`kubeConfig file ${path} does not have an embedded client certificate`);
   wrapErrors(`kubeConfig file ${path} does not contain a valid client certificate`, () =>

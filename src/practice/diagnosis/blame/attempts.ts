@@ -86,7 +86,10 @@ function matchWord(word: string, others: readonly string[]): number {
 /** From 0 for commands without a common word to 1 for two spellings of the same command. */
 function measureResemblance(a: WorkStep, b: WorkStep): number {
   const [first, second] = [listWords(a), listWords(b)];
-  const [verbs, otherVerbs] = [listWrites(a), listWrites(b)];
+  const [verbs, otherVerbs] = [
+    listWrites(a).filter(({ verb }) => first.includes(verb.replace(/ .*/, ''))),
+    listWrites(b),
+  ];
   const hasOtherVerb =
     otherVerbs.length > 0 &&
     verbs.length > 0 &&

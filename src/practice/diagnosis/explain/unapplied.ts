@@ -58,7 +58,7 @@ function findApplyCommands({ task, state, results }: GradedState, file: Unapplie
   const [{ kind, metadata }] = file.objects;
   const namespace =
     listReadObjects(results).find((each) => each.kind === kind && each.namespace)?.namespace ?? task.lab.namespace;
-  const source = `-f ${quotePath(state, file)}${metadata.namespace || namespace === 'default' ? '' : namespaceFlag(namespace)}`;
+  const source = `-f ${quotePath(state, file)}${metadata.namespace ? '' : namespaceFlag(namespace)}`;
   const [apply, refresh] = [`kubectl apply ${source}`, `sed -i /resourceVersion:/d ${quotePath(state, file)}`];
   const ways = [[apply], [refresh, apply], [`kubectl replace --force ${source}`]].map((lines) =>
     lines.flatMap((line) => runOnHost(state, file, line).command ?? []),

@@ -149,7 +149,9 @@ export function listUndoings(context: BlameContext): Difference[][] {
     [...own, ...owned],
     [...others, ...deletions],
   ].filter(({ length }) => length > 0);
-  return releases.length > 0 ? [releases, []] : [[], ...sets];
+  if (releases.length > 0) return [releases, []];
+  // The solution's commands would overwrite the user's object, where an edit keeps its valid lines.
+  return sets.toSpliced(own.some((each) => !each.host && isPart(each) && read.includes(each)) ? 1 : 0, 0, []);
 }
 
 const maxUndoTrials = 4;

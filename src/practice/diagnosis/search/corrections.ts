@@ -21,6 +21,7 @@ import type { DiagnosedTask } from '../types.ts';
 import { type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { replaceWord, splitWords } from '../words.ts';
 import { listReaders } from './restarts.ts';
+import { isRequired, readsField } from '../inputs.ts';
 
 /** Each correction costs a trial. */
 const maxCorrections = 4;
@@ -165,8 +166,8 @@ export const listSwaps = (written: readonly Difference[], differences: readonly 
   written.flatMap((a) => differences.flatMap((b) => (isSwap(a, b) ? [[a, b]] : []))).slice(0, 1);
 
 /** Puts in the values of the task that the user's work has nowhere. These are guesses, so they come later. */
-export function listTaskCorrections({ task, state }: Verifier, written: readonly Difference[]): PartDifference[][] {
-  const { lab, start } = task;
+export function listTaskCorrections(verifier: Verifier, written: readonly Difference[]): PartDifference[][] {
+  const [{ lab, start }, { state }] = [verifier.task, verifier];
   const stated = [...new Set(lab.task.replace(/^\d\. /gm, '').match(/(?<=`)[\w./-]+(?=`)|\b\d+\b/g))];
   const known = new Set([...stated, ...splitWords(lab.solution)]);
   const corrections = listValues(state, written).flatMap((value) => {
@@ -175,7 +176,11 @@ export function listTaskCorrections({ task, state }: Verifier, written: readonly
     const unused = subtract(stated, splitWords(readDocument(state, value)));
     const numbers = unused.filter((word) => /^\d+$/.test(word));
     if (typeof mine === 'number' && !known.has(String(mine))) {
-      const nearest = numbers.map(Number).sort((a, b) => Math.abs(a - mine) - Math.abs(b - mine));
+      const readers = verifier.results.filter((each) => !each.inputs?.fields.length || readsField([each], value));
+      const nearest = numbers
+        .map(Number)
+        .filter((each) => isRequired({ task: verifier.task, state, results: readers }, each))
+        .sort((a, b) => Math.abs(a - mine) - Math.abs(b - mine));
       return nearest.slice(0, 2).map((reference): FieldDifference => ({ ...value, reference }));
     }
     const kept = Array.isArray(mine) ? mine.filter((entry) => known.has(entry)) : [];

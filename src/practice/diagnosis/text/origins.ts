@@ -60,7 +60,7 @@ function quoteLine(step: WorkStep, value = '', maxLength = maxLengths.line): str
   if (line.length <= maxLength && !/\n|^ssh \S+$/.test(line)) return asCode(line, maxLength);
   const program = nameProgram(step, line, value);
   if (!program)
-    return asCode(shortenMiddle(line.split('\n')[0] ?? '', Math.max(maxLength, maxLengths.pipeline)), maxLengths.query);
+    return asCode(shortenMiddle(line.replace(/\s+/g, ' '), Math.max(maxLength, maxLengths.pipeline)), maxLengths.query);
   const words = splitShellWords(line.replace(/<<.*/s, ''));
   const index = words.findLastIndex((word) => hasValue(word, value) && word.length <= maxLengths.argument);
   if (index < 0 || hasValue(program, value)) return asCode(program, maxLengths.query);
@@ -144,7 +144,7 @@ const narrowToEdit = (step: WorkStep, edit: Difference): WorkStep =>
     ({ host, filesEdited, objectsWritten, verb, argv }) =>
       edit.host
         ? host === edit.host && filesEdited?.includes(edit.subject)
-        : (!verb || canMake(verb, edit)) &&
+        : (!verb || !isPart(edit) || canMake(verb, edit)) &&
           objectsWritten?.some((each) => (edit.type === 'release' ? argv[0] === 'helm' : isTarget(each, edit))),
     findOwnValue(edit),
   );
@@ -206,11 +206,13 @@ export function findOtherNamespace(
   return isElsewhere ? { found: printable(found), wanted } : undefined;
 }
 
+const hasDryRunFlag = ({ argv }: ProgramRun): boolean => argv.some((word) => word.startsWith('--dry-run'));
+
 function describeIneffective(step: WorkStep, edit: Difference | undefined): Phrase {
   const found = findOnlyHost(step);
   return edit?.host && found && found !== edit.host
     ? phrase('origin.otherHost', { step: nameStep(step), found, wanted: edit.host })
-    : phrase('origin.ineffective', { step: nameStep(step) });
+    : phrase('origin.ineffective', { step: nameStep(edit ? narrowToEdit(step, edit) : step) });
 }
 
 /** `edit` is undefined if only a missing command is known, and no place. */
@@ -235,7 +237,7 @@ export function describeOrigin(
       return [describeFailure(origin.step), ...(namespaces ? [phrase('origin.namespace', namespaces)] : [])];
     }
     case 'dryRun':
-      return [phrase('origin.dryRun', { step: nameStep(origin.step) })];
+      return [phrase('origin.dryRun', { step: nameStep(narrowToWriter(origin.step, hasDryRunFlag)) })];
     case 'ineffective':
       return [describeIneffective(origin.step, edit), ...describeWarning(origin.step)];
     case 'reconfigured':

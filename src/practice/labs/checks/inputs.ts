@@ -14,7 +14,7 @@ export interface CheckInputs {
   files: readonly FileAccess[];
   /** What the failed conditions have read of those objects, such as `Deployment spec.replicas`. */
   fields: readonly string[];
-  /** The literals that the failed conditions require. */
+  /** The literals that the failed conditions require, and the peers and ports that a policy must allow. */
   values: readonly string[];
 }
 

@@ -27,6 +27,7 @@ import {
 import { compareTraffic, readTrafficBaseline, readTrafficEnvironment } from './traffic/compare.ts';
 import { trafficField, type TrafficSpec, validateTrafficSpec } from './traffic/spec.ts';
 import { fieldWithAlias } from '../aliases.ts';
+import { getInputLog } from './inputs.ts';
 
 interface ProbeDestination extends ProbeRequestSpec {
   /** A DNS name as the client resolves it, or an IP address. */
@@ -294,6 +295,9 @@ export const probe: CheckKind<ProbeSpec> = {
     if (!spec.traffic) return findings;
     // A connection that was tried is more specific, but only the comparison can name the responsible policy.
     const compared = compareTraffic(spec.traffic, readTrafficEnvironment(world), unpackBaseline(before, spec.id));
+    for (const { from, to, ports } of spec.traffic.allow ?? [])
+      for (const value of [from, to, ports].flatMap((part) => Object.values(part ?? {})))
+        getInputLog()?.add('values', String(value));
     return [...findings.slice(0, 1), ...compared, ...findings.slice(1)];
   },
 };

@@ -18,13 +18,15 @@ function findRemoteCommand(
   if (!name || rest.length === 0) return undefined;
   const { status, effects } = traceCommand(copyCluster(state), command);
   if (status === 255) return undefined;
-  // The destination can be an address or an alias.
-  const host = effects?.programs.at(-2)?.host ?? name;
-  const remote = commandInShell({ host, user, cwd: getUserAccount(user).home }, rest.join(' '), command.input);
-  return {
-    remote: { ...remote, start: command.start, recordedOutput: command.recordedOutput },
-    prefix: words.slice(0, -rest.length).join(' '),
-  };
+  // The destination can be an address, or the host on which the lab's own terminal runs the command without ssh.
+  const [line, programs] = [rest.join(' '), effects?.programs ?? []];
+  const shell = { host: programs.at(-2)?.host ?? name, user, cwd: getUserAccount(user).home };
+  const remote =
+    programs.at(-1)?.argv[0] === 'ssh'
+      ? commandInShell(shell, line, command.input)
+      : command.withLine?.(line, command.input);
+  const prefix = words.slice(0, -rest.length).join(' ');
+  return remote && { remote: { ...remote, recordedOutput: command.recordedOutput }, prefix };
 }
 
 /** The links are not verified yet. `command` is the one in whose shell they run. */

@@ -164,14 +164,22 @@ function diagnose(document: ManifestDocument, context: WhyContext): Diagnosis | 
   return diagnoseType(document) ?? diagnoseQuantity(document);
 }
 
-function explainDiagnosis(document: ManifestDocument, found: Diagnosis, { cluster }: WhyContext): Answer {
+function explainDiagnosis(
+  document: ManifestDocument,
+  found: Diagnosis,
+  { cluster }: WhyContext,
+  host?: string,
+): Answer {
   const edit = chooseEdit(found.edits ?? [], cluster.server.release());
   const index = edit?.index ?? found.index;
   const line = document.lines[index ?? 0] ?? '';
   const summary = edit ? found.text : sentence('slips.rejected', { file: document.file });
   return {
     steps: [
-      { ...step(summary, `cat -n ${document.file}`, quoteMessage(line).split(' ')[0] ?? ''), file: document.file },
+      {
+        ...step(summary, `cat -n ${document.file}`, quoteMessage(line).split(' ')[0] ?? '', host),
+        file: document.file,
+      },
     ],
     cause: { text: edit?.text ?? found.text, where: [locateLine(document, index)] },
   };
@@ -193,12 +201,12 @@ export function findManifestError(trace: CommandTrace, context: WhyContext): Ans
     // The patch of `kubectl apply` fails with other words than the decoder.
     const isPrinted = output.includes(error ?? '') || (stoppedAt === undefined && /unmarshal|patch/.test(output));
     const diagnosis = isPrinted ? diagnose(document, context) : undefined;
-    if (diagnosis) return explainDiagnosis(document, diagnosis, context);
+    if (diagnosis) return explainDiagnosis(document, diagnosis, context, trace.host);
     if (schema || !value || !/no (matches for )?kind "|(apiVersion|kind) not set|'Kind' is missing/.test(output))
       continue;
     const kind = diagnoseKind(document, context);
     if (chooseEdit(kind.edits ?? [], context.cluster.server.release()))
-      return explainDiagnosis(document, kind, context);
+      return explainDiagnosis(document, kind, context, trace.host);
   }
   return undefined;
 }
