@@ -1,5 +1,6 @@
 // The registry of the properties of `npm run explore`.
 import { killedCommands } from '../app/cli/killed.property.ts';
+import { whyRoutes } from '../app/cli/whyRoutes.property.ts';
 import { cachedStarts } from '../app/session/starts/equality.property.ts';
 import { fullDisk } from '../app/store/transactions/fullDisk.property.ts';
 import { lazyLogs } from '../cluster/laws/lazyLogs.property.ts';
@@ -7,6 +8,7 @@ import { damagedFiles } from '../damage/damage.property.ts';
 import { randomInput } from '../fuzz/fuzz.property.ts';
 import { kustomizationShapes, hostFileShapes } from '../fuzz/shapes.property.ts';
 import { settingMutants } from '../lib/settings/mutation.property.ts';
+import { harmlessWrites, scratchFiles } from '../practice/diagnosis/harmless.property.ts';
 import { mutants } from '../practice/diagnosis/mutation/mutants.property.ts';
 import { solutionPrefixes } from '../practice/diagnosis/prefixes.property.ts';
 import { examHosts } from '../practice/families/examHosts.property.ts';
@@ -41,6 +43,7 @@ export const properties: readonly Property[] = [
   faultWalkthrough,
   finalChecks,
   fullDisk,
+  harmlessWrites,
   hostFileShapes,
   idleTime,
   killedCommands,
@@ -51,11 +54,13 @@ export const properties: readonly Property[] = [
   randomInput,
   realCluster,
   review,
+  scratchFiles,
   settingMutants,
   shells,
   solutionPrefixes,
   tutorialRecovery,
   variants,
+  whyRoutes,
 ];
 
 export function getProperty(name: string): Property {

@@ -44,10 +44,9 @@ export function isRequired({ task: { lab }, results }: GradedState, value: unkno
     ...(inputs?.values ?? []),
     ...(/^(probe|authz|dns)$/.test(kind) ? findings.map((finding) => finding.expected) : []),
   ]);
+  const forms = [String(value), spelling, Buffer.from(spelling).toString('base64')].map(escapePattern);
   // A literal can join several values, such as a chart and its version.
-  const pattern = new RegExp(
-    `(?<![\\w.])(${escapePattern(String(value))}|${escapePattern(spelling)})(?![\\w-]|\\.\\w)`,
-  );
+  const pattern = new RegExp(`(?<![\\w.])(${forms.join('|')})(?![\\w-]|\\.\\w)`);
   return (
     typeof value !== 'object' &&
     hasValue(lab.task.replace(/^ *\d+\. /gm, ''), spelling) &&

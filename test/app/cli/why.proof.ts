@@ -1,24 +1,7 @@
-// End-to-end tests of `cka-lab why`, and of the causes in checks and hints. Each command is a process of its own.
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
-import { node, shippedPackageDir } from '../../shipped/package.ts';
-
-/** `type` returns a command's standard output and standard error. */
-function openHome(): { home: string; type(line: string, input?: string): string } {
-  const home = mkdtempSync(join(tmpdir(), 'why-'));
-  onTestFinished(() => rmSync(home, { recursive: true, force: true }));
-  const env = { ...process.env, CKA_LAB_HOME: join(home, 'lab'), HOME: home, NO_COLOR: '1' };
-  const type = (line: string, input = ''): string => {
-    const [program = '', ...words] = line.split(' ');
-    const args = [join(shippedPackageDir, 'bin', `${program}.js`), ...words];
-    const { stdout, stderr } = spawnSync(node, args, { cwd: home, env, encoding: 'utf8', input });
-    return stdout + stderr;
-  };
-  return { home, type };
-}
+import { expect, it } from 'vitest';
+import { openHome } from './typedHome.ts';
 
 const manifest = `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}
 ---
@@ -163,4 +146,21 @@ it('records each command of a piped script, and blames the one that made the mis
     'controlplane kubectl create clusterrolebinding',
     'controlplane exit',
   ]);
+});
+
+it('shows the error of scp in the own shell, also after an ordinary failure', () => {
+  const { type } = openHome();
+  type('cka-lab scp node01:nope .');
+  type('cka-lab ssh node01 grep nope /etc/hosts');
+  expect(type('cka-lab why')).toMatchInlineSnapshot();
+});
+
+it('gives no hint about a symptom that is gone', () => {
+  const { type } = openHome();
+  type('cka-lab start ts-apiserver-manifest-yaml');
+  type(
+    'cka-lab ssh controlplane sudo cp /root/kube-apiserver.yaml.before /etc/kubernetes/manifests/kube-apiserver.yaml',
+  );
+  type('cka-lab clock advance 60s');
+  expect(type('cka-lab hint')).toMatchInlineSnapshot();
 });

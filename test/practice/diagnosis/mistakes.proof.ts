@@ -52,7 +52,7 @@ const cases = Object.entries({
   'a failed test request': `${bind('pods', 'get,list')}\nkubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -T 1 web`,
   'a missing verb in a Role that the solution does not have': `${service}\n${bind('pods', 'get')}`,
   'a wrong port': `${service.replace('8080', '80')}\n${bind('pods', 'get,list')}`,
-  'a manifest that was not applied': `${generate}\n${bind('pods', 'get,list')}`,
+  'a manifest that was not applied': `${generate}\nsed -i 's/^  labels:/&\\n    tier: front/' web.yaml\n${bind('pods', 'get,list')}`,
   'a manifest that was corrected, but not applied again': `${generate.replace('8080', '81')}
 kubectl apply -f web.yaml\nkubectl label service web -n shop tier=front
 sed -i 's/targetPort: 81/targetPort: 8080/' web.yaml\n${bind('pods', 'get,list')}`,

@@ -361,6 +361,7 @@ a backup that resembles the export of the solution:
   script: |
     kubectl get configmap gate-conf -n keep -o yaml > backup.yaml
     kubectl rollout restart deployment drawbridge -n keep
+    kubectl create configmap notes
 
 a backup among the static Pod manifests:
   lab: ts-etcd-cert-path
@@ -396,6 +397,7 @@ a deadline in the Pod spec:
        template: {spec: {activeDeadlineSeconds: 40, restartPolicy: Never,
        containers: [{name: ringer, image: 'busybox:1.37', command: [sh, -c, date; echo ding]}]}}}}}
     EOF
+    kubectl create job bell-now -n tower --from=cronjob/bell
 
 a wrong topology key next to a valid selector:
   lab: wl-affinity-rules
@@ -404,10 +406,10 @@ a wrong topology key next to a valid selector:
 
 a volume that was provisioned before its class was corrected:
   lab: ca-csi-driver-install
-  values: {kind: KK}
+  values: {kind: gold}
   script: |
     kubectl apply -f csi
-    printf 'apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: vault-fast}\nprovisioner: vault.csi.example.com\nparameters: {kind: KK}\n' > sc.yaml
+    printf 'apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: vault-fast}\nprovisioner: vault.csi.example.com\nparameters: {kind: gold}\n' > sc.yaml
     kubectl apply -f sc.yaml
     sleep 60
     echo 'reclaimPolicy: Retain' >> sc.yaml
