@@ -1,3 +1,4 @@
+// End-to-end tests of `cka-lab why`, and of the causes in checks and hints. Each command is a process of its own.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -152,7 +153,13 @@ it('shows the error of scp in the own shell, also after an ordinary failure', ()
   const { type } = openHome();
   type('cka-lab scp node01:nope .');
   type('cka-lab ssh node01 grep nope /etc/hosts');
-  expect(type('cka-lab why')).toMatchInlineSnapshot();
+  expect(type('cka-lab why')).toMatchInlineSnapshot(`
+    "This command failed: scp node01:nope .
+    1. The command prints: scp: nope: No such file or directory
+         base$ scp node01:nope .
+    I could not find the cause with certainty.
+    "
+  `);
 });
 
 it('gives no hint about a symptom that is gone', () => {
@@ -162,5 +169,9 @@ it('gives no hint about a symptom that is gone', () => {
     'cka-lab ssh controlplane sudo cp /root/kube-apiserver.yaml.before /etc/kubernetes/manifests/kube-apiserver.yaml',
   );
   type('cka-lab clock advance 60s');
-  expect(type('cka-lab hint')).toMatchInlineSnapshot();
+  expect(type('cka-lab hint')).toMatchInlineSnapshot(`
+    "Hint 1 of 3: where to look
+    Look at the requirement "kube-apiserver has the new timeout".
+    "
+  `);
 });

@@ -1,3 +1,4 @@
+// States what the record shows about a place that needs an edit: which command wrote it, or why none did.
 import {
   type Difference,
   isExtra,

@@ -1,3 +1,4 @@
+// Names the place of a difference: an object and its field, or a file, a unit or a setting on a host.
 import { printable } from '#lib/formats/printable.ts';
 import { type Difference, type FieldPath, isPart, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';

@@ -101,9 +101,11 @@ export function chooseHints(
     );
   const own = toSeries('lab', lab.hints);
   if (!failed && results.length > 0 && hidesFault(lab)) return toSeries('repaired', [noEvidenceHint]);
-  if (!words || !failed || !hasStarted) return own;
+  const hasPassed = results.some(({ passed }) => passed);
+  // A restart is no change, but it can remove a symptom.
+  if (!words || !failed || !(hasStarted || (hasPassed && hidesFault(lab)))) return own;
   // The lab's own hints describe its first fault, and its last one nearly names it.
-  const isUnrepaired = results.some(({ symptom }) => symptom) && !results.some(({ passed }) => passed);
+  const isUnrepaired = results.some(({ symptom }) => symptom) && !hasPassed;
   const advice = isUnrepaired || !hidesFault(lab) ? lab.hints.at(-1) : undefined;
   const [chain, requirement] = [findChain(), listRequirementHints(failed, advice, words)];
   if (!diagnosis) return chain ?? requirement;
