@@ -49,7 +49,7 @@ const failures: Readonly<Record<string, Failure>> = {
       'crictl ps',
       'apt-get update',
       'systemctl restart kubelet',
-      'kubeadm token list',
+      'kubeadm certs check-expiration',
       'cat /etc/kubernetes/admin.conf',
       'echo a > /etc/a',
     ],
