@@ -56,7 +56,7 @@ const rare: Readonly<Record<string, Failure>> = {
     '-- kubectl -n kube-system exec etcd-controlplane -- etcdctl snapshot status s.db',
   ],
   'an error of several lines': ['', '-- ssh controlplane sudo kubeadm init'],
-  'an error of the shell': ['', '-- echo a > /etc/a'],
+  'an error of the shell': ['', '-- echo a > /nope/a'],
   'the former taint': ['', '-- kubectl taint node controlplane node-role.kubernetes.io/master-'],
   'a cluster without the Gateway API': ['', '-- kubectl get gateway'],
   'a patch without a namespace': [overlay(''), '-- kubectl apply -k overlay'],
