@@ -22,7 +22,7 @@ import { waitFor } from './typing.ts';
 import { tryWithinBudget, type TypedRepair, Verifier, waits } from './verifier.ts';
 import { withInputs } from './trial.ts';
 import { explainUnapplied } from './explain/unapplied.ts';
-import { isRestart } from './compare/difference.ts';
+import { parseDocuments } from './files.ts';
 
 export interface DiagnosisOptions {
   /** In the units of `spendWork`. */
@@ -103,6 +103,14 @@ function hasChanges(task: DiagnosedTask, { state }: Work): boolean {
   return hasCompletedDeletion || listUserChanges(task, state).length > 0;
 }
 
+/** A scratch file can be a manifest that was not applied, or a file that a check expects elsewhere. */
+function mayHaveDraft(task: DiagnosedTask, { state }: Work, results: Failures): boolean {
+  const expectsFile = results.some(({ inputs }) => inputs?.files.length);
+  return listStateDifferences(task, state, task.start).some(
+    (each) => each.type === 'file' && (expectsFile || parseDocuments(each.mine?.text ?? '').length > 0),
+  );
+}
+
 /** `results` are those of the user's present state. */
 export function diagnose(
   task: DiagnosedTask,
@@ -118,7 +126,7 @@ export function diagnose(
   );
   if (!first) return { diagnosis: undefined, hasStarted: true, isComplete: true };
   const isChanged = options.includesStart || hasChanges(task, work);
-  if (!isChanged && !work.steps.some(isAttempt) && listStateDifferences(task, work.state, task.start).every(isRestart))
+  if (!isChanged && !work.steps.some(isAttempt) && !mayHaveDraft(task, work, [first, ...rest]))
     return { diagnosis: undefined, hasStarted: false, isComplete: true };
   const failures: Failures = [first, ...rest];
   const checks = failures.map(({ id }) => id);

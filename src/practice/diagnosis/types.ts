@@ -65,7 +65,7 @@ export interface Evidence {
 export interface DiagnosedSlip {
   kind: SlipKind;
   sentence: SlipSentence;
-  /** Numbered from 1. */
+  /** Numbered from 1, and 0 if it is not in the record. */
   command: number;
   /** The ID of a check that fails because of it. */
   check: string | undefined;

@@ -175,3 +175,18 @@ it('gives no hint about a symptom that is gone', () => {
     "
   `);
 });
+
+it('finds a manifest that was edited in the own shell, before and after it is first applied', () => {
+  const { home, type } = openHome();
+  type('cka-lab start gen-workloads-2-857974');
+  const file = join(home, 'lab', 'work', 'gen-workloads-2-857974', 'hpa.yaml');
+  const hpa = type('kubectl autoscale deployment inventory -n mesa --min=2 --max=6 --cpu=75% --dry-run=client -o yaml');
+  const save = (rule: string): void =>
+    writeFileSync(file, hpa.replace(/^spec:/m, `spec:\n  behavior: {${rule}: {stabilizationWindowSeconds: 120}}`));
+  const diagnose = (): string => JSON.parse(type('cka-lab check --json')).diagnosis.text;
+  save('scaleUp');
+  expect(diagnose()).toMatchInlineSnapshot(`"HorizontalPodAutoscaler inventory does not exist. Your file \`hpa.yaml\` defines it, but you have not applied the file."`);
+  type('kubectl apply -n mesa -f lab/work/gen-workloads-2-857974/hpa.yaml');
+  save('scaleDown');
+  expect(diagnose()).toMatchInlineSnapshot(`"HorizontalPodAutoscaler inventory has no \`stabilizationWindowSeconds\` under \`behavior.scaleDown\`. You have changed this in \`hpa.yaml\`, but you have not applied that version."`);
+});

@@ -1,6 +1,7 @@
 // Finds the manifests that the user has saved but not applied, by applying them to a copy and grading the result.
 import { allMachines } from '#cluster/state.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
+import type { FileAccess } from '#lib/effects.ts';
 import { slipSentence } from '../../labs/slips.ts';
 import { namespaceFlag } from '../../why/steps.ts';
 import { findLastChange, toPlace } from '../blame/writers.ts';
@@ -17,12 +18,13 @@ import { leadsToSolution } from '../repair/retry.ts';
 import { forkCluster, openShell, type ScriptRun } from '../scripts.ts';
 import { nameSubject } from '../text/places.ts';
 import { describeState } from '../text/states.ts';
-import type { Work, WorkStep } from '../types.ts';
+import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
 import type { Verifier } from '../verifier.ts';
 import type { Statement } from './statement.ts';
 
 interface UnappliedFile extends Place {
-  saved: WorkStep;
+  /** The number of the step that saved it, or 0 if the user's own shell or editor did. */
+  command: number;
   objects: Json[];
 }
 
@@ -34,23 +36,26 @@ const contentOf = (object: Json): Json => ({
   metadata: [object.metadata.labels, object.metadata.annotations],
 });
 
-function readUnappliedFile(work: Work, file: Place, text: string): UnappliedFile | undefined {
+function readUnappliedFile({ start }: DiagnosedTask, work: Work, file: Place, text: string): UnappliedFile | undefined {
   const documents = parseDocuments(text).flatMap((each: Json) => each.items ?? each);
   const isExport = (object: Json): boolean =>
-    [...objectsOf(work.state).values()].some(
+    [...objectsOf(work.state).values(), ...objectsOf(start).values()].some(
       (each) => each.metadata.uid === object.metadata.uid && deepEqual(contentOf(each), contentOf(object)),
     );
   const objects = documents.filter((each) => each?.metadata?.name && !each.metadata.ownerReferences && !isExport(each));
-  const saved = objects.length > 0 && findLastChange(work, (state) => findFile(state, file)?.text);
-  if (!saved) return undefined;
+  if (objects.length === 0) return undefined;
+  const isFile = (access: FileAccess): boolean => isSameSubject(toPlace(work.state, access), file);
+  const saved = findLastChange(work, (state) => findFile(state, file)?.text);
+  const next = saved ? work.steps.indexOf(saved) + 1 : 0;
+  const command = saved?.effects?.filesWritten.some(isFile) ? next : 0;
   // An export from before the user's change is a backup, and a failed attempt to apply a file has its own diagnosis.
   const isOutdatedBy = ({ effects }: WorkStep): boolean | undefined =>
     effects?.kubectl.some(({ isWrite, isDryRun, options }) => isWrite && !(isDryRun && options.includes('output'))) &&
-    (effects.filesRead.some((each) => isSameSubject(toPlace(work.state, each), file)) ||
+    (effects.filesRead.some(isFile) ||
       effects.writes.some(({ kind, name }) =>
         objects.some((each) => each.kind === kind && each.metadata.name === name),
       ));
-  return work.steps.slice(work.steps.indexOf(saved)).some(isOutdatedBy) ? undefined : { ...file, saved, objects };
+  return work.steps.slice(command ? next - 1 : next).some(isOutdatedBy) ? undefined : { ...file, command, objects };
 }
 
 /** Returns the gentlest commands that succeed. An export can be stale, and an edited field can be immutable. */
@@ -68,6 +73,8 @@ function findApplyCommands({ task, state, results }: GradedState, file: Unapplie
 
 export function explainUnapplied(verifier: Verifier, work: Work, solution?: ScriptRun): Statement | undefined {
   const { task, state, results } = verifier;
+  // Without a record, a file cannot be told from a backup.
+  if (task.lab.steps) return undefined;
   let files = allMachines(state)
     .flatMap(({ name: host, files: all }) =>
       Object.entries(all).map(([subject, { text }]) => ({ host, subject, text })),
@@ -75,8 +82,8 @@ export function explainUnapplied(verifier: Verifier, work: Work, solution?: Scri
     .filter(
       (file) => /^\/(home|root|tmp|opt|srv)\//.test(file.subject) && file.text !== findFile(task.start, file)?.text,
     )
-    .flatMap((file) => readUnappliedFile(work, file, file.text) ?? [])
-    .sort((a, b) => a.saved.at - b.saved.at)
+    .flatMap((file) => readUnappliedFile(task, work, file, file.text) ?? [])
+    .sort((a, b) => a.command - b.command)
     .slice(-maxFiles)
     .map((file) => ({ ...file, lines: findApplyCommands(verifier, file) }))
     .filter(({ lines }) => lines.length > 0);
@@ -114,7 +121,7 @@ export function explainUnapplied(verifier: Verifier, work: Work, solution?: Scri
     slip: {
       kind: 'unapplied',
       sentence: slipSentence('notApplied', { file }),
-      command: work.steps.indexOf(first.saved) + 1,
+      command: first.command,
       check: undefined,
     },
     gain: verifier.measureGain(proof),

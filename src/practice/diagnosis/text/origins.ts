@@ -143,7 +143,7 @@ const narrowToEdit = (step: WorkStep, edit: Difference): WorkStep =>
     step,
     ({ host, filesEdited, objectsWritten, verb, argv }) =>
       edit.host
-        ? host === edit.host && filesEdited?.includes(edit.subject)
+        ? isPart(edit) && host === edit.host && filesEdited?.includes(edit.subject)
         : (!verb || !isPart(edit) || canMake(verb, edit)) &&
           objectsWritten?.some((each) => (edit.type === 'release' ? argv[0] === 'helm' : isTarget(each, edit))),
     findOwnValue(edit),

@@ -14,6 +14,7 @@ import { describeState, findReleaseChange } from './states.ts';
 import type { Origin } from '../blame/index.ts';
 import { nameStep } from './origins.ts';
 import { type GradedState, isRequired } from '../inputs.ts';
+import { isAnswerFile } from '../files.ts';
 
 const splitSettings = (lines: readonly unknown[]): string[] => lines.join(' ').split(/[\s=,;"']+/);
 
@@ -29,6 +30,8 @@ function findNewValue(edit: Difference): unknown {
 }
 
 function findStatedValue(view: GradedState, edit: Difference): string | undefined {
+  // The task may list the possible answers, but the user has to find the right one.
+  if (isAnswerFile(view.task, edit)) return undefined;
   const value = findNewValue(edit);
   const isMode = /^(defaultMode|mode)$/.test(keyOf(edit)) && typeof value === 'number';
   const spelling = isMode ? `0${value.toString(8)}` : String(value);
