@@ -185,8 +185,12 @@ it('finds a manifest that was edited in the own shell, before and after it is fi
     writeFileSync(file, hpa.replace(/^spec:/m, `spec:\n  behavior: {${rule}: {stabilizationWindowSeconds: 120}}`));
   const diagnose = (): string => JSON.parse(type('cka-lab check --json')).diagnosis.text;
   save('scaleUp');
-  expect(diagnose()).toMatchInlineSnapshot(`"HorizontalPodAutoscaler inventory does not exist. Your file \`hpa.yaml\` defines it, but you have not applied the file."`);
+  expect(diagnose()).toMatchInlineSnapshot(
+    `"HorizontalPodAutoscaler inventory does not exist. Your file \`hpa.yaml\` defines it, but you have not applied the file."`,
+  );
   type('kubectl apply -n mesa -f lab/work/gen-workloads-2-857974/hpa.yaml');
   save('scaleDown');
-  expect(diagnose()).toMatchInlineSnapshot(`"HorizontalPodAutoscaler inventory has no \`stabilizationWindowSeconds\` under \`behavior.scaleDown\`. You have changed this in \`hpa.yaml\`, but you have not applied that version."`);
+  expect(diagnose()).toMatchInlineSnapshot(
+    `"HorizontalPodAutoscaler inventory has no \`stabilizationWindowSeconds\` under \`behavior.scaleDown\`. You have changed this in \`hpa.yaml\`, but you have not applied that version."`,
+  );
 });

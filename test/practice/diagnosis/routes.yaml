@@ -414,3 +414,9 @@ a volume that was provisioned before its class was corrected:
     sleep 60
     echo 'reclaimPolicy: Retain' >> sc.yaml
     kubectl replace --force -f sc.yaml
+
+a window under the wrong scaling rule:
+  lab: gen-workloads-2-857974
+  script: |
+    kubectl autoscale deployment inventory -n mesa --min=2 --max=6 --cpu=75%
+    kubectl patch hpa inventory -n mesa -p '{"spec":{"behavior":{"scaleUp":{"stabilizationWindowSeconds":120}}}}'

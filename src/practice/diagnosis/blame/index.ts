@@ -5,6 +5,7 @@ import {
   isMissing,
   isRestart,
   isSameSubject,
+  keyOf,
   type Place,
   type Restart,
 } from '../compare/difference.ts';
@@ -92,8 +93,13 @@ function traceMisplaced(
   hasFreeName: boolean,
 ): Origin | undefined {
   const { differences, isPending } = comparison;
+  // Within one object, one of the two fields can have a default.
+  const isMoved = (own: Difference): boolean =>
+    isSameSubject(edit, own) && edit.type === 'field' && keyOf(edit) === keyOf(own)
+      ? isMissing(edit) || isExtra(own)
+      : isMissing(edit) && isExtra(own);
   const candidates = differences.filter(
-    (own) => (isPending(edit) || (isMissing(edit) && isExtra(own))) && isMisplaced(edit, own) && !isPending(own),
+    (own) => (isPending(edit) || isMoved(own)) && isMisplaced(edit, own) && !isPending(own),
   );
   // A file on another host may be only the draft that the user has copied.
   const actual = candidates.find(({ host }) => host === edit.host) ?? candidates[0];

@@ -2,6 +2,7 @@
 import { allMachines } from '#cluster/state.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import type { FileAccess } from '#lib/effects.ts';
+import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { slipSentence } from '../../labs/slips.ts';
 import { namespaceFlag } from '../../why/steps.ts';
 import { findLastChange, toPlace } from '../blame/writers.ts';
@@ -63,7 +64,8 @@ function findApplyCommands({ task, state, results }: GradedState, file: Unapplie
   const [{ kind, metadata }] = file.objects;
   const namespace =
     listReadObjects(results).find((each) => each.kind === kind && each.namespace)?.namespace ?? task.lab.namespace;
-  const source = `-f ${quotePath(state, file)}${metadata.namespace ? '' : namespaceFlag(namespace)}`;
+  const isPlaced = metadata.namespace || builtInResources.some((each) => each.kind === kind && !each.namespaced);
+  const source = `-f ${quotePath(state, file)}${isPlaced ? '' : namespaceFlag(namespace)}`;
   const [apply, refresh] = [`kubectl apply ${source}`, `sed -i /resourceVersion:/d ${quotePath(state, file)}`];
   const ways = [[apply], [refresh, apply], [`kubectl replace --force ${source}`]].map((lines) =>
     lines.flatMap((line) => runOnHost(state, file, line).command ?? []),
