@@ -65,7 +65,11 @@ it('offers a hint and the solution, and restores or skips the step', async () =>
 
 it('reports a failed command without repeating its error, until the next command starts', async () => {
   const { frame, type, deps } = await openFirstStep();
-  const cause = { text: { key: 'requests.rejected', params: { line: 'unknown flag' } }, where: [] };
+  const cause = {
+    kind: 'echo' as const,
+    text: { key: 'requests.rejected', params: { line: 'unknown flag' } },
+    where: [],
+  };
   Object.assign(deps, { openWhy: () => () => ({ steps: [], cause }) });
   deps.tutorial.status = { kind: 'broken' };
   deps.shell.status = 1;
