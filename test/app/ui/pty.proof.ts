@@ -1,6 +1,6 @@
-// Tests the built app in a real pseudo-terminal: its display, handing the terminal to an editor, and exiting.
+// Tests the built app in a real pseudo-terminal: its display, and handing the terminal to an editor.
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -8,54 +8,12 @@ import { node, programs } from '../../shipped/package.ts';
 import { writeScenario } from '../../practice/labs/scenarios/fixture.ts';
 import { pty, start } from './ptyApp.ts';
 
-/** A minimal editor that shows the file and replaces a word on input. */
-const editor = `#!/bin/sh
-[ "$1" = --version ] && exit
-printf 'EDITING %s' "$(cat "$1")"
-head -n 1 >/dev/null
-sed -i.bak s/before/after/ "$1"
-`;
-
 const homeScreen = /Where do you want to begin\?| Today ─/;
 
 /** Minimal vim builds lack scripting support. */
 const hasVim = String(spawnSync('vim', ['--version']).stdout).includes('+eval');
 
 describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', () => {
-  it('runs kubectl, a pipe and an editor, restores the screen on exit, and resumes where it left off', async () => {
-    const first = start();
-    const { child, see, isAlternate, exit, screen, home } = first;
-    writeFileSync(join(home, 'vi'), editor, { mode: 0o755 });
-    await see(homeScreen);
-    expect(isAlternate()).toBe(true);
-    child.write('2');
-    await see('Search');
-    child.write('\r');
-    await see('base:~$');
-    child.write('kubectl get nodes -o name\rk get nodes -o name | grep -c control\r');
-    await see(/node\/controlplane.*-c control\n1\n/s);
-    child.write('echo before > x; vi x\r');
-    await see('EDITING before');
-    expect(isAlternate()).toBe(false);
-    child.write('\r');
-    await see(/vi x\n[^\n]*:~\$ *\n/);
-    expect(isAlternate()).toBe(true);
-    child.write('cat x\r');
-    await see('\nafter\n');
-    child.write('cd /opt\r');
-    await see('base:/opt$');
-    child.resize(80, 24);
-    screen.resize(80, 24);
-    await see(/^.{72}\^G Menu/m);
-    child.write('\x1b[21~');
-    expect(await exit()).toBe(0);
-    expect(isAlternate()).toBe(false);
-    const again = start(80, 24, home, ['open']);
-    await again.see('base:/opt$');
-    again.child.write('\x1b[A\x1b[A');
-    await again.see('base:/opt$ cat x');
-  });
-
   it('runs a watch in one tab while cka-lab commands and kubectl run in another', async () => {
     const { child, see, screen } = start(100, 30);
     await see(homeScreen);

@@ -1,5 +1,5 @@
 // Tests the exam report, which is derived only from check results, times and earlier mistakes.
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { reportMarkdown, formatExamReport } from '#app/cli/text/reportText.ts';
 import {
@@ -19,6 +19,10 @@ import { StudyModel } from '#practice/progress/study/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
+
+// Otherwise, the suggested commands would name the script of Vitest's worker.
+beforeAll(() => void vi.stubEnv('CKA_LAB_SHELL', '1'));
+afterAll(() => void vi.unstubAllEnvs());
 
 const minute = 60_000;
 const began = Date.parse('2026-03-02T18:00:00Z');
