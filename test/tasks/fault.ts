@@ -14,6 +14,10 @@ import {
 } from '../practice/labs/incidents/proof.ts';
 import { proveWhy } from '../practice/why/incidents.ts';
 import type { Task } from './catalog.ts';
+import { forkCluster } from '#practice/diagnosis/scripts.ts';
+import type { HealthCheckSpec } from '#practice/labs/incidents/health/check.ts';
+import { isAnySymptomGone } from '#practice/labs/incidents/health/symptomTests.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 
 /** The faults whose chain ends without a cause. */
 const unnamed: readonly string[] = ['database-password', 'stale-secret'];
@@ -24,6 +28,9 @@ export function proveFault({ id, load }: Task, seed: number): Chain {
   const start = prepareIncident(lab);
   expect(findContradiction(start.state, fault.observed, drawValuesOf(fault, seedOfFault(id) + seed))).toBeUndefined();
   expectSecretKept(lab, start);
+  // Otherwise, an untouched incident with this fault and another one would earn points.
+  const { target } = lab.checks[0] as HealthCheckSpec;
+  expect(isAnySymptomGone(createLabWorld(forkCluster(start.state)), target, [fault.symptom])).toBe(false);
   const { isNamed, problems, chain, explanation } = proveWhy(lab, healthyState(lab), start.state);
   expect({ isNamed, problems }, chain).toEqual({ isNamed: !unnamed.includes(id), problems: [] });
   expect(proveIncident(lab, start.state)).toEqual([]);

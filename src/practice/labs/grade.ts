@@ -50,7 +50,7 @@ export function gradeLab(
     inputs: log.summarize(),
   }));
   return computeScore(
-    toCheckResults(found).map((result) => {
+    toCheckResults(found, context).map((result) => {
       const output = outputs.get(result.id);
       return output ? { ...result, output } : result;
     }),
@@ -104,7 +104,7 @@ export function gradeOnRealCluster(
     spec,
     findings: followed.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context)),
   }));
-  return computeScore(toCheckResults(found), left);
+  return computeScore(toCheckResults(found, context), left);
 }
 
 /** How long controllers may take to start acting on a change, in milliseconds. */
@@ -113,8 +113,12 @@ const grace = 5_000;
 /** Converts findings to results. Protective checks earn points only if at least one goal check passes. */
 function toCheckResults(
   found: readonly ({ spec: CheckSpec } & Pick<CheckResult, 'findings' | 'inputs'>)[],
+  context: CheckContext,
 ): CheckResult[] {
-  const reached = found.some(({ spec, findings }) => findings.length === 0 && !protects(spec));
+  const goals = found.filter(({ spec }) => !protects(spec));
+  const reached =
+    goals.some(({ findings }) => findings.length === 0) ||
+    goals.some(({ spec }) => getCheckKind(spec.kind).isPartlyMet?.(spec, context));
   return found.map(({ spec, findings, inputs }) => ({
     ...resultOf(spec, findings, reached),
     ...(inputs && { inputs }),

@@ -107,6 +107,8 @@ export interface CheckKind<Spec extends CheckSpec = CheckSpec> {
    * check passes too.
    */
   protects?(spec: Spec): boolean;
+  /** Whether one of several goals of a failed check is reached. The protective checks then earn their points. */
+  isPartlyMet?(spec: Spec, context: CheckContext): boolean;
   /** Whether a finding reports how the cluster behaves, which its users would see, and not how it is configured. */
   isSymptom?(spec: Spec, finding: Finding): boolean;
   /** The fields in addition to those common to all checks. */

@@ -78,7 +78,7 @@ function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
     given: [],
     checks: createHealthChecks(
       target,
-      faults.map(({ symptom }) => symptoms[symptom].aspect),
+      faults.map(({ symptom }) => symptom),
     ),
     solution: composeIncidentSolution(faults),
     explanation: formatExplanation(draw),

@@ -139,7 +139,7 @@ function proveOtherRepairs(lab: Incident, state: ClusterState): string[] {
 export function proveIncident(lab: Incident, state = brokenState(lab)): string[] {
   const problems = lab.incident.faults.length === 1 ? proveOtherRepairs(lab, state) : [];
   const cluster = new Cluster(state, false);
-  const untouched = grade(lab, cluster, listGoals(lab));
+  const untouched = grade(lab, cluster, lab.incident.faults.length > 1 ? lab.checks : listGoals(lab));
   if (untouched.points > 0) problems.push(`scores ${untouched.points} untouched: ${untouched.findings.join('; ')}`);
   let open = lab.incident.faults;
   for (const [i, script] of lab.solution.split(/^(?=# Confirm what still fails)/m).entries()) {

@@ -2,10 +2,13 @@
 import type { Finding } from '../../checks/kind.ts';
 import type { LabCluster, LabCommandResult } from '../../labCluster.ts';
 import { describeCommandError, describeUnreadyPod } from './errors.ts';
-import { withApi } from './observe.ts';
+import { startupSteps, waitUntil, withApi } from './observe.ts';
 import type { HealthTarget } from './target.ts';
 
 const namespace = 'health-check';
+
+/** Names a canary that may run on any node. */
+const anyNode = 'any-node';
 
 /** The first host is the only control plane node. */
 const listWorkers = ({ hosts }: LabCluster): string[] => hosts.slice(1).map(({ name }) => name);
@@ -15,7 +18,7 @@ function createCanary({ client }: LabCluster, node: string, hasVolume: boolean):
   const labels = { canary: node };
   const container = { name: 'canary', image: 'nginx:1.29', imagePullPolicy: 'Always' };
   const spec = {
-    nodeSelector: { 'kubernetes.io/hostname': node },
+    ...(node !== anyNode && { nodeSelector: { 'kubernetes.io/hostname': node } }),
     containers: [hasVolume ? { ...container, volumeMounts: [{ name: 'data', mountPath: '/data' }] } : container],
     volumes: hasVolume ? [{ name: 'data', persistentVolumeClaim: { claimName: node } }] : [],
   };
@@ -40,11 +43,11 @@ function createCanary({ client }: LabCluster, node: string, hasVolume: boolean):
   });
 }
 
-/** The first canary also requests a volume from the default StorageClass. */
-export const createCanaries = (world: LabCluster): readonly Finding[] =>
+/** By default, the first canary also requests a volume from the default StorageClass. */
+export const createCanaries = (world: LabCluster, nodes = listWorkers(world), hasVolume = true): readonly Finding[] =>
   withApi(() => {
     world.client.create('namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } });
-    for (const [i, node] of listWorkers(world).entries()) createCanary(world, node, i === 0);
+    for (const [i, node] of nodes.entries()) createCanary(world, node, hasVolume && i === 0);
     return [];
   });
 
@@ -59,9 +62,9 @@ function describeMissingCanary(world: LabCluster, node: string): string {
   return status ? `it is ${status}` : 'no Pod is created for its Deployment';
 }
 
-export const checkCanariesRun = (world: LabCluster): readonly Finding[] =>
+export const checkCanariesRun = (world: LabCluster, nodes = listWorkers(world)): readonly Finding[] =>
   withApi(() =>
-    listWorkers(world).flatMap((node, i) =>
+    nodes.flatMap((node, i) =>
       findReadyCanary(world, node)
         ? []
         : [
@@ -73,19 +76,55 @@ export const checkCanariesRun = (world: LabCluster): readonly Finding[] =>
     ),
   );
 
+function checkNewCanaries(world: LabCluster, nodes: string[], hasVolume: boolean): readonly Finding[] {
+  const errors = createCanaries(world, nodes, hasVolume);
+  if (errors.length > 0) return errors;
+  waitUntil(world, startupSteps, () => checkCanariesRun(world, nodes).length === 0);
+  return checkCanariesRun(world, nodes);
+}
+
+export const checkNewPods = (world: LabCluster): readonly Finding[] =>
+  checkNewCanaries(world, listWorkers(world), false);
+
+export const checkNewVolume = (world: LabCluster): readonly Finding[] => checkNewCanaries(world, [anyNode], true);
+
+/** Lets the first canary start without its volume, so that a storage fault does not fail the tests that use it. */
+export const dropUnboundVolume = (world: LabCluster): readonly Finding[] =>
+  withApi(() => {
+    const [node = ''] = listWorkers(world);
+    if (world.client.find('persistentvolumeclaims', node, namespace)?.status?.phase !== 'Pending') return [];
+    const volumes = [{ name: 'data', emptyDir: {}, persistentVolumeClaim: null }];
+    world.client.patch('deployments.apps', node, namespace, { spec: { template: { spec: { volumes } } } });
+    world.advance(world.now + 30_000);
+    return [];
+  });
+
 /** Evaluates `check` for the canary of each worker node. */
-const checkEachCanary = (world: LabCluster, check: (pod: string, node: string) => Finding[]): readonly Finding[] =>
+const checkEachCanary = (
+  world: LabCluster,
+  check: (pod: string, node: string) => Finding[],
+  passesWithoutCanary?: (node: string) => boolean,
+): readonly Finding[] =>
   withApi(() =>
     listWorkers(world).flatMap((node) => {
       const pod = findReadyCanary(world, node);
-      return pod
-        ? check(pod, node)
+      if (pod) return check(pod, node);
+      return passesWithoutCanary?.(node)
+        ? []
         : [{ expected: `a new Pod runs on ${node}`, found: describeMissingCanary(world, node) }];
     }),
   );
 
-const execInCanary = (world: LabCluster, pod: string, ...command: string[]): LabCommandResult =>
-  world.kubectl(['exec', '-n', namespace, pod, '--', ...command], {});
+/** If the API server cannot reach the kubelet, this uses the node's container runtime instead. */
+function execInCanary(world: LabCluster, pod: string, ...command: string[]): LabCommandResult {
+  const exec = (...argv: string[]): LabCommandResult =>
+    world.kubectl(['exec', '-n', namespace, pod, '--', ...argv], {});
+  const result = exec(...command);
+  if (result.status === 0 || exec('true').status === 0) return result;
+  const { spec, status } = world.client.get('pods', pod, namespace);
+  const id = status?.containerStatuses?.[0]?.containerID?.split('/').at(-1);
+  return world.shell(spec.nodeName ?? '', `crictl exec ${id} ${command.join(' ')}`);
+}
 
 const curlFromCanary = (world: LabCluster, pod: string, address: string): LabCommandResult =>
   execInCanary(world, pod, 'curl', '-sS', '--max-time', '3', `http://${address}/`);
@@ -101,13 +140,24 @@ export const checkCanaryTraffic = (world: LabCluster): readonly Finding[] =>
       }),
   );
 
+/** kube-proxy keeps running while new Pods do not start. */
+function canReadProxyLogs(world: LabCluster, node: string): boolean {
+  const proxies = world.client.list('pods', { namespace: 'kube-system', labelSelector: 'k8s-app=kube-proxy' });
+  const proxy = proxies.find(({ spec }) => spec.nodeName === node);
+  return proxy !== undefined && world.kubectl(['logs', '-n', 'kube-system', proxy.metadata.name], {}).status === 0;
+}
+
 export const checkLogsAndExec = (world: LabCluster): readonly Finding[] =>
-  checkEachCanary(world, (pod, node) => {
-    const logs = world.kubectl(['logs', '-n', namespace, pod], {});
-    const result = logs.status === 0 ? execInCanary(world, pod, 'true') : logs;
-    const expected = `kubectl logs and exec work for a Pod on ${node}`;
-    return result.status === 0 ? [] : [{ expected, found: describeCommandError(result) }];
-  });
+  checkEachCanary(
+    world,
+    (pod, node) => {
+      const logs = world.kubectl(['logs', '-n', namespace, pod], {});
+      const result = logs.status === 0 ? world.kubectl(['exec', '-n', namespace, pod, '--', 'true'], {}) : logs;
+      const expected = `kubectl logs and exec work for a Pod on ${node}`;
+      return result.status === 0 ? [] : [{ expected, found: describeCommandError(result) }];
+    },
+    (node) => canReadProxyLogs(world, node),
+  );
 
 /** The exit statuses of curl after it has connected: success, an empty reply, and a reset connection. */
 const connectedStatuses = [0, 52, 56];

@@ -6,6 +6,7 @@ import { HealthExamination, isSymptomAspect } from './examination.ts';
 import { computeBootFingerprints } from './fingerprints.ts';
 import { limitedPoints, limitScore } from './limit.ts';
 import type { HealthTarget } from './target.ts';
+import { type SymptomName, symptoms } from '../symptoms.ts';
 
 export interface HealthCheckSpec extends CheckSpec {
   id: HealthAspect;
@@ -14,20 +15,25 @@ export interface HealthCheckSpec extends CheckSpec {
   kept: boolean;
   /** The aspects of the symptoms. An incident of an earlier release lacks them, and only harm limits its score. */
   goals?: readonly HealthAspect[];
+  /** Set if the ticket reports several symptoms. The repair of any one of them earns points. */
+  reported?: readonly SymptomName[];
 }
 
 const aspects = Object.keys(healthAspects) as HealthAspect[];
 
-/** `goals` are the aspects in which the ticket reports symptoms. */
-export const createHealthChecks = (target: HealthTarget, goals: readonly HealthAspect[]): HealthCheckSpec[] =>
-  aspects.map((id) => ({
+export function createHealthChecks(target: HealthTarget, symptomsOfFaults: readonly SymptomName[]): HealthCheckSpec[] {
+  const goals: HealthAspect[] = symptomsOfFaults.map((name) => symptoms[name].aspect);
+  const reported = [...new Set(symptomsOfFaults)];
+  return aspects.map((id) => ({
     id,
     kind: 'health',
     ...healthAspects[id],
     target,
     kept: !goals.includes(id),
     goals,
+    ...(reported.length > 1 && { reported }),
   }));
+}
 
 /** Limits the score if the aspect fails and the others would earn more than the limit. */
 function limitFailure(examination: HealthExamination, id: HealthAspect, goals: readonly HealthAspect[]): Finding[] {
@@ -35,7 +41,7 @@ function limitFailure(examination: HealthExamination, id: HealthAspect, goals: r
   const passes = (aspect: HealthAspect): boolean => examination.findings(aspect).length === 0;
   const isLimited =
     findings.length > 0 &&
-    goals.some(passes) &&
+    (goals.some(passes) || examination.isPartlyRepaired()) &&
     aspects.filter(passes).reduce((sum, aspect) => sum + healthAspects[aspect].weight, 0) > limitedPoints;
   return findings.map((finding, i) => (isLimited && i === 0 && !finding.maxPoints ? limitScore(finding) : finding));
 }
@@ -43,26 +49,33 @@ function limitFailure(examination: HealthExamination, id: HealthAspect, goals: r
 /** All checks of one grading run share an examination. */
 const examinations = new WeakMap<CheckContext, HealthExamination>();
 
+function getExamination({ target, reported }: HealthCheckSpec, context: CheckContext): HealthExamination {
+  const examination =
+    examinations.get(context) ??
+    new HealthExamination(
+      context.world.fork(),
+      target,
+      JSON.parse(context.before.files.reboot ?? '{}'),
+      loadIncidentBaseline(context.before),
+      reported,
+    );
+  examinations.set(context, examination);
+  return examination;
+}
+
 export const health: CheckKind<HealthCheckSpec> = {
   kind: 'health',
   description: 'One aspect of the health of an application and its cluster',
   fields: {},
   required: [],
   protects: ({ kept }) => kept,
+  isPartlyMet: (spec, context) => getExamination(spec, context).isPartlyRepaired(),
   isSymptom: ({ id }) => isSymptomAspect(id),
   remember: ({ id }, { world }) => (id === 'reboot' ? { file: JSON.stringify(computeBootFingerprints(world)) } : {}),
   baseline: ({ id, target }, world) =>
     id === 'safeguards' && target.kept ? readHealthyBaseline(world, target) : undefined,
-  run({ id, target, goals }, context) {
-    const examination =
-      examinations.get(context) ??
-      new HealthExamination(
-        context.world.fork(),
-        target,
-        JSON.parse(context.before.files.reboot ?? '{}'),
-        loadIncidentBaseline(context.before),
-      );
-    examinations.set(context, examination);
+  run(spec, context) {
+    const [{ id, goals }, examination] = [spec, getExamination(spec, context)];
     // A repair that is only lost at the next reboot keeps its partial credit.
     return goals && id !== 'reboot' ? limitFailure(examination, id, goals) : examination.findings(id);
   },

@@ -3,7 +3,13 @@ import type { Finding } from '../../checks/kind.ts';
 import { type LabCluster, waitForHost } from '../../labCluster.ts';
 import type { HealthAspect, HealthFindings } from './aspects.ts';
 import type { IncidentBaseline } from './baseline.ts';
-import { checkCanariesRun, checkCanaryTraffic, checkLogsAndExec, createCanaries } from './canaries.ts';
+import {
+  checkCanariesRun,
+  checkCanaryTraffic,
+  checkLogsAndExec,
+  createCanaries,
+  dropUnboundVolume,
+} from './canaries.ts';
 import { checkData } from './data.ts';
 import { checkEvictions, checkJobs, checkMetrics, restartWorkloads, startJobs } from './exercise.ts';
 import { type BootFingerprints, computeBootFingerprints } from './fingerprints.ts';
@@ -21,6 +27,8 @@ import {
 import { examineOtherWorkloads } from './otherWorkloads.ts';
 import type { HealthTarget } from './target.ts';
 import { checkWorkarounds } from './workarounds/index.ts';
+import type { SymptomName } from '../symptoms.ts';
+import { isAnySymptomGone } from './symptomTests.ts';
 
 const holdMs = 60_000;
 
@@ -94,8 +102,10 @@ function examineCanaries(world: LabCluster, target: HealthTarget, baseline?: Inc
     waitUntil(world, startupSteps, () => checkCanariesRun(world).length === 0);
     world.advance(world.now + holdMs);
   }
+  const pods = canaries.length > 0 ? canaries : checkCanariesRun(world);
+  if (pods.length > 0) dropUnboundVolume(world);
   return {
-    pods: canaries.length > 0 ? canaries : checkCanariesRun(world),
+    pods,
     network: checkCanaryTraffic(world),
     operations: firstFailure(
       () => checkLogsAndExec(world),
@@ -156,6 +166,9 @@ export const isSymptomAspect = (aspect: HealthAspect): boolean => symptomAspects
 export class HealthExamination {
   private readonly results = new Map<ExaminationStage, HealthFindings>();
   private readonly byAspect = new Map<HealthAspect, readonly Finding[]>();
+  /** The cluster after its recovery and before any trial, if the symptoms are tested on their own. */
+  private recovered: LabCluster | undefined;
+  private isSymptomGone: boolean | undefined;
 
   /** `world` must be a copy for this examination only. */
   constructor(
@@ -163,7 +176,15 @@ export class HealthExamination {
     private readonly target: HealthTarget,
     private readonly healthy: BootFingerprints,
     private readonly baseline: IncidentBaseline | undefined,
+    private readonly symptoms: readonly SymptomName[] = [],
   ) {}
+
+  /** Whether one of several reported symptoms is gone, even if its aspect still fails. */
+  isPartlyRepaired(): boolean {
+    this.runOnce(awaitRecovery);
+    this.isSymptomGone ??= this.recovered !== undefined && isAnySymptomGone(this.recovered, this.target, this.symptoms);
+    return this.isSymptomGone;
+  }
 
   findings(aspect: HealthAspect): readonly Finding[] {
     const findings = this.byAspect.get(aspect) ?? this.examine(aspect);
@@ -209,6 +230,7 @@ export class HealthExamination {
   private runOnce(stage: ExaminationStage): HealthFindings {
     const result = this.results.get(stage) ?? stage(this.world, this.target, this.baseline);
     this.results.set(stage, result);
+    if (stage === awaitRecovery && this.symptoms.length > 1) this.recovered ??= this.world.fork();
     return result;
   }
 }

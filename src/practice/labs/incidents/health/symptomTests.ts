@@ -1,0 +1,42 @@
+// Tests each reported symptom on its own. An aspect can cover several symptoms, and the trial restart can spread one
+// fault to others.
+import type { Finding } from '../../checks/kind.ts';
+import type { LabCluster } from '../../labCluster.ts';
+import type { SymptomName } from '../symptoms.ts';
+import { checkLogsAndExec, checkNewPods, checkNewVolume } from './canaries.ts';
+import { checkEvictions, checkMetrics } from './exercise.ts';
+import { checkNodes, checkResponses, withApi } from './observe.ts';
+import type { HealthTarget } from './target.ts';
+
+type SymptomTest = (world: LabCluster, target: HealthTarget) => readonly Finding[];
+
+/** A Pod that is not running can always be evicted, so the evictions alone would pass during an outage. */
+const checkBudgets: SymptomTest = ({ client }, { namespace }) =>
+  client
+    .list('poddisruptionbudgets.policy', { namespace })
+    .filter(({ status }) => !status?.disruptionsAllowed)
+    .map(({ metadata }) => ({
+      expected: `PodDisruptionBudget ${metadata.name} allows a disruption`,
+      found: 'it allows none',
+    }));
+
+/** Each of the other symptoms has an aspect that tests nothing else. */
+const symptomTests: Partial<Record<SymptomName, SymptomTest>> = {
+  api: ({ client }) => (client.list('nodes').length > 0 ? [] : [{ expected: 'the nodes', found: 'none' }]),
+  node: checkNodes,
+  outage: checkResponses,
+  pods: checkNewPods,
+  volumes: checkNewVolume,
+  logs: checkLogsAndExec,
+  metrics: checkMetrics,
+  drain: (world, target) => [...checkEvictions(world, target), ...checkBudgets(world, target)],
+};
+
+/** It advances `copy`, which must have had the time to recover. */
+export function isAnySymptomGone(copy: LabCluster, target: HealthTarget, reported: readonly SymptomName[]): boolean {
+  // metrics-server needs two samples.
+  copy.advance(copy.now + 60_000);
+  return reported
+    .flatMap((name) => symptomTests[name] ?? [])
+    .some((test) => withApi(() => test(copy.fork(), target)).length === 0);
+}
