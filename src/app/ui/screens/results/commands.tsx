@@ -38,10 +38,12 @@ export function listCommandActions(app: App, review: AttemptReview, command: Rev
   return [{ name: 'review.details', keys: ['enter'], isMain: true, run: read }, ...(review.canRetry ? [retry] : [])];
 }
 
-/** The points that a command has gained or lost, in a task that is worth `weight`. */
+/** The points that a command has gained or lost, in a task that is worth `weight`. They need the grades before and after it. */
 function computeGain({ commands }: AttemptReview, { number, points, changed }: ReviewedCommand, weight = 100): number {
-  const before = commands.slice(0, number - 1).findLast((one) => one.points !== null)?.points ?? 0;
-  return changed && points !== null ? Math.floor((points * weight) / 100) - Math.floor((before * weight) / 100) : 0;
+  const before = number === 1 ? 0 : (commands[number - 2]?.points ?? null);
+  return changed && points !== null && before !== null
+    ? Math.floor((points * weight) / 100) - Math.floor((before * weight) / 100)
+    : 0;
 }
 
 /** The gain of a command, or a mark if it failed. */
