@@ -195,6 +195,8 @@ export const appChunks = {
     'src/practice/diagnosis/scripts.ts',
     'src/practice/diagnosis/trial.ts',
   ],
+  /** Finds what a solved task has left broken. */
+  sideEffects: ['src/practice/sideEffects/index.ts'],
   /** Judges the lines of a drill that do not solve it. */
   drillAccuracy: ['src/practice/session/drills/accuracy/rule.ts', 'src/practice/session/drills/accuracy/correction.ts'],
   /** Runs a solution to show it as a user would type it. */

@@ -708,6 +708,24 @@ check:
     other: '{count} other checks are scored once one of these passes'
 
 # The review of an attempt.
+# Each kind completes the sentences `first` and `further`.
+sideEffects:
+  first: 'Solved, but {text}.'
+  further: 'Also, {text}.'
+  latent: '{text} after the next restart of its Pods'
+  kinds:
+    active: '{name} is no longer running on {scope}'
+    enabled: '{name} no longer starts when {scope} boots'
+    component: '{name} is no longer running on {scope}'
+    api: 'the API server no longer responds'
+    ready: 'node {scope} is no longer Ready'
+    schedulable: 'node {scope} is no longer schedulable'
+    workload: '{objectKind} {name} in namespace {scope} has no ready Pod'
+    service: 'Service {name} in namespace {scope} has no ready endpoint'
+    dns: 'the cluster DNS fails for Pods in a new namespace'
+    access: '{subject} now has the ClusterRole {role} in all namespaces'
+    safeguard: 'a safeguard is off. Expected: {subject}. Found: {found}'
+
 walkthrough:
   start: The steps begin at the starting state of the task.
   ownShell: Type the lines after base$ in `cka-lab shell`, with or without --simulated. A line with "cka-lab ssh" needs the simulated host.

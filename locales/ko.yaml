@@ -657,6 +657,23 @@ check:
   othersDeferred:
     other: '다른 검사 {count}개는 위 항목 중 하나를 통과하면 채점됩니다'
 
+sideEffects:
+  first: '해결했지만 {text}.'
+  further: '또한 {text}.'
+  latent: '파드를 다시 시작하고 나면 {text}'
+  kinds:
+    active: '{scope}에서 {name} 서비스가 더 이상 실행되지 않습니다'
+    enabled: '{scope} 부팅 시 {name} 서비스가 더 이상 시작되지 않습니다'
+    component: '{scope}에서 {name} 컴포넌트가 더 이상 실행되지 않습니다'
+    api: 'API 서버가 더 이상 응답하지 않습니다'
+    ready: '{scope} 노드가 더 이상 Ready 상태가 아닙니다'
+    schedulable: '{scope} 노드에 더 이상 스케줄링할 수 없습니다'
+    workload: '{scope} 네임스페이스의 {objectKind} {name}에 준비된 파드가 없습니다'
+    service: '{scope} 네임스페이스의 Service {name}에 준비된 엔드포인트가 없습니다'
+    dns: '새 네임스페이스의 파드에서 클러스터 DNS 조회가 실패합니다'
+    access: '{subject}에 모든 네임스페이스의 ClusterRole {role} 권한이 부여되었습니다'
+    safeguard: '보호 설정이 꺼져 있습니다. 기대: {subject}. 실제: {found}'
+
 walkthrough:
   start: 풀이는 문제의 초기 상태에서 시작합니다.
   ownShell: base$ 뒤의 명령은 `cka-lab shell`에서 입력하세요. --simulated 옵션은 있어도 없어도 됩니다. "cka-lab ssh"가 붙은 명령은 시뮬레이션 호스트가 필요합니다.

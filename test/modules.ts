@@ -15,6 +15,7 @@ export const practiceLayers = [
   'runner',
   'walkthrough',
   'diagnosis',
+  'sideEffects',
   'review',
   'session',
 ];
@@ -51,6 +52,7 @@ const session = [
   'runner',
   'walkthrough',
   'diagnosis',
+  'sideEffects',
   'review',
   'session',
 ].map((name) => `practice/${name}`);
@@ -182,6 +184,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'practice/runner': { imports: [...practiceBase, 'practice'] },
   'practice/walkthrough': { imports: [...practiceBase, 'practice'], packages: ['diff', 're2js', 'unbash'] },
+  'practice/sideEffects': { imports: [...practiceBase, 'practice'] },
   'practice/diagnosis': { imports: [...practiceBase, 'practice'], packages: ['diff'] },
   'practice/review': { imports: [...practiceBase, 'practice'] },
   'practice/session': { imports: [...practiceBase, 'practice', 'kubernetes/apiserver/route'], packages: ['diff'] },

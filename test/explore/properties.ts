@@ -28,6 +28,8 @@ import { builtRecordings } from '../shipped/recorded.property.ts';
 import { shells } from '../shipped/shells.property.ts';
 import { variants } from '../tasks/variants.property.ts';
 import type { Property } from './property.ts';
+import { halfRepairs } from '../practice/labs/incidents/halves.property.ts';
+import { sideEffects } from '../practice/sideEffects/damage.property.ts';
 
 export const properties: readonly Property[] = [
   apiServerOutage,
@@ -43,6 +45,7 @@ export const properties: readonly Property[] = [
   faultWalkthrough,
   finalChecks,
   fullDisk,
+  halfRepairs,
   harmlessWrites,
   hostFileShapes,
   idleTime,
@@ -57,6 +60,7 @@ export const properties: readonly Property[] = [
   scratchFiles,
   settingMutants,
   shells,
+  sideEffects,
   solutionPrefixes,
   tutorialRecovery,
   variants,

@@ -10,6 +10,7 @@ import { createProofRuns } from '../practice/labs/learner.ts';
 import { findRevealedMistakes } from '../practice/labs/revealedMistakes.ts';
 import { revealedMistakes } from '../practice/labs/savedRevealedMistakes.ts';
 import type { Task } from './catalog.ts';
+import { listSideEffects } from '../practice/sideEffects/remarks.ts';
 
 /** A user who follows a solution waits in real time. This is less than the two longest back-offs of a container. */
 const maxSolutionMs = 150_000;
@@ -39,5 +40,7 @@ export function proveLabOrGoal({ id, kind, load }: Task, seed: number): void {
   // Only some seeds of a goal have an entry.
   const saved = hasOwnChecks && revealedMistakes[lab.id];
   if (saved) expect(findRevealedMistakes(runs), `run \`npm run update -- ${id}\``).toEqual(saved);
+  for (const name of Object.keys(lab.also))
+    expect(listSideEffects(runs, runs.byName.get(`also/${name}`)!), `side effects of also/${name}`).toEqual([]);
   if (hidesFault(lab)) expectSecretKept(lab, runs.start);
 }

@@ -154,6 +154,11 @@ function takeLine(end: number, next: number): string {
 export const isStderrTerminal = (): boolean =>
   redirect?.isErrorTerminal ?? (fstatSync(2).isCharacterDevice() && isatty(2));
 
+/** Replaces the temporary line on a terminal. An empty string removes it. */
+export function showStatus(text: string): void {
+  if (isStderrTerminal()) writeError(`\r\x1b[K${text}`);
+}
+
 /**
  * Whether stdout is a terminal. Files, pipes and /dev/null are ruled out first, because Node's tty module is slow to
  * load.

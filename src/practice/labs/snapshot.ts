@@ -13,4 +13,6 @@ export interface LabSnapshot {
   machines?: Record<string, string[][]>;
   /** By check ID: the packed starting point of a comparison of sets. Missing in snapshots from older versions. */
   baselines?: Record<string, string>;
+  /** What worked before or after the setup (runner/healthFacts.ts). Missing if side effects are not reported. */
+  health?: string[];
 }

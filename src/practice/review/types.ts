@@ -3,6 +3,7 @@ import type { Diagnosis } from '../diagnosis/types.ts';
 import type { SlipKind } from '../labs/slips.ts';
 import type { AttemptHeader, FaultChain } from './record.ts';
 import type { TimelineStep } from './timeline.ts';
+import type { SideEffect } from '../sideEffects/types.ts';
 
 export interface ReviewedCommand {
   number: number;
@@ -93,6 +94,8 @@ export interface AttemptReview extends AttemptHeader, LabAlternatives {
   diagnosis?: Diagnosis | undefined;
   /** Of the state in which a test or an exam task was graded. It is hidden like the repair. */
   chain?: FaultChain | null;
+  /** Of the last state, if it is solved. */
+  sideEffects?: readonly SideEffect[];
   slips: readonly Slip[];
   shorter: readonly ShorterCommand[];
   time: TimeBreakdown;

@@ -20,6 +20,7 @@ import { copyHostFiles } from './scripts/setup.ts';
 import { writeFilesToBase } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
 import { markNoticesSeen } from '#cluster/notices.ts';
+import { listHealthFacts } from './healthFacts.ts';
 
 export interface PreparedLabCluster {
   state: ClusterState;
@@ -40,6 +41,8 @@ export function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCl
   setLegacyBehaviors(initialState.hosts, lab.legacyBehaviors);
   const cluster = new Cluster(initialState, false);
   const world = createLabWorld(cluster);
+  // A setup may break what the solution repairs.
+  const initialHealth = lab.incident || lab.steps || !lab.solution ? undefined : listHealthFacts(cluster);
   if (lab.login !== undefined) cluster.state.login = { host: lab.login, user: 'root', changes: [] };
   if (lab.source) cluster.state.isUntrusted = true;
   const problems = lab.hostFiles ? copyHostFiles(cluster, lab) : [];
@@ -51,6 +54,7 @@ export function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCl
   // An incident is compared with the healthy cluster, so its faults are injected after the snapshot.
   const healthy = page?.before ?? captureLabSnapshot(lab, world, (path) => files[path]);
   const before = lab.incident ? injectIncident(cluster.state, lab.incident, healthy, lab.namespace) : healthy;
+  if (initialHealth) before.health = [...new Set([...initialHealth, ...listHealthFacts(cluster)])];
   // Clear the write log so that observers see the user's activity, not the lab's setup.
   delete cluster.state.server.writes;
   delete cluster.state.lastRequest;

@@ -11,18 +11,32 @@ import {
   openServerOfLab,
 } from '../../remote/labs.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
-import { writeError, writeOut } from '../../system/stdio.ts';
+import { isStdoutTerminal, showStatus, writeError, writeOut } from '../../system/stdio.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
-import { scoreJson } from '../text/json.ts';
+import { type ExplainedScore, scoreJson } from '../text/json.ts';
 import { describeStrayFiles } from '../text/localPaths.ts';
-import { detectOutputStyle } from '../text/outputStyle.ts';
+import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
 import { describeCheckResult } from '../text/resultText.ts';
-import { formatLabScore } from '../text/scoreText.ts';
+import { formatLabScore, formatRemarks } from '../text/scoreText.ts';
 import { formatSetupReport, formatStepCheck } from '../text/stepText.ts';
 import type { AddCommand } from './types.ts';
+import { renderCheckDiagnosis } from '../../ui/text/diagnosis.ts';
+import { renderSideEffects } from '../../ui/text/sideEffects.ts';
 
 interface CheckOptions extends ClusterSelection {
   json?: boolean;
+}
+
+/** Takes longer than the verdict, which is already saved. The user can therefore interrupt it. */
+function explainScore({ reviews }: Session, score: LabScore): ExplainedScore {
+  // The output of a pipeline would be mixed with the temporary line.
+  const show = isStdoutTerminal() ? showStatus : () => {};
+  show(score.passed ? 'Looking for side effects...' : 'Looking for the mistake...');
+  try {
+    return { ...reviews.addDiagnosis(score), sideEffects: reviews.findSideEffects(score) };
+  } finally {
+    show('');
+  }
 }
 
 /** `describe` returns the note below the score, which may be empty. */
@@ -34,14 +48,16 @@ export function printScore(
   describe = describeCheckResult,
 ): void {
   const style = detectOutputStyle();
-  const score = session.reviews.addDiagnosis(verdict);
+  if (!json) writeOut(formatLabScore(verdict, open, style));
+  const score = explainScore(session, verdict);
   process.exitCode = score.passed ? 0 : 1;
   if (json) {
     writeOut(scoreJson(score, open));
     return;
   }
   const note = describe(session, open, isSolvingScore(score));
-  writeOut(formatLabScore(score, open, style) + (note && `${formatUserMessage(note, style.width)}\n`));
+  const paragraphs = [formatRemarks(score, style), note && `${formatUserMessage(note, style.width)}\n`];
+  writeOut(paragraphs.filter(Boolean).join('\n'));
   if (!score.passed && !score.concealed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
 }
 

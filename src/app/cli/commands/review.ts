@@ -3,7 +3,7 @@ import { InvalidArgumentError, Option } from 'commander';
 import { type Session, SessionError } from '#practice/session/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
-import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
+import { showStatus, writeOut } from '../../system/stdio.ts';
 import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
@@ -19,9 +19,6 @@ function parseCommandNumber(text: string): number {
 }
 
 function gradeWithProgress(session: Session, id: number): AttemptReview {
-  const showStatus = (text: string): void => {
-    if (isStderrTerminal()) writeError(`\r\x1b[K${text}`);
-  };
   const steps = session.reviews.review(id);
   try {
     for (;;) {

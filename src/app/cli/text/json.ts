@@ -7,6 +7,10 @@ import { diagnosisFields } from '../../ui/text/diagnosis.ts';
 import { listLinkedPages } from '../../ui/text/task.ts';
 import { withLocalFindings } from './localPaths.ts';
 import { pageMarkdown } from './stepText.ts';
+import { sideEffectFields } from '../../ui/text/sideEffects.ts';
+import type { SideEffect } from '#practice/sideEffects/types.ts';
+
+export type ExplainedScore = DiagnosedScore & { sideEffects?: readonly SideEffect[] };
 
 export const toJson = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
@@ -34,7 +38,7 @@ const setupFields = (steps: OpenLab['steps']) =>
   };
 
 /** In a lab with steps, `open` is at the step that was checked, and `after` is the lab afterward. */
-export function scoreFields(score: DiagnosedScore, open: OpenLab, after = open): object {
+export function scoreFields(score: ExplainedScore, open: OpenLab, after = open): object {
   const { lab, timeUsed } = open;
   const checks = score.results.map((result) => {
     const { id, title, weight, points, passed, why, findings } = withLocalFindings(result, lab);
@@ -60,6 +64,7 @@ export function scoreFields(score: DiagnosedScore, open: OpenLab, after = open):
     checks,
     ...diagnosisFields(score.diagnosis, loadTranslations('en')),
     ...(score.hasStoppedEarly && { diagnosisStoppedEarly: true }),
+    ...sideEffectFields(score.sideEffects, loadTranslations('en')),
     notGraded: score.left ?? [],
     verify: score.left && listManualSteps(lab, score),
     ...stepFields(open),
@@ -68,7 +73,7 @@ export function scoreFields(score: DiagnosedScore, open: OpenLab, after = open):
   };
 }
 
-export const scoreJson = (score: DiagnosedScore, open: OpenLab, after = open): string =>
+export const scoreJson = (score: ExplainedScore, open: OpenLab, after = open): string =>
   toJson(scoreFields(score, open, after));
 
 export function taskJson(open: OpenLab): string {

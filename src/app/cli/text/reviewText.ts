@@ -11,6 +11,7 @@ import { toJson } from './json.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';
 import { formatLocalTime } from '../../system/localTime.ts';
+import { renderSideEffects, sideEffectFields } from '../../ui/text/sideEffects.ts';
 
 export function formatReview(review: AttemptReview, output: OutputStyle): string {
   const style = inEnglish(output);
@@ -19,6 +20,7 @@ export function formatReview(review: AttemptReview, output: OutputStyle): string
   const lines = [
     theme.title(`${formatReviewTitle(review, style.translations)} (attempt ${id})`),
     ...renderHeadline(review, style),
+    ...renderSideEffects(review.sideEffects, style),
     '',
     ...(commands.length > 0 ? renderCommandRows(review, style) : ['No commands were recorded.']),
     ...renderSummary(review, style),
@@ -68,6 +70,7 @@ export const reviewJson = ({ id, lab, title, startedAt, exam, retryOf, diagnosis
     exam: exam ?? null,
     retryOf: retryOf ?? null,
     ...rest,
+    ...sideEffectFields(rest.sideEffects, loadTranslations('en')),
     chain: chainJson(rest.chain),
     faults: rest.faults.map((fault) => ({ ...fault, chain: chainJson(fault.chain) })),
     diagnosis: diagnosisFields(diagnosis, loadTranslations('en')).diagnosis,

@@ -1,21 +1,23 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
-import type { DiagnosedScore, OpenLab } from '#practice/session/index.ts';
-import { isSolvingScore, maxPointsOf } from '#practice/labs/index.ts';
+import type { OpenLab } from '#practice/session/index.ts';
+import { isSolvingScore, type LabScore, maxPointsOf } from '#practice/labs/index.ts';
 import { listShownResults, mergeRepeatedFindings, renderCheckResult } from '../../ui/screens/pager/checks.ts';
-import { renderCheckDiagnosis } from '../../ui/text/diagnosis.ts';
 import { wrapText } from '../../ui/text/textStyle.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { describeWorkDirectory, withLocalFindings } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { formatUngradedChecks } from './realClusterText.ts';
+import { joinLines } from '#lib/strings.ts';
+import { renderCheckDiagnosis } from '../../ui/text/diagnosis.ts';
+import { renderSideEffects } from '../../ui/text/sideEffects.ts';
+import type { ExplainedScore } from './json.ts';
 
 export function formatLabScore(
-  score: DiagnosedScore,
+  score: LabScore,
   { lab, timeUsed, directory }: OpenLab,
   { theme, width }: OutputStyle,
 ): string {
   const style = inEnglish({ theme, width });
-  const diagnosis = renderCheckDiagnosis(score, style);
   const checks = mergeRepeatedFindings(listShownResults(score, style.translations))
     .flatMap((result) => renderCheckResult(withLocalFindings(result, lab), style))
     .filter((line) => line !== '');
@@ -23,7 +25,6 @@ export function formatLabScore(
   const verdict = isSolvingScore(score) ? theme.success(`${total}: solved`) : theme.warning(total);
   return [
     theme.title(lab.title),
-    ...(diagnosis.length > 0 ? [...diagnosis, ''] : []),
     ...checks,
     '',
     ...describeWorkDirectory(score.results, lab, directory),
@@ -31,4 +32,11 @@ export function formatLabScore(
     `${theme.strong(verdict)} (time ${formatClockDuration(timeUsed)}, target ${lab.minutes}:00)`,
     formatUngradedChecks(score, lab, { theme, width }),
   ].join('\n');
+}
+
+/** The diagnosis or the side effects, which follow the score after an empty line. */
+export function formatRemarks(score: ExplainedScore, output: OutputStyle): string {
+  const style = inEnglish(output);
+  const lines = [...renderCheckDiagnosis(score, style), ...renderSideEffects(score.sideEffects, style)];
+  return lines.length > 0 ? joinLines(['', ...lines]) : '';
 }

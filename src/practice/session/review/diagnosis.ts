@@ -80,7 +80,7 @@ interface LoadedWork {
 /** A check needs these states twice, and what is derived from them is cached by their identity. */
 const loadedWork = new WeakMap<RecordedAttempt, LoadedWork | undefined>();
 
-function loadWork(store: SessionStore, attempt: RecordedAttempt): LoadedWork | undefined {
+export function loadWork(store: SessionStore, attempt: RecordedAttempt): LoadedWork | undefined {
   if (!loadedWork.has(attempt)) {
     const [start, state] = [loadStart(store, attempt), loadWithFiles(attempt, -1)];
     const task = start && { lab: attempt.lab, before: attempt.record.setup.before, start };
@@ -137,16 +137,18 @@ function readDiagnosis(
   return hasFailures ? undefined : { key, ...notFound };
 }
 
-/** A diagnosis is optional, so a defect in it must not cost the user the verdict. Tests still fail on it. */
-export function guardDiagnosis(run: () => DiagnosisResult | undefined): DiagnosisResult {
+/** A diagnosis or a remark is optional, so a defect in it must not cost the user the verdict. Tests still fail on it. */
+export function guardSearch<Result>(run: () => Result): Result | undefined {
   try {
-    return run() ?? notFound;
+    return run();
   } catch (error) {
     if (error instanceof CanceledError) throw error;
     if (!(error instanceof SessionError)) describeCrash('diagnosis', error);
-    return notFound;
+    return undefined;
   }
 }
+
+export const guardDiagnosis = (run: () => DiagnosisResult | undefined): DiagnosisResult => guardSearch(run) ?? notFound;
 
 /** Slow, unless the result is saved. */
 export function diagnoseAttempt(

@@ -41,6 +41,8 @@ export {
 } from './staged.ts';
 import { concealChecks } from '../../diagnosis/concealment.ts';
 import { keepsSecret } from '../labs/secret.ts';
+import type { SideEffect } from '../../sideEffects/types.ts';
+import { findAttemptSideEffects } from './sideEffects.ts';
 export type { AttemptReview, LabAlternatives, ReviewedCheck, ReviewedCommand } from '../../review/types.ts';
 
 /** `header` is undefined if the record cannot be read. */
@@ -188,6 +190,12 @@ export class AttemptReviews {
     if (attempt) trackOpenSlips(this.store, 'check')(result);
     this.recordDiagnosisOfCheck(result);
     return { ...score, ...selectForCheck(result) };
+  }
+
+  /** Slow. `score` is that of the open lab's present state. */
+  findSideEffects(score: LabScore): SideEffect[] {
+    const attempt = score.passed && this.store.readProgress().opened?.before.health ? this.openCurrent() : undefined;
+    return attempt ? findAttemptSideEffects(this.store, attempt) : [];
   }
 
   /** Like `addDiagnosis`, but runs no experiment yet. */

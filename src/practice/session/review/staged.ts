@@ -13,12 +13,14 @@ import type { FaultChain, SavedDiagnosis, StateGrade } from '../../review/record
 import { buildReview } from './report.ts';
 import { suggestShorterCommands } from '../../review/shorter.ts';
 import type { AttemptReview, LabAlternatives, ShorterCommand } from '../../review/types.ts';
+import type { SideEffect } from '../../sideEffects/types.ts';
+import { canHaveSideEffects, findAttemptSideEffects } from './sideEffects.ts';
 
 export interface ReviewJob {
   attempt: number;
   snapshot: AttemptSnapshot;
   /** Finding shorter commands, the chains of faults and the diagnosis are jobs too, because they load states. */
-  target: GradingTarget | 'nextUngraded' | 'shorter' | 'chains' | 'diagnosis' | 'walkthrough';
+  target: GradingTarget | 'nextUngraded' | 'shorter' | 'chains' | 'diagnosis' | 'sideEffects' | 'walkthrough';
   /** For `walkthrough`: the lab as it is open. */
   lab?: Lab;
   /** For `diagnosis`: the results of the last state. */
@@ -31,6 +33,7 @@ export interface ReviewJobResult {
   shorter?: readonly ShorterCommand[];
   chains?: readonly (FaultChain | null)[];
   diagnosis?: SavedDiagnosis;
+  sideEffects?: readonly SideEffect[];
   steps?: WalkthroughStep[] | undefined;
 }
 
@@ -64,6 +67,7 @@ function runJob(
   }
   if (target === 'walkthrough') return { steps: new Solutions(store).deriveFromRecord(lab, attempt) };
   if (target === 'diagnosis') return { diagnosis: diagnoseGradedAttempt(store, attempt, results) };
+  if (target === 'sideEffects') return { sideEffects: findAttemptSideEffects(store, attempt) };
   if (target === 'chains') {
     const [first] = attempt.checkpoints;
     const state = first && attempt.loadState(first);
@@ -167,6 +171,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
   private shorter: readonly ShorterCommand[] | undefined;
   private chains: readonly (FaultChain | null)[] | undefined;
   private diagnosis: SavedDiagnosis | undefined;
+  private sideEffects: readonly SideEffect[] | undefined;
   private review: AttemptReview | undefined;
 
   constructor(
@@ -197,6 +202,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
       ...(this.visibility.isSecret && { isSecret: true }),
       diagnosis: this.hidesSolution ? withoutAnswer(this.diagnosis?.diagnosis) : this.diagnosis?.diagnosis,
       chain: (!this.hidesSolution && this.diagnosis?.chain) || null,
+      sideEffects: this.sideEffects ?? [],
       faults: review.faults.map((fault, i) => ({ ...fault, chain: this.chains?.[i] ?? null })),
       ...(this.showsAlternatives ? listAlternatives(attempt.lab, attempt) : noAlternatives),
     };
@@ -206,6 +212,8 @@ export class StagedReview implements StagedResult<AttemptReview> {
   /** The last state comes first, because its grade is the score of the attempt. */
   nextJob(): ReviewJob | undefined {
     const { attempt } = this;
+    const isSolved = attempt.gradeSeries.at(-1)?.points === 100;
+    if (isSolved && canHaveSideEffects(attempt) && !this.sideEffects) return createJob(attempt, 'sideEffects');
     const [state] = [...attempt.listUngraded([{ index: attempt.checkpoints.length - 1 }]), ...attempt.listUngraded()];
     if (state) return createJob(attempt, state);
     const results = attempt.lastResults;
@@ -221,9 +229,13 @@ export class StagedReview implements StagedResult<AttemptReview> {
     return runJob(this.store, this.attempt, job);
   }
 
-  accept({ target }: ReviewJob, { grade, shorter = [], chains = [], diagnosis }: ReviewJobResult): void {
+  accept(
+    { target }: ReviewJob,
+    { grade, shorter = [], chains = [], sideEffects = [], diagnosis }: ReviewJobResult,
+  ): void {
     if (target === 'shorter') this.shorter = shorter;
     else if (target === 'diagnosis') this.diagnosis = diagnosis;
+    else if (target === 'sideEffects') this.sideEffects = sideEffects;
     else if (target === 'chains') this.chains = chains;
     else if (typeof target === 'object') this.attempt.setGrade(target, grade);
     this.review = undefined;

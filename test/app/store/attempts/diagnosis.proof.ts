@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { scoreJson } from '#app/cli/text/json.ts';
 import { formatReview } from '#app/cli/text/reviewText.ts';
-import { formatLabScore } from '#app/cli/text/scoreText.ts';
+import { formatLabScore, formatRemarks } from '#app/cli/text/scoreText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { describeDiagnosis } from '#app/ui/text/diagnosis.ts';
@@ -34,19 +34,16 @@ async function attempt(lines: readonly string[], fields?: Partial<Lab>): Promise
   return fixture;
 }
 
-const check = ({ session }: AttemptFixture): string =>
-  formatLabScore(session.reviews.addDiagnosis(session.check()), session.opened(), style);
+function check({ session }: AttemptFixture): string {
+  const score = session.check();
+  return formatLabScore(score, session.opened(), style) + formatRemarks(session.reviews.addDiagnosis(score), style);
+}
 
-/** The lines between the title and the first check. */
-const readDiagnosis = (fixture: AttemptFixture): string => /\n(.*?)\n*^ +\S+\/\d+ /ms.exec(check(fixture))?.[1] ?? '';
+const readDiagnosis = ({ session }: AttemptFixture): string => formatRemarks(session.reviews.addDiagnosis(session.check()), style).trim();
 
-it("leads a check with what differs, and adds the author's sentence for the same mistake", async () => {
+it("ends a check with what differs, and adds the author's sentence for the same mistake", async () => {
   expect(check(await attempt(misplace))).toMatchInlineSnapshot(`
     "Publish the offers
-    Mistake: ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00,
-    with \`kubectl create cm offers -n default\`.
-    You used the default namespace.
-
        0/50 × failed     The ConfigMap exists
               Expected: ConfigMap offers in namespace shop
               Found:    ConfigMap offers is in namespace default
@@ -54,6 +51,10 @@ it("leads a check with what differs, and adds the author's sentence for the same
       20/20 ✓ passed     The prices are unchanged
 
     50 of 100 points (time 0:00, target 3:00)
+
+    Mistake: ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00,
+    with \`kubectl create cm offers -n default\`.
+    You used the default namespace.
     "
   `);
 });
@@ -153,7 +154,7 @@ it('says that there is another mistake, and that a search has stopped early', as
     'There is another mistake, which the next check names once you have corrected this one.',
   );
   const { session } = fixture;
-  expect(formatLabScore({ ...session.check(), hasStoppedEarly: true }, session.opened(), style).split('\n')[1]).toBe(
+  expect(formatRemarks({ ...session.check(), hasStoppedEarly: true }, style).split('\n')[1]).toBe(
     'The search for a mistake in your changes stopped early. `cka-lab hint` searches further.',
   );
 });

@@ -19,6 +19,7 @@ import { CommandsPanel, listCommandActions, measureCommands } from './commands.t
 import { allChecksAction, type HintSource, PartsPanel, useResultHint } from './hints.tsx';
 import { type NextRow, useNextPanel } from './next.tsx';
 import { renderSummary, type Summary } from './summary.tsx';
+import { renderSideEffects } from '../../text/sideEffects.ts';
 
 interface TaskResultContent {
   label: string;
@@ -66,9 +67,14 @@ const findNotable = ({ commands, checks, slips, diagnosis }: AttemptReview): num
   slips[0]?.command ??
   commands.length;
 
-function renderTop(app: App, { summary, renderNotes }: TaskResultContent): string[] {
-  const notes = renderNotes?.(app.textStyle(app.size.columns - 4)) ?? [];
-  return [...renderSummary(app, summary), ...notes.slice(0, Math.floor(app.size.rows / 6))];
+function renderTop(app: App, { summary, renderNotes }: TaskResultContent, review: AttemptReview | undefined): string[] {
+  const style = app.textStyle(app.size.columns - 4);
+  const notes = renderNotes?.(style) ?? [];
+  return [
+    ...renderSummary(app, summary),
+    ...renderSideEffects(review?.sideEffects, style),
+    ...notes.slice(0, Math.floor(app.size.rows / 6)),
+  ];
 }
 
 function TaskResult({ content, review }: { content: TaskResultContent; review: AttemptReview | undefined }) {
@@ -79,7 +85,7 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const next = useNextPanel(content.next, !selected);
   const { help, actions: hintActions } = useResultHint(content.hints);
   const style = app.textStyle(app.size.columns - 2);
-  const summary = renderTop(app, content);
+  const summary = renderTop(app, content, review);
   const shown = listShownResults({ ...content.checked, results }, style.translations);
   const hint = help?.render(style) ?? [];
   const checks = [

@@ -77,10 +77,13 @@ export const checkPermissions = (
     const privileges = workloads.flatMap((workload) => checkPrivileges(world, workload, namespace));
     if (!baseline) return [...checkListedSubjects(world, namespace), ...privileges];
     const { healthy, broken } = baseline;
-    return [
+    const settings = [
       ...compareComponents(world, healthy.components),
       ...checkKubeconfigs(world),
       ...compareFileModes(world, healthy.fileModes),
+    ];
+    return [
+      ...settings.map(({ expected, found }) => ({ expected, found })),
       ...privileges,
       ...comparePermissions(world, namespace, [healthy.permissions, broken.permissions]),
     ].map(limitScore);

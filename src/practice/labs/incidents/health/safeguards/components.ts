@@ -4,9 +4,9 @@ import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type HostState, isAlive, listHostPrograms, parseArgvFlags, readFile } from '#linux/host/index.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
-import { isAdminCertificate, skipsVerification, usesAdminCertificate } from './kubeconfigs.ts';
+import { isAdminCertificate, type SafeguardFinding, skipsVerification, usesAdminCertificate } from './kubeconfigs.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 
 interface ComponentSettings {
   flags: ReadonlyMap<string, string>;
@@ -165,6 +165,7 @@ const rulesByComponent: Readonly<Record<string, SettingRules>> = {
 
 interface RunningComponent extends ComponentSettings {
   name: string;
+  host: string;
   /** For example `kubelet on node01`. */
   title: string;
 }
@@ -180,7 +181,7 @@ function listComponents(host: HostState, now: number): RunningComponent[] {
       const path = flags.get(flag);
       return path && read(path);
     };
-    const component = { name, title: `${name} on ${host.name}`, flags, fileOf, read };
+    const component = { name, host: host.name, title: `${name} on ${host.name}`, flags, fileOf, read };
     // A kubelet runs with the configuration that it loaded, and will restart with the one in its file.
     const loaded = (flag: string) => (flag === 'config' ? host.kubeletConfig : fileOf(flag));
     return name === 'kubelet' ? [component, { ...component, fileOf: loaded }] : [component];
@@ -196,10 +197,23 @@ const listPluginChanges = (settings: ComponentSettings): string[] => [
 const listRunning = ({ hosts, now }: LabCluster): RunningComponent[] =>
   hosts.flatMap((host) => listComponents(host, now));
 
-const applyRules = (component: RunningComponent): Finding[] =>
+const showFlags = ({ host, name }: RunningComponent): string => `ssh ${host} ps -ef | grep ${name}`;
+
+const applyRules = (component: RunningComponent): SafeguardFinding[] =>
   Object.entries(getOwn(rulesByComponent, component.name) ?? {}).flatMap(([property, rule]) => {
-    const found = rule(component);
-    return found ? [{ expected: `${component.title} ${property}`, found }] : [];
+    // The setting is in the last file that the rule reads, or else in a flag.
+    let path: string | undefined;
+    const track = (file: string | undefined, text: string | undefined): string | undefined => {
+      if (text !== undefined) path = file;
+      return text;
+    };
+    const found = rule({
+      flags: component.flags,
+      fileOf: (flag) => track(component.flags.get(flag), component.fileOf(flag)),
+      read: (file) => track(file, component.read(file)),
+    });
+    const command = path ? `ssh ${component.host} sudo cat ${quoteWord(path)}` : showFlags(component);
+    return found ? [{ expected: `${component.title} ${property}`, found, command }] : [];
   });
 
 export interface ComponentBaseline {
@@ -216,17 +230,24 @@ export function readComponentBaseline(world: LabCluster): ComponentBaseline {
   };
 }
 
-function compareAdmission(component: RunningComponent, healthy: readonly string[]): Finding[] {
+function compareAdmission(component: RunningComponent, healthy: readonly string[]): SafeguardFinding[] {
   if (component.name !== 'kube-apiserver') return [];
   const current = listPluginChanges(component);
   return [
     ...healthy.filter((plugin) => !plugin.startsWith('-') && !current.includes(plugin)),
     ...current.filter((plugin) => plugin.startsWith('-') && !healthy.includes(plugin)).map((plugin) => plugin.slice(1)),
-  ].map((plugin) => ({ expected: `${component.title} runs the admission plugin ${plugin}`, found: 'it is disabled' }));
+  ].map((plugin) => ({
+    expected: `${component.title} runs the admission plugin ${plugin}`,
+    found: 'it is disabled',
+    command: showFlags(component),
+  }));
 }
 
 /** Covers only running components, because one that is down is reported by other checks. */
-export function compareComponents(world: LabCluster, { unmet, admissionPlugins }: ComponentBaseline): Finding[] {
+export function compareComponents(
+  world: LabCluster,
+  { unmet, admissionPlugins }: ComponentBaseline,
+): SafeguardFinding[] {
   const findings = listRunning(world)
     .flatMap((component) => [...applyRules(component), ...compareAdmission(component, admissionPlugins)])
     .filter(({ expected }) => !unmet.includes(expected));

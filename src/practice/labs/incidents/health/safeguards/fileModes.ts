@@ -1,8 +1,9 @@
 // Compares the modes of the cluster's credentials and configuration files with those of the healthy cluster.
 import { getOwn } from '#lib/json.ts';
 import { fileAt, type HostFile, type HostState, pathsBelow } from '#linux/host/index.ts';
-import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import type { SafeguardFinding } from './kubeconfigs.ts';
 
 const protectedPaths = ['/etc/kubernetes', '/var/lib/etcd', '/var/lib/kubelet/pki', '/var/lib/kubelet/config.yaml'];
 
@@ -33,7 +34,7 @@ export const readFileModeBaseline = ({ hosts }: LabCluster): FileModeBaseline =>
   );
 
 /** Reports one file for each host. A file without a key may become readable, as it does when it is replaced by a copy. */
-export const compareFileModes = ({ hosts }: LabCluster, baseline: FileModeBaseline): Finding[] =>
+export const compareFileModes = ({ hosts }: LabCluster, baseline: FileModeBaseline): SafeguardFinding[] =>
   hosts.flatMap((host) => {
     const { secret = [], writable = [] } = getOwn(baseline, host.name) ?? {};
     return listFiles(host)
@@ -41,7 +42,13 @@ export const compareFileModes = ({ hosts }: LabCluster, baseline: FileModeBaseli
         const isReadable = mode & readableByOthers && secret.includes(path);
         if (!isReadable && (!(mode & writableByOthers) || writable.includes(path))) return [];
         const expected = `other users cannot ${isReadable ? 'read' : 'write to'} ${path} on ${host.name}`;
-        return [{ expected, found: `its mode is ${mode.toString(8).padStart(4, '0')}` }];
+        return [
+          {
+            expected,
+            found: `its mode is ${mode.toString(8).padStart(4, '0')}`,
+            command: `ssh ${host.name} sudo ls -ld ${quoteWord(path)}`,
+          },
+        ];
       })
       .slice(0, 1);
   });

@@ -3,6 +3,12 @@ import { parseCertificate } from '#lib/pki/x509.ts';
 import { readFile } from '#linux/host/index.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import { type LabCluster, listLabHosts } from '../../../labCluster.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+
+export interface SafeguardFinding extends Finding {
+  /** Shows the setting. */
+  command: string;
+}
 
 export const skipsVerification = (kubeconfig = ''): string | false =>
   /^[^#\n]*insecure-skip-tls-verify"?: *true/m.test(kubeconfig) && 'insecure-skip-tls-verify is true';
@@ -29,20 +35,31 @@ export function usesAdminCertificate(
 const administratorPaths = /^\/etc\/kubernetes\/(super-)?admin\.conf$|\/\.kube\/config$/;
 
 /** Covers the kubeconfigs of the administrators and of kube-proxy. The rules for components cover the others. */
-export function checkKubeconfigs(world: LabCluster): Finding[] {
+export function checkKubeconfigs(world: LabCluster): SafeguardFinding[] {
   const files = listLabHosts(world).flatMap((host) =>
     Object.keys(host.files)
       .filter((path) => administratorPaths.test(path))
-      .map((path) => ({ title: `${path} on ${host.name}`, text: readFile(host, path) })),
+      .map((path) => ({
+        title: `${path} on ${host.name}`,
+        text: readFile(host, path),
+        command: `ssh ${host.name} sudo grep insecure ${quoteWord(path)}`,
+      })),
   );
   const proxy = Object.values(world.client.find('configmaps', 'kube-proxy', 'kube-system')?.data ?? {}).join('\n');
-  const findings = [...files, { title: 'kube-proxy', text: proxy }].flatMap(({ title, text }) => {
-    const found = skipsVerification(text);
-    return found ? [{ expected: `${title} verifies the certificate of the API server`, found }] : [];
-  });
+  const showProxy = 'kubectl describe configmap kube-proxy -n kube-system';
+  const findings = [...files, { title: 'kube-proxy', text: proxy, command: showProxy }].flatMap(
+    ({ title, text, command }) => {
+      const found = skipsVerification(text);
+      return found ? [{ expected: `${title} verifies the certificate of the API server`, found, command }] : [];
+    },
+  );
   if (!usesAdminCertificate(proxy, () => undefined)) return findings;
   return [
     ...findings,
-    { expected: 'kube-proxy uses its own credentials', found: "it uses an administrator's certificate" },
+    {
+      expected: 'kube-proxy uses its own credentials',
+      found: "it uses an administrator's certificate",
+      command: showProxy,
+    },
   ];
 }
