@@ -44,7 +44,7 @@ checks:
   - id: joined
     kind: converge
     title: The node has joined and is Ready
-    why: Pods can be scheduled only on a node that has registered with the API server and is Ready.
+    why: Ordinary Pods run only on a node that has registered with the API server and is Ready.
     weight: 45
     resource: nodes
     name: __NODE__

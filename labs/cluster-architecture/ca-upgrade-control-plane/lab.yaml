@@ -125,7 +125,7 @@ checks:
   - id: open
     kind: absent
     title: No node is cordoned
-    why: The scheduler places no new Pods on a node until it is uncordoned.
+    why: The scheduler places no ordinary Pods on a node until it is uncordoned.
     weight: 10
     resource: nodes
     where: object.spec.?unschedulable.orValue(false)

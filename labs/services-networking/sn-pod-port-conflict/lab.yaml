@@ -108,6 +108,6 @@ checks:
         expect: the containers captain and __SECOND__
         found: objects.filter(p, p.metadata.name == "__POD__")[0].spec.containers.map(c, c.name)
 explanation: |
-  The containers in a Pod share one network namespace, so two of them cannot listen on the same port. `containerPort`
+  The containers in a Pod share one network namespace, so two of them cannot use the same port and protocol. `containerPort`
   is informational, and changing it does not help. The port that a process listens on depends on its own
   configuration.

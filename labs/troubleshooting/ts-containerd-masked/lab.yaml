@@ -41,7 +41,7 @@ checks:
   - id: ready
     kind: converge
     title: The node is Ready
-    why: No Pods are scheduled on a NotReady node, and its existing Pods are evicted after five minutes.
+    why: No ordinary Pods are scheduled on a NotReady node, and its existing Pods are evicted after five minutes.
     weight: 45
     resource: nodes
     name: __NODE__

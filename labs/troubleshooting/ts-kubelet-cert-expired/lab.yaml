@@ -48,7 +48,7 @@ checks:
   - id: ready
     kind: converge
     title: The node is Ready
-    why: No Pods are scheduled on a NotReady node, so the other nodes must carry its load.
+    why: No ordinary Pods are scheduled on a NotReady node, so the other nodes must carry its load.
     weight: 50
     resource: nodes
     name: __NODE__

@@ -58,7 +58,7 @@ checks:
   - id: ready
     kind: converge
     title: The node is Ready
-    why: The scheduler assigns no Pods to a node that is not Ready.
+    why: The scheduler assigns no ordinary Pods to a NotReady node.
     weight: 25
     resource: nodes
     name: controlplane

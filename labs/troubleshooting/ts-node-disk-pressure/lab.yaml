@@ -40,7 +40,7 @@ checks:
   - id: relieved
     kind: converge
     title: node01 is healthy and schedulable
-    why: A node under resource pressure evicts its Pods and is tainted so that no new Pods are scheduled on it.
+    why: A node under resource pressure evicts its Pods and is tainted so that no ordinary Pods are scheduled on it.
     weight: 20
     resource: nodes
     name: node01

@@ -67,8 +67,8 @@ steps:
     solution: kubectl describe hpa render -n surge
     output: ['missing request for cpu']
     explanation: >-
-      The reason is `missing request for cpu`. Utilization is a percentage of the Pod's CPU request, so every container
-      in the Pod needs one. Without it, the HPA cannot react to load.
+      The reason is `missing request for cpu`. Utilization is a percentage of the Pod's CPU request, so the Pod
+      or each container needs one. Without it, the HPA cannot react to load.
   - id: request
     title: Set a request and a limit
     text: >-

@@ -59,7 +59,7 @@ steps:
     solution: openssl x509 -in admin.crt -noout -subject -enddate
     output: ['CN ?= ?kubernetes-admin']
     explanation: >-
-      Kubernetes has no User objects. The API server accepts any client certificate that the cluster's CA signed. The
+      Kubernetes has no User objects. The API server accepts a valid client certificate that the cluster's CA signed. The
       common name (`CN`) is the username, and each organization (`O`) is a group. The user's name in the kubeconfig is
       only a local label. `-text` prints all fields.
   - id: request

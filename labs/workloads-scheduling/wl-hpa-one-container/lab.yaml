@@ -70,7 +70,7 @@ checks:
   - id: metric
     kind: object
     title: Only the CPU utilization of encoder is measured
-    why: The utilization of a whole Pod is undefined if one of its containers has no CPU request.
+    why: The utilization of a whole Pod needs a CPU request on the Pod or on every container.
     weight: 30
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__

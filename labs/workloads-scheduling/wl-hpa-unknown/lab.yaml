@@ -32,7 +32,7 @@ task: |
   Do not change existing CPU requests. Do not change the metric, its target value, or the minimum and maximum number of replicas.
 hints:
   - Read the conditions in the output of `kubectl describe hpa`, starting with `AbleToScale`.
-  - Compare `scaleTargetRef` with the name of the Deployment. Also, CPU utilization can be calculated only if every container in the Pod has a CPU request.
+  - Compare `scaleTargetRef` with the name of the Deployment. Also, CPU utilization can be calculated only if the Pod itself or every container has a CPU request.
   - Fix `spec.scaleTargetRef.name`, then run `kubectl set resources deployment NAME -c CONTAINER --requests=cpu=...` for the one container that needs it.
 prepare:
   - kubectl apply -f app.yaml
@@ -120,4 +120,4 @@ checks:
 explanation: |
   The conditions of a HorizontalPodAutoscaler follow the steps of its control loop. `AbleToScale` reports on the scale
   target and `ScalingActive` on the metrics, so the second problem appears only after you fix the first. Utilization is
-  a percentage of the Pod's CPU requests, and cannot be calculated if any container has none.
+  a percentage of the Pod's CPU requests. Without a Pod-level request, every container needs one.

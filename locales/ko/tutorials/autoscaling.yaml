@@ -35,7 +35,7 @@ steps:
     hints: >-
       `kubectl describe hpa`에 `-n surge`를 사용하세요.
     explanation: >-
-      원인은 `missing request for cpu`입니다. 사용률은 파드의 CPU 요청량에 대한 백분율이므로 파드의 모든 컨테이너에
+      원인은 `missing request for cpu`입니다. 사용률은 파드의 CPU 요청량에 대한 백분율이므로 파드나 각 컨테이너에
       요청량이 있어야 합니다. 없으면 HPA는 부하에 반응하지 못합니다.
   request:
     title: 요청량과 상한 설정하기

@@ -40,5 +40,5 @@ repair: |
   EOF
   kubectl rollout restart deployment __TIER__ -n __NS__
 explanation: >-
-  If a quota covers `limits.cpu`, every new container must have that limit. A LimitRange supplies a default for all
-  workloads in the namespace, including those that have not been restarted yet.
+  If a quota covers `limits.cpu`, every new container must have that limit. A LimitRange supplies a default for every
+  new Pod in the namespace, including those of workloads that are restarted later.

@@ -38,4 +38,4 @@ repair: |
   # Uncordon the node
   kubectl uncordon __NODE__
 explanation: >-
-  A cordoned node keeps its Pods and stays Ready, but the scheduler places no new Pods on it.
+  A cordoned node keeps its Pods and stays Ready, but the scheduler places no ordinary Pods on it.

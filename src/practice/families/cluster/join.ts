@@ -59,7 +59,7 @@ export const createNodeCheck = (node: string, isControlPlane: boolean): TaskChec
   id: 'joined',
   kind: 'converge',
   title: `The host is a Ready ${isControlPlane ? 'control plane' : 'worker'} node`,
-  why: 'The scheduler places Pods only on nodes that are Ready and not cordoned.',
+  why: 'The scheduler places ordinary Pods only on Ready, uncordoned nodes.',
   weight: 50,
   resource: 'nodes',
   name: node,

@@ -77,7 +77,7 @@ function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
       spec,
       {
         title: 'All replicas run, on both worker nodes',
-        why: 'A domain that cannot run Pods still counts as empty, and can keep further Pods Pending.',
+        why: 'A domain with only tainted nodes still counts as empty, and can keep further Pods Pending.',
         weight: 35,
       },
       expectOfPods(
