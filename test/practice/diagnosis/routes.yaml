@@ -420,3 +420,20 @@ a window under the wrong scaling rule:
   script: |
     kubectl autoscale deployment inventory -n mesa --min=2 --max=6 --cpu=75%
     kubectl patch hpa inventory -n mesa -p '{"spec":{"behavior":{"scaleUp":{"stabilizationWindowSeconds":120}}}}'
+
+wrong lines before the last append:
+  lab: ts-kubelet-cert-inspect
+  script: |
+    echo client-issuer= > kubelet-certs.txt
+    echo client-usage= >> kubelet-certs.txt
+    echo server-issuer= >> kubelet-certs.txt
+    echo server-usage=TLS Web Server Authentication >> kubelet-certs.txt
+
+a new ConfigMap that is corrected without a restart:
+  lab: gen-workloads-2-231
+  script: |
+    kubectl -n comet create cm profiles-config --from-file=THEME=value.txt --from-literal=REGION=wilow
+    name=$(kubectl -n comet get deploy profiles -o jsonpath={..containers[0].name})
+    kubectl -n comet patch deploy profiles -p "spec: {template: {spec: {volumes: [{name: c, configMap: {name: profiles-config}}], containers: [{name: $name, envFrom: [{configMapRef: {name: profiles-config}}], volumeMounts: [{name: c, mountPath: /etc/profiles, readOnly: true}]}]}}}"
+    kubectl -n comet rollout status deploy profiles
+    kubectl -n comet patch cm profiles-config -p 'data: {REGION: willow}'

@@ -10,6 +10,7 @@ import {
   type Restart,
 } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
+import { objectsOf } from '../compare/objects.ts';
 import { directoryOf } from '../files.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
@@ -19,7 +20,7 @@ import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
 import { hasValue } from '../words.ts';
 import { type Attempts, hasError, isPlainDryRun } from './attempts.ts';
 import { isMisplaced } from './misplaced.ts';
-import { findOwnValue, findSource, findWriter, listScriptWriters, listSources } from './writers.ts';
+import { findLastChange, findOwnValue, findSource, findWriter, listScriptWriters, listSources } from './writers.ts';
 
 /** `step` is the first command to name. */
 type OriginFacts =
@@ -81,7 +82,12 @@ function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | 
     if (isRestart(configuration) || (configuration.type === 'field' && configuration.path[0] === 'metadata')) continue;
     if (configuration.type === 'file' && configuration.mine?.directory) continue;
     const isRead = listReaders(work.state, configuration).some((reader) => isSameSubject(reader, restart));
-    const step = isRead && findWriter(work, configuration);
+    if (!isRead) continue;
+    // The writer of a new object is the command that created it, but a later one may have changed its data.
+    const changer =
+      configuration.type === 'object' &&
+      findLastChange(work, (state) => objectsOf(state).get(configuration.subject)?.data);
+    const step = changer || findWriter(work, configuration);
     if (step) return toOrigin({ kind: 'reconfigured', step, configuration });
   }
   return undefined;

@@ -24,7 +24,7 @@ import {
   signatureOf,
 } from '../compare/difference.ts';
 import { subtract } from '../compare/values.ts';
-import { isAnswerFile, isKubeconfig } from '../files.ts';
+import { isAnswerFile } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import { phrase } from '../phrases.ts';
 import { createTypist, typeRepair } from '../repair/index.ts';
@@ -82,15 +82,15 @@ function rankOf({ task, work }: BlameContext, { necessary, edit, origin, isRecre
   ];
 }
 
-/** Several commands build a kubeconfig, so the last one need not have written the line that is quoted. */
-function traceKubeconfigLine({ work }: BlameContext, edit: Difference): Origin | undefined {
-  if (edit.type !== 'file' || !edit.mine || !edit.reference || !isKubeconfig(edit.mine.text)) return undefined;
+/** Several commands can build a file, so the last one need not have written the line that is quoted. */
+function traceQuotedLine({ work }: BlameContext, edit: Difference, last: Origin): Origin {
+  if (last.kind !== 'wrote' || edit.type !== 'file' || !edit.mine || !edit.reference) return last;
   const [own = [], wanted = []] = [edit.mine, edit.reference].map(({ text }) => text.split('\n'));
   const credential = findOwnCredentialLine(edit.mine.text, edit.reference.text);
   const mine = credential ? [credential] : subtract(own, wanted).slice(0, 1);
-  return mine.length > 0
-    ? traceWriter(work, { ...edit, type: 'lines', path: [], line: 0, mine, reference: [] })
-    : undefined;
+  const writer =
+    mine.length > 0 && traceWriter(work, { ...edit, type: 'lines', path: [], line: 0, mine, reference: [] });
+  return writer && writer.step !== last.step ? writer : last;
 }
 
 function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): TracedEdit[] {
@@ -110,7 +110,7 @@ function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): 
       necessary,
       edit,
       isRecreation,
-      origin: (origin.kind === 'wrote' && traceKubeconfigLine(context, edit)) || origin,
+      origin: traceQuotedLine(context, edit, origin),
     };
   });
   return traced.sort((a, b) => {
