@@ -11,6 +11,6 @@ export const listSideEffects = ({ lab, start }: ProofRuns, { cluster }: ProofRun
   findSideEffects({ lab, before: start.before, start: start.state }, cluster.state);
 
 export const formatRemarks = (effects: readonly SideEffect[], language = 'en'): string =>
-  renderSideEffects(effects, { width: 200, theme: createTheme(0), translations: loadTranslations(language) }).map(stripStyles).join(
-    '\n',
-  );
+  renderSideEffects(effects, { width: 200, theme: createTheme(0), translations: loadTranslations(language) })
+    .map(stripStyles)
+    .join('\n');

@@ -15,13 +15,11 @@ import { isStdoutTerminal, showStatus, writeError, writeOut } from '../../system
 import { formatRelatedPages } from '../text/docsText.ts';
 import { type ExplainedScore, scoreJson } from '../text/json.ts';
 import { describeStrayFiles } from '../text/localPaths.ts';
-import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
+import { detectOutputStyle } from '../text/outputStyle.ts';
 import { describeCheckResult } from '../text/resultText.ts';
 import { formatLabScore, formatRemarks } from '../text/scoreText.ts';
 import { formatSetupReport, formatStepCheck } from '../text/stepText.ts';
 import type { AddCommand } from './types.ts';
-import { renderCheckDiagnosis } from '../../ui/text/diagnosis.ts';
-import { renderSideEffects } from '../../ui/text/sideEffects.ts';
 
 interface CheckOptions extends ClusterSelection {
   json?: boolean;

@@ -39,7 +39,8 @@ function check({ session }: AttemptFixture): string {
   return formatLabScore(score, session.opened(), style) + formatRemarks(session.reviews.addDiagnosis(score), style);
 }
 
-const readDiagnosis = ({ session }: AttemptFixture): string => formatRemarks(session.reviews.addDiagnosis(session.check()), style).trim();
+const readDiagnosis = ({ session }: AttemptFixture): string =>
+  formatRemarks(session.reviews.addDiagnosis(session.check()), style).trim();
 
 it("ends a check with what differs, and adds the author's sentence for the same mistake", async () => {
   expect(check(await attempt(misplace))).toMatchInlineSnapshot(`
