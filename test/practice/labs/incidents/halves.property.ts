@@ -32,7 +32,7 @@ const subjects = names
 
 const onEachWorker = (script: string): string => `for node in node01 node02; do ${script}; done`;
 const startPods = `${onEachWorker(`kubectl create deployment $node --image=nginx:1.29 --port=80 --replicas=0
-  kubectl patch deployment $node -p '{spec: {replicas: 1, template: {spec: {nodeSelector: {kubernetes.io/hostname: '$node'}, containers: [{name: nginx, imagePullPolicy: Always}]}}}}'
+  kubectl patch deployment $node -p 'spec: {replicas: 1, template: {spec: {nodeSelector: {kubernetes.io/hostname: '$node'}, containers: [{name: nginx, imagePullPolicy: Always}]}}}'
   kubectl expose deployment $node`)}
   kubectl wait deployment node01 node02 --for=condition=Available --timeout=90s`;
 
@@ -48,7 +48,7 @@ const trials: Record<SymptomName, string> = {
     for name in $(kubectl get deployments,statefulsets,daemonsets -n __NS__ -o name); do kubectl rollout status $name -n __NS__ --timeout=200s; done`,
   job: 'kubectl create job trial --from=cronjob/__JOB__ -n __NS__; kubectl wait job/trial -n __NS__ --for=condition=Complete --timeout=120s',
   volumes: `kubectl create deployment trial --image=nginx:1.29 --replicas=0
-    kubectl patch deployment trial -p '{spec: {replicas: 1, template: {spec: {volumes: [{name: a, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}], containers: [{name: nginx, imagePullPolicy: Always}]}}}}'
+    kubectl patch deployment trial -p 'spec: {replicas: 1, template: {spec: {volumes: [{name: a, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}], containers: [{name: nginx, imagePullPolicy: Always}]}}}'
     kubectl wait deployment trial --for=condition=Available --timeout=90s`,
   logs: 'kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=1',
   metrics: 'test $(kubectl top nodes | grep -c "[0-9]%") = 3',
