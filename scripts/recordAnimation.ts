@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Terminal } from '@xterm/headless';
+import { escapeRegExp } from '#lib/strings.ts';
 import { renderAnimatedSvg, renderSvgLine, type SvgFrame } from './animatedSvg.ts';
 
 const require = createRequire(import.meta.url);
@@ -14,8 +15,6 @@ const lab = 'sn-nodeport-named-port';
 
 /** The keys to send, the screen to wait for, and how long the animation shows it, if at all. */
 type Step = readonly [keys: string, expected: RegExp, seconds: number];
-
-const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 /** Types a command three characters at a time, then waits for its output and the next prompt. */
 function typeCommand(line: string, output: string, seconds: number): Step[] {

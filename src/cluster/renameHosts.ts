@@ -2,6 +2,7 @@
 // whereas a prebuilt one is renamed in milliseconds.
 import { staticPodManifestDirectory } from '#node/commands/kubeadm/phases/manifests.ts';
 import { computeStaticPodHash } from '#node/kubelet/manifest.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 import { apiServerIdentityName } from './apiServers.ts';
 import { createProfilePki, type Hostnames } from './profiles/index.ts';
 import type { ClusterState } from './state.ts';
@@ -16,13 +17,11 @@ const hostCertificatePath = /^\/nodes\/|\/(?:apiserver|etcd\/server|etcd\/peer)\
 
 type Replacement = readonly [before: string, after: string];
 
-const escapePattern = (text: string): string => text.replace(/[^\w-]/g, '\\$&');
-
 /** Returns a function that replaces whole hostnames in a string, and the given hashes and PEM blocks. */
 function createReplacer(names: Hostnames, derived: readonly Replacement[] = []): (text: string) => string {
   const replacements = new Map([...Object.entries(names), ...derived]);
   const hashes = derived.map(([before]) => before).filter((before) => /^[\w-]+$/.test(before));
-  const anyName = Object.keys(names).map(escapePattern).join('|');
+  const anyName = Object.keys(names).map(escapeRegExp).join('|');
   // In a script or in embedded JSON, a name can follow an escape sequence such as \n.
   const hostname = `(?<=^|[^A-Za-z0-9]|\\\\[nt])(?:${anyName})(?![A-Za-z0-9])`;
   const pattern = new RegExp([...encodedData, ...hashes, hostname].join('|'), 'g');

@@ -17,3 +17,6 @@ export const compareText = (a: string, b: string): number => (a < b ? -1 : a > b
 
 /** Ends every line with a newline. */
 export const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+
+/** Returns a pattern that matches the text literally, outside a character class. It equals Go's `regexp.QuoteMeta`. */
+export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');

@@ -1,4 +1,5 @@
 // Decides whether a command's output matches its recording.
+import { escapeRegExp } from '#lib/strings.ts';
 import { collapseSpaces, type Mask } from './mask.ts';
 import { anyLines, type CommandOutput, type RunStep } from './session.ts';
 
@@ -8,7 +9,7 @@ function matchesText(expected: string, actual: string): boolean {
   if (!expected.includes(anyLines)) return expected === actual;
   const pattern = collapseSpaces(expected)
     .split('\n')
-    .map((line) => (line === anyLines ? '(?:.*\\n)*' : `${line.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}\\n`));
+    .map((line) => (line === anyLines ? '(?:.*\\n)*' : `${escapeRegExp(line)}\\n`));
   return new RegExp(`^${pattern.join('')}$`).test(`${collapseSpaces(actual)}\n`);
 }
 

@@ -10,6 +10,7 @@ import {
   type Word,
   type WordPart,
 } from 'unbash';
+import { escapeRegExp } from '#lib/strings.ts';
 import { evaluateArithmetic, type ArithmeticVariables } from './arithmetic.ts';
 import { bracesOf } from './braceExpansion.ts';
 import { characterCount } from './bytes.ts';
@@ -373,9 +374,7 @@ export function* expandToPattern(shell: Shell, word: Word): ShellProgram<string>
 /** Expands a word to a regular expression for `=~`, with the quoted parts escaped. */
 export function* expandToRegex(shell: Shell, word: Word): ShellProgram<string> {
   const pieces = yield* wordPieces(shell, word);
-  return pieces
-    .map((piece) => (piece.quoted ? piece.text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : piece.text))
-    .join('');
+  return pieces.map((piece) => (piece.quoted ? escapeRegExp(piece.text) : piece.text)).join('');
 }
 
 /** Fully expands a word into zero or more fields. */

@@ -1,5 +1,6 @@
 // Shell glob patterns (`*`, `?`, `[a-z]`, `@(a|b)`) and brace expansion (`{a,b}`, `{1..3}`).
 import { getOwn } from '#lib/json.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 import type { ShellFileSystem } from './machine.ts';
 import {
   type RegexFlags,
@@ -9,7 +10,7 @@ import {
   compilePerlRegex,
 } from './regexp/index.ts';
 
-const escapeRegexChar = (char: string): string => char.replace(/[.*+?^${}()|[\]\\/-]/g, '\\$&');
+const escapeRegexChar = (char: string): string => (char === '-' ? '\\-' : escapeRegExp(char));
 
 /** The index of the `]` that closes the bracket expression at `from`, or -1 if it is unclosed. */
 function bracketEnd(pattern: string, from: number): number {

@@ -1,5 +1,6 @@
 // Matches differences with what the checks have read while they were graded.
 import type { ClusterState } from '#cluster/index.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 import { appendPath } from '../labs/checks/differences.ts';
 import { coversObject, type ObjectInput } from '../labs/checks/inputs.ts';
 import type { CheckResult } from '../labs/index.ts';
@@ -7,7 +8,7 @@ import { readsFile } from '../runner/gradedFiles.ts';
 import { type Difference, isMissing, isPart, pathOf } from './compare/difference.ts';
 import { objectsOf, parseObjectId } from './compare/objects.ts';
 import type { DiagnosedTask } from './types.ts';
-import { escapePattern, hasValue } from './words.ts';
+import { hasValue } from './words.ts';
 import { findFile, parseDocuments } from './files.ts';
 import { valueAt } from './compare/values.ts';
 
@@ -44,7 +45,7 @@ export function isRequired({ task: { lab }, results }: GradedState, value: unkno
     ...(inputs?.values ?? []),
     ...(/^(probe|authz|dns)$/.test(kind) ? findings.map((finding) => finding.expected) : []),
   ]);
-  const forms = [String(value), spelling, Buffer.from(spelling).toString('base64')].map(escapePattern);
+  const forms = [String(value), spelling, Buffer.from(spelling).toString('base64')].map(escapeRegExp);
   // A literal can join several values, such as a chart and its version.
   const pattern = new RegExp(`(?<![\\w.])(${forms.join('|')})(?![\\w-]|\\.\\w)`);
   return (
@@ -63,7 +64,7 @@ export function hasFreeName(view: GradedState, difference: Difference): boolean 
   const { kind, name } = parseObjectId(subject);
   if (kind === 'Namespace') return !listReadObjects(results).some(({ namespace }) => namespace === name);
   const reference = new RegExp(
-    `${kind.replace(/.*(?=Claim)/, '')}(Name"|\\w*":\\{[^{}]*"name"):"${escapePattern(name)}"`,
+    `${kind.replace(/.*(?=Claim)/, '')}(Name"|\\w*":\\{[^{}]*"name"):"${escapeRegExp(name)}"`,
     'i',
   );
   const given = Object.values(task.lab.files).flatMap(parseDocuments);

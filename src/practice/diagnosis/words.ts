@@ -1,4 +1,5 @@
 // Splits values and commands into words.
+import { escapeRegExp } from '#lib/strings.ts';
 
 const wordPattern = /\w[\w-]*/g;
 
@@ -12,10 +13,8 @@ export function splitWords(value: unknown): string[] {
 export const replaceWord = (text: string, from: string, to: string): string =>
   text.replace(wordPattern, (word) => (word === from ? to : word));
 
-export const escapePattern = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-
 /** A regular expression for a value that is not a part of a longer name, path or number. */
-export const asWholeValue = (text: string): string => `(?<![\\w./-])${escapePattern(text)}(?![\\w/-]|\\.\\w)`;
+export const asWholeValue = (text: string): string => `(?<![\\w./-])${escapeRegExp(text)}(?![\\w/-]|\\.\\w)`;
 
 export const hasValue = (text: string, value: string): boolean =>
   value !== '' && value.length < 500 && new RegExp(asWholeValue(value)).test(text);

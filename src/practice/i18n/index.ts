@@ -1,6 +1,7 @@
 // Localized explanatory messages. Each language has one YAML file, and one more for each tutorial.
 import type { Json } from '#lib/json.ts';
 import { parseYamlStrictly } from '#lib/yaml/yaml.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 
 /** Values for a message's placeholders, such as `{node}`. */
 export type MessageParams = Readonly<Record<string, string | number>>;
@@ -32,7 +33,7 @@ export function detectLanguage(environment: Readonly<Record<string, string | und
 
 /** Returns the values of the placeholders if the text is an instance of the message. */
 function matchMessage(message: string, text: string): Record<string, string> | undefined {
-  const pattern = message.replace(/[.*+?^$()|[\]\\]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.*?)');
+  const pattern = escapeRegExp(message).replace(/\\\{(\w+)\\\}/g, '(?<$1>.*?)');
   const match = new RegExp(`^${pattern}$`, 's').exec(text);
   return match ? { ...match.groups } : undefined;
 }

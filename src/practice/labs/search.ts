@@ -1,8 +1,9 @@
 // Matches search terms against what a lab is about: its title and competency, and the API kinds, programs and other
 // words in its task and solution.
 import discovery from '#kubernetes/apis/facts/discovery.json' with { type: 'json' };
+import { escapeRegExp } from '#lib/strings.ts';
 import type { Lab } from './lab.ts';
-import { escapeRegExp, normalizeText } from './pages/search.ts';
+import { normalizeText } from './pages/search.ts';
 
 let kindsByName: ReadonlyMap<string, string> | undefined;
 

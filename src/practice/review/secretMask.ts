@@ -2,6 +2,7 @@
 import type { CommandEffects } from '#lib/effects.ts';
 import { isObject, type Json } from '#lib/json.ts';
 import { tryOr } from '#lib/errors.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 
 const omitted = '<omitted>';
 
@@ -73,8 +74,6 @@ function maskLiterals(line: string): string {
   const value = /^\S*/.exec(rest)?.[0] ?? '';
   return before + omitted + (/['"\\]/.test(before + value) ? '' : maskLiterals(rest.slice(value.length)));
 }
-
-const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 
 export class SecretMask {
   /** Longest first, because one value may contain another. */

@@ -1,6 +1,7 @@
 // Builds the sentences, steps and locations of a chain.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 import type { Demonstration, Location, Sentence, Step } from './types.ts';
 
 export const sentence = (key: string, params: Sentence['params'] = {}): Sentence => ({ key, params });
@@ -9,7 +10,7 @@ export const sentence = (key: string, params: Sentence['params'] = {}): Sentence
 export const demonstrate = (command: string, evidence: RegExp | string, host = 'base'): Demonstration => ({
   host,
   command,
-  evidence: typeof evidence === 'string' ? new RegExp(evidence.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')) : evidence,
+  evidence: typeof evidence === 'string' ? new RegExp(escapeRegExp(evidence)) : evidence,
 });
 
 export const step = (text: Sentence, command: string, evidence: RegExp | string, host = 'base'): Step => ({

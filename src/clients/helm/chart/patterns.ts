@@ -1,5 +1,6 @@
 // Glob matching: Go's path/filepath patterns for .helmignore and --show-only, and gobwas/glob patterns for .Files.Glob.
 import { goRegexp } from '#lib/go/goRegexp.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 
 /**
  * Parses the character class that starts at `at` into regular expression source and its end index. Returns undefined if
@@ -18,8 +19,6 @@ function parseCharacterClass(
   return { source: `[${isNegative ? '^' : ''}${members}]`, end };
 }
 
-const escapeRegexpChar = (char: string): string => char.replace(/[\\^$.*+?()[\]{}|]/, '\\$&');
-
 /** Compiles a path/filepath pattern, in which `*` does not match `/`. Throws if the pattern is malformed. */
 export function compilePathPattern(pattern: string): (path: string) => boolean {
   let source = '';
@@ -30,7 +29,7 @@ export function compilePathPattern(pattern: string): (path: string) => boolean {
     if ((char === '[' && !found) || (char === '\\' && escaped === undefined))
       throw new Error('syntax error in pattern');
     if (found) i = found.end;
-    source += found?.source ?? (char === '*' ? '[^/]*' : char === '?' ? '[^/]' : escapeRegexpChar(escaped ?? char));
+    source += found?.source ?? (char === '*' ? '[^/]*' : char === '?' ? '[^/]' : escapeRegExp(escaped ?? char));
   }
   const regexp = goRegexp(`(?s)^${source}$`);
   return (path) => regexp.test(path);
@@ -52,7 +51,7 @@ export function compileFilesGlob(pattern: string): (path: string) => boolean {
     } else if (char === '*' && pattern[i + 1] === '*') {
       source += '.*';
       i++;
-    } else if (char === '\\') source += escapeRegexpChar(pattern[++i] ?? '');
+    } else if (char === '\\') source += escapeRegExp(pattern[++i] ?? '');
     else if (char === '{') {
       source += '(?:';
       depth++;
@@ -60,8 +59,7 @@ export function compileFilesGlob(pattern: string): (path: string) => boolean {
       source += ')';
       depth--;
     } else
-      source +=
-        char === '*' ? '[^/]*' : char === '?' ? '[^/]' : char === ',' && depth > 0 ? '|' : escapeRegexpChar(char);
+      source += char === '*' ? '[^/]*' : char === '?' ? '[^/]' : char === ',' && depth > 0 ? '|' : escapeRegExp(char);
   }
   if (depth > 0) return () => true;
   const regexp = goRegexp(`(?s)^${source}$`);

@@ -1,6 +1,7 @@
 // Builds the patterns that recognize a mistake in the output of the user's own command.
 import type { ClusterState } from '#cluster/index.ts';
 import { isObject } from '#lib/json.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 import { normalizeLines } from '../../labs/checks/file.ts';
 import { type Difference, type FieldDifference, isExtra, keyOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
@@ -8,11 +9,10 @@ import { parseObjectId } from '../compare/objects.ts';
 import { subtract, valueAt } from '../compare/values.ts';
 import { baseNameOf } from '../files.ts';
 import type { Evidence } from '../types.ts';
-import { escapePattern } from '../words.ts';
 import { labelOf } from './places.ts';
 import { listOwnLines } from './states.ts';
 
-const asWord = (text: string): string => `(?<![\\w./-])${escapePattern(text)}(?![\\w.-])`;
+const asWord = (text: string): string => `(?<![\\w./-])${escapeRegExp(text)}(?![\\w.-])`;
 
 /** Returns patterns for a field as YAML, JSON and `kubectl describe` print it. */
 function listFieldPatterns(state: ClusterState, difference: FieldDifference): string[] {
@@ -24,7 +24,7 @@ function listFieldPatterns(state: ClusterState, difference: FieldDifference): st
   }
   const value = Array.isArray(mine) ? (subtract<unknown>(mine, [reference].flat())[0] ?? mine[0]) : mine;
   const text = isObject(value) ? labelOf(value) : String(value).trim();
-  const key = escapePattern(keyOf(difference)).replace(/(?<=[a-z])(?=[A-Z])/g, ' ?');
+  const key = escapeRegExp(keyOf(difference)).replace(/(?<=[a-z])(?=[A-Z])/g, ' ?');
   if (!text) return [`^\\W*${key}"?:`];
   return [`${key}.*${asWord(text)}`, ...(/^(\d+|true|false|.{1,2})$/.test(text) ? [] : [asWord(text)])];
 }
@@ -32,15 +32,15 @@ function listFieldPatterns(state: ClusterState, difference: FieldDifference): st
 function listPatterns(state: ClusterState, difference: Difference): string[] {
   if (difference.type === 'field') return listFieldPatterns(state, difference);
   if (difference.type === 'lines')
-    return listOwnLines(difference).map((text) => `^(\\d+[:-])?\\s*${escapePattern(text.trim())}\\s*$`);
+    return listOwnLines(difference).map((text) => `^(\\d+[:-])?\\s*${escapeRegExp(text.trim())}\\s*$`);
   if (difference.type === 'file' && difference.mine && difference.reference)
     return subtract(normalizeLines(difference.mine.text), normalizeLines(difference.reference.text))
       .slice(0, 1)
-      .map((text) => `^\\s*${escapePattern(text).replace(/ /g, '\\s+')}\\s*$`);
+      .map((text) => `^\\s*${escapeRegExp(text).replace(/ /g, '\\s+')}\\s*$`);
   if (!isExtra(difference)) return [];
   const name = baseNameOf(difference.subject);
   const namespace = difference.host ? undefined : parseObjectId(difference.subject).namespace;
-  return [`${asWord(namespace ?? '')}.*${asWord(name)}`, `(?<![\\w.-])${escapePattern(name)}(?![\\w.-])`];
+  return [`${asWord(namespace ?? '')}.*${asWord(name)}`, `(?<![\\w.-])${escapeRegExp(name)}(?![\\w.-])`];
 }
 
 /** Undefined if no line of any output shows the mistake, as for a missing object. */

@@ -1,4 +1,5 @@
 // Searches the documentation. Matches rank by location: titles first, then kinds, headings and body text.
+import { escapeRegExp } from '#lib/strings.ts';
 import { translateKoreanTerms } from '../koreanTerms.ts';
 import { editDistance } from '#lib/formats/editDistance.ts';
 import { type DocsPage, splitPageParts } from './page.ts';
@@ -17,8 +18,6 @@ export const normalizeText = (text: string): string =>
     .toLowerCase()
     .replace(/ies\b/g, 'y')
     .replace(/(?<=[a-z]{3})s\b/g, '');
-
-export const escapeRegExp = (word: string): string => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 /** A pattern that matches `word` at the start of a word. */
 const wordPrefixPattern = (word: string): RegExp => new RegExp(`(?<![a-z0-9])${escapeRegExp(word)}`);

@@ -1,5 +1,6 @@
 // What Killercoda provides to every scenario: the cluster of its backend, a few files, and links to ports.
 import { profiles } from '#cluster/profiles/names.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 import type { Lab, LabHostFile } from '../index.ts';
 
 const [controlPlane, worker] = profiles.playground2.nodes.map(({ name, address }) => ({ name, address })) as [
@@ -53,7 +54,7 @@ const waitScripts = ['/ks/wait-init.sh', '/ks/wait-background.sh', '/ks/k8s.sh']
 export function listPlatformFiles(texts: readonly string[]): (LabHostFile & { text: string })[] {
   // A marker that the scenario creates itself must not be there before its setup has finished.
   const isCreated = (path: string): boolean => {
-    const command = new RegExp(`(?:touch|>) *["']?${path.replaceAll('.', '\\.')}`);
+    const command = new RegExp(`(?:touch|>) *["']?${escapeRegExp(path)}`);
     return texts.some((text) => command.test(text));
   };
   const entry = (path: string, text: string, mode = '0644') => ({ file: path, host: loginHost, path, mode, text });

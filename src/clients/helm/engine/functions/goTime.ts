@@ -4,6 +4,7 @@ import { padTwoDigits, monthNames, dayNames } from '#lib/formats/calendar.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { GoInt, type GoType, withGoType, taggedGoTypeOf } from '#lib/go/goValues.ts';
 import { utcOffsetMinutes, wallTime, timeZoneAbbreviation } from '#lib/go/timeZone.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 
 export interface GoTime {
   /** Milliseconds since the Unix epoch. */
@@ -96,8 +97,6 @@ const getTokenPattern = (part: string): string => {
   return part.startsWith('0') ? '\\d{2}' : '\\d{1,2}';
 };
 
-const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-
 /** Parses a UTC offset such as `+01:00` into milliseconds. */
 function parseOffsetMs(text: string): number {
   const [, sign, hours = '0', minutes = '0'] = /^([+-])(\d\d):?(\d\d)?$/.exec(text) ?? [];
@@ -113,11 +112,11 @@ export function parseGoTimeLayout(layout: string, text: string, zone: string): G
   let form = '';
   let end = 0;
   for (const { 0: part, index } of layout.matchAll(layoutTokens)) {
-    form += `${literal(layout.slice(end, index))}(${getTokenPattern(part)})`;
+    form += `${escapeRegExp(layout.slice(end, index))}(${getTokenPattern(part)})`;
     kinds.push(part);
     end = index + part.length;
   }
-  const found = new RegExp(`^${form}${literal(layout.slice(end))}$`).exec(text);
+  const found = new RegExp(`^${form}${escapeRegExp(layout.slice(end))}$`).exec(text);
   if (!found)
     throw new Error(
       `parsing time ${JSON.stringify(text)} as ${JSON.stringify(layout)}: cannot parse ${JSON.stringify(text)} as ${JSON.stringify(layout.match(layoutTokens)?.[0] ?? layout)}`,

@@ -4,6 +4,7 @@ import { goQuote } from '#lib/go/goFormat.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
 import { type GoFunction, goStringSlice } from '#lib/go/goValues.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 
 const quotePattern = (pattern: string): string => (pattern.includes('`') ? goQuote(pattern) : `\`${pattern}\``);
 
@@ -44,5 +45,5 @@ export const regexpFunctions: Readonly<Record<string, GoFunction>> = {
   ...withMustVariant('regexSplit', 'string string int', (regexp, text: string, limit: number) =>
     goStringSlice(regexp.split(text, limit)),
   ),
-  regexQuoteMeta: goFunction('string', (text) => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')),
+  regexQuoteMeta: goFunction('string', escapeRegExp),
 };

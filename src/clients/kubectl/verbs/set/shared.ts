@@ -6,6 +6,7 @@ import { deepCopy, type Json } from '#lib/json.ts';
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { ensurePodSpec, podSpecPath } from '#kubernetes/apis/podSpecs.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 import { type KubectlCall, CommandError, type Program } from '../../call.ts';
 import { getDryRunStrategy, type ResourcePrinter } from '../../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo, localResourceErrorMessage } from '../../resources/index.ts';
@@ -144,10 +145,7 @@ function sendPatch(
 
 /** The containers whose names match `pattern`, where `*` is a wildcard. Init containers come last. */
 export function selectedContainers(spec: Json, pattern: string): Json[] {
-  const source = pattern
-    .split('*')
-    .map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'))
-    .join('.*');
+  const source = pattern.split('*').map(escapeRegExp).join('.*');
   const matches = new RegExp(`^${source}$`);
   return [...(spec.containers ?? []), ...(spec.initContainers ?? [])].filter(({ name }) => matches.test(name));
 }

@@ -1,5 +1,6 @@
 // Finds the right line for a wrong one, in the user's own spelling.
 import { copyClusterState } from '#cluster/copy.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 import { forkCluster, splitScript } from '../../../diagnosis/scripts.ts';
 import { findMistake } from './rule.ts';
 import { hasWritten, listWrittenFiles } from './steps.ts';
@@ -17,7 +18,7 @@ const addFlag = (line: string, flag: string): string =>
 function listRepairs(line: string, { kind, found, expected }: DrillMistake): string[] {
   if (!found || !expected) return [];
   const [from, to] = kind === 'type' ? [found.toLowerCase(), expected.toLowerCase()] : [found, expected];
-  const word = new RegExp(`(?<![\\w.-])${from.replace(/\W/g, '\\$&')}(?![\\w.-])`, 'g');
+  const word = new RegExp(`(?<![\\w.-])${escapeRegExp(from)}(?![\\w.-])`, 'g');
   const single = [...line.matchAll(word)].map(
     ({ index }) => line.slice(0, index) + to + line.slice(index + from.length),
   );

@@ -1,6 +1,7 @@
 // A repair that is derived from the difference between a healthy and a broken cluster, and the commands that it uses.
 import type { Json } from '#lib/json.ts';
 import type { CandidateKind } from '#practice/labs/incidents/types.ts';
+import { escapeRegExp } from '#lib/strings.ts';
 
 export interface CandidateRepair {
   kind: CandidateKind;
@@ -29,7 +30,7 @@ export function findChangedWord(healthy: string, broken: string): [right: string
 }
 
 export const replaceWord = (text: string, from: string, to: string): string =>
-  text.replace(new RegExp(`(?<![\\w-])${from.replace(/[^\w]/g, '\\$&')}(?![\\w-])`, 'g'), () => to);
+  text.replace(new RegExp(`(?<![\\w-])${escapeRegExp(from)}(?![\\w-])`, 'g'), () => to);
 
 /** Returns a copy without the fields that have one of these names, at any depth. */
 export const omitFields = (value: Json, names: readonly string[]): Json =>
