@@ -3,6 +3,7 @@ import { withErrorPrefix } from '#lib/errors.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { type Json, mapValues } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
+import { decode, type Shape, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
 
 function convertBigIntsToFloats(value: Json): Json {
   if (typeof value === 'bigint') return Number(value);
@@ -29,3 +30,10 @@ export function readYamlMapping(text: string, type = 'map[string]interface {}'):
     `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${jsonKind(value)} into Go value of type ${type}`,
   );
 }
+
+/** Decodes a parsed YAML document into a Go struct. */
+export const decodeStruct = (
+  value: unknown,
+  shape: Shape<unknown>,
+  onUnknownField = (_name: string): void => {},
+): Json => decode(value, shape, { ...yamlUnmarshalOptions(), keepsOrder: true, onUnknownField });

@@ -1,5 +1,6 @@
 // Continue tokens for paginated lists. A token holds the list's revision and the key to resume at (upstream:
 // storage.EncodeContinue).
+import { decode, type Decoded, integer, string, struct, UnmarshalError } from '#lib/go/unmarshal.ts';
 import { badRequest, expired, type ApiError } from '../apimachinery/status.ts';
 
 export interface ContinueToken {
@@ -17,14 +18,17 @@ export const encodeContinue = ({ start, revision }: ContinueToken): string =>
 const invalidTokenError = (reason: string): ApiError =>
   badRequest(`invalid continue token: continue key is not valid${reason}`);
 
-function parse(text: string): { v?: unknown; rv?: unknown; start?: unknown } {
+const tokenShape = struct('storage.continueToken', { v: string, rv: integer('int64'), start: string });
+
+function parse(text: string): Decoded<typeof tokenShape> {
   const wrong = /[^A-Za-z0-9_-]/.exec(text);
   if (wrong) throw invalidTokenError(`: illegal base64 data at input byte ${wrong.index}`);
   if (text.length % 4 === 1) throw invalidTokenError(`: illegal base64 data at input byte ${text.length - 1}`);
   const json = Buffer.from(text, 'base64url').toString();
   try {
-    return JSON.parse(json);
-  } catch {
+    return decode(JSON.parse(json), tokenShape, { errorPrefix: ': ', allowsUnknownFields: true });
+  } catch (error) {
+    if (error instanceof UnmarshalError) throw invalidTokenError(error.message);
     const first = json.trim()[0];
     throw invalidTokenError(
       first
@@ -38,10 +42,8 @@ function parse(text: string): { v?: unknown; rv?: unknown; start?: unknown } {
 export function decodeContinue(text: string): ContinueToken {
   const { v, rv, start } = parse(text);
   if (v !== version) throw invalidTokenError(': server does not recognize this encoded version');
-  if (typeof rv !== 'number' || rv === 0)
-    throw invalidTokenError(`: incorrect encoded start resourceVersion (version ${version})`);
-  if (typeof start !== 'string' || start === '')
-    throw invalidTokenError(`: encoded start key empty (version ${version})`);
+  if (!rv) throw invalidTokenError(`: incorrect encoded start resourceVersion (version ${version})`);
+  if (!start) throw invalidTokenError(`: encoded start key empty (version ${version})`);
   if (start.split('/').some((part) => part === '..' || part === '.')) throw invalidTokenError(`: ${start}`);
   return { start, revision: rv };
 }

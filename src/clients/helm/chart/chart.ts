@@ -2,10 +2,11 @@
 import { withErrorPrefix } from '#lib/errors.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { Json } from '#lib/json.ts';
+import type { Shape } from '#lib/go/unmarshal.ts';
+import { decodeStruct } from '../yaml.ts';
 import type { KubectlFileSystem } from '../../kubectl/environment.ts';
 import { readValues } from '../values/documents.ts';
 import { unpackChartArchive } from './archive.ts';
-import { HelmStructDecoder, type HelmStructShape } from './structDecoder.ts';
 import { createIgnoreMatcher } from './ignore.ts';
 import { checkMetadata, lockShape, type ChartMetadata, metadataShape } from './metadata.ts';
 import type { ChartFile, Chart } from './types.ts';
@@ -39,10 +40,10 @@ export function setSubcharts(chart: Chart, dependencies: readonly Chart[]): void
   chart.dependencies = [...dependencies];
 }
 
-function decodeChartFile(file: ChartFile, shape: HelmStructShape): Json {
+function decodeChartFile(file: ChartFile, shape: Shape<unknown>): Json {
   return withErrorPrefix(`cannot load ${file.name}: `, () => {
     const value: Json = withErrorPrefix('error converting YAML to JSON: ', () => parseYaml(chartFileText(file)));
-    return new HelmStructDecoder().read(value, shape) ?? {};
+    return decodeStruct(value, shape);
   });
 }
 

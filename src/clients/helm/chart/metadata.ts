@@ -3,8 +3,20 @@ import { succeeds } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goStringMap } from '#lib/go/goValues.ts';
 import { getOwn, type Json } from '#lib/json.ts';
+import {
+  anything,
+  bool,
+  decode,
+  list,
+  map,
+  namedString,
+  pointer,
+  type Shape,
+  string,
+  struct,
+  withDefaults,
+} from '#lib/go/unmarshal.ts';
 import { parseVersion } from '../semver.ts';
-import type { HelmFieldShape, HelmStructShape } from './structDecoder.ts';
 
 export interface ChartDependency {
   name: string;
@@ -44,50 +56,43 @@ export interface ChartLock {
   dependencies: ChartDependency[];
 }
 
-const stringList: HelmFieldShape = { list: 'string' };
+const dependency = struct('v2.Dependency', {
+  name: string,
+  version: string,
+  repository: string,
+  condition: string,
+  tags: list(string),
+  enabled: bool,
+  'import-values': list(anything),
+  alias: string,
+});
+const dependencyList = list(pointer(withDefaults(dependency, { name: '', repository: '' })));
 
-const dependency: HelmStructShape = {
-  struct: 'Dependency',
-  always: ['name', 'repository'],
-  fields: {
-    name: 'string',
-    version: 'string',
-    repository: 'string',
-    condition: 'string',
-    tags: stringList,
-    enabled: 'bool',
-    'import-values': { list: 'any' },
-    alias: 'string',
-  },
-};
+export const metadataShape = struct('v2.Metadata', {
+  name: string,
+  home: string,
+  sources: list(string),
+  version: string,
+  description: string,
+  keywords: list(string),
+  maintainers: list(pointer(struct('v2.Maintainer', { name: string, email: string, url: string }))),
+  icon: string,
+  apiVersion: string,
+  condition: string,
+  tags: string,
+  appVersion: string,
+  deprecated: bool,
+  annotations: map(string),
+  kubeVersion: string,
+  dependencies: dependencyList,
+  type: string,
+});
 
-export const metadataShape: HelmStructShape = {
-  struct: 'Metadata',
-  fields: {
-    name: 'string',
-    home: 'string',
-    sources: stringList,
-    version: 'string',
-    description: 'string',
-    keywords: stringList,
-    maintainers: { list: { struct: 'Maintainer', fields: { name: 'string', email: 'string', url: 'string' } } },
-    icon: 'string',
-    apiVersion: 'string',
-    condition: 'string',
-    tags: 'string',
-    appVersion: 'string',
-    deprecated: 'bool',
-    annotations: 'texts',
-    kubeVersion: 'string',
-    dependencies: { list: dependency },
-    type: 'string',
-  },
-};
-
-export const lockShape: HelmStructShape = {
-  struct: 'Lock',
-  fields: { generated: 'time', digest: 'string', dependencies: { list: dependency } },
-};
+export const lockShape = struct('v2.Lock', {
+  generated: namedString('time.Time'),
+  digest: string,
+  dependencies: dependencyList,
+});
 
 const goNames: Readonly<Record<string, string>> = {
   apiVersion: 'APIVersion',
@@ -97,15 +102,15 @@ const goNames: Readonly<Record<string, string>> = {
 const goNameOf = (key: string): string => getOwn(goNames, key) ?? key.charAt(0).toUpperCase() + key.slice(1);
 
 /** Converts a value for use in templates: fields get their Go names, and unset ones get zero values. */
-function toTemplateValue(value: Json, shape: HelmFieldShape): Json {
-  if (typeof shape === 'object') {
-    if ('list' in shape) return (value ?? []).map((each: Json) => toTemplateValue(each, shape.list));
+function toTemplateValue(value: Json, shape: Shape<unknown>): Json {
+  const { goType, fields, item } = shape;
+  if (fields)
     return Object.fromEntries(
-      Object.entries(shape.fields).map(([key, each]) => [goNameOf(key), toTemplateValue(value?.[key], each)]),
+      Object.entries(fields).map(([key, field]) => [goNameOf(key), toTemplateValue(value?.[key], field.shape)]),
     );
-  }
-  if (shape === 'texts') return goStringMap(value ?? {});
-  return value ?? (shape === 'bool' ? false : shape === 'any' ? null : '');
+  if (goType.startsWith('map[')) return goStringMap(value ?? {});
+  if (item) return (value ?? []).map((each: Json) => toTemplateValue(each, item));
+  return value ?? decode(null, shape, { errorPrefix: '' });
 }
 
 /** Returns the `.Chart` object for templates. */

@@ -1,9 +1,9 @@
 // Splits rendered templates into one manifest per object, separates the hooks, and sorts both into install order.
 import { withErrorPrefix } from '#lib/errors.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
+import { map, string, struct } from '#lib/go/unmarshal.ts';
 import type { HelmLogger } from '../chart/chart.ts';
-import { HelmStructDecoder, type HelmStructShape } from '../chart/structDecoder.ts';
-import { readYaml } from '../yaml.ts';
+import { decodeStruct, readYaml } from '../yaml.ts';
 
 export interface HelmManifest {
   /** The path of the template, such as `shop/templates/service.yaml`. */
@@ -47,15 +47,11 @@ const hookEvents = new Set([
   'test',
 ]);
 
-const simpleHeadSchema: HelmStructShape = {
-  struct: 'SimpleHead',
-  package: 'util',
-  fields: {
-    apiVersion: 'string',
-    kind: 'string',
-    metadata: { struct: 'SimpleHead', fields: { name: 'string', annotations: 'texts' } },
-  },
-};
+const simpleHeadSchema = struct('util.SimpleHead', {
+  apiVersion: string,
+  kind: string,
+  metadata: struct('v2.SimpleHead', { name: string, annotations: map(string) }),
+});
 
 /** Splits YAML into documents. `---` at the start of a line is a separator, regardless of the text that follows it. */
 export const splitManifests = (text: string): string[] =>
@@ -72,10 +68,7 @@ function parseManifestHead(
   source: string,
   text: string,
 ): { apiVersion?: string; kind?: string; metadata?: { name?: string; annotations?: Record<string, string> } } {
-  return withErrorPrefix(
-    `YAML parse error on ${source}: `,
-    () => new HelmStructDecoder().read(readYaml(text), simpleHeadSchema) ?? {},
-  );
+  return withErrorPrefix(`YAML parse error on ${source}: `, () => decodeStruct(readYaml(text), simpleHeadSchema));
 }
 
 /** Splits rendered files into manifests and hooks, each in install order. */

@@ -3,10 +3,9 @@ import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goTypeOf } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
-import { HelmStructDecoder } from '../chart/structDecoder.ts';
 import { type ChartMetadata, metadataShape } from '../chart/metadata.ts';
 import { isStrictVersion, parseVersion, SemverRange } from '../semver.ts';
-import { readYaml } from '../yaml.ts';
+import { decodeStruct, readYaml } from '../yaml.ts';
 import type { LintFindings } from './findings.ts';
 import type { LintChartSource } from './chartSource.ts';
 
@@ -59,18 +58,18 @@ function validateStringField(written: Json, field: string): string | undefined {
 export function lintChartfile(findings: LintFindings, directory: LintChartSource): void {
   const path = 'Chart.yaml';
   findings.add('ERROR', path, directory.kindOf(path) === 'directory' ? 'should be a file, not a directory' : undefined);
-  const decoder = new HelmStructDecoder();
+  const unknownFields: string[] = [];
   let written: Json;
   let metadata: ChartMetadata;
   try {
     written = readYaml(directory.read(path) ?? '');
-    metadata = decoder.read(written, metadataShape) ?? {};
+    metadata = decodeStruct(written, metadataShape, (field) => unknownFields.push(field));
   } catch (error) {
     findings.add('ERROR', path, `unable to parse YAML\n\t${errorMessage(error)}`);
     return;
   }
   const { name = '', version = '', icon = '', apiVersion, type, dependencies = [] } = metadata;
-  const unknownField = decoder.unknown;
+  const [unknownField] = unknownFields;
   const isV2 = apiVersion === 'v2';
   findings.add(
     'WARNING',

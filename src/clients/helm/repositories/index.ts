@@ -2,10 +2,11 @@
 import { tryOr } from '#lib/errors.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
-import type { ChartMetadata } from '../chart/metadata.ts';
+import { bool, list, map, namedString, pointer, string, struct } from '#lib/go/unmarshal.ts';
+import { type ChartMetadata, metadataShape } from '../chart/metadata.ts';
 import { compareVersions, parseVersion, SemverRange } from '../semver.ts';
 import { findUnlistedVersion } from '../standIns.ts';
-import { readYaml } from '../yaml.ts';
+import { decodeStruct, readYaml } from '../yaml.ts';
 
 /** One version of a chart: its Chart.yaml metadata and download URLs. */
 export interface ChartVersion extends ChartMetadata {
@@ -34,13 +35,21 @@ export const sortIndex = (index: HelmRepositoryIndex): HelmRepositoryIndex => ({
   ),
 });
 
+const versionShape = struct(
+  'repo.ChartVersion',
+  { urls: list(string), created: namedString('time.Time'), removed: bool, digest: string },
+  metadataShape,
+);
+const indexShape = struct('repo.IndexFile', {
+  apiVersion: string,
+  generated: namedString('time.Time'),
+  entries: map(list(pointer(versionShape))),
+  annotations: map(string),
+});
+
 export function readIndex(text: string): HelmRepositoryIndex {
   if (text === '') throw new Error('empty index.yaml file');
-  const index: Json = readYaml(text);
-  if (index === null || typeof index !== 'object' || Array.isArray(index))
-    throw new Error(
-      'error unmarshaling JSON: while decoding JSON: json: cannot unmarshal string into Go value of type repo.IndexFile',
-    );
+  const index = decodeStruct(readYaml(text), indexShape);
   if (!index.apiVersion) throw new Error('no API version specified');
   const entries = Object.entries<Json[]>(index.entries ?? {}).map(([name, versions]) => [
     name,

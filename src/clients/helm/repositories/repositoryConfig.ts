@@ -1,11 +1,11 @@
 // Manages the repositories that the user has added: repositories.yaml and the cached copies of their indexes.
 import { errorMessage, errorCode, withErrorPrefix } from '#lib/errors.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 import { toYaml } from '#kubernetes/apimachinery/index.ts';
+import { bool, list, pointer, string, struct, withDefaults } from '#lib/go/unmarshal.ts';
 import { directoryOf } from '../../kubectl/kubeconfig/paths.ts';
 import type { HelmCall } from '../call.ts';
-import { HelmStructDecoder, type HelmStructShape } from '../chart/structDecoder.ts';
-import { readYaml } from '../yaml.ts';
+import { decodeStruct, readYaml } from '../yaml.ts';
 import { fetchText, resolveRepositoryUrl } from './http.ts';
 import { type HelmRepositoryIndex, readIndex } from './index.ts';
 
@@ -21,18 +21,13 @@ export interface HelmRepository {
   pass_credentials_all: boolean;
 }
 
-const stringFields = ['name', 'url', 'username', 'password', 'certFile', 'keyFile', 'caFile'];
-const entryShape: HelmStructShape = {
-  struct: 'Entry',
-  package: 'repo',
-  always: stringFields,
-  fields: {
-    ...Object.fromEntries(stringFields.map((name) => [name, 'string'])),
-    insecure_skip_tls_verify: 'bool',
-    pass_credentials_all: 'bool',
-  },
-};
-const fileShape: HelmStructShape = { struct: 'File', package: 'repo', fields: { repositories: { list: entryShape } } };
+const emptyEntry = { name: '', url: '', username: '', password: '', certFile: '', keyFile: '', caFile: '' };
+const entryShape = struct('repo.Entry', {
+  ...mapValues(emptyEntry, () => string),
+  insecure_skip_tls_verify: bool,
+  pass_credentials_all: bool,
+});
+const fileShape = struct('repo.File', { repositories: list(pointer(withDefaults(entryShape, emptyEntry))) });
 
 type RepositoryContext = Pick<HelmCall, 'environment' | 'settings'>;
 
@@ -45,8 +40,8 @@ export function loadRepositories({ environment, settings }: RepositoryContext): 
     if (errorCode(error) === 'ENOENT') return [];
     throw new Error(`couldn't load repositories file (${settings.repositoryConfig}): ${errorMessage(error)}`);
   }
-  const file = new HelmStructDecoder().read(readYaml(text), fileShape);
-  return file?.repositories?.filter(Boolean) ?? [];
+  const file = decodeStruct(readYaml(text), fileShape);
+  return file.repositories?.filter(Boolean) ?? [];
 }
 
 export function saveRepositories(

@@ -1,5 +1,16 @@
 // The types of a kustomization, modeled on kustomize's Go types.
-import { anything, bool, type Decoded, integer, list, map, namedString, type Shape, string, struct } from './decode.ts';
+import {
+  anything,
+  bool,
+  type Decoded,
+  integer,
+  list,
+  map,
+  namedString,
+  type Shape,
+  string,
+  struct,
+} from '#lib/go/unmarshal.ts';
 
 const stringFields = <Name extends string>(...names: Name[]): Record<Name, Shape<string>> =>
   Object.fromEntries(names.map((name) => [name, string])) as Record<Name, Shape<string>>;
@@ -8,57 +19,57 @@ const labels = map(string);
 
 export const gvk = struct('resid.Gvk', stringFields('group', 'version', 'kind'));
 const id = struct('resid.ResId', stringFields('name', 'namespace'), gvk);
-const selector = struct('Selector', stringFields('annotationSelector', 'labelSelector'), id);
-const generatorOptions = struct('GeneratorOptions', {
+const selector = struct('types.Selector', stringFields('annotationSelector', 'labelSelector'), id);
+const generatorOptions = struct('types.GeneratorOptions', {
   labels,
   annotations: labels,
   disableNameSuffixHash: bool,
   immutable: bool,
 });
-const sources = struct('KvPairSources', { literals: strings, files: strings, envs: strings, env: string });
+const sources = struct('types.KvPairSources', { literals: strings, files: strings, envs: strings, env: string });
 export const generator = struct(
-  'GeneratorArgs',
+  'types.GeneratorArgs',
   { ...stringFields('namespace', 'name', 'behavior'), options: generatorOptions },
   sources,
 );
-export const patch = struct('Patch', {
+export const patch = struct('types.Patch', {
   ...stringFields('path', 'patch'),
   target: selector,
-  options: struct('PatchArgs', { allowNameChange: bool, allowKindChange: bool }),
+  options: struct('types.PatchArgs', { allowNameChange: bool, allowKindChange: bool }),
 });
-export const fieldSpec = struct('FieldSpec', { path: string, create: bool }, gvk);
-const fieldOptions = struct('FieldOptions', {
+export const fieldSpec = struct('types.FieldSpec', { path: string, create: bool }, gvk);
+const fieldOptions = struct('types.FieldOptions', {
   ...stringFields('delimiter', 'encoding'),
   index: integer('int'),
   create: bool,
 });
-const targetSelector = struct('TargetSelector', {
+const targetSelector = struct('types.TargetSelector', {
   select: selector,
   reject: list(selector),
   fieldPaths: strings,
   options: fieldOptions,
 });
-export const replacement = struct('Replacement', {
-  source: struct('SourceSelector', { fieldPath: string, options: fieldOptions }, id),
+export const replacement = struct('types.Replacement', {
+  source: struct('types.SourceSelector', { fieldPath: string, options: fieldOptions }, id),
   sourceValue: string,
   targets: list(targetSelector),
 });
-export const image = struct('Image', stringFields('name', 'newName', 'tagSuffix', 'newTag', 'digest'));
-export const replacementField = struct('ReplacementField', { path: string }, replacement);
-export const replica = struct('Replica', { name: string, count: integer('int64') });
-const label = struct('Label', {
+export const image = struct('types.Image', stringFields('name', 'newName', 'tagSuffix', 'newTag', 'digest'));
+export const replacementField = struct('types.ReplacementField', { path: string }, replacement);
+export const replica = struct('types.Replica', { name: string, count: integer('int64') });
+const label = struct('types.Label', {
   pairs: labels,
   includeSelectors: bool,
   includeTemplates: bool,
   fields: list(fieldSpec),
 });
-const variable = struct('Var', {
+const variable = struct('types.Var', {
   name: string,
-  objref: struct('Target', stringFields('apiVersion', 'name', 'namespace'), gvk),
-  fieldref: struct('FieldSelector', stringFields('fieldPath')),
+  objref: struct('types.Target', stringFields('apiVersion', 'name', 'namespace'), gvk),
+  fieldref: struct('types.FieldSelector', stringFields('fieldPath')),
 });
 
-const helmChart = struct('HelmChart', {
+const helmChart = struct('types.HelmChart', {
   ...stringFields(
     'name',
     'version',
@@ -79,7 +90,7 @@ const helmChart = struct('HelmChart', {
   debug: bool,
   devel: bool,
 });
-const legacyHelmChart = struct('HelmChartArgs', {
+const legacyHelmChart = struct('types.HelmChartArgs', {
   ...stringFields(
     'chartName',
     'chartVersion',
@@ -97,7 +108,7 @@ const legacyHelmChart = struct('HelmChartArgs', {
   extraArgs: strings,
 });
 
-export const kustomization = struct('Kustomization', {
+export const kustomization = struct('types.Kustomization', {
   ...stringFields('apiVersion', 'kind', 'namePrefix', 'nameSuffix', 'namespace'),
   metadata: anything,
   openapi: labels,
@@ -112,17 +123,17 @@ export const kustomization = struct('Kustomization', {
   replacements: list(replacementField),
   replicas: list(replica),
   vars: list(variable),
-  sortOptions: struct('SortOptions', {
+  sortOptions: struct('types.SortOptions', {
     order: namedString('types.SortOrder'),
-    legacySortOptions: struct('LegacySortOptions', { orderFirst: strings, orderLast: strings }),
+    legacySortOptions: struct('types.LegacySortOptions', { orderFirst: strings, orderLast: strings }),
   }),
   resources: strings,
   components: strings,
   crds: strings,
   bases: strings,
-  configMapGenerator: list(struct('ConfigMapArgs', {}, generator)),
-  secretGenerator: list(struct('SecretArgs', { type: string }, generator)),
-  helmGlobals: struct('HelmGlobals', stringFields('chartHome', 'configHome')),
+  configMapGenerator: list(struct('types.ConfigMapArgs', {}, generator)),
+  secretGenerator: list(struct('types.SecretArgs', { type: string }, generator)),
+  helmGlobals: struct('types.HelmGlobals', stringFields('chartHome', 'configHome')),
   helmCharts: list(helmChart),
   helmChartInflationGenerator: list(legacyHelmChart),
   generatorOptions,

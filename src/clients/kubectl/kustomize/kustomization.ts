@@ -2,7 +2,7 @@
 import { withErrorPrefix } from '#lib/errors.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';
-import { decode } from './decode.ts';
+import { decode } from '#lib/go/unmarshal.ts';
 import { type Kustomization, kustomization as kustomizationShape } from './fields.ts';
 
 const editFix = "Run 'kustomize edit fix' to update your Kustomization automatically.";

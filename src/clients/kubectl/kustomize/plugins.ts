@@ -4,7 +4,7 @@ import { getOwn, type Json, isObject } from '#lib/json.ts';
 import { parseYamlStrictly, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
-import { bool, decode, type Decoded, list, map, string, struct, yamlUnmarshalOptions } from './decode.ts';
+import { bool, decode, type Decoded, list, map, string, struct, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
 import { assertMetadata } from './documents.ts';
 import { fieldSpec, generator, image, patch, replacementField, replica } from './fields.ts';
 import { changeFields } from './fieldSpecs.ts';
@@ -32,7 +32,7 @@ interface PluginContext {
 }
 
 const fieldSpecs = list(fieldSpec);
-const metadata = struct('ObjectMeta', { name: string, namespace: string });
+const metadata = struct('types.ObjectMeta', { name: string, namespace: string });
 
 /** The fields of all built-in transformers. */
 const transformerConfig = struct(

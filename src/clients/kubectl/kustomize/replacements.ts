@@ -4,7 +4,7 @@ import { type Json, isObject } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
-import { decode, list, yamlUnmarshalOptions } from './decode.ts';
+import { decode, list, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
 import {
   type FieldOptions,
   type Replacement,
