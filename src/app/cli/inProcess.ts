@@ -14,6 +14,9 @@ const inProcessCommands = new Set([
   ...['test', 'exam', 'incident', 'status', 'labs', 'next', 'help', '--help', '-h', 'version', '--version'],
 ]);
 
+/** Whether `start` may read this argument as a real file, which the hosts of an untrusted lab must not request. */
+export const mayBeFileName = (argument: string): boolean => /[./\\]/.test(argument);
+
 let createProgram: (() => Command) | undefined;
 let caller: SimulatedCaller | undefined;
 
@@ -44,7 +47,9 @@ export const createInProcessCli = (
 ): CommandLineInterface => ({
   // A real cluster's credential plugin may need the terminal.
   canRunInProcess: ([name = '', ...rest]) =>
-    inProcessCommands.has(name) && (name === 'why' || !rest.some((arg) => arg.startsWith('--kubeconfig'))),
+    inProcessCommands.has(name) &&
+    !(name === 'start' && rest.some(mayBeFileName)) &&
+    (name === 'why' || !rest.some((arg) => arg.startsWith('--kubeconfig'))),
   readsInput: ([name, ...rest]) =>
     name === 'shell' ||
     (name === 'drill' && !rest.includes('--list')) ||

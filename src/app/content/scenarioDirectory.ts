@@ -1,6 +1,6 @@
-// Reads a directory of content, which may be untrusted. Nothing outside it is read, even through a symbolic link.
+// Reads a directory or a file of content, which may be untrusted. Nothing outside it is read, even through a symbolic link.
 import { closeSync, constants, fstatSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
-import { basename, join, relative, sep } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
 import { fromBytes } from '#lib/formats/bytes.ts';
 import { formatMebibytes } from '#lib/limits.ts';
 import {
@@ -10,6 +10,8 @@ import {
   type ScenarioDirectory,
   ScenarioError,
 } from '#practice/labs/scenarios/directory.ts';
+import { toSingleFileLab } from '#practice/labs/labFiles.ts';
+import type { LabFile } from '#practice/labs/scenarios/index.ts';
 import { errorCode } from '../system/errors.ts';
 
 const maxTotalBytes = 32 * 1024 * 1024;
@@ -107,9 +109,22 @@ class DiskScenarioDirectory implements ScenarioDirectory {
   }
 }
 
-/** `path` is what the user typed. It may also name the index.json, structure.json or lab.yaml in the directory. */
+/** The index.json, structure.json or lab.yaml of a directory stands for that directory. */
+export const withoutIndexFile = (path: string): string =>
+  path.replace(/(^|[/\\])(?:index\.json|structure\.json|lab\.yaml)$/, '$1') || '.';
+
+/** Reads a lab in a single file, and nothing beside it. Returns undefined if `path` stands for a directory. */
+export function readLabFile(path: string): LabFile | undefined {
+  const real = access(path, () => realpathSync(path));
+  if (real === undefined && /\.ya?ml$/i.test(path)) throw new ScenarioError('the file does not exist');
+  if (real === undefined || withoutIndexFile(path) !== path || statSync(real).isDirectory()) return undefined;
+  const text = readText(new DiskScenarioDirectory(dirname(real)), basename(real)) ?? '';
+  return { path: real, name: basename(path), texts: toSingleFileLab(text) };
+}
+
+/** `path` is what the user typed. */
 export function openScenarioDirectory(path: string): ScenarioDirectory {
-  const directory = path.replace(/(^|[/\\])(?:index\.json|structure\.json|lab\.yaml)$/, '$1') || '.';
+  const directory = withoutIndexFile(path);
   const real = access(path, () => realpathSync(directory));
   if (real === undefined) throw new ScenarioError('the directory does not exist');
   if (!statSync(real).isDirectory()) throw new ScenarioError('it is not a directory');

@@ -3,29 +3,35 @@ import { join } from 'node:path';
 import { printable } from '#lib/formats/printable.ts';
 import { type Course, type CourseEntry, readCourse } from '#practice/labs/scenarios/course.ts';
 import { type ScenarioDirectory, ScenarioError } from '#practice/labs/scenarios/directory.ts';
-import { isScenario, loadScenario } from '#practice/labs/scenarios/index.ts';
+import { isScenario, loadLabFile, loadScenario } from '#practice/labs/scenarios/index.ts';
 import { type Lab, pinRelease } from '#practice/labs/index.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { getChosenRelease } from './release.ts';
-import { openScenarioDirectory } from './scenarioDirectory.ts';
+import { openScenarioDirectory, readLabFile } from './scenarioDirectory.ts';
 
-function withScenarioErrors<Result>(path: string, action: () => Result): Result {
+export function withScenarioErrors<Result>(path: string, action: () => Result, verb = 'play'): Result {
   try {
     return action();
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    throw new SessionError(`Cannot play ${printable(path)}: ${error.message}.`);
+    throw new SessionError(`Cannot ${verb} ${printable(path)}: ${error.message}.`);
   }
 }
 
 const loadOnChosenRelease = (directory: ScenarioDirectory, course?: string): Lab =>
   pinRelease(loadScenario(directory, course), getChosenRelease());
 
-export const readScenarioOrCourse = (path: string): { lab: Lab } | { course: Course } =>
-  withScenarioErrors(path, () => {
-    const directory = openScenarioDirectory(path);
-    return isScenario(directory) ? { lab: loadOnChosenRelease(directory) } : { course: readCourse(directory) };
-  });
+export const readScenarioOrCourse = (path: string, verb?: string): { lab: Lab } | { course: Course } =>
+  withScenarioErrors(
+    path,
+    () => {
+      const file = readLabFile(path);
+      if (file) return { lab: pinRelease(loadLabFile(file), getChosenRelease()) };
+      const directory = openScenarioDirectory(path);
+      return isScenario(directory) ? { lab: loadOnChosenRelease(directory) } : { course: readCourse(directory) };
+    },
+    verb,
+  );
 
 export const directoryOfEntry = ({ directory }: Course, { path }: CourseEntry): string => join(directory, path);
 

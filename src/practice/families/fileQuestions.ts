@@ -21,7 +21,7 @@ export interface FileQuestion
   /** A noun phrase for the content, which does not reveal it. */
   subject: string;
   why: string;
-  as: FileSpec['as'];
+  as: NonNullable<FileSpec['as']>;
   /** The prefix that `-o name` gives these names, which is accepted too. */
   nameKind?: string;
   with?: FileSpec['with'];

@@ -1,7 +1,9 @@
 // Completes the targets of a lab's checks when it is loaded, and finds those that match nothing after its setup.
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { didYouMean } from '#lib/formats/editDistance.ts';
-import { type Json, mapValues } from '#lib/json.ts';
+import { isObject, type Json, mapValues } from '#lib/json.ts';
+import { withoutComments } from './difference.ts';
+import { getCheckKind } from './checks/index.ts';
 import { catchApiErrors } from './checks/apiErrors.ts';
 import type { CheckSpec } from './checks/kind.ts';
 import { recordSelections } from './checks/protection/compare.ts';
@@ -112,12 +114,40 @@ function findEmptyProtections(spec: UnchangedSpec, lab: Lab, world: LabCluster):
   return problems;
 }
 
+/** Lists the namespaces that a part of a check names, each with the path of the mapping that names it. */
+function listNamedNamespaces(value: Json, path: SchemaValuePath = []): [string, SchemaValuePath][] {
+  if (Array.isArray(value)) return value.flatMap((item, i) => listNamedNamespaces(item, [...path, i]));
+  if (!isObject(value)) return [];
+  const names = [value.namespace, /^system:serviceaccount:([^:]+):/.exec(value.user)?.[1]];
+  return [
+    ...names.flatMap((name): [string, SchemaValuePath][] =>
+      typeof name === 'string' && name !== '*' ? [[name, path]] : [],
+    ),
+    ...Object.entries(value).flatMap(([key, child]) => listNamedNamespaces(child, [...path, key])),
+  ];
+}
+
+/** A namespace that the solution names may be one that the user creates, but then it has nothing to keep unchanged. */
+function findMissingNamespaces(check: CheckSpec, lab: Lab, world: LabCluster): TargetProblem[] {
+  const named = getCheckKind(check.kind).protects?.(check) ? listNamedNamespaces(check) : [];
+  if (named.length === 0) return [];
+  const existing = listTargetObjects(world.client, { resource: 'namespaces' }).map(({ metadata }) => metadata.name);
+  const created = check.kind === 'unchanged' ? [] : withoutComments(lab.solution).split(/[^\w-]+/);
+  return named
+    .filter(([name]) => !existing.includes(name) && !created.includes(name))
+    .map(([name, path]) => ({
+      path,
+      message: `the namespace "${name}" does not exist after the setup, so this check protects nothing in it.${didYouMean(name, existing)}`,
+    }));
+}
+
 /** `world` is the cluster after the setup. If its API server is down, the objects cannot be examined. */
 export const findTargetProblems = (lab: Lab, world: LabCluster): TargetProblem[] =>
   lab.checks.flatMap((check, i) => {
     let problems: TargetProblem[] = [];
     catchApiErrors(check, () => {
       problems = findUnknownTypes(check, lab, world);
+      if (problems.length === 0) problems = findMissingNamespaces(check, lab, world);
       if (problems.length === 0 && check.kind === 'unchanged') problems = findEmptyProtections(check, lab, world);
       return [];
     });

@@ -42,7 +42,8 @@ export {
   type LabOutline,
   domainWeights,
 } from './lab.ts';
-export { type LabFiles, loadLab, loadOwnLab, formatLabViolation, formatSetupError } from './load.ts';
+export type { LabFiles } from './labFiles.ts';
+export { loadLab, loadOwnLab, formatLabViolation, formatSetupError } from './load.ts';
 export { loadPage } from './pages/load.ts';
 export {
   type DocsPage,

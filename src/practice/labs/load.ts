@@ -1,7 +1,16 @@
-// Loads a lab from the files of its directory. Every error is reported with its file, line and column.
+// Loads a lab from its directory or its single file. Every error is reported with its file, line and column.
 import { QuoteError } from '#lib/formats/shellWords.ts';
 import { isObject, type Json } from '#lib/json.ts';
 import { maxPageBytes } from '#lib/limits.ts';
+import { resolveHomePaths } from './homePaths.ts';
+import {
+  isSingleFileLab,
+  type LabFiles,
+  locateLabFile,
+  parseLabDocument,
+  validateEmbeddedFiles,
+  withEmbeddedFiles,
+} from './labFiles.ts';
 import { checkCelType } from './cel.ts';
 import { checkKinds, getCheckKind } from './checks/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
@@ -10,7 +19,7 @@ import { expandDifference } from './difference.ts';
 import { canGradeOnRealCluster, getSubstituteCheck } from './realClusterChecks.ts';
 import type { PlaceholderValues, Lab } from './lab.ts';
 import { defaultsForLab, findMissingKeys, validateNames } from './ownLab.ts';
-import { LabError, PositionedYaml } from './positionedYaml.ts';
+import { LabError, type PositionedYaml } from './positionedYaml.ts';
 import { invalidSetupStepMessage, type PreparationError, isSetupStep } from './prepare.ts';
 import { checkSchema, checkKindNames, difficultiesByName, outerLabSchema, resolveCheckAliases } from './schema.ts';
 import { type Skill, validateSkillIds } from './skills.ts';
@@ -26,9 +35,6 @@ import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';
 import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf, releaseValuesOf } from './release.ts';
 
-/** The contents of a lab's files, by path relative to its directory. */
-export type LabFiles = Readonly<Record<string, string>>;
-
 /**
  * Loads a built-in lab. `directory` is the lab's directory as shown in errors: `labs/<domain>/<lab>`. `pages` lists the IDs
  * of the documentation pages, and `skills` the skills, if available.
@@ -37,7 +43,10 @@ export function loadLab(directory: string, texts: LabFiles, pages?: readonly str
   return parseLab(directory, texts, { pages, skills, isBuiltIn: true }).lab;
 }
 
-/** Loads a user's lab, which needs only what it takes to run. The other rules of `loadLab` become warnings. */
+/**
+ * Loads a user's lab, which needs only what it takes to run. The other rules of `loadLab` become warnings. For a lab in a
+ * single file, `directory` is the name of that file.
+ */
 export const loadOwnLab = (
   directory: string,
   texts: LabFiles,
@@ -58,30 +67,31 @@ interface LabSurroundings {
 
 const markAsWarning = (fault: string): string => fault.replace(/^(.*?(?::\d+:\d+)?): /, '$1: warning: ');
 
-function parseLab(directory: string, texts: LabFiles, { pages, skills, isBuiltIn }: LabSurroundings): LoadedLab {
-  const text = texts['lab.yaml'];
-  if (text === undefined) throw new LabError([`${directory}: lab.yaml is missing`]);
-  const document = new PositionedYaml(`${directory}/lab.yaml`, text);
+function parseLab(directory: string, sources: LabFiles, { pages, skills, isBuiltIn }: LabSurroundings): LoadedLab {
+  const document = parseLabDocument(directory, sources);
   const { value } = document;
+  const texts = withEmbeddedFiles(sources, value);
   const describe = (faults: readonly SchemaViolation[]): string[] =>
     faults.map((fault) => document.describeViolation(fault));
-  const own = describe(validateLab(value, texts, isBuiltIn));
+  const own = describe([...validateLab(value, texts, isBuiltIn), ...validateEmbeddedFiles(value, sources)]);
   const isSingleTask = isObject(value) && !hasSteps(value);
   const editorial = [
     ...describe([
       ...(isSingleTask ? findMissingKeys(value, isBuiltIn) : []),
-      ...(own.length === 0 ? validateNames(value, directory, isBuiltIn) : []),
+      // A browser or a mail program can rename a single file.
+      ...(own.length === 0 && !isSingleFileLab(texts) ? validateNames(value, directory, isBuiltIn) : []),
       ...validatePageIds(value, pages),
       ...validateSkillIds(value, skills),
     ]),
     ...(hasSteps(value) ? [] : validateLabFiles(directory, texts)),
   ];
   const errors = [
-    ...(own.length > 0 ? own : validatePlaceholders(value, directory, texts, document)),
+    ...(own.length > 0 ? own : validatePlaceholders(value, directory, sources, document)),
     ...(isBuiltIn ? editorial : []),
   ];
   if (errors.length > 0) throw new LabError(errors);
-  return { lab: buildLab(resolveCheckAliases(value), directory, texts), warnings: editorial.map(markAsWarning) };
+  const lab = resolveHomePaths(buildLab(resolveCheckAliases(value), directory, texts));
+  return { lab, warnings: editorial.map(markAsWarning) };
 }
 
 function buildLab(value: Json, directory: string, texts: LabFiles): Lab {
@@ -89,7 +99,10 @@ function buildLab(value: Json, directory: string, texts: LabFiles): Lab {
   const resolveTargets = createTargetResolver(Object.values(files), value.namespace);
   const common = {
     profile: 'standard',
-    ...defaultsForLab(directory, value),
+    ...defaultsForLab(
+      isSingleFileLab(texts) ? `/${directory.replace(/(?<=.)\.ya?ml(\.txt)?$/i, '')}` : directory,
+      value,
+    ),
     ...value,
     ...(typeof value.difficulty === 'string' && { difficulty: difficultiesByName[value.difficulty] }),
     files,
@@ -147,6 +160,7 @@ const validatePageIds = (value: Json, known: readonly string[] | undefined): Sch
 function validateLabFiles(directory: string, texts: LabFiles): string[] {
   const errors: string[] = [];
   const solution = texts['solution.sh'];
+  if (isSingleFileLab(texts)) return solution ? [] : [`${directory}: the lab has no solution`];
   if (!solution?.trim())
     errors.push(
       solution === undefined
@@ -289,7 +303,7 @@ function validatePlaceholders(value: Json, directory: string, texts: LabFiles, d
     findPlaceholders(text).flatMap(({ name, at }) =>
       known.includes(name)
         ? []
-        : [`${directory}/${file}:${formatPosition(text, at)}: ${describeUndefinedPlaceholder(name)}`],
+        : [`${locateLabFile(directory, file)}:${formatPosition(text, at)}: ${describeUndefinedPlaceholder(name)}`],
     ),
   );
   const used = new Set(Object.values(texts).flatMap(placeholderNamesIn));
@@ -331,4 +345,4 @@ export function formatSetupError(
 
 /** Prefixes a message with its position in lab.yaml. */
 export const formatLabViolation = (violation: SchemaViolation, directory: string, texts: LabFiles): string =>
-  new PositionedYaml(`${directory}/lab.yaml`, texts['lab.yaml'] as string).describeViolation(violation);
+  parseLabDocument(directory, texts).describeViolation(violation);

@@ -1,5 +1,6 @@
 // The JSON Schema of lab.yaml, used by the loader for validation and by editors for completion. lab.schema.json is
 // generated from it.
+import { embeddedFileFields } from './labFiles.ts';
 import { conditionsField } from './checks/condition.ts';
 import { targetFields, withField } from './checks/target.ts';
 import { checkKinds } from './checks/index.ts';
@@ -162,6 +163,7 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
   values: valuesField,
   exemptions: exemptionsField,
   explanation: stringField('Why the solution works, in Markdown; shown with the solution'),
+  ...embeddedFileFields,
 };
 
 /** A built-in lab needs more (ownLab.ts). */
@@ -174,13 +176,13 @@ const stepLabFields = (checks: JsonSchema): Readonly<Record<string, JsonSchema>>
   finish: pageSchema('The page after the last step'),
   logDirectory: {
     type: 'string',
-    pattern: '^/',
+    pattern: '^~?/',
     description: 'The directory on the host for the output of background scripts; by default, it is not stored',
   },
 });
 
 const requiredStepLabFields = ['title', 'steps'];
-const fieldsOfSingleTask = ['task', 'hints', 'checks', 'anywhere'];
+const fieldsOfSingleTask = ['task', 'hints', 'checks', 'anywhere', 'solution', 'also', 'wrong'];
 
 const labFieldsOfTutorial = ['id', 'title', 'minutes', 'kubernetes', 'skills', 'profile', 'prepare'];
 const requiredTutorialFields = ['id', 'order', 'title', 'summary', 'minutes', 'skills', 'drills', 'lab', 'steps'];

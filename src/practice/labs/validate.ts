@@ -1,5 +1,5 @@
 // Validates a value against a JSON Schema and reports every error with its path.
-import { type Json, isObject } from '#lib/json.ts';
+import { getOwn, type Json, isObject } from '#lib/json.ts';
 import type { JsonSchema } from './checks/kind.ts';
 
 export type SchemaValuePath = readonly (string | number)[];
@@ -66,7 +66,7 @@ function validateProperties(
     .filter((key) => value[key] === undefined)
     .map((key) => ({ path, message: `${key} is missing` }));
   const inside = Object.keys(value).flatMap((key): SchemaViolation[] => {
-    const schema = properties[key] ?? additionalProperties;
+    const schema = getOwn(properties, key) ?? additionalProperties;
     if (schema === false) return [{ path: [...path, key], message: `unknown field ${key}`, key: true }];
     if (schema === true) return [];
     const { aliasOf } = schema;

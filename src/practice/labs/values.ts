@@ -1,6 +1,7 @@
 // Values that differ between attempts: `__NAME__` in any text of a lab is a placeholder for a value from `values`.
 import { getOwn, type Json } from '#lib/json.ts';
 import { fnv32 } from '#lib/sim/index.ts';
+import { resolveHomePaths } from './homePaths.ts';
 import type { PlaceholderValues, Lab, PlaceholderValue, ValueLists } from './lab.ts';
 import { declaredReleaseOf, releaseOfAttempt, releaseValuesOf } from './release.ts';
 import type { Release } from '#releases/index.ts';
@@ -88,10 +89,12 @@ export function withValues(lab: Lab, drawn: PlaceholderValues): Lab {
   const { values, ...text } = lab;
   const own = completeValues(values ?? {}, drawn);
   const lists = values && { values };
-  if (lab.kubernetes === undefined) return { ...fillPlaceholders(text, own), ...lists };
+  // A value can be a path in the home directory.
+  const fill = (known: PlaceholderValues): Lab => resolveHomePaths(fillPlaceholders(text, known));
+  if (lab.kubernetes === undefined) return { ...fill(own), ...lists };
   const release = releaseOfAttempt(drawn);
   const all = { ...releaseValuesOf(release), ...withReleaseValues(own, release) };
-  return { ...(lab.isVerbatim ? text : fillPlaceholders(text, all)), ...lists, kubernetes: release.name };
+  return { ...(lab.isVerbatim ? text : fill(all)), ...lists, kubernetes: release.name };
 }
 
 /** Every variant of the lab that a user can get. */

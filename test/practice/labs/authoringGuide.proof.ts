@@ -16,6 +16,7 @@ import { findConventionWarnings } from '#app/cli/text/labConventions.ts';
 import { inspectLabTargets } from '#app/proofs/targets.ts';
 import { proveLab } from '#app/proofs/lab.ts';
 import type { LabProofResult } from '#app/proofs/scriptProof.ts';
+import { toSingleFileLab } from '#practice/labs/labFiles.ts';
 import { initialClusterState } from './learner.ts';
 
 const guide = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'writing-labs.md'), 'utf8');
@@ -28,16 +29,13 @@ const excerpts: LabFiles = Object.fromEntries(
 );
 
 it('the example matches a newly generated lab', () => {
-  const parts = Object.entries(excerpts).filter(([path]) => !path.startsWith('wl-oven/'));
+  const parts = Object.entries(excerpts).filter(([path]) => path !== 'wl-oven.yaml');
   expect(parts.map(([path]) => path)).toEqual(['solution.sh', 'wrong/pod-address.yaml']);
   for (const [path, text] of parts) expect(folder[path]).toContain(text);
 });
 
 it('the first lab of the guide is whole, and passes without a warning', () => {
-  const files = Object.entries(excerpts).flatMap(([path, text]) =>
-    path.startsWith('wl-oven/') ? [[path.slice(8), text]] : [],
-  );
-  const { lab, warnings } = loadOwnLab('home/wl-oven', Object.fromEntries(files));
+  const { lab, warnings } = loadOwnLab('wl-oven.yaml', toSingleFileLab(excerpts['wl-oven.yaml'] ?? ''));
   expect([...warnings, ...findConventionWarnings(lab), ...inspectLabTargets(lab, initialClusterState)]).toEqual([]);
   expect(
     [...proveLab(lab, initialClusterState)].filter(({ passed, warnings = [] }) => !passed || warnings.length > 0),

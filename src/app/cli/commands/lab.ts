@@ -18,11 +18,13 @@ import {
   createLabTemplate,
 } from '#practice/labs/index.ts';
 import { domainOfId } from '#practice/labs/lab.ts';
-import { ScenarioError } from '#practice/labs/scenarios/directory.ts';
+import { isSingleFileLab } from '#practice/labs/labFiles.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
 import { SessionError } from '#practice/session/index.ts';
-import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
+import { withScenarioErrors } from '../../content/scenarios.ts';
+import { readLabFile, withoutIndexFile } from '../../content/scenarioDirectory.ts';
+import { quoteShellArgument, substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { readPages, readSkills, readLabSources } from '../../content/labs.ts';
 import { findConventionWarnings } from '../text/labConventions.ts';
 import { proveLab } from '../../proofs/lab.ts';
@@ -65,7 +67,7 @@ function scaffoldLab(id: string, domain: string | undefined = domainOfId(id)): v
 
 /** Prints one error per line and sets the exit code to 1. */
 function reportErrors(errors: readonly string[]): void {
-  writeError(`${errors.join('\n')}\n`);
+  writeError(`${printable(errors.join('\n'))}\n`);
   process.exitCode = 1;
 }
 
@@ -91,35 +93,43 @@ function inspectSetup(lab: Lab, directory: string, texts: LabFiles): boolean {
   return false;
 }
 
+function readSource(path: string): { name: string; texts: LabFiles; isBuiltIn?: boolean } {
+  const file = readLabFile(path);
+  if (file) return file;
+  const directory = resolve(withoutIndexFile(path));
+  if (!existsSync(join(directory, 'lab.yaml')))
+    throw new SessionError(`${path} is not a lab directory: lab.yaml was not found.`);
+  return {
+    name: directory.split(/[\\/]/).slice(-2).join('/'),
+    texts: readLabSources(directory),
+    isBuiltIn: existsSync(join(directory, '..', '..', 'skills.yaml')),
+  };
+}
+
+/** Errors have the path as the user typed it, so that editors can open it. */
+const formatLocation = (path: string): string => withoutIndexFile(path).replace(/[/\\]$/, '');
+
 /** Prints the lab's warnings or, if it is invalid, prints the errors and omits `lab`. */
-function readLabDirectory(directory: string): { texts: LabFiles; lab?: Lab } {
-  const absolutePath = resolve(directory);
-  if (!existsSync(join(absolutePath, 'lab.yaml')))
-    throw new SessionError(`${directory} is not a lab directory: lab.yaml was not found.`);
-  const name = absolutePath.split(/[\\/]/).slice(-2).join('/');
-  // Print the path as the user typed it, so that editors can open it.
-  const asTyped = (text: string): string => text.replace(name, () => directory.replace(/\/$/, ''));
-  let texts: LabFiles = {};
+function inspectLab(path: string): { texts: LabFiles; lab?: Lab } {
+  const { name, texts, isBuiltIn } = withScenarioErrors(path, () => readSource(path), 'read');
+  const asTyped = (text: string): string => text.replace(name, () => formatLocation(path));
   try {
-    texts = readLabSources(absolutePath);
     const pageIds = readPages().map(({ id }) => id);
-    const isBuiltIn = existsSync(join(absolutePath, '..', '..', 'skills.yaml'));
     const { lab, warnings } = isBuiltIn
       ? { lab: loadLab(name, texts, pageIds, readSkills()), warnings: [] }
       : loadOwnLab(name, texts, pageIds, readSkills());
     for (const warning of warnings) writeError(`${printable(asTyped(warning))}\n`);
-    reportWarnings(directory, findConventionWarnings(lab));
+    reportWarnings(path, findConventionWarnings(lab));
     return inspectSetup(lab, asTyped(name), texts) ? { texts, lab } : { texts };
   } catch (error) {
-    if (error instanceof ScenarioError) throw new SessionError(`Cannot read ${directory}: ${error.message}.`);
     if (!(error instanceof LabError)) throw error;
     reportErrors(error.faults.map(asTyped));
     return { texts };
   }
 }
 
-function validate(directory: string): void {
-  const { lab } = readLabDirectory(directory);
+function validate(path: string): void {
+  const { lab } = inspectLab(path);
   if (!lab) return;
   const tasks = lab.steps ?? [lab];
   const counts = [
@@ -128,7 +138,7 @@ function validate(directory: string): void {
     formatCount(tasks.flatMap(({ wrong = {} }) => Object.keys(wrong)).length, 'wrong answer'),
   ];
   writeOut(
-    `${directory}: ${counts.join(', ')}, no errors. Run ${substituteInvocation('`cka-lab lab test')} ${directory}\` to test its grading.\n`,
+    `${path}: ${counts.join(', ')}, no errors. Run ${substituteInvocation('`cka-lab lab test')} ${/\s/.test(path) ? quoteShellArgument(path) : path}\` to test its grading.\n`,
   );
 }
 
@@ -161,25 +171,24 @@ function testGeneratedTask(lab: Lab): void {
   }
 }
 
-function testDirectory(directory: string): void {
-  const { texts, lab } = readLabDirectory(directory);
+function testOwnLab(path: string): void {
+  const { texts, lab } = inspectLab(path);
   if (!lab) return;
+  const solution = isSingleFileLab(texts) ? `the key "solution" in ${path}` : join(formatLocation(path), 'solution.sh');
   if (!lab.steps && lab.solution.trim() === '')
-    throw new SessionError(
-      `Write the commands that solve the lab to ${join(directory, 'solution.sh')}, so that it can be tested.`,
-    );
+    throw new SessionError(`Write the commands that solve the lab to ${solution}, so that it can be tested.`);
   try {
     runLabTests(lab);
   } catch (error) {
     if (!(error instanceof PreparationError)) throw error;
-    reportErrors([formatSetupError(error, directory.replace(/\/$/, ''), texts)]);
+    reportErrors([formatSetupError(error, formatLocation(path), texts)]);
   }
 }
 
 function test(target: string): void {
   const generated = parseGeneratedId(target);
   if (generated) testGeneratedTask(generateTask(generated));
-  else testDirectory(target);
+  else testOwnLab(target);
 }
 
 export const lab: AddCommand = (program) => {
@@ -198,11 +207,11 @@ export const lab: AddCommand = (program) => {
   command
     .command('validate')
     .description("check a lab's files, its setup, and the targets of its checks")
-    .argument('<directory>', 'lab directory')
+    .argument('<path>', 'YAML file or directory of a lab')
     .action(validate);
   command
     .command('test')
     .description('verify that the starting state scores 0, solutions score 100, and wrong answers score less')
-    .argument('<directory>', 'lab directory, or the ID of a generated task')
+    .argument('<path>', 'YAML file or directory of a lab, or the ID of a generated task')
     .action(test);
 };

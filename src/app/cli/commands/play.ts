@@ -1,20 +1,16 @@
-// cka-lab play DIRECTORY: opens a Killercoda scenario, a course of them, or a lab that is not bundled.
+// cka-lab play PATH: opens a Killercoda scenario, a course of them, or a lab that is not bundled.
 import type { Command } from 'commander';
-import { joinLines } from '#lib/strings.ts';
 import type { Course, CourseEntry } from '#practice/labs/scenarios/course.ts';
-import type { Lab } from '#practice/labs/index.ts';
-import { printable, type Session, SessionError } from '#practice/session/index.ts';
+import { printable, SessionError } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../content/scenarios.ts';
-import { writeError, writeOut } from '../../system/stdio.ts';
-import { formatPreflight } from '../../ui/text/setup.ts';
-import { taskJson, toJson } from '../text/json.ts';
-import { inEnglish, detectOutputStyle } from '../text/outputStyle.ts';
+import { writeOut } from '../../system/stdio.ts';
+import { toJson } from '../text/json.ts';
+import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatCourse } from '../text/stepText.ts';
 import { openAppAt } from './open.ts';
-import { describeReplacedLab } from '../text/resultText.ts';
-import { confirmDiscard, printStartedLab } from './start.ts';
+import { startWithoutApp } from './start.ts';
 import type { AddCommand } from './types.ts';
 
 interface PlayOptions {
@@ -37,20 +33,6 @@ function printCourse(course: Course, completed: readonly string[], json = false)
     completed: completed.includes(directoryOfEntry(course, entry)),
   }));
   writeOut(json ? toJson({ title: course.title, scenarios }) : formatCourse(course, completed, detectOutputStyle()));
-}
-
-function startWithoutApp(session: Session, lab: Lab, json = false): void {
-  const { theme } = detectOutputStyle();
-  const preflight = lab.source ? formatPreflight(lab.source, inEnglish(detectOutputStyle()).translations) : [];
-  if (!json && preflight.length > 0) writeOut(joinLines([...preflight.map((line) => theme.warning(line)), '']));
-  const before = session.current();
-  if (before && !before.solved && !confirmDiscard(before)) return;
-  session.play(lab);
-  session.leaveIntro();
-  if (json) writeOut(taskJson(session.opened()));
-  else printStartedLab(session, before);
-  if (json && before?.mode === 'test') writeError(describeReplacedLab(session, before));
-  session.taskShown();
 }
 
 async function run(path: string, name: string | undefined, options: PlayOptions, command: Command): Promise<void> {
@@ -80,8 +62,8 @@ async function run(path: string, name: string | undefined, options: PlayOptions,
 export const play: AddCommand = (program) => {
   program
     .command('play')
-    .description('play a Killercoda scenario or course from a directory')
-    .argument('<directory>', 'directory of a scenario (index.json), a course, or a lab (lab.yaml)')
+    .description('play your own lab, or a Killercoda scenario or course')
+    .argument('<path>', 'YAML file of a lab, or directory of a scenario (index.json), a course, or a lab (lab.yaml)')
     .argument('[scenario]', 'number or path of a scenario in the course')
     .option('--no-app', 'run the setup, print the first step, and exit')
     .option('--list', 'list the scenarios of a course without starting one')

@@ -1,9 +1,15 @@
 // cka-lab start [LAB]: starts a lab, by default the recommended one, and prints its task. With --kubeconfig, it runs the lab on a real cluster after
 // confirmation.
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
-import { faultLayerNames, formatIncidentId, type IncidentOptions, maxIncidentSeed } from '#practice/labs/index.ts';
+import {
+  type Lab,
+  faultLayerNames,
+  formatIncidentId,
+  type IncidentOptions,
+  maxIncidentSeed,
+} from '#practice/labs/index.ts';
 import {
   type OpenLab,
   printable,
@@ -15,14 +21,19 @@ import {
 import type { TaskLevel } from '#practice/families/family.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { finalCheckItem } from '#practice/progress/study/index.ts';
+import { joinLines } from '#lib/strings.ts';
+import { mayBeFileName } from '../inProcess.ts';
+import { readScenarioOrCourse } from '../../content/scenarios.ts';
+import { taskJson } from '../text/json.ts';
+import { formatPreflight } from '../../ui/text/setup.ts';
 import { readLab } from '../../content/labs.ts';
 import { quoteShellArgument, substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
 import { canAsk, confirm } from '../../system/confirm.ts';
-import { writeOut } from '../../system/stdio.ts';
-import { detectOutputStyle } from '../text/outputStyle.ts';
+import { writeError, writeOut } from '../../system/stdio.ts';
+import { inEnglish, detectOutputStyle } from '../text/outputStyle.ts';
 import { formatRealClusterPlan, formatRealClusterInstructions } from '../text/realClusterText.ts';
 import { describeReplacedLab, nameOpenLab } from '../text/resultText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';
@@ -104,6 +115,21 @@ export function printStartedLab(session: Session, before: OpenLab | undefined): 
   else if (isOutsideShell) writeOut(formatUserMessage(practiceMessage));
 }
 
+/** Starts a lab that is not bundled. */
+export function startWithoutApp(session: Session, lab: Lab, json = false): void {
+  const { theme } = detectOutputStyle();
+  const preflight = lab.source ? formatPreflight(lab.source, inEnglish(detectOutputStyle()).translations) : [];
+  if (!json && preflight.length > 0) writeOut(joinLines([...preflight.map((line) => theme.warning(line)), '']));
+  const before = session.current();
+  if (before && !before.solved && !confirmDiscard(before)) return;
+  session.play(lab);
+  session.leaveIntro();
+  if (json) writeOut(taskJson(session.opened()));
+  else printStartedLab(session, before);
+  if (json && before?.mode === 'test') writeError(describeReplacedLab(session, before));
+  session.taskShown();
+}
+
 /** Returns false if the user chose to keep the current lab. */
 function startOnSimulatedCluster(id: string | undefined): boolean {
   const session = openSession();
@@ -174,6 +200,25 @@ function refuseLabDirectory(name: string): void {
     );
 }
 
+function isLabFile(name: string): boolean {
+  if (!mayBeFileName(name)) return false;
+  if (existsSync(name)) return !statSync(name).isDirectory();
+  return /\.ya?ml$/i.test(name) && resolveTitle(name) === name;
+}
+
+function startLabFile(path: string, options: StartOptions): void {
+  const [flag] = Object.keys(options);
+  if (flag) throw new SessionError(`--${flag} does not apply to a lab from a file.`);
+  const found = readScenarioOrCourse(path, 'start');
+  if ('course' in found)
+    throw new SessionError(
+      `${printable(path)} is a course. To open it, run \`cka-lab play ${printable(quoteShellArgument(path))}\`.`,
+    );
+  const session = openSession();
+  session.refuseInExam();
+  startWithoutApp(session, found.lab);
+}
+
 function startLab(name: string | undefined, options: StartOptions): void {
   if (name) refuseLabDirectory(name);
   const id = name && resolveTitle(name);
@@ -200,7 +245,7 @@ export const start: AddCommand = (program) => {
     .description('start a lab, by default the recommended one')
     .argument(
       '[lab]',
-      'an ID or a title from `cka-lab labs` or `cka-lab labs --generated`, incident for a cluster with random faults, final-check for an answer to verify, or next for the recommended lab (default)',
+      'an ID or a title from `cka-lab labs` or `cka-lab labs --generated`, the YAML file of a lab, incident for a cluster with random faults, final-check for an answer to verify, or next for the recommended lab (default)',
     )
     .addOption(
       new Option(
@@ -216,7 +261,9 @@ export const start: AddCommand = (program) => {
     )
     .option('--context <name>', 'context to use from the kubeconfig (default: its current context)')
     .option('--yes', 'create resources on the real cluster without confirmation')
-    .action((id: string | undefined, options: StartOptions) =>
-      id === finalCheckItem.id ? startFinalCheck(options) : startLab(id, options),
-    );
+    .action((id: string | undefined, options: StartOptions) => {
+      if (id === finalCheckItem.id) startFinalCheck(options);
+      else if (id && isLabFile(id)) startLabFile(id, options);
+      else startLab(id, options);
+    });
 };

@@ -4,6 +4,7 @@ import { errorMessage } from '#lib/errors.ts';
 import { editDistance } from '#lib/formats/editDistance.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
+import { validateAnswerPath } from '../homePaths.ts';
 import { toCel } from '../cel.ts';
 import { type HostState, listDirectory, readFile as readOn } from '#linux/host/index.ts';
 import { findLabHost, listLabHosts, resolveLabHostname, type LabCluster } from '../labCluster.ts';
@@ -17,7 +18,7 @@ import { type CheckTarget, resolveWithVariables, withField } from './target.ts';
 export interface FileSpec extends CheckSpec {
   path: string;
   host?: string;
-  as: keyof typeof parsers;
+  as?: keyof typeof parsers;
   nameKind?: string;
   with?: Record<string, CheckTarget>;
   conditions: CheckCondition[];
@@ -145,14 +146,14 @@ export const file: CheckKind<FileSpec> = {
     path: {
       type: 'string',
       minLength: 1,
-      description: 'The path, relative to the home or working directory, or absolute',
+      description: 'The path: ~/NAME for the home or working directory, or absolute',
     },
     host: {
       type: 'string',
       minLength: 1,
       description: 'The host that has the file; defaults to the home or working directory',
     },
-    as: { type: 'string', enum: Object.keys(parsers), description: 'How the content is parsed' },
+    as: { type: 'string', enum: Object.keys(parsers), description: 'How the content is parsed; defaults to text' },
     nameKind: {
       type: 'string',
       description: 'Refuses a header, and any prefix of a name other than this kind, such as pod. It may be empty.',
@@ -161,15 +162,15 @@ export const file: CheckKind<FileSpec> = {
     conditions: conditionsField,
     kept: keptField,
   },
-  required: ['path', 'as', 'conditions'],
+  required: ['path', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),
   validate: (spec) =>
     spec.as === 'kustomization' && !isInWorkingDirectory(spec)
       ? ['a kustomization needs a relative path and no host']
-      : [],
+      : validateAnswerPath(spec.path),
   variables: ({ as }) => (as === 'kustomization' ? ['value', 'built'] : ['value']),
   anywhere: isInWorkingDirectory,
-  run({ path, host, as, nameKind, conditions, with: others }, { world, readFile }) {
+  run({ path, host, as = 'text', nameKind, conditions, with: others }, { world, readFile }) {
     const text = readFile(path, host);
     if (!text?.trim()) return [reportUnwrittenFile(text, path, world, host)];
     const expected = describeFile(path, host && resolveLabHostname(world, host));

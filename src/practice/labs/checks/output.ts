@@ -1,6 +1,7 @@
 // The `output` check: runs a script that the user wrote on a copy of the cluster, and evaluates what it prints. The copy
 // is changed first, so a script that only prints a saved result fails.
 import { writeFile } from '#linux/host/index.ts';
+import { validateAnswerPath } from '../homePaths.ts';
 import { toCel } from '../cel.ts';
 import { waitForHost } from '../labCluster.ts';
 import { type CheckCondition, conditionsField, evaluateConditions, expressionsOf } from './condition.ts';
@@ -25,13 +26,14 @@ export const output: CheckKind<OutputSpec> = {
   description:
     'A script that the user wrote, run with bash on a copy of the cluster; conditions see the lines that it prints as `value`',
   fields: {
-    path: { type: 'string', minLength: 1, description: 'The path, relative to the home or working directory' },
+    path: { type: 'string', minLength: 1, description: 'The path: ~/NAME for the home or working directory' },
     first: firstField,
     with: withField,
     conditions: conditionsField,
   },
   required: ['path', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),
+  validate: ({ path }) => validateAnswerPath(path),
   variables: () => ['value'],
   run(spec, { world, readFile, files }) {
     const { path, conditions } = spec;

@@ -1,7 +1,7 @@
-// Loads what `cka-lab play` opens: a Killercoda scenario or a lab in our own format, from an untrusted directory.
+// Loads what `cka-lab play` opens: a Killercoda scenario or a lab in our own format, from an untrusted directory or file.
 import { printable } from '#lib/formats/printable.ts';
 import type { Json } from '#lib/json.ts';
-import { type Lab, LabError, loadOwnLab, playedLabPrefix } from '../index.ts';
+import { type Lab, LabError, type LabFiles, loadOwnLab, playedLabPrefix } from '../index.ts';
 import { holdsFile } from './course.ts';
 import { readLabFiles, type ScenarioDirectory, ScenarioError } from './directory.ts';
 import { convertKillercodaScenario } from './killercoda.ts';
@@ -10,9 +10,17 @@ import { findMissingRequirements } from './preflight.ts';
 export const isScenario = (directory: ScenarioDirectory): boolean =>
   holdsFile(directory, 'index.json') || holdsFile(directory, 'lab.yaml');
 
-function loadOwnFormat(directory: ScenarioDirectory): Lab {
+/** A lab in a single file. */
+export interface LabFile {
+  /** The absolute path. */
+  path: string;
+  name: string;
+  texts: LabFiles;
+}
+
+function loadOwnFormat(name: string, texts: LabFiles): Lab {
   try {
-    return loadOwnLab(directory.path.split(/[/\\]/).slice(-2).join('/'), readLabFiles(directory)).lab;
+    return loadOwnLab(name, texts).lab;
   } catch (error) {
     throw error instanceof LabError ? new ScenarioError(error.faults.join('\n')) : error;
   }
@@ -29,13 +37,20 @@ function toPrintable(value: Json): Json {
 export function loadScenario(directory: ScenarioDirectory, course?: string): Lab {
   const { lab, warnings } = holdsFile(directory, 'index.json')
     ? convertKillercodaScenario(directory)
-    : { lab: loadOwnFormat(directory), warnings: [] };
+    : { lab: loadOwnFormat(directory.path.split(/[/\\]/).slice(-2).join('/'), readLabFiles(directory)), warnings: [] };
+  return toUntrustedLab(lab, directory.path, warnings, course);
+}
+
+export const loadLabFile = ({ path, name, texts }: LabFile): Lab =>
+  toUntrustedLab(loadOwnFormat(name, texts), path, []);
+
+function toUntrustedLab(lab: Lab, path: string, warnings: readonly string[], course?: string): Lab {
   const { files, hostFiles, ...shown } = lab;
   const slug = (lab.id.toLowerCase().match(/[a-z0-9]+/g) ?? ['scenario']).join('-').slice(0, 60);
   // Files only reach the simulated hosts. Everything else may be printed.
   const safe: Lab = { ...toPrintable(shown), id: playedLabPrefix + slug, files, ...(hostFiles && { hostFiles }) };
   const source = {
-    directory: directory.path,
+    directory: path,
     ...(course === undefined ? {} : { course }),
     warnings: [...new Set(warnings)].slice(0, 50).map(printable),
     missing: findMissingRequirements(safe),

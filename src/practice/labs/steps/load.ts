@@ -2,6 +2,8 @@
 import { listProfileHosts } from '#cluster/profiles/names.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { getOwn, type Json } from '#lib/json.ts';
+import { withoutHomePrefix } from '../homePaths.ts';
+import { isSingleFileLab } from '../labFiles.ts';
 import { resolveAliases } from '../aliases.ts';
 import { domains, type Lab } from '../lab.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
@@ -61,7 +63,10 @@ export function validateReferences(value: Json, texts: Readonly<Record<string, s
   const errors: SchemaViolation[] = [];
   const requireFile = (name: string | undefined, path: SchemaValuePath): void => {
     if (name !== undefined && getOwn(texts, `files/${name}`) === undefined)
-      errors.push({ path, message: `files/${name} does not exist` });
+      errors.push({
+        path,
+        message: isSingleFileLab(texts) ? `"files" has no entry ${name}` : `files/${name} does not exist`,
+      });
   };
   const requireHost = (name: string | undefined, path: SchemaValuePath): void => {
     if (name !== undefined && !hosts.includes(name))
@@ -76,7 +81,7 @@ export function validateReferences(value: Json, texts: Readonly<Record<string, s
   const root: [Json, SchemaValuePath] = [value, []];
   for (const [page, path] of [root, ...listRawPages(value)]) {
     for (const key of ['background', 'foreground']) requireFile(page[key], [...path, key]);
-    for (const [i, name] of (page.given ?? []).entries()) requireFile(name, [...path, 'given', i]);
+    for (const [i, name] of (page.given ?? []).entries()) requireFile(withoutHomePrefix(name), [...path, 'given', i]);
     for (const [i, check] of (page.checks ?? []).entries())
       if (check.kind === 'script') validateEntry(check, [...path, 'checks', i]);
   }

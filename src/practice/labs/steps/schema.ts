@@ -132,7 +132,7 @@ export const hostFilesField: JsonSchema = {
     properties: {
       file: text('The name of a file in files/'),
       host: text('The host: base, controlplane, node01, ...'),
-      path: { type: 'string', pattern: '^/.*[^/]$', description: 'The absolute path of the file on the host' },
+      path: { type: 'string', pattern: '^~?/.*[^/]$', description: 'The path on the host: absolute, or ~/NAME' },
       mode: { type: 'string', pattern: fileModePattern, description: 'A mode for chmod, such as "0600" or +x' },
     },
     required: ['file', 'host', 'path'],
