@@ -4,7 +4,7 @@ import { parseIpAddress } from '#lib/formats/ip.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import type { DistinguishedNameAttributes, KeyUsage } from '#lib/pki/x509.ts';
-import { type GoStructs, unmarshalStruct } from '#kubernetes/componentconfig/structs.ts';
+import { type GoStructs, unmarshalValue } from '#kubernetes/componentconfig/structs.ts';
 import { type CommandCall, readAll, type ShellProgram } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { type OpensslSubject, subjectFromAttributes } from '../openssl/names.ts';
@@ -69,7 +69,7 @@ const requestStructs: GoStructs = {
 
 export function parseRequestJson(text: string): Json {
   const request = parseJsonObject(text);
-  return withErrorPrefix('', () => unmarshalStruct(request, 'CertificateRequest', requestStructs).value, CfsslError);
+  return withErrorPrefix('', () => unmarshalValue(request, 'CertificateRequest', requestStructs), CfsslError);
 }
 
 const listOf = (value: Json): Json[] => (Array.isArray(value) ? value : []);

@@ -1,7 +1,7 @@
 // apt-get and apt: install, upgrade and remove packages.
 import { explainMissingPackage } from '#lib/unsimulated/index.ts';
 import { getOwn } from '#lib/json.ts';
-import type { CommandCall, ShellProgram, ToolOptions } from '#linux/shell/index.ts';
+import { compileGlob, type CommandCall, type ShellProgram, type ToolOptions } from '#linux/shell/index.ts';
 import { type HostMachine, machineOf } from '../commandEnvironment.ts';
 import { defineAptTool } from './aptOptions.ts';
 import { readDebArchive } from './archive.ts';
@@ -84,12 +84,7 @@ function selectPackage(
     printLines(call, `${name} is already the newest version (${own?.version}).`);
     return undefined;
   }
-  const pattern = new RegExp(
-    `^${wanted
-      .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-      .replaceAll('*', '.*')
-      .replaceAll('?', '.')}$`,
-  );
+  const pattern = compileGlob(wanted);
   const offer = offers.find(({ version }) => pattern.test(version));
   if (!offer) {
     if (!wanted.includes('*'))

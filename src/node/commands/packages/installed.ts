@@ -1,6 +1,7 @@
 // A host's installed packages: one table that all package tools read and write.
 import { getOwn } from '#lib/json.ts';
 import type { InstalledPackage } from '#linux/host/index.ts';
+import { compileGlob } from '#linux/shell/index.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
 import { debianPackages, isPreinstalled } from './debian.ts';
 import { comparePackageVersions, type AvailablePackageVersion, listAvailableVersions } from './repositories.ts';
@@ -31,9 +32,8 @@ export function uninstall(machine: HostMachine, name: string): void {
   delete getPackageTable(machine)[name];
 }
 
-/** Matches a package name against a pattern with `*` wildcards. */
-export const matchesPackagePattern = (pattern: string, name: string): boolean =>
-  new RegExp(`^${pattern.replace(/[.+]/g, '\\$&').replaceAll('*', '.*')}$`).test(name);
+/** Matches a package name against a glob. */
+export const matchesPackagePattern = (pattern: string, name: string): boolean => compileGlob(pattern).test(name);
 
 /** Returns the version that an upgrade would install. */
 export function findInstallCandidate(machine: HostMachine, name: string): AvailablePackageVersion | undefined {

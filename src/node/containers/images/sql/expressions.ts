@@ -1,6 +1,6 @@
 // Parses SQL expressions into functions that evaluate them for a row.
 import { getOwn } from '#lib/json.ts';
-import { compareText } from '#lib/strings.ts';
+import { escapeRegExp, compareText } from '#lib/strings.ts';
 import { formatDateTimeSeconds, formatDateTimeMs } from '../timestamps.ts';
 import { type SqlTokenReader, SqlError } from './tokens.ts';
 
@@ -127,13 +127,7 @@ function condition(reader: SqlTokenReader): SqlExpression {
 }
 
 const matchesLike = (text: string, pattern: string): boolean =>
-  new RegExp(
-    `^${pattern
-      .replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
-      .replaceAll('%', '.*')
-      .replaceAll('_', '.')}$`,
-    'is',
-  ).test(text);
+  new RegExp(`^${escapeRegExp(pattern).replaceAll('%', '.*').replaceAll('_', '.')}$`, 'is').test(text);
 
 function binary(reader: SqlTokenReader, level: number): SqlExpression {
   const own = precedenceLevels[level];
