@@ -43,8 +43,8 @@ export interface ProgramReplayState {
 /** The parameters and environment that a container's program is started with. */
 export interface ContainerStartContext {
   image: string;
-  /** Set if a placeholder runs instead of the image. That of an init container exits, so that the Pod can start. */
-  placeholder?: { ports: readonly number[]; isInit?: boolean };
+  /** Set if a placeholder runs instead of the image. That of an init container or a Job exits with 0. */
+  placeholder?: { ports: readonly number[]; exits?: boolean };
   /** Entrypoint and arguments, as the runtime executes them. */
   argv: readonly string[];
   env: Readonly<Record<string, string>>;

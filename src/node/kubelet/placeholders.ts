@@ -1,9 +1,10 @@
 // Decides which containers run a placeholder instead of their image, and what the placeholder serves.
-import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
+import type { Container } from '#kubernetes/apis/types.ts';
 import { parseImageReference } from '#lib/formats/imageReference.ts';
 import type { HostState } from '#linux/host/index.ts';
 import type { ContainerStartContext } from '../containers/index.ts';
 import { resolveContainerPort } from './httpGet.ts';
+import type { PodSyncContext } from './podSyncContext.ts';
 
 /** Whether the node's copy of an image is a placeholder. */
 export const hasPlaceholderImage = ({ images }: HostState, image: string): boolean =>
@@ -13,7 +14,7 @@ export const hasPlaceholderImage = ({ images }: HostState, image: string): boole
 const defaultPorts = [80, 8080];
 
 export function configurePlaceholder(
-  spec: PodSpec,
+  { pod, spec }: PodSyncContext,
   container: Container,
 ): NonNullable<ContainerStartContext['placeholder']> {
   const { name, ports = [], startupProbe, readinessProbe, livenessProbe, restartPolicy } = container;
@@ -23,9 +24,13 @@ export function configurePlaceholder(
   });
   const declared = ports.flatMap(({ containerPort, protocol = 'TCP' }) => (protocol === 'TCP' ? containerPort : []));
   const used = [...new Set([...declared, ...probed])].filter((port) => port > 0);
-  const isInit = restartPolicy !== 'Always' && spec.initContainers?.some((each) => each.name === name) === true;
+  const isInit = spec.initContainers?.some((each) => each.name === name) === true;
+  const isInJob = pod.metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true;
   const isAlone = spec.containers.every((each) => each.name === name);
-  return { ports: used.length === 0 && isAlone ? defaultPorts : used, isInit };
+  return {
+    ports: used.length === 0 && isAlone ? defaultPorts : used,
+    exits: restartPolicy !== 'Always' && (isInit || isInJob),
+  };
 }
 
 /** Ends the back-off of every image that could not be pulled. Returns the keys of the Pods to sync. */

@@ -66,7 +66,7 @@ export function buildProgramStart(
   const network = context.network?.(pod, record.sandbox?.ip ?? '', nodeNameOf(host));
   return {
     image: run.image,
-    ...(run.isPlaceholder ? { placeholder: configurePlaceholder(spec, container) } : {}),
+    ...(run.isPlaceholder ? { placeholder: configurePlaceholder(sync, container) } : {}),
     argv: run.argv,
     env: run.env,
     at: run.startedAt,

@@ -75,13 +75,14 @@ class HostRuntimeService implements KubeletRuntimeService {
   startContainer(pod: HostPod, name: string, outcome: StartOutcome): void {
     const run = getOwn(pod.containers, name)?.run;
     if (!run) return;
+    // containerd opens the log before it creates the task.
+    if (run.log) openLog(this.host, pod, name, { id: run.id, path: run.log });
     if ('error' in outcome) {
       run.exit = { at: this.now, code: startErrorExitCode, reason: 'StartError', message: outcome.error };
       return;
     }
     Object.assign(run, outcome.process, { id: run.id, startedAt: this.now });
     invalidateRunIndex(this.host);
-    if (run.log) openLog(this.host, pod, name, { id: run.id, path: run.log });
   }
 
   stopContainer(container: ContainerRun, predictExit: () => { at: Instant; code: number }): void {

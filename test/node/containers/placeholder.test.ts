@@ -109,3 +109,9 @@ it('is not used while a task or a tutorial has the cluster', () => {
   delete user.cluster.state.isSandbox;
   expect(user.output(`${run('shop', 'acme/shop')}; sleep 20; ${states}`)).toBe('shop 0/1 ImagePullBackOff 0\n');
 });
+
+it('completes a Job', () => {
+  const script =
+    'kubectl create job report --image=acme/report:1; sleep 20; kubectl get job report -o jsonpath={.status.succeeded}';
+  expect(openSandbox(true).output(script)).toBe('job.batch/report created\n1');
+});

@@ -82,15 +82,17 @@ export const hostOfSource = ({ uri }: AptSource): string => /^\w+:\/\/([^/:]*)/.
 
 /** The first minor version that pkgs.k8s.io has. */
 const oldestPublishedMinor = 24;
+/** Two years of releases after the newest simulated one. A higher version is more likely a typo. */
+const laterMinorCount = 6;
 
 function requestKubernetesRepository({ uri, suite }: AptSource): RepositoryResponse {
   const [, minor = '', number] =
     /^https?:\/\/[^/]+\/core:\/stable:\/v(1\.(\d+))\/deb(\/\.?)*\/$/.exec(`${uri}/${suite}`) ?? [];
   if (releases.some(({ name }) => name === minor)) return { status: 'served', minor, keyId: '234654DA9A296436' };
-  const isOlder = releases.some(({ name }) => Number(number) < Number(name.split('.')[1]));
+  const mayBePublished = releases.some(({ name }) => Number(number) <= Number(name.split('.')[1]) + laterMinorCount);
   return {
     status: 'forbidden',
-    isUnsimulated: (isOlder && Number(number) >= oldestPublishedMinor) || uri.includes('/addons:/'),
+    isUnsimulated: (mayBePublished && Number(number) >= oldestPublishedMinor) || uri.includes('/addons:/'),
   };
 }
 

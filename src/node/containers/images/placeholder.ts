@@ -8,9 +8,9 @@ export const describePlaceholder = (image: string): string =>
 
 /** It needs no privileges and writes no files, so it runs under any security context. */
 function runPlaceholder(start: ContainerStartContext): ContainerProgram {
-  const { image, hostname, placeholder: { ports = [], isInit } = {} } = start;
+  const { image, hostname, placeholder: { ports = [], exits } = {} } = start;
   const text = describePlaceholder(image);
-  if (isInit) return createPrintingProgram(start, text);
+  if (exits) return createPrintingProgram(start, text);
   const lines = [
     text,
     ...(ports.length > 0 ? [`Listening on ${ports.length > 1 ? 'ports' : 'port'} ${ports.join(', ')}`] : []),

@@ -2,6 +2,7 @@
 import { withFields } from '#lib/json.ts';
 import { memoizeByReads } from '#lib/memoize.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { findDefaultLogError, findLogFileError } from './logFiles.ts';
 import { getListenError, hasRootCapability, getWriteError } from '../../requirements.ts';
 import type { ContainerResponse, ContainerProgram, ContainerStartContext } from '../../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
@@ -82,6 +83,8 @@ function loadConfiguration(start: ContainerStartContext, { file, extra }: NginxO
     const role = named.name === 'resolver' ? 'resolver' : 'upstream';
     throw new NginxConfigurationError(`host not found in ${role} "${host}"`, named);
   }
+  const logError = findLogFileError(start, configuration);
+  if (logError) throw new NginxConfigurationError(logError);
   return configuration;
 }
 
@@ -208,10 +211,14 @@ function createFailedServer(
   first: readonly { after: number; text: string }[],
   problems: readonly string[],
 ): ContainerProgram {
+  const logError = findDefaultLogError(start);
+  const formatLogLine = (problem: string): string => `${formatGoLogTime(start.at + 60)} [emerg] 1#1: ${problem}`;
   const ended = createFailingProgram(
     start,
     1,
-    problems.flatMap((problem) => [`${formatGoLogTime(start.at + 60)} [emerg] 1#1: ${problem}`, emerg(problem)]),
+    logError
+      ? [`nginx: [alert] could not open error log file: ${logError}`, ...problems.map(formatLogLine)]
+      : problems.flatMap((problem) => [formatLogLine(problem), emerg(problem)]),
   );
   return {
     ...ended,
