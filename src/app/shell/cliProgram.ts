@@ -149,7 +149,10 @@ async function runInChildProcess(
       child.stdin?.on('error', () => {}).end(toBytes(input));
       child.stdout?.setEncoding('utf8').on('data', (text: string) => write('out', text));
       child.stderr?.setEncoding('utf8').on('data', (text: string) => write('err', text));
-      line.control.signal.addEventListener('abort', () => child.kill('SIGINT'));
+      const interrupt = (): boolean => child.kill('SIGINT');
+      const { signal: abortSignal } = line.control;
+      abortSignal.addEventListener('abort', interrupt);
+      child.once('close', () => abortSignal.removeEventListener('abort', interrupt));
       child.once('error', reject);
       child.once('close', (status, signal) => resolve(status ?? 128 + (signal ? constants.signals[signal] : 0)));
     });

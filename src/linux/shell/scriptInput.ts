@@ -1,7 +1,7 @@
 // Runs the script on a shell's standard input. Like bash, it reads no further than the command that it runs, so a program
 // that the script starts, such as `sudo -i`, reads the following lines.
 import { parse } from 'unbash';
-import { type InputSource, readLine } from './streams.ts';
+import { type InputSource, readLine, TextSource } from './streams.ts';
 import { findSyntaxError, findUnterminatedHereDoc, isIncompleteCommand } from './syntax.ts';
 import type { ShellProgram } from './tasks.ts';
 import type { Shell, ShellIo } from './types.ts';
@@ -21,17 +21,46 @@ function* readCommand(input: InputSource): ShellProgram<string[]> {
   return lines;
 }
 
-export function* runScriptFromInput(shell: Shell, io: ShellIo): ShellProgram<number> {
+/**
+ * Returns the body of a `{ ... } < /dev/null` that only keeps its commands from reading the script, so that each can be
+ * reported to `runCommand`. `cka-lab solution --script` prints this form.
+ */
+function findGroupBody(text: string): string | undefined {
+  const body = /^\{\n(.+\n)\} *< *\/dev\/null\n$/s.exec(text)?.[1];
+  return body && !findSyntaxError(text) && !findSyntaxError(body) ? body : undefined;
+}
+
+export const runScriptFromInput = (shell: Shell, io: ShellIo): ShellProgram<number> =>
+  runCommands(shell, io, io.input, io.input, 0);
+
+function* runCommands(
+  shell: Shell,
+  io: ShellIo,
+  script: InputSource,
+  observer: InputSource,
+  linesBefore: number,
+): ShellProgram<number> {
   // Empty lines stand for the earlier commands, so that messages have the right line numbers.
-  let padding = '';
+  let padding = '\n'.repeat(linesBefore);
   while (!shell.ended) {
-    const lines = yield* readCommand(io.input);
+    const lines = yield* readCommand(script);
     if (lines.every((line) => /^\s*(#.*)?$/.test(line))) {
       if (lines.length === 0) break;
     } else {
       const text = `${lines.join('\n')}\n`;
-      const program = shell.guarded(padding + text, io);
-      shell.status = yield* io.input.runCommand?.(text, shell, program) ?? program;
+      const body = observer.runCommand && findGroupBody(text);
+      if (body)
+        yield* runCommands(
+          shell,
+          { ...io, input: new TextSource() },
+          new TextSource(body),
+          observer,
+          padding.length + 1,
+        );
+      else {
+        const program = shell.guarded(padding + text, io);
+        shell.status = yield* observer.runCommand?.(text, shell, program) ?? program;
+      }
       if (findSyntaxError(text)) break;
     }
     padding += '\n'.repeat(lines.length);
