@@ -6,7 +6,7 @@ export { diffEditedFile } from './drills/edits.ts';
 export { listUnmetRequirements, type UnmetRequirement } from './drills/unmet.ts';
 export { countKeystrokes, markDifferences, type SolutionLine, shortestSolution } from './drills/shortest.ts';
 export { loadDrills } from './drills/load.ts';
-export { drawCustomExam } from './exams/custom.ts';
+export { drawCustomExam, timeLimitFor } from './exams/custom.ts';
 export { countAvailableTasks, fillExamPlan } from './exams/fill.ts';
 export { loadExam } from './exams/load.ts';
 export type { ExamPlan } from './exams/plan.ts';

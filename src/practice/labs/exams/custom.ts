@@ -47,7 +47,7 @@ function drawLabs(
 }
 
 /** The time limit that has the same ratio to the labs' target times as in a full exam. */
-const timeLimitFor = (labs: readonly Lab[]): number => Math.ceil(totalMinutes(labs) / targetTimeShare.aim);
+export const timeLimitFor = (labs: readonly Lab[]): number => Math.ceil(totalMinutes(labs) / targetTimeShare.aim);
 
 /** Draws an exam from these labs only. With `inOrder`, they are taken in the given order, without randomness. */
 export function drawCustomExam(

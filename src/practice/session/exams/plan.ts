@@ -5,6 +5,7 @@ import {
   type ExamDomain,
   domains,
   drawCustomExam,
+  timeLimitFor,
   drawExam,
   type ExamPlan,
   isDomain,
@@ -107,10 +108,12 @@ function planCustomExam(store: SessionStore, choice: ExamSelection, seed: number
       failed ? `You have no failed labs${from && ` in ${from}`} to retry.` : 'No labs are available for this exam.',
     );
   const pool = choice.preferUnseen && !failed ? keepUnseenForSize(new StudyModel(store), labs, seed, choice) : labs;
-  const drawn = drawCustomExam(pool, { minutes, tasks }, seed, fnv32, failed);
+  const draw = (candidates: readonly Lab[]) => drawCustomExam(candidates, { minutes, tasks }, seed, fnv32, failed);
+  const preferred = draw(pool);
+  const drawn = preferred.tasks.length > 0 ? preferred : draw(labs);
   if (drawn.tasks.length === 0)
     throw new SessionError(
-      `No matching lab fits in ${minutes} minutes. The shortest takes ${Math.min(...labs.map((lab) => lab.minutes))} minutes.`,
+      `No matching lab fits in ${minutes} minutes. The shortest needs a time limit of ${Math.min(...labs.map((lab) => timeLimitFor([lab])))} minutes.`,
     );
   const what = [...(from ? [from] : []), ...(failed ? ['failed labs'] : [])].join(', ');
   return {

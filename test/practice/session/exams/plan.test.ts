@@ -96,7 +96,11 @@ it.each<[string, ExamOptions, string]>([
     { competency: ['helm'] },
     'No competency matches "helm". Run `cka-lab progress --json` to list the competencies.',
   ],
-  ['random', { domain: ['storage'], minutes: 3 }, 'No matching lab fits in 3 minutes. The shortest takes 4 minutes.'],
+  [
+    'random',
+    { domain: ['storage'], minutes: 3 },
+    'No matching lab fits in 3 minutes. The shortest needs a time limit of 5 minutes.',
+  ],
   ['random', { tasks: 0 }, 'An exam must have at least one task.'],
   ['random', { failed: true }, 'You have no failed labs to retry.'],
   ['random', { failed: true, domain: ['storage'] }, 'You have no failed labs in Storage to retry.'],
