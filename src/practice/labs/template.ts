@@ -1,6 +1,6 @@
 // The template for a new lab: a small, complete lab that passes its self-test and can be adapted step by step.
 import { type ExamDomain, domains } from './lab.ts';
-import type { LabFiles } from './load.ts';
+import type { LabFiles } from './labFiles.ts';
 
 const labYaml = (id: string, domain: ExamDomain): string => `# yaml-language-server: $schema=../../lab.schema.json
 id: ${id}

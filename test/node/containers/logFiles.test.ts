@@ -28,11 +28,20 @@ it('nginx exits if the directory of a log is missing', () => {
     "sleep 40; kubectl get pods --no-headers | awk '{print $1, $3}'",
     "for pod in hidden custom; do kubectl logs $pod | grep '^nginx:'; done",
   ];
-  expect(new User().output(script.join('\n'))).toMatchInlineSnapshot();
+  expect(new User().output(script.join('\n'))).toMatchInlineSnapshot(`
+    "created Running
+    custom Error
+    hidden Error
+    prepared Running
+    shared Running
+    nginx: [alert] could not open error log file: open() "/var/log/nginx/error.log" failed (2: No such file or directory)
+    nginx: [emerg] open() "/logs/web.log" failed (2: No such file or directory)
+    "
+  `);
 });
 
 it('a container that cannot start has an empty log', () => {
-  const script = `kubectl run typo --image=nginx --restart=Never --overrides='{"spec":{"nodeName":"node01"}}' --command -- ngnix
-    sleep 30; ssh node01 'sudo crictl logs $(sudo crictl ps -aq --name typo) 2>&1; echo $?'`;
+  const script = `kubectl run typo --image=nginx --restart=Never --overrides='{"spec":{"nodeName":"controlplane"}}' --command -- ngnix
+    sleep 30; crictl logs $(crictl ps -aq --name typo) 2>&1; echo $?`;
   expect(new User().output(script)).toBe('pod/typo created\n0\n');
 });

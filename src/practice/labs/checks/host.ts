@@ -193,7 +193,7 @@ export const host: CheckKind<HostSpec> = {
     remember: {
       type: 'array',
       minItems: 1,
-      items: { type: 'string', pattern: '^/' },
+      items: { type: 'string', pattern: '^~?/' },
       description: 'Files that conditions see in `old` as they were at the start',
     },
     conditions: conditionsField,
