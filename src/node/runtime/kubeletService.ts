@@ -10,6 +10,7 @@ import {
   type HostPod,
   type HostState,
   invalidateRunIndex,
+  logPathOf,
   nextPid,
   openLog,
   removeContainerLog,
@@ -75,7 +76,8 @@ class HostRuntimeService implements KubeletRuntimeService {
   startContainer(pod: HostPod, name: string, outcome: StartOutcome): void {
     const run = getOwn(pod.containers, name)?.run;
     if (!run) return;
-    // containerd opens the log before it creates the task.
+    // containerd opens the log before it creates the task. A container that runs gets its log when it catches up.
+    if ('error' in outcome) run.log ??= logPathOf(pod, name, run.config?.attempt ?? 0);
     if (run.log) openLog(this.host, pod, name, { id: run.id, path: run.log });
     if ('error' in outcome) {
       run.exit = { at: this.now, code: startErrorExitCode, reason: 'StartError', message: outcome.error };
