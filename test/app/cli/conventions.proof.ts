@@ -102,6 +102,8 @@ it.each([
   ['--lang ', 'en ko :4'],
   ['help exam fi', 'finish :4'],
   ['start --kubeconfig ', ':0'],
+  ['start ./qu', ':0'],
+  ['play qu', ':0'],
   ['start --context x ca-rbac-sa-d', 'ca-rbac-sa-deployer :4'],
   ['start ca-rbac-sa-deployer ', ':4'],
   ['exam start --practice ra', 'random :4'],

@@ -52,7 +52,7 @@ const listFlags = (command: Command): CompletionWord[] =>
 function listValues(command: Command, parameter: Argument | Option): readonly CompletionWord[] | undefined {
   if (parameter.argChoices) return parameter.argChoices.map((word) => ({ word }));
   const placeholder = 'flags' in parameter ? parameter.flags : `<${parameter.name()}>`;
-  if (/<(?:file|directory|paths)>/.test(placeholder)) return undefined;
+  if (/<(?:file|directory|paths?)>/.test(placeholder)) return undefined;
   return listKnownValues(commandPathOf(command), parameter.name());
 }
 
@@ -79,6 +79,7 @@ function completeCommandLine(program: Command, words: readonly string[]): Comple
   const prefix = parsePrefix(program, words.slice(0, -1));
   const { command, pending } = prefix;
   if (pending) return filterByPrefix(listValues(command, pending), current);
+  if (command.name() === 'start' && /^[.~]|^(?!-).*[/\\]/.test(current)) return filterByPrefix(undefined, current);
   if (!current.startsWith('-')) return filterByPrefix(listOperands(prefix), current);
   const [, flag, value] = /^([^=]*)=(.*)$/.exec(current) ?? [];
   if (flag === undefined) return filterByPrefix(listFlags(command), current);
