@@ -17,9 +17,16 @@ it('starts a file from Windows as an untrusted lab, and reads nothing beside it'
   const { home, type } = openHome();
   writeFileSync(join(home, 'note.yaml'), `\ufeff${lab.replaceAll('\n', '\r\n')}`, 'utf16le');
   for (const name of ['solution.sh', 'index.json']) writeFileSync(join(home, name), 'invalid');
-  expect(type('cka-lab start gone.yaml')).toMatchInlineSnapshot();
+  expect(type('cka-lab start gone.yaml')).toMatchInlineSnapshot(`
+    "cka-lab: Cannot start gone.yaml: the file does not exist.
+    "
+  `);
   type('cka-lab start note.yaml');
-  expect(type('cka-lab shell --simulated', 'cka-lab start note.yaml\n')).toMatchInlineSnapshot();
+  expect(type('cka-lab shell --simulated', 'cka-lab start note.yaml\n')).toMatchInlineSnapshot(`
+    "cka-lab: this command is not available on the hosts of a lab that "cka-lab play" has opened.
+    Run it outside this shell, or run "cka-lab stop" first.
+    "
+  `);
   expect(type('cka-lab ssh base bash -s', type('cka-lab solution --script'))).toBe('done');
   expect(JSON.parse(type('cka-lab check --json')).points).toBe(100);
 });
