@@ -113,12 +113,12 @@ const grace = 5_000;
 /** Converts findings to results. Protective checks earn points only if at least one goal check passes. */
 function toCheckResults(
   found: readonly ({ spec: CheckSpec } & Pick<CheckResult, 'findings' | 'inputs'>)[],
-  context: CheckContext,
+  context?: CheckContext,
 ): CheckResult[] {
   const goals = found.filter(({ spec }) => !protects(spec));
   const reached =
     goals.some(({ findings }) => findings.length === 0) ||
-    goals.some(({ spec }) => getCheckKind(spec.kind).isPartlyMet?.(spec, context));
+    goals.some(({ spec }) => context && getCheckKind(spec.kind).isPartlyMet?.(spec, context));
   return found.map(({ spec, findings, inputs }) => ({
     ...resultOf(spec, findings, reached),
     ...(inputs && { inputs }),
