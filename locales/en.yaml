@@ -706,6 +706,7 @@ check:
   othersDeferred:
     one: '{count} other check is scored once one of these passes'
     other: '{count} other checks are scored once one of these passes'
+  constraints: Constraints
 
 # The review of an attempt.
 # Each kind completes the sentences `first` and `further`.

@@ -656,6 +656,7 @@ check:
     other: '다른 검사 {count}개'
   othersDeferred:
     other: '다른 검사 {count}개는 위 항목 중 하나를 통과하면 채점됩니다'
+  constraints: 제약 조건
 
 sideEffects:
   first: '해결했지만 {text}.'

@@ -48,6 +48,8 @@ checks:
     title: The Pod runs with the ServiceAccount
     why: A Pod's mounted token has the identity of the Pod's ServiceAccount, which is default unless you set another.
     weight: 25
+    items: [1]
+    skills: [service-accounts]
     resource: pods
     namespace: __NS__
     name: __POD__
@@ -71,6 +73,8 @@ checks:
     title: allowed.json contains the API server's response
     why: The output of kubectl get shows what the administrator can read, not what the ServiceAccount can.
     weight: 35
+    items: [2]
+    skills: [service-accounts, rbac]
     path: allowed.json
     as: yaml
     with:
@@ -92,6 +96,8 @@ checks:
     title: denied.json contains the API server's error
     why: A request without the token is also denied, but as system:anonymous, which proves nothing about the ServiceAccount.
     weight: 30
+    items: [3]
+    skills: [service-accounts, rbac]
     path: denied.json
     as: yaml
     conditions:

@@ -45,6 +45,7 @@ checks:
     title: kube-apiserver uses the new NodePort range
     why: A change to kubeadm-config alone has no effect until the static Pod manifest is regenerated.
     weight: 30
+    items: [1]
     host: controlplane
     within: 90
     conditions:
@@ -56,6 +57,7 @@ checks:
     title: The range persists after an upgrade
     why: kubeadm upgrade regenerates the manifest from kubeadm-config, which discards flags that were added only to the manifest.
     weight: 30
+    items: [2]
     first:
       - run: ssh controlplane 'kubeadm upgrade apply v__K8S_VERSION__ --yes'
         expect: a cluster that kubeadm can upgrade
@@ -74,6 +76,7 @@ checks:
     title: The Service is reachable on every node
     why: External clients connect to a fixed port, so a randomly assigned node port does not work for them.
     weight: 20
+    items: [3]
     tries:
       - from: {namespace: default}
         to: {nodes: true, port: __PORT__, status: 200}

@@ -46,6 +46,8 @@ checks:
     title: subject.txt documents spec.subject
     why: A CRD carries the documentation of its fields, so it is available without the project's website.
     weight: 30
+    items: [1]
+    skills: [api-discovery]
     path: subject.txt
     as: lines
     conditions:
@@ -60,6 +62,8 @@ checks:
     title: The Certificate has the required settings
     why: cert-manager puts into the certificate only what the spec requests.
     weight: 40
+    items: [2]
+    skills: [crds]
     resource: certificates.cert-manager.io
     namespace: __SPACE__
     name: __NAME__
@@ -87,6 +91,8 @@ checks:
     title: The certificate has been issued
     why: The API server accepts a Certificate even if its issuer does not exist. Only its status shows that it was issued.
     weight: 30
+    items: [2]
+    skills: [crds]
     resource: certificates.cert-manager.io
     namespace: __SPACE__
     name: __NAME__

@@ -42,6 +42,8 @@ checks:
     title: The node counts are correct
     why: The numbers of control plane and worker nodes determine which failures the cluster can tolerate.
     weight: 30
+    items: [1, 2]
+    skills: [inspect-resources]
     path: cluster-facts.txt
     as: lines
     with:
@@ -64,6 +66,8 @@ checks:
     title: The Service IP range is correct
     why: Pods cannot reach an external network that overlaps with the Service IP range.
     weight: 25
+    items: [3]
+    skills: [static-pods]
     path: cluster-facts.txt
     as: lines
     conditions:
@@ -77,6 +81,8 @@ checks:
     title: The Pod IP range is correct
     why: Routes to a node's Pods use that node's subnet, not the Pod network of the whole cluster.
     weight: 25
+    items: [4]
+    skills: [inspect-resources]
     path: cluster-facts.txt
     as: lines
     conditions:
@@ -90,6 +96,8 @@ checks:
     title: The suffix of static Pods is correct
     why: kubectl finds a static Pod only under the name of its mirror Pod.
     weight: 20
+    items: [5]
+    skills: [static-pods]
     path: cluster-facts.txt
     as: lines
     conditions:

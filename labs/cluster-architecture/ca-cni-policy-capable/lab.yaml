@@ -52,6 +52,8 @@ checks:
     title: Both nodes are Ready and CoreDNS is available
     why: Without a CNI plugin, only Pods that use the host network can start, so cluster DNS is unavailable.
     weight: 30
+    items: [1]
+    skills: [extension-interfaces]
     resource: nodes
     within: 180
     with:
@@ -70,6 +72,8 @@ checks:
     title: Pod IP addresses are in the cluster's Pod CIDR
     why: kube-proxy treats addresses outside the cluster CIDR as external and masquerades their traffic.
     weight: 10
+    items: [1]
+    skills: [extension-interfaces]
     resource: pods
     namespace: __NS__
     selector: app=lookout
@@ -83,6 +87,8 @@ checks:
     title: Pods on both nodes are reachable
     why: The Kubernetes network model requires that Pods can communicate across nodes.
     weight: 20
+    items: [1]
+    skills: [extension-interfaces]
     within: 180
     tries:
       - from: {namespace: default, labels: {app: stranger}}
@@ -92,6 +98,8 @@ checks:
     title: The NetworkPolicy is enforced
     why: The API server accepts NetworkPolicies even if the CNI plugin does not enforce them.
     weight: 25
+    items: [1]
+    skills: [extension-interfaces, network-policies]
     within: 180
     tries:
       - from: {namespace: default, labels: {app: stranger}}
@@ -109,6 +117,8 @@ checks:
     title: Only one CNI plugin is installed
     why: The container runtime uses the first CNI configuration in alphabetical order, so a second plugin can take over the network.
     weight: 10
+    items: []
+    skills: [extension-interfaces]
     host: node01
     within: 180
     conditions:

@@ -48,6 +48,8 @@ checks:
     title: The node components are correct
     why: The method determines where to look for logs and configuration when a component fails.
     weight: 25
+    items: [1]
+    skills: [inspect-resources]
     path: components.txt
     as: lines
     conditions:
@@ -68,6 +70,8 @@ checks:
     title: The control plane components are correct
     why: Editing a mirror Pod with kubectl has no effect, because the kubelet runs the manifest on its host.
     weight: 25
+    items: [1]
+    skills: [static-pods]
     path: components.txt
     as: lines
     conditions:
@@ -88,6 +92,8 @@ checks:
     title: The DNS server is correct
     why: Changes to a Pod are lost when its controller replaces it, so they must be made in the controller.
     weight: 14
+    items: [1]
+    skills: [inspect-resources]
     path: components.txt
     as: lines
     conditions:
@@ -101,6 +107,8 @@ checks:
     title: The add-ons are correct
     why: The number of Pods and their namespace do not show how they were started, but their owner does.
     weight: 36
+    items: [1]
+    skills: [static-pods, inspect-resources]
     path: components.txt
     as: lines
     conditions:

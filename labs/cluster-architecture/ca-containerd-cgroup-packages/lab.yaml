@@ -50,6 +50,7 @@ checks:
     title: containerd uses the systemd cgroup driver
     why: Running two cgroup managers on one host can make the node unstable under resource pressure.
     weight: 30
+    items: [1]
     host: __NODE__
     run:
       driver: crictl --runtime-endpoint unix:///run/containerd/containerd.sock info | jq .config.containerd.runtimes.runc.options.SystemdCgroup
@@ -68,6 +69,7 @@ checks:
     title: crictl works without flags or warnings
     why: Without a configured endpoint, crictl probes a list of default sockets, which is slow and deprecated.
     weight: 20
+    items: [2]
     host: __NODE__
     run:
       asked: crictl ps 2>&1 > /dev/null
@@ -80,6 +82,7 @@ checks:
     title: The packages match the cluster's version
     why: The kubelet must not be newer than the API server, and kubeadm must match the version of the cluster that it joins.
     weight: 30
+    items: [3]
     host: __NODE__
     conditions:
       - that: '["kubelet", "kubeadm", "kubectl"].all(p, p in host.packages && host.packages[p].version.startsWith("__PATCH__-"))'
@@ -90,6 +93,7 @@ checks:
     title: All three packages are held
     why: Without a hold, a routine system upgrade can update the kubelet outside the kubeadm upgrade procedure.
     weight: 20
+    items: [4]
     host: __NODE__
     conditions:
       - that: '["kubelet", "kubeadm", "kubectl"].all(p, host.packages[?p].?held.orValue(false))'

@@ -52,6 +52,8 @@ checks:
     title: The CRD is established with the required settings
     why: Clients address a custom resource by its group, version, name and scope, so each of them must match.
     weight: 25
+    items: [1]
+    skills: [crds]
     resource: customresourcedefinitions.apiextensions.k8s.io
     name: beacons.coast.example.com
     conditions:
@@ -77,6 +79,8 @@ checks:
     title: kubectl get shows a COLOR column
     why: Without a printer column, kubectl get shows only the name and age of a custom resource.
     weight: 10
+    items: [1]
+    skills: [crds]
     resource: customresourcedefinitions.apiextensions.k8s.io
     name: beacons.coast.example.com
     conditions:
@@ -96,6 +100,8 @@ checks:
     title: Valid Beacons are accepted
     why: A schema that is too strict makes the API server reject valid objects.
     weight: 10
+    items: [1]
+    skills: [crds]
     resource: beacons.coast.example.com
     namespace: __SPACE__
     first:
@@ -114,6 +120,8 @@ checks:
     title: The status preserves arbitrary fields
     why: The API server silently prunes fields that are not in the schema, so a controller would lose its status.
     weight: 10
+    items: [1]
+    skills: [crds]
     resource: beacons.coast.example.com
     namespace: __SPACE__
     first:
@@ -145,6 +153,8 @@ checks:
     title: Invalid Beacons are rejected
     why: Schema validation reports mistakes when an object is created, rather than later in the controller.
     weight: 25
+    items: [1]
+    skills: [crds]
     host: controlplane
     # Prints the fields of each Beacon that the API server does not reject as invalid.
     run:
@@ -186,6 +196,8 @@ checks:
     title: The Beacon exists with the required values
     why: A controller acts on the values in the custom resource's spec.
     weight: 20
+    items: [2]
+    skills: [manifests]
     resource: beacons.coast.example.com
     namespace: __SPACE__
     name: __NAME__

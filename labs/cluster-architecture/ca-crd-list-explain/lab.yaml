@@ -39,6 +39,8 @@ checks:
     title: crds.txt lists the CRDs of the group
     why: API groups with similar names belong to different applications, so the list must match the group exactly.
     weight: 50
+    items: [1]
+    skills: [crds]
     path: crds.txt
     as: lines
     with:
@@ -57,6 +59,8 @@ checks:
     title: field.txt documents the field
     why: Kinds with the same name in different API groups have different schemas.
     weight: 50
+    items: [2]
+    skills: [api-discovery]
     path: field.txt
     as: lines
     conditions:

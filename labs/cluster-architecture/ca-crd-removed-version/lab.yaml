@@ -44,6 +44,8 @@ checks:
     title: cluster-scoped.txt lists the right CRDs
     why: Access to cluster-scoped resources can be granted only with a ClusterRoleBinding.
     weight: 20
+    items: [1]
+    skills: [api-discovery]
     path: cluster-scoped.txt
     as: names
     conditions:
@@ -55,6 +57,8 @@ checks:
     title: storage-version.txt contains the storage version
     why: Objects are written to etcd in the storage version, which need not be the version that kubectl prefers.
     weight: 20
+    items: [2]
+    skills: [crds]
     path: storage-version.txt
     as: word
     conditions:
@@ -66,6 +70,8 @@ checks:
     title: The Crossing exists with the same settings
     why: A schema accepts any valid value, even one in the wrong unit, and an optional field can be omitted silently.
     weight: 50
+    items: [3]
+    skills: [crds, api-discovery]
     resource: crossings.ferry.example.com
     namespace: __NS__
     name: north-sound

@@ -46,6 +46,8 @@ checks:
     title: cri-dockerd is installed, running and enabled
     why: A service that is started but not enabled does not come back after a reboot, which leaves the node NotReady.
     weight: 30
+    items: [1, 2]
+    skills: [host-preparation, extension-interfaces]
     host: __NODE__
     conditions:
       - that: '"cri-dockerd" in host.packages'
@@ -63,6 +65,8 @@ checks:
     title: The kernel parameters are set
     why: Pod networking needs IP forwarding, iptables processing of bridged traffic, and room in the connection tracking table.
     weight: 30
+    items: [3]
+    skills: [host-preparation]
     host: __NODE__
     conditions:
       - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1"
@@ -84,6 +88,8 @@ checks:
     title: The configuration persists after a reboot
     why: Changes made only with sysctl -w, modprobe or systemctl start are lost when the host reboots.
     weight: 30
+    items: [2, 3]
+    skills: [host-preparation]
     host: __NODE__
     conditions:
       - that: host.units["cri-docker"].active == "active"
@@ -103,6 +109,8 @@ checks:
     title: The CRI socket accepts requests
     why: The kubelet communicates with runtimes only through CRI, which Docker Engine does not implement.
     weight: 10
+    items: [2]
+    skills: [extension-interfaces]
     host: __NODE__
     run:
       asked: crictl --runtime-endpoint unix:///run/cri-dockerd.sock version

@@ -44,6 +44,8 @@ checks:
     title: The driver is registered on both worker nodes
     why: The kubelet cannot mount a CSI volume on a node where the driver is not registered.
     weight: 30
+    items: [1]
+    skills: [extension-interfaces]
     resource: csidrivers.storage.k8s.io
     name: vault.csi.example.com
     within: 60
@@ -58,6 +60,8 @@ checks:
     title: The StorageClass has the required settings
     why: The provisioner and parameters decide which volumes are created, and the Delete policy removes data along with the PVC.
     weight: 30
+    items: [2]
+    skills: [storage-classes]
     resource: storageclasses.storage.k8s.io
     name: vault-fast
     conditions:
@@ -78,6 +82,8 @@ checks:
     title: A retained volume is provisioned and the Pod is running
     why: Dynamic provisioning serves every future PVC, whereas a manually created PersistentVolume serves only one.
     weight: 30
+    items: [3]
+    skills: [extension-interfaces, storage-classes]
     resource: deployments.apps
     namespace: treasury
     name: counter

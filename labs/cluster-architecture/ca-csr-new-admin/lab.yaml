@@ -50,6 +50,8 @@ checks:
     title: The certificate has been issued
     why: The API server trusts only certificates signed by its client CA, and they cannot be revoked before they expire.
     weight: 30
+    items: [1]
+    skills: [certificates]
     resource: certificatesigningrequests.certificates.k8s.io
     name: __REQUEST__
     # An approved request is garbage collected after an hour.
@@ -77,6 +79,8 @@ checks:
     title: The kubeconfig is complete
     why: An incomplete kubeconfig cannot authenticate, and one that contains your credentials gives away admin access.
     weight: 20
+    items: [2]
+    skills: [kubeconfig]
     path: ines.conf
     as: yaml
     with:
@@ -112,6 +116,8 @@ checks:
     title: ines has the required permissions
     why: A certificate only authenticates a user; without RBAC permissions, her requests fail with Forbidden.
     weight: 25
+    items: [3]
+    skills: [rbac]
     user: ines
     groups: [masonry]
     allow:
@@ -128,6 +134,8 @@ checks:
     title: ines has no other permissions
     why: Least privilege limits the damage if her credentials are stolen.
     weight: 10
+    items: [3]
+    skills: [rbac]
     user: ines
     groups: [masonry]
     deny:
@@ -149,6 +157,8 @@ checks:
     title: Other members of her group have no access
     why: Permissions granted to a group apply to all of its current and future members.
     weight: 10
+    items: []
+    skills: [rbac]
     user: karl
     groups: [masonry]
     deny:

@@ -40,6 +40,7 @@ checks:
     title: The node is drained and unschedulable
     why: Pods that remain on the node, or are scheduled to it later, go down when it is powered off.
     weight: 40
+    items: [1]
     resource: nodes
     name: __NODE__
     with:
@@ -64,6 +65,7 @@ checks:
     title: At least 2 replicas were ready at all times
     why: With only one ready replica, a single failure during maintenance causes an outage.
     weight: 40
+    items: [2]
     resource: deployments.apps
     namespace: __SPACE__
     name: __APP__

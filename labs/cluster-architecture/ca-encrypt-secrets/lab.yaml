@@ -51,6 +51,8 @@ checks:
     title: New Secrets are encrypted
     why: Without encryption, anyone with access to etcd or to a backup can read every Secret.
     weight: 45
+    items: [1, 2]
+    skills: [static-pods]
     host: controlplane
     run:
       created: sleep 45; kubectl --kubeconfig /etc/kubernetes/admin.conf create secret generic encryption-test -n default --from-literal=a=b
@@ -79,6 +81,8 @@ checks:
     title: The existing Secrets in vineyard are encrypted
     why: The API server encrypts an object only when it is written, so older Secrets stay unencrypted.
     weight: 30
+    items: [3]
+    skills: [secrets]
     host: controlplane
     run:
       door: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/secrets/vineyard/cellar-door

@@ -46,6 +46,8 @@ checks:
     title: etcd has three healthy members
     why: A failed member still counts toward the quorum size, so one more failure would stop all writes.
     weight: 40
+    items: [1, 3]
+    skills: [high-availability, etcd]
     host: controlplane
     within: 60
     run:
@@ -65,6 +67,8 @@ checks:
     title: The host is a control plane node again
     why: With only two control plane nodes, the cluster cannot tolerate another failure.
     weight: 40
+    items: [2, 3]
+    skills: [high-availability]
     resource: nodes
     name: __NODE__
     with:

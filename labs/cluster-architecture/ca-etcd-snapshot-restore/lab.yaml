@@ -48,6 +48,8 @@ checks:
     title: The namespace and its resources are restored
     why: Only the snapshot has the complete original objects; recreating them by hand loses data.
     weight: 50
+    items: [1, 3]
+    skills: [etcd-backup]
     resource: deployments.apps
     namespace: archive
     name: shelves
@@ -68,6 +70,8 @@ checks:
     title: etcd uses the new directory
     why: A restored directory has no effect until the etcd Pod mounts it as its data directory.
     weight: 20
+    items: [2]
+    skills: [etcd-backup, static-pods]
     host: controlplane
     within: 120
     conditions:
@@ -99,6 +103,8 @@ checks:
     title: The restored cluster is working
     why: The API server can serve requests even when the scheduler or controller manager has not recovered.
     weight: 20
+    items: [3]
+    skills: [etcd-backup, static-pods]
     first:
       - sleep 120
       - run: kubectl create deployment trial -n archive --image=nginx:1.29

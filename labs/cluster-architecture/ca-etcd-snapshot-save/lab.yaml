@@ -40,6 +40,7 @@ checks:
     title: The snapshot is valid and current
     why: A backup is useful only if it can be restored and contains the current cluster state.
     weight: 70
+    items: [1]
     host: controlplane
     run:
       restored: etcdutl snapshot restore /srv/backup/__NAME__.db --data-dir /tmp/restored
@@ -60,6 +61,7 @@ checks:
     title: revision.txt contains the snapshot's revision
     why: The revision identifies the state in a snapshot, regardless of the file's name or timestamp.
     weight: 30
+    items: [2]
     host: controlplane
     run:
       revision: etcdutl snapshot status /srv/backup/__NAME__.db -w json | jq -j .revision

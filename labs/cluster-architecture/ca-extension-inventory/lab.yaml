@@ -41,6 +41,7 @@ checks:
     title: The container runtime is correct
     why: Security advisories and upgrade requirements apply to a specific runtime and version.
     weight: 30
+    items: [1]
     path: plugins.txt
     as: lines
     with:
@@ -54,6 +55,7 @@ checks:
     title: The CNI plugin type is correct
     why: The type is the name of the binary that the container runtime calls to set up a Pod's network.
     weight: 35
+    items: [2]
     path: plugins.txt
     as: lines
     conditions:
@@ -65,6 +67,7 @@ checks:
     title: All CSI drivers are listed
     why: A CSI volume cannot be provisioned, attached or mounted without its driver.
     weight: 35
+    items: [3]
     path: plugins.txt
     as: lines
     with:

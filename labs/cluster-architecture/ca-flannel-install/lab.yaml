@@ -41,6 +41,8 @@ checks:
     title: Flannel is configured with the cluster's Pod CIDR
     why: Flannel exits if its network does not contain the Pod CIDR that was allocated to the node.
     weight: 25
+    items: [1]
+    skills: [extension-interfaces]
     resource: configmaps
     namespace: kube-flannel
     name: kube-flannel-cfg
@@ -53,6 +55,8 @@ checks:
     title: Flannel runs on both nodes, and CoreDNS is available
     why: Pods cannot get a network on a node where Flannel is not running, even if the node is Ready.
     weight: 35
+    items: [2]
+    skills: [extension-interfaces, host-preparation]
     resource: daemonsets.apps
     namespace: kube-flannel
     name: kube-flannel-ds
@@ -71,6 +75,8 @@ checks:
     title: node01 is still prepared for Flannel after a reboot
     why: Changes to the running kernel are lost when the host reboots.
     weight: 25
+    items: [3]
+    skills: [host-preparation]
     host: node01
     within: 30
     hold: 0

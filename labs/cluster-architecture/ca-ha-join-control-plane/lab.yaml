@@ -49,6 +49,8 @@ checks:
     title: The host is a Ready control plane node
     why: A worker node runs no API server or etcd member, so it adds no redundancy.
     weight: 30
+    items: [1, 2]
+    skills: [kubeadm]
     resource: nodes
     name: __NODE__
     within: 120
@@ -65,6 +67,8 @@ checks:
     title: etcd has three members
     why: etcd needs a majority of its members, so it takes three to tolerate one failure.
     weight: 30
+    items: [1]
+    skills: [high-availability]
     host: controlplane
     within: 60
     run:
@@ -78,6 +82,8 @@ checks:
     title: The cluster survives the loss of a control plane node
     why: High availability requires both etcd quorum and a reachable API server after any single node fails.
     weight: 30
+    items: [1]
+    skills: [high-availability]
     first:
       - run: ssh __NODE__ 'test -f /etc/kubernetes/manifests/etcd.yaml'
         expect: an etcd member on __NODE__

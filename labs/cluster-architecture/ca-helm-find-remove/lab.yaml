@@ -43,6 +43,7 @@ checks:
     title: The release's resources are removed
     why: Deleting only the Deployment leaves the release's other resources in the cluster.
     weight: 25
+    items: [1]
     resource: deployments.apps
     namespace: harbour
     with:
@@ -61,6 +62,7 @@ checks:
     title: The release is uninstalled
     why: While the release is still installed, the next upgrade recreates the Deployment with the unapproved image.
     weight: 15
+    items: [1]
     resource: secrets
     namespace: harbour
     selector: owner=helm,name=__NAME__
@@ -73,6 +75,7 @@ checks:
     title: pending.txt names the release and its namespace
     why: Release names are unique only within a namespace, so both are needed to identify a release.
     weight: 40
+    items: [2]
     path: pending.txt
     as: lines
     conditions:

@@ -43,6 +43,8 @@ checks:
     title: The Helm release is installed
     why: Helm cannot upgrade or uninstall objects that were applied without a release.
     weight: 20
+    items: [1]
+    skills: [helm]
     resource: secrets
     namespace: keeper-system
     selector: owner=helm,name=__RELEASE__
@@ -55,6 +57,8 @@ checks:
     title: The operator has the requested chart version
     why: Without --version, Helm installs the newest chart, which may bring an untested operator.
     weight: 20
+    items: [1]
+    skills: [helm]
     host: controlplane
     run:
       chart: helm list -n keeper-system -o json | jq -r '.[] | select(.name == "__RELEASE__") | .chart'
@@ -72,6 +76,8 @@ checks:
     title: The store has the requested settings
     why: An omitted field gets the default from the CRD's schema, without any warning.
     weight: 35
+    items: [2]
+    skills: [crds, api-discovery]
     resource: vaultlets.keeper.example.com
     namespace: __NS__
     name: payroll
@@ -87,6 +93,8 @@ checks:
     title: The operator reports the store as Ready
     why: A custom resource has no effect until its operator reconciles it.
     weight: 25
+    items: [3]
+    skills: [crds]
     resource: vaultlets.keeper.example.com
     namespace: __NS__
     name: payroll

@@ -42,6 +42,7 @@ checks:
     title: annex.yaml contains the rendered chart
     why: Another chart version has different templates and images, so a test of it says little about the release.
     weight: 30
+    items: [1]
     path: annex.yaml
     as: lines
     conditions:
@@ -62,6 +63,7 @@ checks:
     title: The copy is running with the values of lobby
     why: helm template does not read existing releases, so it uses the chart's defaults for all values that you do not pass.
     weight: 45
+    items: [2]
     resource: deployments.apps
     namespace: __TARGET__
     name: annex-postcard

@@ -40,6 +40,7 @@ checks:
     title: flagship.yaml contains the chart without its CRDs
     why: Applying rendered manifests that include the CRDs would overwrite the versions that the other team manages.
     weight: 30
+    items: [1]
     path: flagship.yaml
     as: lines
     conditions:
@@ -74,6 +75,7 @@ checks:
     title: The release has the required version and configuration
     why: Helm can upgrade and roll back only what is recorded in a release, including its chart version and values.
     weight: 40
+    items: [2]
     host: controlplane
     run:
       release: helm list -n __SPACE__ -o json | jq -r '.[] | select(.name == "flagship") | .status + " " + .chart'

@@ -47,6 +47,7 @@ checks:
     title: The history shows the rollback and the upgrade
     why: Future rollbacks and upgrades depend on the revisions and values that are recorded in the release history.
     weight: 20
+    items: [1, 2]
     host: controlplane
     run:
       steps: >-
@@ -72,6 +73,7 @@ checks:
     title: The new version keeps the earlier values
     why: Values that are not reused revert to the chart's defaults, which silently changes the application's configuration.
     weight: 40
+    items: [2]
     resource: deployments.apps
     namespace: mailroom
     name: postcard
@@ -96,6 +98,7 @@ checks:
     title: All replicas are available
     why: Without --wait, Helm reports a release as deployed even if its Pods fail to start.
     weight: 30
+    items: [3]
     resource: deployments.apps
     namespace: mailroom
     name: postcard

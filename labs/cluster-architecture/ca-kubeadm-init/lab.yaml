@@ -53,6 +53,7 @@ checks:
     title: The node is Ready and CoreDNS is available
     why: Without a Pod network add-on, only Pods that use the host network can start.
     weight: 30
+    items: [3]
     resource: nodes
     name: n1
     within: 120
@@ -77,6 +78,7 @@ checks:
     title: The cluster uses the required CIDRs and endpoint
     why: These settings end up in certificates, component flags and allocated addresses, so they are hard to change later.
     weight: 40
+    items: [1]
     resource: configmaps
     namespace: kube-system
     name: kubeadm-config
@@ -104,6 +106,7 @@ checks:
     title: The user candidate can run kubectl
     why: admin.conf is readable only by root, so a regular user needs a kubeconfig of their own.
     weight: 20
+    items: [2]
     host: n1
     run:
       asked: su - candidate -c "kubectl get nodes"
@@ -116,6 +119,7 @@ checks:
     title: Pod IP addresses are in the Pod CIDR
     why: If the add-on uses a different CIDR from the cluster, Pods get addresses that are not routed correctly.
     weight: 10
+    items: [3]
     resource: pods
     namespace: kube-system
     selector: k8s-app=kube-dns

@@ -46,6 +46,7 @@ checks:
     title: The node has joined and is Ready
     why: Ordinary Pods run only on a node that has registered with the API server and is Ready.
     weight: 45
+    items: [2]
     resource: nodes
     name: __NODE__
     within: 90
@@ -62,6 +63,7 @@ checks:
     title: The node has the required label
     why: Pods that select this label stay Pending until a node has it.
     weight: 15
+    items: [3]
     resource: nodes
     name: __NODE__
     conditions:
@@ -73,6 +75,7 @@ checks:
     title: The node trusts only this cluster's CA
     why: A kubelet that trusts a different CA rejects the API server's requests, so kubectl logs and exec fail.
     weight: 15
+    items: [1]
     host: __NODE__
     kept: true
     with:

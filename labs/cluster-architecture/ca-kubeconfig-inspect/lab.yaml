@@ -45,6 +45,8 @@ checks:
     title: contexts.txt lists all contexts
     why: Without --kubeconfig, kubectl reads your own kubeconfig instead of the file under review.
     weight: 20
+    items: [1]
+    skills: [kubeconfig]
     path: contexts.txt
     as: column
     conditions:
@@ -56,6 +58,8 @@ checks:
     title: current.txt names the current context
     why: The current context decides which cluster a command changes when it has no --context flag.
     weight: 20
+    items: [2]
+    skills: [kubeconfig]
     path: current.txt
     as: word
     conditions:
@@ -66,6 +70,8 @@ checks:
     title: user.crt contains the decoded certificate
     why: Tools such as openssl read PEM, whereas a kubeconfig stores that text encoded in base64.
     weight: 30
+    items: [3]
+    skills: [kubeconfig, output-formats]
     path: user.crt
     as: lines
     conditions:
@@ -80,6 +86,8 @@ checks:
     title: username.txt contains the common name
     why: The API server takes the username from the certificate, not from the name of the kubeconfig entry.
     weight: 20
+    items: [4]
+    skills: [kubeconfig]
     path: username.txt
     as: text
     conditions:

@@ -52,6 +52,8 @@ checks:
     title: The staging autoscaler has the required settings
     why: Staging must use the same autoscaler as production so that its behavior is tested first.
     weight: 20
+    items: [2, 4]
+    skills: [kustomize, autoscaling]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __APP__-stage
     name: __APP__
@@ -75,6 +77,8 @@ checks:
     title: The production autoscaler has the higher maximum
     why: maxReplicas limits how much load production can handle.
     weight: 20
+    items: [3, 4]
+    skills: [kustomize]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __APP__-prod
     name: __APP__
@@ -93,6 +97,8 @@ checks:
     title: Staging has the Deployment but not the ConfigMap
     why: kubectl apply does not delete objects that were removed from the manifests, so they remain unmanaged.
     weight: 15
+    items: [4]
+    skills: [kustomize]
     resource: deployments.apps
     namespace: __APP__-stage
     name: __APP__
@@ -109,6 +115,8 @@ checks:
     title: Production has the Deployment but not the ConfigMap
     why: kubectl apply does not delete objects that were removed from the manifests, so they remain unmanaged.
     weight: 15
+    items: [4]
+    skills: [kustomize]
     resource: deployments.apps
     namespace: __APP__-prod
     name: __APP__
@@ -123,6 +131,8 @@ checks:
     title: The base lists the correct resources
     why: If the base does not match the cluster, the next apply recreates the ConfigMap or omits the autoscaler.
     weight: 10
+    items: [1, 2]
+    skills: [kustomize]
     path: base/kustomization.yaml
     as: kustomization
     conditions:
@@ -150,6 +160,8 @@ checks:
     title: The autoscaler is defined in the base
     why: Shared resources belong in the base so that every overlay inherits them.
     weight: 5
+    items: [2]
+    skills: [kustomize, autoscaling]
     path: base/hpa.yaml
     as: yaml
     conditions:
@@ -161,6 +173,8 @@ checks:
     title: The prod overlay patches the base
     why: A copied manifest misses later changes to the base, and the next apply resets a maximum that was changed only in the cluster.
     weight: 10
+    items: [3]
+    skills: [kustomize]
     path: overlays/prod/kustomization.yaml
     as: kustomization
     conditions:
@@ -176,6 +190,8 @@ checks:
     title: Production runs at least 2 replicas
     why: With fewer than two replicas, losing one Pod or node causes an outage.
     weight: 5
+    items: [4]
+    skills: [kustomize]
     resource: deployments.apps
     namespace: __APP__-prod
     name: __APP__

@@ -56,6 +56,7 @@ checks:
     title: The production Deployment has the required settings
     why: The image and replica count define the release, and the memory limit keeps one container from exhausting the node.
     weight: 26
+    items: [1, 2]
     resource: deployments.apps
     namespace: __SPACE__
     name: __PREFIX__press
@@ -81,6 +82,7 @@ checks:
     title: The overlay includes the Service and the ConfigMap
     why: A container cannot start if the ConfigMap that it references does not exist under that name.
     weight: 15
+    items: [1, 2]
     resource: services
     namespace: __SPACE__
     name: __PREFIX__press
@@ -102,6 +104,7 @@ checks:
     title: The Pods are available behind the Service
     why: A Service whose selector does not match the Pods has no endpoints, even though the Pods are healthy.
     weight: 20
+    items: [2]
     resource: deployments.apps
     namespace: __SPACE__
     name: __PREFIX__press
@@ -121,6 +124,7 @@ checks:
     title: The overlay produces the required resources from the base
     why: A copy of the base misses later changes to it, so the environments drift apart.
     weight: 15
+    items: [1]
     path: overlays/prod/kustomization.yaml
     as: kustomization
     conditions:

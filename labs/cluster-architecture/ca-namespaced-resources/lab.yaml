@@ -41,6 +41,8 @@ checks:
     title: namespaced.txt lists the namespaced resource types
     why: A backup of a namespace silently omits every resource type that is missing from its list.
     weight: 50
+    items: [1]
+    skills: [api-discovery]
     path: namespaced.txt
     as: lines
     conditions:
@@ -70,6 +72,8 @@ checks:
     title: crowded.txt names the namespace and the count
     why: The namespace with the most objects determines how long a backup and a restore take.
     weight: 50
+    items: [2]
+    skills: [output-formats]
     path: crowded.txt
     as: text
     conditions:

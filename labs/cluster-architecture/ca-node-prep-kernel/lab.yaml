@@ -47,6 +47,7 @@ checks:
     title: The kubeadm preflight checks pass
     why: Pod traffic cannot be routed without IP forwarding, and by default the kubelet does not start while swap is enabled.
     weight: 25
+    items: [1]
     host: __NODE__
     run:
       preflight: kubeadm init phase preflight 2>&1
@@ -64,6 +65,7 @@ checks:
     title: iptables processes bridged traffic
     why: Without this parameter, a Pod on a bridge cannot reach a Service whose backend runs on the same node.
     weight: 20
+    items: [2]
     host: __NODE__
     conditions:
       - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1"
@@ -74,6 +76,7 @@ checks:
     title: The configuration persists after a reboot
     why: Changes made only with sysctl -w, modprobe or swapoff are lost when the host reboots.
     weight: 45
+    items: [3]
     host: __NODE__
     conditions:
       - that: host.parameters["net.ipv4.ip_forward"] == "1"

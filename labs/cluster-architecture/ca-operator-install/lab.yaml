@@ -41,6 +41,8 @@ checks:
     title: The Vaultlet demo has 3 ready members
     why: A custom resource has no effect until its operator reconciles it.
     weight: 40
+    items: [3, 4]
+    skills: [crds]
     resource: vaultlets.keeper.example.com
     namespace: strongroom
     name: demo
@@ -58,6 +60,8 @@ checks:
     title: The operator manages the Vaultlet's workload
     why: A workload that the Vaultlet does not own is not scaled or deleted along with it.
     weight: 20
+    items: [1, 4]
+    skills: [crds]
     resource: statefulsets.apps
     namespace: strongroom
     name: demo
@@ -74,6 +78,8 @@ checks:
     title: The operator has only the permissions it needs
     why: An attacker who compromises the operator gains all of its permissions.
     weight: 30
+    items: [2]
+    skills: [rbac]
     user: system:serviceaccount:keeper-system:keeper
     allow:
       - verbs: [list, watch, create, update]
@@ -99,6 +105,8 @@ checks:
     title: The CRD still validates Vaultlets
     why: Without schema validation, incomplete Vaultlets are stored and then fail in the operator.
     weight: 10
+    items: []
+    skills: [crds]
     resource: customresourcedefinitions.apiextensions.k8s.io
     name: vaultlets.keeper.example.com
     conditions:

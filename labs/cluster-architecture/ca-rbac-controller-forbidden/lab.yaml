@@ -42,6 +42,8 @@ checks:
     title: The controller annotates current and new Pods
     why: Manually added annotations do not cover Pods that are created later.
     weight: 50
+    items: [1]
+    skills: [service-accounts]
     first:
       - run: kubectl run late -n __NS__ --image=nginx:1.29
         expect: a namespace __NS__ that accepts new Pods
@@ -58,6 +60,8 @@ checks:
     title: The ServiceAccount has only the permissions it needs
     why: An attacker who compromises the controller gains all of its permissions.
     weight: 30
+    items: [2]
+    skills: [rbac]
     user: system:serviceaccount:lantern:trimmer
     allow:
       - {verbs: [list, patch], resources: [pods], namespace: __NS__}

@@ -47,6 +47,8 @@ checks:
     title: __ACCOUNT__ can manage Index objects
     why: The API server accepts a rule with an unknown group or resource name, but such a rule grants nothing.
     weight: 30
+    items: [1, 2]
+    skills: [rbac, crds, api-discovery]
     user: system:serviceaccount:folio:__ACCOUNT__
     allow:
       - {verbs: [get, list, create, delete], resources: [indices.__SEARCH__.folio.example], namespace: folio}
@@ -55,6 +57,8 @@ checks:
     title: __ACCOUNT__ can read Corpus objects
     why: RBAC matches the plural name in the request URL, which a CRD can choose freely.
     weight: 25
+    items: [1, 2]
+    skills: [rbac, crds, api-discovery]
     user: system:serviceaccount:folio:__ACCOUNT__
     allow:
       - {verbs: [get, list], resources: [corpora.__STORE__.folio.example], namespace: folio}
@@ -63,6 +67,8 @@ checks:
     title: The Role is bound to the ServiceAccount
     why: A Role has no effect until a RoleBinding grants it to a subject.
     weight: 15
+    items: [2]
+    skills: [rbac]
     resource: rolebindings.rbac.authorization.k8s.io
     namespace: folio
     name: __ROLE__

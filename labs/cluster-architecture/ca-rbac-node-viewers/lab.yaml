@@ -36,6 +36,7 @@ checks:
     title: Group members can read both resources
     why: Only a ClusterRoleBinding can grant access to cluster-scoped resources.
     weight: 40
+    items: [1, 2]
     user: new-member
     groups: [__GROUP__]
     allow:
@@ -50,6 +51,7 @@ checks:
     title: The ClusterRole contains the rules and is bound
     why: Keeping the rules in one named ClusterRole makes them easy to audit and reuse.
     weight: 10
+    items: [1, 2]
     resource: clusterroles.rbac.authorization.k8s.io
     name: __ROLE__
     with:
@@ -66,6 +68,7 @@ checks:
     title: Group members have no other permissions
     why: Read-only users must not be able to modify resources or read Secrets.
     weight: 35
+    items: []
     user: ole
     groups: [__GROUP__]
     # Granting no permissions at all does not count.

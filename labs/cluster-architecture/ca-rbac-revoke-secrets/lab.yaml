@@ -42,6 +42,8 @@ checks:
     title: bindings.txt lists the bindings that granted the access
     why: Permissions are additive, so the access remains as long as any one binding grants it.
     weight: 20
+    items: [1]
+    skills: [rbac]
     path: bindings.txt
     as: names
     conditions:
@@ -53,6 +55,8 @@ checks:
     title: __ACCOUNT__ has only the required access
     why: Listing Secrets returns their contents, and a workload that loses access to its ConfigMaps stops working.
     weight: 55
+    items: [2, 3]
+    skills: [rbac, service-accounts]
     user: system:serviceaccount:__NS__:__ACCOUNT__
     allow:
       - {verbs: [get, list], resources: [pods, configmaps], namespace: payroll}

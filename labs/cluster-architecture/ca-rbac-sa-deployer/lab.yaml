@@ -42,6 +42,8 @@ checks:
     title: The ServiceAccount __ACCOUNT__ exists
     why: A dedicated identity lets you audit and revoke the pipeline's access without affecting other workloads.
     weight: 10
+    items: [1]
+    skills: [service-accounts]
     resource: serviceaccounts
     namespace: __SPACE__
     name: __ACCOUNT__
@@ -53,6 +55,8 @@ checks:
     title: __ACCOUNT__ can create the workloads in __SPACE__
     why: A rule with the wrong API group is accepted but grants nothing, so requests fail with Forbidden.
     weight: 40
+    items: [2, 3]
+    skills: [rbac]
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
     allow:
       - verbs: [create]
@@ -68,6 +72,8 @@ checks:
     title: The ClusterRole is bound in __SPACE__
     why: One ClusterRole can be bound in many namespaces, so its rules are maintained in one place.
     weight: 15
+    items: [2, 3]
+    skills: [rbac]
     resource: rolebindings.rbac.authorization.k8s.io
     namespace: __SPACE__
     name: __ACCOUNT__
@@ -84,6 +90,8 @@ checks:
     title: __ACCOUNT__ has no other permissions
     why: Least privilege limits the damage if the pipeline's token is leaked.
     weight: 35
+    items: []
+    skills: [rbac]
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
     # Granting no permissions at all does not count.
     allow:

@@ -45,6 +45,7 @@ checks:
     title: __ACCOUNT__ can view and scale Deployments
     why: kubectl scale reads the Deployment and then patches its scale subresource, which is authorized separately.
     weight: 17
+    items: [1]
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
     allow:
       # kubectl scale sends a patch.
@@ -65,6 +66,7 @@ checks:
     title: __ACCOUNT__ can view Pods and read their logs
     why: Permission to get Pods does not include the pods/log subresource.
     weight: 17
+    items: [1]
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
     allow:
       - verbs: [get]
@@ -83,6 +85,7 @@ checks:
     title: __ACCOUNT__ can run commands in Pods
     why: kubectl exec requires the create verb on the pods/exec subresource.
     weight: 16
+    items: [1]
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
     allow:
       - verbs: [create]
@@ -117,6 +120,7 @@ checks:
     title: The permissions are in the existing Role
     why: Keeping all of a ServiceAccount's permissions in one Role makes them easy to review.
     weight: 10
+    items: [1]
     resource: roles.rbac.authorization.k8s.io
     namespace: __SPACE__
     name: __ACCOUNT__

@@ -44,6 +44,8 @@ checks:
     title: The static Pod is running
     why: The kubelet can start a static Pod without the API server, which it cannot do for a regular Pod.
     weight: 40
+    items: [1]
+    skills: [static-pods]
     resource: pods
     namespace: default
     name: beacon-__NODE__
@@ -60,6 +62,8 @@ checks:
     title: The container has the required settings
     why: Without a CPU request, the scheduler does not account for the static Pod when it places other Pods on the node.
     weight: 20
+    items: [1]
+    skills: [static-pods]
     resource: pods
     namespace: default
     name: beacon-__NODE__
@@ -78,6 +82,8 @@ checks:
     title: The Service is a NodePort Service on port 80
     why: A ClusterIP Service is reachable only from inside the cluster.
     weight: 10
+    items: [2]
+    skills: [external-services]
     resource: services
     namespace: default
     name: beacon-svc
@@ -92,6 +98,8 @@ checks:
     title: The Service routes to the static Pod
     why: A Service whose selector matches no Pods has no endpoints, so connections to it fail.
     weight: 20
+    items: [2]
+    skills: [external-services]
     resource: endpointslices.discovery.k8s.io
     namespace: default
     selector: kubernetes.io/service-name=beacon-svc
@@ -110,6 +118,8 @@ checks:
     title: The static Pod responds through the Service
     why: A request succeeds only if the Service forwards it to a port on which the container listens.
     weight: 10
+    items: [2]
+    skills: [external-services]
     tries:
       - from: {namespace: default}
         to: {host: beacon-svc.default, port: 80, status: 200}

@@ -54,6 +54,8 @@ checks:
     title: The control plane runs the new version
     why: Version skew between control plane components is meant to last only for the duration of an upgrade.
     weight: 25
+    items: [1]
+    skills: [cluster-upgrade]
     resource: pods
     namespace: kube-system
     selector: tier=control-plane
@@ -75,6 +77,8 @@ checks:
     title: The cluster configuration and add-ons are upgraded
     why: kubeadm reads the cluster version from kubeadm-config, and each release is validated with specific add-on versions.
     weight: 15
+    items: [1]
+    skills: [cluster-upgrade]
     resource: configmaps
     namespace: kube-system
     name: kubeadm-config
@@ -99,6 +103,8 @@ checks:
     title: The node is Ready with the new kubelet version
     why: kubeadm does not upgrade the kubelet; the old version runs until the package is upgraded and the service is restarted.
     weight: 20
+    items: [3]
+    skills: [cluster-upgrade]
     resource: nodes
     name: controlplane
     within: 60
@@ -113,6 +119,8 @@ checks:
     title: The packages are upgraded and held
     why: Without a hold, a routine system upgrade can update these packages outside the kubeadm upgrade procedure.
     weight: 10
+    items: [2]
+    skills: [cluster-upgrade]
     host: controlplane
     conditions:
       - that: '["kubeadm", "kubectl", "kubelet"].all(p, host.packages[p].version.startsWith("__PATCH__-"))'
@@ -127,6 +135,8 @@ checks:
     title: No node is cordoned
     why: The scheduler places no ordinary Pods on a node until it is uncordoned.
     weight: 10
+    items: [3]
+    skills: [node-maintenance]
     resource: nodes
     where: object.spec.?unschedulable.orValue(false)
     expect: no cordoned (unschedulable) nodes
@@ -168,6 +178,8 @@ checks:
     title: The Deployment had 2 ready replicas at all times
     why: A control plane upgrade does not require any downtime for workloads on the worker nodes.
     weight: 10
+    items: []
+    skills: [node-maintenance]
     resource: deployments.apps
     namespace: mill
     name: grinder

@@ -53,6 +53,8 @@ checks:
     title: The node is Ready and matches the control plane version
     why: An outdated kubelet misses fixes, and a kubelet that is newer than the API server is not supported.
     weight: 35
+    items: [2, 4]
+    skills: [cluster-upgrade]
     resource: nodes
     name: __NODE__
     within: 60
@@ -67,6 +69,8 @@ checks:
     title: The kubelet uses the cluster's configuration
     why: Upgrading the packages does not update the kubelet's configuration file, so the node would differ from the cluster.
     weight: 20
+    items: [3]
+    skills: [cluster-upgrade]
     resource: nodes
     name: __NODE__
     within: 60
@@ -79,6 +83,8 @@ checks:
     title: The packages are upgraded and held
     why: Without a hold, a routine system upgrade can update these packages outside the kubeadm upgrade procedure.
     weight: 15
+    items: [2]
+    skills: [cluster-upgrade]
     host: __NODE__
     conditions:
       - that: '["kubeadm", "kubectl", "kubelet"].all(p, host.packages[p].version.startsWith("__K8S_VERSION__-"))'
@@ -93,6 +99,8 @@ checks:
     title: The node was drained before the kubelet upgrade
     why: A minor version upgrade of the kubelet is supported only on a drained node, and a failure would disrupt its Pods.
     weight: 10
+    items: [1]
+    skills: [node-maintenance]
     resource: pods
     namespace: sawmill
     selector: app=blade
@@ -118,6 +126,8 @@ checks:
     title: No node is cordoned
     why: A cordoned node reduces capacity, so evicted and new Pods may stay Pending.
     weight: 15
+    items: [4]
+    skills: [node-maintenance]
     resource: nodes
     where: object.spec.?unschedulable.orValue(false)
     expect: no cordoned (unschedulable) nodes

@@ -42,6 +42,8 @@ checks:
     title: Service __APP__ forwards port __PORT__ to port __TARGET__
     why: Clients connect to the Service port, and connections are refused unless targetPort is the port that the Pods listen on.
     weight: 25
+    items: [1]
+    skills: [services]
     resource: services
     namespace: gallery
     name: __APP__
@@ -59,6 +61,8 @@ checks:
     title: The Service responds on its cluster IP
     why: Pod IP addresses change with every rollout, so clients need a stable address that is backed by ready endpoints.
     weight: 20
+    items: [1]
+    skills: [services]
     tries:
       - from: {namespace: default}
         to: {host: __APP__.gallery, port: __PORT__, status: 200, body: tiles of __APP__}
@@ -76,6 +80,8 @@ checks:
     title: The Service selects all Pods labeled app=__APP__
     why: A Pod that the selector misses receives no traffic, even after it becomes ready.
     weight: 10
+    items: [1]
+    skills: [services]
     resource: endpointslices.discovery.k8s.io
     namespace: gallery
     selector: kubernetes.io/service-name=__APP__
@@ -105,6 +111,8 @@ checks:
     title: endpoints.txt lists the ready endpoints
     why: Only ready endpoints receive traffic, so counting the others overstates the capacity of the Service.
     weight: 40
+    items: [2]
+    skills: [endpoints]
     path: endpoints.txt
     as: lines
     with:

@@ -42,6 +42,7 @@ checks:
     title: Pods can resolve names in __ZONE__
     why: Pods send all queries to the cluster DNS, so it must know which server is authoritative for a private zone.
     weight: 40
+    items: [2]
     within: 90
     lookups:
       - {from: {namespace: default, labels: {role: asker}}, name: ramp.__ZONE__, addresses: '["172.30.40.11"]'}
@@ -51,6 +52,7 @@ checks:
     title: CoreDNS forwards queries to 10.96.8.53
     why: Static copies of DNS records become stale as soon as the zone changes on its authoritative server.
     weight: 5
+    items: [2]
     resource: configmaps
     namespace: kube-system
     name: coredns
@@ -91,6 +93,7 @@ checks:
     title: coredns-before.yaml contains the original ConfigMap
     why: A broken Corefile affects the whole cluster, and a backup lets you roll back quickly.
     weight: 20
+    items: [1]
     path: coredns-before.yaml
     as: yaml
     conditions:

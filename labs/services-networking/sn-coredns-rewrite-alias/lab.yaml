@@ -38,6 +38,8 @@ checks:
     title: Service names resolve under __OLD__
     why: Applications with the old domain hard-coded cannot connect to any Service unless the cluster DNS resolves it.
     weight: 65
+    items: [1]
+    skills: [coredns, service-dns]
     within: 90
     with:
       web: {resource: services, namespace: garden, name: web}

@@ -43,6 +43,8 @@ checks:
     title: The new name resolves to line-c
     why: A Pod has a stable DNS name only if its subdomain names a Service that selects it.
     weight: 18
+    items: [1]
+    skills: [service-dns, endpoints]
     with:
       pod: {resource: pods, namespace: exchange, name: line-c}
     within: 45
@@ -53,6 +55,8 @@ checks:
     title: line-c has the required image
     why: The DNS record exists only while the Pod is ready, so its container must keep running.
     weight: 4
+    items: [1]
+    skills: [service-dns]
     resource: pods
     namespace: exchange
     name: line-c
@@ -64,6 +68,8 @@ checks:
     title: names.txt contains the name of the Service
     why: A short name depends on the search domains of the client, whereas a fully qualified name works in every namespace.
     weight: 18
+    items: [2]
+    skills: [service-dns]
     path: names.txt
     as: column
     conditions:
@@ -80,6 +86,8 @@ checks:
     title: names.txt contains the name of the SRV record
     why: An SRV record lets a client look up the number of a named port.
     weight: 18
+    items: [2]
+    skills: [service-dns]
     path: names.txt
     as: column
     conditions:
@@ -96,6 +104,8 @@ checks:
     title: names.txt contains the stable name of line-b
     why: A client that uses a name derived from an IP address loses the Pod when it is recreated.
     weight: 18
+    items: [2]
+    skills: [service-dns]
     path: names.txt
     as: column
     conditions:
@@ -112,6 +122,8 @@ checks:
     title: names.txt contains the IP-based name of switchboard
     why: A Pod that no Service selects has only the name that is derived from its IP address.
     weight: 18
+    items: [2]
+    skills: [service-dns]
     path: names.txt
     as: column
     with:

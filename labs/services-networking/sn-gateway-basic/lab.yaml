@@ -48,6 +48,8 @@ checks:
     title: Gateway bistro-gw is programmed and has the route
     why: A route with a wrong parentRef is created without an error but never attaches, so clients get a 404 response.
     weight: 20
+    items: [1, 2]
+    skills: [gateways]
     resource: gateways.gateway.networking.k8s.io
     namespace: bistro
     name: bistro-gw
@@ -71,6 +73,8 @@ checks:
     title: Each path is routed to the correct Service
     why: The path match type and the backend of each rule determine which application receives a request.
     weight: 50
+    items: [2]
+    skills: [http-routes]
     tries:
       - from: {host: base}
         to: {gateway: bistro-gw, namespace: bistro, port: 80, name: __HOST__, path: /__PATH__, status: 200, body: the menu}
@@ -85,6 +89,8 @@ checks:
     title: The listener only accepts requests for __HOST__
     why: A listener without a hostname accepts requests for any host that resolves to the address of the Gateway.
     weight: 20
+    items: [1, 2]
+    skills: [gateways]
     resource: gateways.gateway.networking.k8s.io
     namespace: bistro
     name: bistro-gw

@@ -49,6 +49,8 @@ checks:
     title: The route is accepted and its references are resolved
     why: A route only serves traffic when a listener accepts it and it is permitted to reference its backends.
     weight: 30
+    items: [3]
+    skills: [gateways, http-routes]
     resource: httproutes.gateway.networking.k8s.io
     namespace: ward
     name: supply
@@ -67,6 +69,8 @@ checks:
     title: Requests for ward.lab reach the Service stock
     why: Status conditions only describe the configuration, while a request also tests the Gateway and the backend Pods.
     weight: 30
+    items: [3]
+    skills: [http-routes]
     tries:
       - from: {host: base}
         to: {gateway: town-gw, namespace: infra, port: 80, name: ward.lab, status: 200, body: the stock}
@@ -75,6 +79,8 @@ checks:
     title: Only namespaces labeled gw=__LABEL__ can attach routes
     why: Any namespace that can attach routes to a shared Gateway can take over the hostnames and paths of other teams.
     weight: 20
+    items: [1]
+    skills: [gateways]
     resource: gateways.gateway.networking.k8s.io
     namespace: infra
     name: town-gw
@@ -96,6 +102,8 @@ checks:
     title: Access to namespace store is limited to the required Service
     why: A grant that does not name a Service lets routes expose every Service in the namespace, including internal ones.
     weight: 15
+    items: [2]
+    skills: [gateways]
     resource: referencegrants.gateway.networking.k8s.io
     namespace: store
     selector: '!hidden'

@@ -46,6 +46,8 @@ checks:
     title: The governing Service exists
     why: Without a governing Service, the cluster DNS has no records for the individual Pods of a StatefulSet.
     weight: 30
+    items: [1]
+    skills: [endpoints, daemonsets-statefulsets]
     resource: services
     namespace: __NS__
     name: __SET__
@@ -64,6 +66,8 @@ checks:
     title: Each Pod has its own DNS name
     why: The members of a replicated application must be able to address a specific peer, even after it is recreated.
     weight: 25
+    items: [1]
+    skills: [service-dns]
     with:
       zero: {resource: pods, namespace: __NS__, name: __SET__-0}
       one: {resource: pods, namespace: __NS__, name: __SET__-1}
@@ -77,6 +81,8 @@ checks:
     title: The Service name resolves to exactly the three Pods
     why: Clients discover the members through this name, so an unrelated Pod in the response gets requests that it cannot serve.
     weight: 15
+    items: [1]
+    skills: [endpoints]
     with:
       pods: {resource: pods, namespace: __NS__, selector: part=__PART__}
     lookups:
@@ -95,6 +101,8 @@ checks:
     title: members.txt lists the IP addresses in ordinal order
     why: Ordinals often determine roles, such as the primary of a database, so each address must match its Pod.
     weight: 30
+    items: [2]
+    skills: [service-dns]
     path: members.txt
     as: lines
     with:

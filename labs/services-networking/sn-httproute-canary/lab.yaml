@@ -49,6 +49,7 @@ checks:
     title: Requests with the header always reach till-v2
     why: Testers can only verify the canary release if the header match takes precedence over the weighted rule.
     weight: 40
+    items: [1]
     tries:
       - from: {host: base}
         to: {gateway: shop-gw, namespace: market, port: 80, headers: {__HEADER__: 'yes'}, body: till two}
@@ -58,6 +59,7 @@ checks:
     title: Other requests are split between both Services
     why: Sending only a small share of the traffic to a new release limits the impact if it is faulty.
     weight: 40
+    items: [2]
     tries:
       - from: {host: base}
         to: {gateway: shop-gw, namespace: market, port: 80, body: till two}
@@ -70,6 +72,7 @@ checks:
     title: HTTPRoute till sends __SHARE__% of the traffic to till-v2
     why: Weights only apply within one rule, and they set the traffic ratio independently of the number of replicas.
     weight: 15
+    items: [2]
     resource: httproutes.gateway.networking.k8s.io
     namespace: market
     name: till

@@ -55,6 +55,8 @@ checks:
     title: Only HTTP requests are redirected to HTTPS
     why: A route that is attached to both listeners causes a redirect loop, or serves content without TLS.
     weight: 35
+    items: [1]
+    skills: [http-routes, gateways]
     host: controlplane
     with:
       route: {resource: httproutes.gateway.networking.k8s.io, namespace: museum, name: to-https}
@@ -89,6 +91,8 @@ checks:
     title: HTTPRoute catalog is attached to the Gateway
     why: A route with a wrong parentRef is created without an error, but never receives requests.
     weight: 5
+    items: [2]
+    skills: [http-routes, gateways]
     resource: httproutes.gateway.networking.k8s.io
     namespace: museum
     name: catalog
@@ -104,6 +108,8 @@ checks:
     title: catalog responds to the rewritten path
     why: The application knows only the new prefix, and needs the rest of the path to find the requested item.
     weight: 30
+    items: [2]
+    skills: [http-routes]
     within: 10
     tries:
       - from: {host: base}
@@ -116,6 +122,8 @@ checks:
     title: catalog-next receives a copy of each request
     why: Mirroring tests a new release with real traffic, without exposing clients to its responses.
     weight: 30
+    items: [3]
+    skills: [http-routes]
     host: controlplane
     # Counts all requests, because a wrong rewrite also changes the path of the copies.
     run:

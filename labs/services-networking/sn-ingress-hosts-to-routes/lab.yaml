@@ -50,6 +50,8 @@ checks:
     title: The Gateway routes www.__DOMAIN__ as the Ingress did
     why: The rules of an HTTPRoute apply to all of its hostnames, whereas each Ingress rule has its own host.
     weight: 25
+    items: [1]
+    skills: [http-routes, gateways]
     tries:
       - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: www.__DOMAIN__, path: /, status: 200, body: opening hours}
@@ -60,6 +62,8 @@ checks:
     title: The Gateway routes api.__DOMAIN__ as the Ingress did
     why: A different path type or port changes which requests reach a Service.
     weight: 35
+    items: [1]
+    skills: [http-routes, gateways]
     tries:
       - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: api.__DOMAIN__, path: /tickets/42, status: 200, body: ticket office}
@@ -74,6 +78,8 @@ checks:
     title: HTTP requests are still redirected
     why: A route with a matching hostname takes precedence over the redirect, and would serve the site unencrypted.
     weight: 15
+    items: [2]
+    skills: [http-routes]
     kept: true
     tries:
       - from: {host: base}
@@ -85,6 +91,8 @@ checks:
     title: The Ingress is deleted
     why: An Ingress without a controller has no effect, but it suggests that it still routes the traffic.
     weight: 10
+    items: [3]
+    skills: [ingress]
     goal: true
     resource: ingresses.networking.k8s.io
     namespace: __NS__

@@ -43,6 +43,7 @@ checks:
     title: /tea is routed to the Service tea
     why: A wrong host, path or port causes a 404 or 503 response even though the Pods are healthy.
     weight: 35
+    items: [2]
     resource: ingresses.networking.k8s.io
     namespace: __NS__
     name: __NAME__
@@ -57,6 +58,7 @@ checks:
     title: /coffee is routed to the Service coffee
     why: Each path has its own backend, which must name a port of the Service rather than a container port.
     weight: 35
+    items: [3]
     resource: ingresses.networking.k8s.io
     namespace: __NS__
     name: __NAME__
@@ -71,6 +73,7 @@ checks:
     title: The Ingress has the correct class
     why: A controller ignores an Ingress of another class, so nothing is served and no error is reported.
     weight: 15
+    items: [1]
     resource: ingresses.networking.k8s.io
     namespace: __NS__
     name: __NAME__

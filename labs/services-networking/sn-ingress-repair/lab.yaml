@@ -41,6 +41,8 @@ checks:
     title: tea.lab returns 200 from the tea application
     why: An ingress controller returns 404 for any host that is not in one of the Ingresses that it handles.
     weight: 40
+    items: [1]
+    skills: [ingress, service-failures]
     tries:
       - from: {host: base}
         to: {service: ingress-nginx-controller, namespace: ingress-nginx, port: 80, name: tea.lab, status: 200, body: a cup of tea}
@@ -49,6 +51,8 @@ checks:
     title: coffee.lab returns 200 from the coffee application
     why: An ingress controller returns 503 when it finds no ready endpoints for the backend of a rule.
     weight: 40
+    items: [1]
+    skills: [ingress, service-failures]
     tries:
       - from: {host: base}
         to: {service: ingress-nginx-controller, namespace: ingress-nginx, port: 80, name: coffee.lab, status: 200, body: a cup of coffee}

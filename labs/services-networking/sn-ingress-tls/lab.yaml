@@ -44,6 +44,8 @@ checks:
     title: The certificate and key are in a TLS Secret
     why: Ingress controllers read the certificate and private key from the tls.crt and tls.key entries of a TLS Secret.
     weight: 35
+    items: [1]
+    skills: [secrets]
     resource: secrets
     namespace: __NS__
     name: __SECRET__
@@ -64,6 +66,8 @@ checks:
     title: The Ingress uses the Secret for __HOST__
     why: For a host without a TLS entry, the controller serves its default certificate, which clients reject.
     weight: 35
+    items: [2]
+    skills: [ingress]
     resource: ingresses.networking.k8s.io
     namespace: __NS__
     name: reader
@@ -88,6 +92,8 @@ checks:
     title: The Ingress has the HTTPS redirect annotation
     why: Without a redirect, clients that use an http:// URL continue to send their data unencrypted.
     weight: 20
+    items: [3]
+    skills: [ingress]
     resource: ingresses.networking.k8s.io
     namespace: __NS__
     name: reader

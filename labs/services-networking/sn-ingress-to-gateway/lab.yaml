@@ -52,6 +52,8 @@ checks:
     title: Gateway parcel-gw has an HTTPS listener and its route
     why: In Gateway API, the listener defines the port, hostname and certificate, and an attached route defines the paths.
     weight: 25
+    items: [1, 2]
+    skills: [gateways]
     resource: gateways.gateway.networking.k8s.io
     namespace: post
     name: parcel-gw
@@ -85,6 +87,8 @@ checks:
     title: The Gateway serves the same paths and certificate
     why: Any difference in paths, backends or certificate breaks existing clients once the Ingress is deleted.
     weight: 45
+    items: [2]
+    skills: [http-routes]
     tries:
       - from: {host: base}
         to: {gateway: parcel-gw, namespace: post, port: 443, tls: true, name: __HOST__, path: /letters, status: 200, body: a letter, secret: __SECRET__}
@@ -99,6 +103,8 @@ checks:
     title: The Ingress is deleted
     why: Two entry points for one hostname drift apart over time, and the old controller cannot be removed.
     weight: 20
+    items: [3]
+    skills: [ingress]
     goal: true
     resource: ingresses.networking.k8s.io
     namespace: post

@@ -41,6 +41,7 @@ checks:
     title: Service kiosk-lb has the required type, port and policy
     why: With the default traffic policy, source NAT hides the client IP address from access logs and allowlists.
     weight: 40
+    items: [1, 2]
     resource: services
     namespace: square
     name: kiosk-lb
@@ -59,6 +60,7 @@ checks:
     title: The application sees the IP address of an external client
     why: Only a request to the external IP address shows that the traffic reaches the Pods without source NAT.
     weight: 40
+    items: [2]
     tries:
       - from: {host: base}
         to: {service: kiosk-lb, namespace: square, port: 80, path: /clientip, status: 200, body: '172.30.1.1:'}
@@ -67,6 +69,7 @@ checks:
     title: lb.txt contains the external IP address
     why: External clients and DNS records need the address of the load balancer, not the cluster IP or a node address.
     weight: 20
+    items: [3]
     path: lb.txt
     as: word
     with:

@@ -46,6 +46,7 @@ checks:
     title: Both ports reach the correct container
     why: A Service with a wrong targetPort still has endpoints, so the mistake only shows when a client connects.
     weight: 50
+    items: [1, 2]
     tries:
       - from: {namespace: default}
         to: {host: __APP__.__NS__, port: 80, status: 200, body: page of __APP__}
@@ -69,6 +70,7 @@ checks:
     title: There is one internal Service, with two named ports
     why: Ingresses and monitoring tools refer to ports by name, and metrics should not be exposed outside the cluster.
     weight: 20
+    items: [1, 2]
     resource: services
     namespace: __NS__
     name: __APP__
@@ -95,6 +97,7 @@ checks:
     title: Clients stay on the same Pod for __MINUTES__ minutes
     why: Session data in the memory of one Pod is unavailable when the next connection goes to a different Pod.
     weight: 30
+    items: [3]
     resource: services
     namespace: __NS__
     name: __APP__

@@ -48,6 +48,7 @@ checks:
     title: The __SCANNER__ Pods can connect to the Service
     why: A connection times out unless both the egress policies of the client and the ingress policies of the server allow it.
     weight: 50
+    items: [1]
     tries:
       - from: {namespace: __AUDIT__, pod: __SCANNER__}
         to: {host: __APP__.__NS__, port: __PORT__}

@@ -30,6 +30,7 @@ task: |
 
   Do not edit the files or the policies that they create. Do not modify or delete the existing NetworkPolicies.
 given: [__JOINED__.yaml, __PORTED__.yaml, __FITS__.yaml, __WIDE__.yaml]
+ungradedItems: [1]
 hints:
   - 'Compare three things in each file: the Pods that it selects, the peers that it allows, and the ports.'
   - NetworkPolicies apply after the Service address is translated, so the port must be the container port. Check the `targetPort` in `kubectl get service props -n __BACK__ -o yaml`.
@@ -42,6 +43,7 @@ checks:
     title: The usher Pods can reach the props Pods
     why: A NetworkPolicy matches the port of the Pod, so a rule for the Service port does not allow the traffic.
     weight: 40
+    items: [2]
     tries:
       - from: {namespace: __FRONT__, pod: usher}
         to: {host: props.__BACK__, port: 80, body: props}
@@ -57,6 +59,7 @@ checks:
     title: All other traffic is still denied
     why: Selectors in separate list items are combined with OR, so one extra dash can allow a whole namespace.
     weight: 30
+    items: [2]
     kept: true
     tries:
       - from: {namespace: __FRONT__, pod: guest}
@@ -90,6 +93,7 @@ checks:
     title: Exactly one file is applied, without changes
     why: NetworkPolicies are additive, so a permissive policy stays in effect even when a stricter one is added.
     weight: 15
+    items: [2]
     resource: networkpolicies.networking.k8s.io
     namespace: __BACK__
     with:

@@ -50,6 +50,7 @@ checks:
     title: Only the allowed clients can reach the books Pods
     why: Any user who can create a Pod can choose its labels, so the rule must also restrict the namespace.
     weight: 60
+    items: [1, 2]
     tries:
       - from: {namespace: __DESK__, pod: __ROLE__}
         to: {namespace: __NS__, selector: tier=books, port: __PORT__}
@@ -79,6 +80,7 @@ checks:
     title: Other ports of the books Pods are blocked
     why: A rule without ports allows all of them, including metrics and debug ports that often have no authentication.
     weight: 10
+    items: [2]
     tries:
       - from: {namespace: __DESK__, pod: __ROLE__}
         to: {namespace: __NS__, selector: tier=books, port: 9187}
@@ -93,6 +95,7 @@ checks:
     title: Namespace __DESK__ is labeled team=desk
     why: A namespaceSelector only matches labels, so Pods in an unlabeled namespace are denied.
     weight: 10
+    items: [1]
     resource: namespaces
     name: __DESK__
     conditions:
@@ -104,6 +107,7 @@ checks:
     title: NetworkPolicy __POLICY__ exists in __NS__
     why: A NetworkPolicy only applies to Pods in the same namespace.
     weight: 10
+    items: [2]
     resource: networkpolicies.networking.k8s.io
     namespace: __NS__
     name: __POLICY__

@@ -47,6 +47,8 @@ checks:
     title: All ingress traffic is denied
     why: By default, every Pod can connect to every other Pod, so one compromised Pod can attack the rest.
     weight: 35
+    items: [1]
+    skills: [network-policies]
     tries:
       - from: {namespace: default, labels: {app: stranger}}
         to: {namespace: __NS__, selector: tier, port: 8080}
@@ -65,6 +67,8 @@ checks:
     title: All egress traffic except DNS is denied
     why: Without egress restrictions, a compromised Pod can send data to any destination.
     weight: 30
+    items: [1, 2]
+    skills: [egress-policies]
     tries:
       - from: {namespace: __NS__, pod: safe}
         to: {namespace: default, selector: app=elsewhere, port: 8080}
@@ -92,6 +96,8 @@ checks:
     title: The Pods can resolve DNS names
     why: A default deny egress policy also blocks DNS, which most applications need before they can connect to anything.
     weight: 15
+    items: [2]
+    skills: [egress-policies]
     kept: true
     lookups:
       - {from: {namespace: __NS__, pod: safe}, name: elsewhere.default}
@@ -102,6 +108,8 @@ checks:
     title: DNS over TCP and other namespaces are not blocked
     why: Clients retry over TCP when a response is too large for UDP, so blocking TCP breaks only some lookups.
     weight: 10
+    items: [2]
+    skills: [egress-policies]
     kept: true
     tries:
       - from: {namespace: __NS__, pod: safe}
@@ -120,6 +128,8 @@ checks:
     title: Both NetworkPolicies exist and select all Pods
     why: A separate default deny policy keeps the namespace isolated when allow policies are changed or removed.
     weight: 10
+    items: [1, 2]
+    skills: [egress-policies, network-policies]
     resource: networkpolicies.networking.k8s.io
     namespace: __NS__
     name: __SEAL__

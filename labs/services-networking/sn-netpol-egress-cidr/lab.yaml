@@ -46,6 +46,7 @@ checks:
     title: Only the allowed external addresses are reachable
     why: Every additional address or port that a Pod can reach is a way to send data to an untrusted host.
     weight: 50
+    items: [1]
     tries:
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: __NET__.10, port: 443}
@@ -82,6 +83,7 @@ checks:
     title: Other destinations in the cluster are blocked
     why: Restricting egress inside the cluster prevents a compromised Pod from attacking other workloads.
     weight: 20
+    items: [3]
     tries:
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: __NS__, selector: app=neighbour, port: 8080}
@@ -104,6 +106,7 @@ checks:
     title: The Pods can resolve DNS names
     why: An egress policy also blocks DNS unless a rule allows it, so connections by hostname would fail.
     weight: 5
+    items: [2]
     kept: true
     lookups:
       - {from: {namespace: __NS__, pod: __APP__}, name: kubernetes.default}
@@ -112,6 +115,7 @@ checks:
     title: DNS is also reachable over TCP
     why: Clients retry over TCP when a response is too large for UDP, so blocking TCP breaks only some lookups.
     weight: 5
+    items: [2]
     kept: true
     tries:
       - from: {namespace: __NS__, pod: __APP__}
@@ -143,6 +147,7 @@ checks:
     title: NetworkPolicy __POLICY__ restricts egress
     why: Egress rules have no effect unless policyTypes includes Egress.
     weight: 10
+    items: [3]
     resource: networkpolicies.networking.k8s.io
     namespace: __NS__
     name: __POLICY__

@@ -40,6 +40,7 @@ checks:
     title: The permissive NetworkPolicy is deleted
     why: NetworkPolicies are additive, so a stricter policy cannot deny what another one allows.
     weight: 25
+    items: [1]
     goal: true
     resource: networkpolicies.networking.k8s.io
     namespace: clinic
@@ -50,6 +51,7 @@ checks:
     title: Backups work, and other clients are denied
     why: Every additional namespace or port that a policy allows is another way to reach the data.
     weight: 40
+    items: [1, 2]
     tries:
       - from: {namespace: offsite, pod: backup}
         to: {namespace: clinic, selector: app=charts, port: 8080}
@@ -80,6 +82,7 @@ checks:
     title: Only the least permissive working draft is applied
     why: Policies that are not needed make it harder to tell which traffic is allowed.
     weight: 20
+    items: [2]
     resource: networkpolicies.networking.k8s.io
     namespace: clinic
     conditions:

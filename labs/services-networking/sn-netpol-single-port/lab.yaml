@@ -42,6 +42,7 @@ checks:
     title: Only the __CLIENT__ Pods can connect to port __PORT__
     why: Pods in other namespaces can have the same labels, so the rule must only match Pods in this namespace.
     weight: 60
+    items: [1]
     tries:
       - from: {namespace: __NS__, pod: __CLIENT__}
         to: {namespace: __NS__, selector: job=shelf, port: __PORT__}
@@ -66,6 +67,7 @@ checks:
     title: Other ports are blocked
     why: A rule without ports allows the client to connect to every port of the selected Pods.
     weight: 20
+    items: [1]
     tries:
       - from: {namespace: __NS__, pod: __CLIENT__}
         to: {namespace: __NS__, selector: job=shelf, port: 9100}
@@ -100,6 +102,7 @@ checks:
     title: NetworkPolicy __POLICY__ selects the shelf Pods
     why: The podSelector determines which Pods are protected, and Pods that no policy selects accept all traffic.
     weight: 10
+    items: [1]
     resource: networkpolicies.networking.k8s.io
     namespace: __NS__
     name: __POLICY__

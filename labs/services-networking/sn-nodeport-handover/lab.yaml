@@ -44,6 +44,8 @@ checks:
     title: previous.txt names the Service that had the port
     why: Node ports are allocated for the whole cluster, so the conflicting Service can be in any namespace.
     weight: 15
+    items: [1]
+    skills: [external-services]
     path: previous.txt
     as: word
     conditions:
@@ -55,6 +57,8 @@ checks:
     title: The older Service is internal
     why: With any other node port, the older application is still reachable from outside the cluster.
     weight: 15
+    items: [2]
+    skills: [services]
     resource: services
     namespace: __OLDNS__
     name: __OLD__
@@ -71,6 +75,8 @@ checks:
     title: The Service seeds has the required type and ports
     why: Without an explicit node port, the API server allocates a random one.
     weight: 20
+    items: [3]
+    skills: [external-services]
     resource: services
     namespace: __NS__
     name: seeds
@@ -86,6 +92,8 @@ checks:
     title: The node port reaches only seeds, and the older Service still responds
     why: A Service sends traffic to every ready Pod that matches its selector, whichever Deployment owns it.
     weight: 30
+    items: [3]
+    skills: [external-services]
     tries:
       - from: {host: base}
         to: {host: node01, port: __PORT__, status: 200, body: spring catalog}
@@ -97,6 +105,8 @@ checks:
     title: The older Service keeps its cluster IP, port and selector
     why: Clients inside the cluster still use the older application.
     weight: 10
+    items: [2]
+    skills: [services]
     resource: services
     namespace: __OLDNS__
     name: __OLD__

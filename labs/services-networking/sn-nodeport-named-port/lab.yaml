@@ -48,6 +48,8 @@ checks:
     title: The container declares the named port
     why: With a named port, the port number can change in the Pod template without any change to the Service.
     weight: 20
+    items: [1]
+    skills: [services]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -60,6 +62,8 @@ checks:
     title: The Service has the required type and ports
     why: External load balancers and firewall rules refer to a fixed node port, so a randomly assigned one gets no traffic.
     weight: 25
+    items: [2]
+    skills: [external-services]
     resource: services
     namespace: __NS__
     name: __APP__-svc
@@ -79,6 +83,8 @@ checks:
     title: The application responds on every node
     why: A node port only forwards traffic if the Service selects ready Pods that declare the target port.
     weight: 45
+    items: [2]
+    skills: [external-services, services]
     tries:
       - from: {namespace: default}
         to: {nodes: true, port: __NODE__, status: 200, body: welcome at __APP__}

@@ -43,6 +43,8 @@ checks:
     title: addresses.txt lists each Pod with its node and IP address
     why: Logs and packet captures only show IP addresses, which you must be able to map to Pods and nodes.
     weight: 40
+    items: [1]
+    skills: [pod-connectivity, output-formats]
     path: addresses.txt
     as: lines
     with:
@@ -57,6 +59,8 @@ checks:
     title: cidrs.txt lists the Pod CIDR of each node
     why: With Flannel, the routes between nodes are based on these ranges, so a wrong one affects every Pod on a node.
     weight: 30
+    items: [2]
+    skills: [pod-connectivity, output-formats]
     path: cidrs.txt
     as: lines
     with:
@@ -70,6 +74,8 @@ checks:
     title: silent.txt names the Pod that does not accept connections
     why: A Pod can be Running and Ready without listening on the expected port, and every request to it then fails.
     weight: 30
+    items: [3]
+    skills: [pod-connectivity]
     path: silent.txt
     as: names
     conditions:

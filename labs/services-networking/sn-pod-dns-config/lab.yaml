@@ -51,6 +51,7 @@ checks:
     title: The Pod template of __APP__ has the DNS settings
     why: Only settings in the Pod template apply to new Pods, while edits to resolv.conf are lost with the Pod.
     weight: 25
+    items: [1]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -68,6 +69,7 @@ checks:
     title: The __APP__ Pods resolve Services in both namespaces
     why: Replacing the default search domains instead of adding to them breaks short names in the Pod's own namespace.
     weight: 35
+    items: [1]
     with:
       mailbox: {resource: services, namespace: __FAR__, name: mailbox}
       roost: {resource: services, namespace: __NS__, name: roost}
@@ -82,6 +84,7 @@ checks:
     title: Pod __HOST__ resolves Service names
     why: By default, a Pod on the host network uses the resolver of the node, which has no records for Services.
     weight: 20
+    items: [2]
     with:
       roost: {resource: services, namespace: __NS__, name: roost}
     lookups:
@@ -93,6 +96,7 @@ checks:
     title: Pod __HOST__ uses the host network and the cluster DNS
     why: A node agent needs the host network to access the interfaces and ports of its node.
     weight: 15
+    items: [2]
     resource: pods
     namespace: __NS__
     name: __HOST__

@@ -49,6 +49,8 @@ checks:
     title: Both containers are ready and stay ready
     why: A Pod is only ready when all of its containers are, so one crashing container removes the whole Pod from its Service.
     weight: 20
+    items: [1]
+    skills: [pod-connectivity, pod-failures]
     resource: pods
     namespace: __NS__
     name: __POD__
@@ -64,6 +66,8 @@ checks:
     title: The Service reaches both web servers
     why: Each Service port must target the port that its container actually listens on.
     weight: 50
+    items: [2]
+    skills: [pod-connectivity]
     tries:
       - from: {namespace: __NS__}
         to: {host: __POD__, port: 80, status: 200, body: captain of __POD__}
@@ -88,6 +92,8 @@ checks:
     title: The Service has both named ports
     why: A Service with several ports must name them, and Ingresses and monitoring tools refer to those names.
     weight: 20
+    items: [2]
+    skills: [pod-connectivity]
     resource: services
     namespace: __NS__
     name: __POD__

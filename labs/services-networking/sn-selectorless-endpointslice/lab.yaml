@@ -44,6 +44,8 @@ checks:
     title: The Service has a cluster IP and does not select Pods
     why: With a selector, the control plane manages the endpoints and sends traffic to any Pod that matches it.
     weight: 20
+    items: [1]
+    skills: [services]
     resource: services
     namespace: __NS__
     name: __NAME__
@@ -63,6 +65,8 @@ checks:
     title: Both external hosts are endpoints of the Service
     why: kube-proxy ignores endpoints whose label, port name or protocol does not match the Service, and reports no error.
     weight: 35
+    items: [2]
+    skills: [endpoints]
     resource: endpointslices.discovery.k8s.io
     namespace: __NS__
     selector: kubernetes.io/service-name=__NAME__
@@ -94,6 +98,8 @@ checks:
     title: The API is reachable through the Service name
     why: With a Service name, the external addresses can change without any change to the applications.
     weight: 45
+    items: [2]
+    skills: [endpoints]
     tries:
       - from: {namespace: __NS__}
         to: {host: __NAME__, port: __PORT__}

@@ -46,6 +46,8 @@ checks:
     title: kube-apiserver runs with the new range
     why: The API server recreates the default ServiceCIDR and the kubernetes Service from this flag.
     weight: 20
+    items: [1]
+    skills: [static-pods]
     host: controlplane
     within: 90
     conditions:
@@ -57,6 +59,8 @@ checks:
     title: kube-controller-manager runs with the new range
     why: The controller manager uses this flag to keep the Pod CIDRs of nodes out of the Service IP range.
     weight: 20
+    items: [1]
+    skills: [static-pods]
     host: controlplane
     within: 90
     conditions:
@@ -68,6 +72,8 @@ checks:
     title: The ServiceCIDR __RANGE__ exists
     why: The API server allocates cluster IPs only from ServiceCIDRs, whatever its flag says.
     weight: 20
+    items: [2]
+    skills: [services]
     resource: servicecidrs.networking.k8s.io
     name: __RANGE__
     within: 90
@@ -83,6 +89,8 @@ checks:
     title: timetable-new has a cluster IP in the new range
     why: A Service that gets its address from the old range has to be recreated during the migration.
     weight: 20
+    items: [3]
+    skills: [services]
     resource: services
     namespace: __NS__
     name: timetable-new
@@ -97,6 +105,8 @@ checks:
     title: timetable-new forwards port 80 to the Deployment
     why: A Service with the wrong selector or target port has an address but serves no requests.
     weight: 10
+    items: [3]
+    skills: [services]
     resource: endpointslices.discovery.k8s.io
     namespace: __NS__
     selector: kubernetes.io/service-name=timetable-new

@@ -47,6 +47,8 @@ checks:
     title: PVC __CLAIM__ is bound and writable from several nodes
     why: A volume that only one node can mount forces all Pods that use it onto that node.
     weight: 35
+    items: [1]
+    skills: [access-modes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
@@ -68,6 +70,8 @@ checks:
     title: Both replicas use the new PVC and run on different nodes
     why: The application only survives a node failure if an available replica runs on another node.
     weight: 45
+    items: [2, 3]
+    skills: [persistent-volumes]
     resource: deployments.apps
     namespace: __SPACE__
     name: __APP__

@@ -32,6 +32,7 @@ task: |
   3. Ensure that the Pod `reader` is running and uses this PVC.
 
   Do not create, modify or delete any PersistentVolume.
+ungradedItems: [1]
 hints:
   - Compare the PVC with the output of `kubectl get pv -o wide`.
   - The storage class, access modes, capacity and volume mode must all be compatible. More than one of them is wrong.
@@ -44,6 +45,8 @@ checks:
     title: PVC __CLAIM__ is bound to the smallest suitable volume
     why: A PVC takes a whole PersistentVolume, so binding to a larger one than necessary wastes capacity.
     weight: 50
+    items: [2]
+    skills: [persistent-volumes, access-modes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
@@ -66,6 +69,8 @@ checks:
     title: Pod reader is running with the PVC
     why: A Pod stays Pending until its PVCs are bound and their volumes can be mounted.
     weight: 30
+    items: [3]
+    skills: [persistent-volumes]
     resource: pods
     namespace: __SPACE__
     name: reader

@@ -47,6 +47,8 @@ checks:
     title: The class retains and expands volumes
     why: A recreated class has only the settings in its new manifest, including the annotation that makes it the default.
     weight: 30
+    items: [1]
+    skills: [storage-classes]
     resource: storageclasses.storage.k8s.io
     name: __CLASS__
     conditions:
@@ -60,6 +62,8 @@ checks:
     title: The existing volumes of the class are retained
     why: A PersistentVolume keeps the reclaim policy that its class had when it was provisioned.
     weight: 35
+    items: [2]
+    skills: [reclaim-policies]
     resource: persistentvolumes
     conditions:
       - that: objects.filter(v, v.spec.?storageClassName.orValue("") == "__CLASS__" && v.spec.persistentVolumeReclaimPolicy != "Retain").map(v, v.metadata.name) == []
@@ -98,6 +102,8 @@ checks:
     title: The class keeps its other settings
     why: A class that is recreated from an incomplete copy provisions different volumes, or is no longer the default.
     weight: 15
+    items: [1]
+    skills: [storage-classes]
     kept: true
     resource: storageclasses.storage.k8s.io
     name: __CLASS__

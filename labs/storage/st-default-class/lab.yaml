@@ -43,6 +43,7 @@ checks:
     title: StorageClass __CLASS__ is configured and marked as default
     why: Many charts and manifests do not specify a StorageClass, so the default determines where their data is stored.
     weight: 50
+    items: [1, 2]
     resource: storageclasses.storage.k8s.io
     name: __CLASS__
     conditions:
@@ -61,6 +62,7 @@ checks:
     title: No other StorageClass is marked as default
     why: If several StorageClasses are marked as default, the newest one is used, so the result depends on the creation order.
     weight: 25
+    items: [2]
     resource: storageclasses.storage.k8s.io
     where: >-
       object.metadata.name != "__CLASS__" &&
@@ -72,6 +74,7 @@ checks:
     title: A new PVC without a class gets __CLASS__
     why: Once a PVC has a StorageClass, even as a default, it cannot be changed.
     weight: 10
+    items: [2]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: without-class

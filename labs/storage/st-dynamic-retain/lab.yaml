@@ -51,6 +51,8 @@ checks:
     title: StorageClass __CLASS__ has the required settings
     why: A volume inherits its reclaim policy from the StorageClass when it is provisioned, and later changes do not affect it.
     weight: 25
+    items: [1]
+    skills: [storage-classes, reclaim-policies]
     resource: storageclasses.storage.k8s.io
     name: __CLASS__
     conditions:
@@ -70,6 +72,8 @@ checks:
     title: PVC __CLAIM__ is bound to a retained volume of this class
     why: The reclaim policy of the bound PersistentVolume determines whether the data survives the deletion of the PVC.
     weight: 25
+    items: [2]
+    skills: [storage-classes, reclaim-policies]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
@@ -95,6 +99,8 @@ checks:
     title: Deployment diary is running with the PVC
     why: Data is only persisted if the PVC is mounted at the directory that the container writes to.
     weight: 30
+    items: [3]
+    skills: [storage-classes]
     resource: deployments.apps
     namespace: __SPACE__
     name: diary
@@ -115,6 +121,8 @@ checks:
     title: Data persists when the Pod is replaced
     why: Pods are replaced during every rollout and node drain, and their emptyDir volumes are deleted with them.
     weight: 20
+    items: [3]
+    skills: [storage-classes]
     resource: deployments.apps
     namespace: __SPACE__
     name: diary

@@ -46,6 +46,8 @@ checks:
     title: PVC __CLAIM__ requests __SIZE__
     why: The resizer only expands a volume when the request of its PVC exceeds the current capacity.
     weight: 45
+    items: [2]
+    skills: [persistent-volumes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
@@ -61,6 +63,8 @@ checks:
     title: Other PVCs of StorageClass __CLASS__ can be expanded
     why: The API server rejects a larger storage request unless the StorageClass of the PVC allows expansion.
     weight: 30
+    items: [1]
+    skills: [storage-classes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: another
@@ -91,6 +95,8 @@ checks:
     title: vintner is running with its data on the expanded PVC
     why: Expanding a PVC in place keeps its data and does not require stopping the application.
     weight: 10
+    items: [3]
+    skills: [persistent-volumes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__

@@ -53,6 +53,8 @@ checks:
     title: PVC __CLAIM__ is bound to __DISK__
     why: If the PVC binds to a different volume, the database starts with an empty directory and reports no error.
     weight: 30
+    items: [1]
+    skills: [persistent-volumes, reclaim-policies]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
@@ -71,6 +73,8 @@ checks:
     title: Deployment ledger is running with the PVC
     why: The data is only available to the application when the PVC is mounted at its data directory.
     weight: 25
+    items: [2]
+    skills: [persistent-volumes]
     resource: deployments.apps
     namespace: __SPACE__
     name: ledger
@@ -91,6 +95,8 @@ checks:
     title: The database can read the existing records
     why: A database that starts empty looks healthy and accepts new writes, which makes recovery harder.
     weight: 25
+    items: [3]
+    skills: [persistent-volumes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__

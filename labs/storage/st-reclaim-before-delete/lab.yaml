@@ -49,6 +49,8 @@ checks:
     title: PVC archive is bound to the original volume
     why: Pods can only mount a PersistentVolume through a bound PVC in their own namespace.
     weight: 40
+    items: [3]
+    skills: [reclaim-policies, persistent-volumes]
     resource: persistentvolumeclaims
     namespace: __NEW__
     name: archive
@@ -68,6 +70,8 @@ checks:
     title: The original data is readable through PVC archive
     why: A PVC can be Bound to an empty volume, so only reading the data shows that it was preserved.
     weight: 25
+    items: [3]
+    skills: [persistent-volumes]
     resource: pods
     namespace: __NEW__
     name: reading-room
@@ -87,6 +91,8 @@ checks:
     title: The volume is kept when its PVC is deleted
     why: With the reclaim policy Delete, deleting the new PVC would permanently delete the data.
     weight: 10
+    items: [1]
+    skills: [reclaim-policies]
     resource: persistentvolumeclaims
     namespace: __NEW__
     name: archive
@@ -111,6 +117,8 @@ checks:
     title: Deployment chronicle is deleted
     why: A PVC stays in Terminating for as long as a Pod uses it.
     weight: 5
+    items: [2]
+    skills: [persistent-volumes]
     resource: deployments.apps
     namespace: __OLD__
     name: chronicle
@@ -121,6 +129,8 @@ checks:
     title: PVC annals is deleted
     why: A PersistentVolume can only be bound to one PVC at a time.
     weight: 10
+    items: [2]
+    skills: [persistent-volumes]
     resource: persistentvolumeclaims
     namespace: __OLD__
     name: annals

@@ -47,6 +47,7 @@ checks:
     title: PVC __CLAIM__ is bound to the volume labeled tier=__TIER__
     why: Volumes of the same class and size can differ in performance or durability, which only their labels show.
     weight: 45
+    items: [1]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
@@ -67,6 +68,7 @@ checks:
     title: The PVC cannot bind to any other volume
     why: The controller can pick any matching volume, so an unconstrained PVC may bind differently the next time.
     weight: 25
+    items: [1]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
@@ -89,6 +91,7 @@ checks:
     title: Pod keeper is running with the PVC
     why: Files that a container writes outside a mounted volume are lost when the container restarts.
     weight: 20
+    items: [2]
     resource: pods
     namespace: __SPACE__
     name: keeper

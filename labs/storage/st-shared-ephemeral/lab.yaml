@@ -53,6 +53,8 @@ checks:
     title: Both containers share a size-limited volume in memory
     why: Files in a memory-backed volume count as container memory, so without a limit they can exhaust the memory of the node.
     weight: 30
+    items: [1]
+    skills: [volumes, manifests]
     resource: pods
     namespace: __SPACE__
     name: brewer
@@ -76,6 +78,8 @@ checks:
     title: The projected volume is mounted in tap only
     why: A compromised container can read all of its mounts, so a Secret should only be mounted where it is needed.
     weight: 20
+    items: [2]
+    skills: [volumes, manifests]
     resource: pods
     namespace: __SPACE__
     name: brewer
@@ -98,6 +102,8 @@ checks:
     title: tap can read the file that mash writes
     why: Containers only share files if they mount the same volume, because two emptyDir volumes are separate directories.
     weight: 15
+    items: [1, 3]
+    skills: [volumes]
     resource: pods
     namespace: __SPACE__
     name: brewer
@@ -123,6 +129,8 @@ checks:
     title: /etc/brew contains exactly the three files
     why: Without an items list, every key of a ConfigMap or Secret is exposed, including keys that the container does not need.
     weight: 30
+    items: [2, 3]
+    skills: [volumes]
     resource: pods
     namespace: __SPACE__
     name: brewer

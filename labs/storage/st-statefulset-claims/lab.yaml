@@ -51,6 +51,8 @@ checks:
     title: The StatefulSet has the required volume claim template
     why: A volume claim template gives each Pod its own PVC, which is reattached when that Pod is recreated.
     weight: 20
+    items: [1]
+    skills: [persistent-volumes, daemonsets-statefulsets]
     resource: statefulsets.apps
     namespace: __SPACE__
     name: abacus
@@ -71,6 +73,8 @@ checks:
     title: One replica is ready, and only its PVC remains
     why: Leftover PVCs keep using storage and give stale data to new Pods when the StatefulSet is scaled up again.
     weight: 30
+    items: [3]
+    skills: [daemonsets-statefulsets]
     resource: statefulsets.apps
     namespace: __SPACE__
     name: abacus
@@ -100,6 +104,8 @@ checks:
     title: Scaling down deletes the PVCs of removed Pods
     why: By default, a StatefulSet keeps its PVCs after a scale-down, so unused volumes accumulate.
     weight: 25
+    items: [2]
+    skills: [persistent-volumes, daemonsets-statefulsets]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     first:
@@ -122,6 +128,8 @@ checks:
     title: Deleting the StatefulSet keeps its PVCs
     why: Changing an immutable field requires recreating the StatefulSet, which must not delete its data.
     weight: 15
+    items: [2]
+    skills: [persistent-volumes, daemonsets-statefulsets]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: data-abacus-0

@@ -47,6 +47,8 @@ checks:
     title: Each replica has its original volume
     why: Any available volume of the right class and size can be bound, so the replicas can end up with each other's data.
     weight: 50
+    items: [2]
+    skills: [persistent-volumes, reclaim-policies]
     resource: persistentvolumeclaims
     namespace: __NS__
     conditions:
@@ -63,6 +65,8 @@ checks:
     title: Both Pods are ready
     why: A Pod stays Pending until its PVC is bound, and a StatefulSet starts its Pods in order.
     weight: 25
+    items: [1, 2]
+    skills: [daemonsets-statefulsets]
     resource: statefulsets.apps
     namespace: __NS__
     name: gazetteer

@@ -52,6 +52,8 @@ checks:
     title: PersistentVolume __VOLUME__ has the required settings
     why: The capacity, access modes and class determine which PVCs can bind, and the path determines where the data is stored.
     weight: 20
+    items: [1]
+    skills: [persistent-volumes, access-modes]
     resource: persistentvolumes
     name: __VOLUME__
     conditions:
@@ -75,6 +77,8 @@ checks:
     title: PVC __CLAIM__ is bound to __VOLUME__
     why: A PVC with the default StorageClass gets a dynamically provisioned volume, so its data ends up in a different place.
     weight: 30
+    items: [2]
+    skills: [persistent-volumes, access-modes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
@@ -93,6 +97,8 @@ checks:
     title: Pod miller is running with the PVC
     why: A container can only use a PVC that is both listed in the volumes of the Pod and mounted in the container.
     weight: 30
+    items: [3]
+    skills: [volumes]
     resource: pods
     namespace: __SPACE__
     name: miller
@@ -124,6 +130,8 @@ checks:
     title: The container writes first.txt on startup
     why: Only files that are written below the mount path are stored on the volume and outlive the container.
     weight: 20
+    items: [3]
+    skills: [volumes]
     resource: pods
     namespace: __SPACE__
     name: miller

@@ -54,6 +54,8 @@ checks:
     title: StorageClass local-fast has the required settings
     why: With immediate binding, a PVC can bind to a local volume on a node where its Pod cannot be scheduled.
     weight: 20
+    items: [1]
+    skills: [storage-classes]
     resource: storageclasses.storage.k8s.io
     name: local-fast
     conditions:
@@ -69,6 +71,8 @@ checks:
     title: PersistentVolume __VOLUME__ is a local volume on __NODE__
     why: The scheduler uses the node affinity of the volume to place Pods on the node that has the disk.
     weight: 30
+    items: [2]
+    skills: [persistent-volumes]
     resource: persistentvolumes
     name: __VOLUME__
     conditions:
@@ -94,6 +98,8 @@ checks:
     title: Pod quarry-db is scheduled to the disk and uses the PVC
     why: When the volume determines the node, the Pod spec does not need to change if the data moves to another node.
     weight: 35
+    items: [3]
+    skills: [volumes]
     resource: pods
     namespace: __SPACE__
     name: quarry-db

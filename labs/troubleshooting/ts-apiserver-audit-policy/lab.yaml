@@ -50,6 +50,8 @@ checks:
     title: The API server is available
     why: Without the API server, no workload can be changed, rescheduled or inspected.
     weight: 45
+    items: [1]
+    skills: [apiserver, static-pods, crictl]
     resource: nodes
     name: controlplane
     within: 120
@@ -63,6 +65,8 @@ checks:
     title: Requests are audited according to the approved policy
     why: Removing the audit flags brings the API server back, but leaves no record of who reads Secrets.
     weight: 45
+    items: [2]
+    skills: [apiserver, static-pods]
     host: controlplane
     run:
       log: >-

@@ -43,6 +43,8 @@ checks:
     title: The API server is available
     why: Without the API server, running Pods continue, but nothing can be changed and failed Pods are not replaced.
     weight: 40
+    items: [2]
+    skills: [apiserver, static-pods]
     resource: nodes
     name: controlplane
     within: 120
@@ -56,6 +58,8 @@ checks:
     title: kubectl works on controlplane
     why: An API server that trusts another CA still runs, but rejects the administrator and every component.
     weight: 10
+    items: [2]
+    skills: [apiserver]
     host: controlplane
     within: 120
     run:
@@ -69,6 +73,8 @@ checks:
     title: Both admission rules are enforced
     why: Without these plugins, a compromised kubelet can modify other Nodes, and a Service can intercept traffic to any IP.
     weight: 20
+    items: [2]
+    skills: [apiserver]
     host: controlplane
     within: 60
     conditions:
@@ -83,6 +89,8 @@ checks:
     title: apiserver-error.txt contains the error line
     why: An incident report needs the exact error message, and the container log is deleted when the Pod is replaced.
     weight: 30
+    items: [1]
+    skills: [apiserver]
     host: controlplane
     path: /opt/report/apiserver-error.txt
     as: lines

@@ -43,6 +43,8 @@ checks:
     title: The API server serves the existing cluster data
     why: An API server also starts with an empty etcd, but then every object in the cluster is missing.
     weight: 40
+    items: [2]
+    skills: [apiserver]
     resource: configmaps
     namespace: archive
     name: charter
@@ -57,6 +59,8 @@ checks:
     title: kube-apiserver uses the local etcd member over TLS
     why: etcd stores every Secret, so etcd and the API server must authenticate each other with certificates.
     weight: 30
+    items: [1]
+    skills: [apiserver, etcd]
     host: controlplane
     within: 60
     conditions:
@@ -80,6 +84,8 @@ checks:
     title: New workloads are scheduled and run
     why: The API server only stores the desired state. The controller manager and the scheduler must reconnect to act on it.
     weight: 30
+    items: [2]
+    skills: [apiserver]
     first:
       - sleep 60
       - run: kubectl create deployment lab-probe --image=nginx:1.29 --replicas=2

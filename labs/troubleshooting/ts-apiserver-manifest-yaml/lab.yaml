@@ -42,6 +42,8 @@ checks:
     title: The API server is available
     why: Without the API server, nothing can be deployed, scaled or inspected, and failed Pods are not replaced.
     weight: 60
+    items: [1]
+    skills: [apiserver, static-pods]
     resource: nodes
     name: controlplane
     within: 120
@@ -55,6 +57,8 @@ checks:
     title: kube-apiserver has the new timeout
     why: Restoring a backup without comparing it discards the changes that were made since the backup.
     weight: 20
+    items: [2]
+    skills: [static-pods]
     host: controlplane
     within: 60
     conditions:

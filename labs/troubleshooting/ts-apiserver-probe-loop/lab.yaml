@@ -40,6 +40,8 @@ checks:
     title: kube-apiserver runs for ten minutes without a restart
     why: Each restart aborts the requests in progress and forces every component to reconnect.
     weight: 50
+    items: [1]
+    skills: [apiserver]
     resource: pods
     namespace: kube-system
     name: kube-apiserver-controlplane
@@ -54,6 +56,8 @@ checks:
     title: The probes work
     why: Without working probes, the kubelet does not detect or restart an API server that hangs.
     weight: 15
+    items: [1]
+    skills: [probes]
     resource: pods
     namespace: kube-system
     name: kube-apiserver-controlplane
@@ -97,6 +101,8 @@ checks:
     title: kubectl works on controlplane
     why: An API server that trusts another CA still runs, but rejects the administrator and every component.
     weight: 10
+    items: [1]
+    skills: [apiserver]
     host: controlplane
     kept: true
     within: 120

@@ -47,6 +47,8 @@ checks:
     title: The node is Ready and runs all system Pods
     why: A node without its CNI Pod can be Ready, but it gets no routes to new nodes and loses its Pod network after a reboot.
     weight: 40
+    items: [1]
+    skills: [node-networking, extension-interfaces]
     resource: nodes
     name: __NODE__
     within: 120
@@ -65,6 +67,8 @@ checks:
     title: Pods on different nodes can reach each other
     why: Without cross-node traffic, requests and DNS lookups fail whenever the destination Pod is on another node.
     weight: 40
+    items: [2]
+    skills: [node-networking]
     within: 120
     tries:
       - {from: {namespace: strait, selector: shore=north}, to: {host: south.strait, port: 80, path: /, status: 200}}

@@ -43,6 +43,8 @@ checks:
     title: The node is Ready
     why: No ordinary Pods are scheduled on a NotReady node, and its existing Pods are evicted after five minutes.
     weight: 45
+    items: [1]
+    skills: [node-health]
     resource: nodes
     name: __NODE__
     within: 90
@@ -55,6 +57,8 @@ checks:
     title: The services that the node needs are running and enabled
     why: The kubelet runs all containers through the container runtime and cannot start without it.
     weight: 25
+    items: [1, 2]
+    skills: [node-health, kubelet]
     host: __NODE__
     conditions:
       - that: host.units.containerd.active == "active"
@@ -68,6 +72,8 @@ checks:
     title: The node is Ready after a reboot
     why: Nodes reboot for patches and after power failures, and must recover without manual steps.
     weight: 20
+    items: [2]
+    skills: [node-health]
     host: __NODE__
     resource: nodes
     name: __NODE__
@@ -80,6 +86,8 @@ checks:
     title: The DaemonSet runs on both worker nodes
     why: A DaemonSet provides a node-level service, which is unavailable on any node where its Pod is not running.
     weight: 10
+    items: [3]
+    skills: [node-health]
     resource: daemonsets.apps
     namespace: __NS__
     name: __APP__

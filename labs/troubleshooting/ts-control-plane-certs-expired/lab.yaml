@@ -46,6 +46,8 @@ checks:
     title: All control plane certificates are renewed
     why: Each component has its own certificates, and any one that expires causes another outage.
     weight: 30
+    items: [1]
+    skills: [certificates]
     host: controlplane
     run:
       short: kubeadm certs check-expiration -o json | jq -r '.certificates[] | select(.missing or .residualTime < 300 * 86400) | .name'
@@ -58,6 +60,8 @@ checks:
     title: New workloads are scheduled and run
     why: Without the controller manager and the scheduler, no Pods are created or scheduled even if the API server responds.
     weight: 15
+    items: [2]
+    skills: [certificates]
     first:
       - sleep 120
       - run: kubectl create deployment trial -n workshop --image=nginx:1.29
@@ -76,6 +80,8 @@ checks:
     title: The components use the renewed certificates
     why: The scheduler and the controller manager load their kubeconfigs only at startup, and expired credentials are rejected.
     weight: 25
+    items: [2]
+    skills: [certificates]
     host: controlplane
     within: 120
     with:
@@ -95,6 +101,8 @@ checks:
     title: kubectl works for candidate on controlplane
     why: A copy of admin.conf is not renewed with the original, and a copy that root owns is unreadable for other users.
     weight: 20
+    items: [3]
+    skills: [kubeconfig]
     host: controlplane
     within: 120
     run:

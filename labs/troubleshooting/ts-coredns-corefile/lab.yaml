@@ -40,6 +40,8 @@ checks:
     title: Both DNS replicas are available
     why: With a single CoreDNS replica, every restart interrupts name resolution for the whole cluster.
     weight: 30
+    items: [1]
+    skills: [dns-failures, coredns]
     resource: deployments.apps
     namespace: kube-system
     name: coredns
@@ -53,6 +55,8 @@ checks:
     title: Pods resolve Service names and internet names
     why: Applications find each other by name, so a DNS outage affects nearly every workload.
     weight: 40
+    items: [2]
+    skills: [dns-failures]
     with:
       kubernetes: {resource: services, namespace: default, name: kubernetes}
     lookups:
@@ -63,6 +67,8 @@ checks:
     title: Pods resolve the external host
     why: Restoring the default Corefile silently drops custom records that applications depend on.
     weight: 30
+    items: [3]
+    skills: [coredns]
     lookups:
       - {from: {namespace: default, labels: {role: client}}, name: __HOST__, addresses: '["172.30.8.20"]'}
 explanation: |

@@ -36,6 +36,7 @@ task: |
 
   Do not copy the value into the Deployment. Do not change the container's command or either ConfigMap in the
   namespace.
+ungradedItems: [1]
 hints:
   - Read the logs of the container that crashed. Which flag of `kubectl logs` shows the previous container?
   - '`kubectl get configmap timetable -n __NS__ -o yaml` shows the keys. `kubectl get deployment __APP__ -n __NS__ -o yaml` shows how the existing environment variable is set.'
@@ -49,6 +50,8 @@ checks:
     title: Both replicas are available and stay available
     why: A crashing container serves no traffic, and the delay between restarts grows to five minutes.
     weight: 45
+    items: [2]
+    skills: [pod-failures]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -73,6 +76,8 @@ checks:
     title: The missing setting references the ConfigMap
     why: A copied value becomes stale when the ConfigMap changes, whereas a reference is resolved whenever a container starts.
     weight: 40
+    items: [2]
+    skills: [pod-failures, container-logs]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

@@ -43,6 +43,8 @@ checks:
     title: container.txt contains the container ID and runtime type
     why: A Pod's sandbox has a separate ID, and container names are not unique on a node, so only the container ID is unambiguous.
     weight: 50
+    items: [1]
+    skills: [crictl]
     host: __NODE__
     path: /opt/report/container.txt
     as: lines
@@ -60,6 +62,8 @@ checks:
     title: container.log contains the complete log
     why: Errors are usually written to stderr, which a plain > redirection does not capture.
     weight: 50
+    items: [2]
+    skills: [crictl, container-logs]
     host: __NODE__
     path: /opt/report/container.log
     as: lines

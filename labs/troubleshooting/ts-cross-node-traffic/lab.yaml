@@ -44,6 +44,8 @@ checks:
     title: Pods on different nodes can reach each other
     why: Without cross-node traffic, requests and DNS lookups fail whenever the destination Pod is on another node.
     weight: 60
+    items: [1]
+    skills: [node-networking, pod-connectivity]
     within: 30
     tries:
       - {from: {namespace: tidewatch, selector: pier=north}, to: {host: south.tidewatch, port: 80, path: /, status: 200}}

@@ -48,6 +48,8 @@ checks:
     title: An ephemeral container can see the processes of app
     why: By default, an ephemeral container shares the network of the Pod, but not the processes of other containers.
     weight: 40
+    items: [1]
+    skills: [inspect-resources, pod-failures]
     resource: pods
     namespace: arcade
     name: __POD__
@@ -64,6 +66,8 @@ checks:
     title: session-id.txt contains the session ID
     why: The ID exists only in the running Pod, so it cannot be read from the manifest or from a copy of the Pod.
     weight: 45
+    items: [2]
+    skills: [inspect-resources]
     path: session-id.txt
     as: text
     conditions:

@@ -45,6 +45,8 @@ checks:
     title: Existing and new Pods can resolve names
     why: A default-deny egress policy also blocks DNS, so Pods cannot reach even the allowed Services by name.
     weight: 30
+    items: [1]
+    skills: [dns-failures, egress-policies]
     with:
       service: {resource: services, namespace: __MINE__, name: __SERVICE__}
     lookups:
@@ -55,6 +57,8 @@ checks:
     title: DNS is reachable over UDP and TCP
     why: Clients retry over TCP when a response is too large for UDP, so blocking TCP causes intermittent failures.
     weight: 10
+    items: [1]
+    skills: [egress-policies]
     tries:
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: kube-dns.kube-system, port: 53}
@@ -68,6 +72,8 @@ checks:
     title: The request from __APP__ succeeds
     why: The request needs both a DNS lookup and a connection to the Service, so the policies must allow both.
     weight: 30
+    items: [2]
+    skills: [dns-failures]
     tries:
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: __SERVICE__.__MINE__, port: 8080, body: __SERVICE__}

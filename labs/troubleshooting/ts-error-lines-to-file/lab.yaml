@@ -42,6 +42,7 @@ checks:
     title: failures.log contains only matching lines of the container
     why: Lines from another container attribute errors to the wrong process and mislead the investigation.
     weight: 40
+    items: [1]
     path: failures.log
     as: lines
     conditions:
@@ -56,6 +57,7 @@ checks:
     title: failures.log contains all matching lines in order
     why: A missing line may be the one that explains the failure, and the order shows which error came first.
     weight: 60
+    items: [1]
     path: failures.log
     as: lines
     conditions:

@@ -41,6 +41,8 @@ checks:
     title: The API server serves the existing cluster data
     why: etcd is also healthy with an empty data directory, but then every object in the cluster is missing.
     weight: 50
+    items: [2]
+    skills: [etcd, crictl]
     resource: configmaps
     namespace: archive
     name: charter
@@ -55,6 +57,8 @@ checks:
     title: etcd uses its existing certificates
     why: etcd has a dedicated CA, and with a different one, etcd and the API server reject each other's certificates.
     weight: 30
+    items: [1]
+    skills: [etcd, certificates]
     host: controlplane
     within: 60
     conditions:
@@ -69,6 +73,8 @@ checks:
     title: etcd requires client certificates
     why: Without client authentication, anyone who can reach etcd can read every Secret and modify any object.
     weight: 20
+    items: []
+    skills: [certificates]
     host: controlplane
     within: 60
     conditions:

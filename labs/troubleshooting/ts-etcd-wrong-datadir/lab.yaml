@@ -44,6 +44,8 @@ checks:
     title: The original data is recovered and globe is available
     why: Recreating objects by hand loses everything that was not documented, such as Secrets and RBAC bindings.
     weight: 50
+    items: [1]
+    skills: [etcd]
     resource: deployments.apps
     namespace: atlas
     name: globe
@@ -69,6 +71,8 @@ checks:
     title: etcd stores its data in /var/lib/etcd
     why: Backup jobs and kubeadm expect the data in the configured directory and would miss it anywhere else.
     weight: 40
+    items: [2]
+    skills: [etcd, static-pods]
     host: controlplane
     within: 60
     conditions:
@@ -80,6 +84,8 @@ checks:
     title: kubectl works on controlplane
     why: An API server that trusts another CA still runs, but rejects the administrator and every component.
     weight: 10
+    items: [1]
+    skills: [etcd]
     host: controlplane
     within: 360
     run:

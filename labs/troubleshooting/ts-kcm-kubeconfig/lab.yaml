@@ -46,6 +46,8 @@ checks:
     title: The failed component is ready
     why: Without the controller manager, workloads do not scale, failed Pods are not replaced, and node failures go unnoticed.
     weight: 35
+    items: [1]
+    skills: [scheduler-controllers, static-pods]
     resource: pods
     namespace: kube-system
     name: kube-controller-manager-controlplane
@@ -60,6 +62,8 @@ checks:
     title: The Deployment has __REPLICAS__ available replicas
     why: Scaling only changes the desired state. The Deployment and ReplicaSet controllers must create the Pods.
     weight: 25
+    items: [2]
+    skills: [scheduler-controllers]
     resource: deployments.apps
     namespace: ledger
     name: poster
@@ -73,6 +77,8 @@ checks:
     title: The namespace attic and its contents are deleted
     why: A terminating namespace blocks its name, and removing its finalizer by hand leaves its objects behind in etcd.
     weight: 20
+    items: [2]
+    skills: [scheduler-controllers]
     resource: namespaces
     with:
       boxes: {resource: configmaps, namespace: attic, name: boxes}
@@ -91,6 +97,8 @@ checks:
     title: The component authenticates as the correct user
     why: With admin credentials, a bug in the component or an attacker who compromises it has unrestricted access.
     weight: 20
+    items: []
+    skills: [scheduler-controllers]
     host: controlplane
     within: 60
     run:

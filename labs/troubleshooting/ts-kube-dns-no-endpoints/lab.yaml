@@ -42,6 +42,8 @@ checks:
     title: Existing and new Pods can resolve names
     why: Applications find each other by name, so a DNS outage affects nearly every workload.
     weight: 50
+    items: [1]
+    skills: [dns-failures]
     with:
       kubernetes: {resource: services, namespace: default, name: kubernetes}
     lookups:
@@ -54,6 +56,8 @@ checks:
     title: Two CoreDNS replicas receive queries
     why: With a single CoreDNS Pod, one crash or node drain interrupts DNS for the whole cluster.
     weight: 30
+    items: [2]
+    skills: [service-failures]
     resource: endpointslices.discovery.k8s.io
     namespace: kube-system
     selector: kubernetes.io/service-name=kube-dns

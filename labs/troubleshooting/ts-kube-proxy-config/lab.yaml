@@ -44,6 +44,8 @@ checks:
     title: The failed component stays running on all nodes
     why: A node without kube-proxy keeps stale rules, so it ignores new Services and forwards traffic to deleted Pods.
     weight: 40
+    items: [1]
+    skills: [node-networking]
     resource: daemonsets.apps
     namespace: kube-system
     name: kube-proxy
@@ -58,6 +60,8 @@ checks:
     title: The Service responds at its cluster IP and node port
     why: Pod IP addresses change, so clients depend on the Service's stable address.
     weight: 50
+    items: [2]
+    skills: [service-failures]
     within: 120
     tries:
       - {from: {namespace: default, labels: {role: client}}, to: {host: __APP__.ferry, port: 80, path: /, status: 200}}

@@ -50,6 +50,8 @@ checks:
     title: The node is Ready
     why: No ordinary Pods are scheduled on a NotReady node, so the other nodes must carry its load.
     weight: 50
+    items: [1]
+    skills: [certificates, kubelet]
     resource: nodes
     name: __NODE__
     within: 120
@@ -62,6 +64,8 @@ checks:
     title: The kubelet authenticates with a valid node certificate
     why: The Node authorizer limits a kubelet to the objects of its node, but only if it authenticates as that node.
     weight: 30
+    items: [2]
+    skills: [certificates]
     host: __NODE__
     within: 120
     conditions:

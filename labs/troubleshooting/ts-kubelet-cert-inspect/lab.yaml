@@ -43,6 +43,8 @@ checks:
     title: The client certificate's issuer is correct
     why: The API server accepts only client certificates that were issued by a CA that it trusts.
     weight: 25
+    items: [1]
+    skills: [certificates, kubelet]
     path: kubelet-certs.txt
     as: lines
     conditions:
@@ -56,6 +58,8 @@ checks:
     title: The client certificate's usage is correct
     why: A TLS server rejects a certificate whose extended key usage does not allow client authentication.
     weight: 25
+    items: [1]
+    skills: [certificates]
     path: kubelet-certs.txt
     as: lines
     conditions:
@@ -69,6 +73,8 @@ checks:
     title: The server certificate's issuer is correct
     why: Clients such as metrics-server can verify the kubelet only if they trust its certificate's issuer.
     weight: 25
+    items: [1]
+    skills: [certificates, kubelet]
     path: kubelet-certs.txt
     as: lines
     conditions:
@@ -82,6 +88,8 @@ checks:
     title: The server certificate's usage is correct
     why: A TLS client rejects a certificate whose extended key usage does not allow server authentication.
     weight: 25
+    items: [1]
+    skills: [certificates]
     path: kubelet-certs.txt
     as: lines
     conditions:

@@ -43,6 +43,7 @@ checks:
     title: The node is Ready
     why: Pods on a NotReady node are evicted after five minutes, which adds load to the other nodes.
     weight: 50
+    items: [1]
     resource: nodes
     name: __NODE__
     within: 90
@@ -55,6 +56,7 @@ checks:
     title: kubectl logs and kubectl exec work for Pods on the node
     why: The API server forwards these requests to the kubelet, so they fail if the kubelet cannot authenticate it.
     weight: 25
+    items: [2]
     first:
       - sleep 45
       - run: kubectl logs lamp -n pier
@@ -75,6 +77,7 @@ checks:
     title: The kubelet authenticates its clients
     why: Anyone with access to the kubelet API can run commands in the node's Pods and read their Secrets.
     weight: 10
+    items: [2]
     host: __NODE__
     run:
       file: readlink -f /etc/kubernetes/pki/__TYPO__

@@ -41,6 +41,7 @@ checks:
     title: The node is Ready
     why: A single invalid value prevents the kubelet from starting and takes the whole node out of service.
     weight: 50
+    items: [1]
     resource: nodes
     name: __NODE__
     within: 90
@@ -53,6 +54,7 @@ checks:
     title: The node has a capacity of __PODS__ Pods
     why: The scheduler places Pods up to the capacity that the kubelet reports, which is 110 by default.
     weight: 35
+    items: [2]
     resource: nodes
     name: __NODE__
     within: 90

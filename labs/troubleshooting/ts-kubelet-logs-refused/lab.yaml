@@ -45,6 +45,8 @@ checks:
     title: kubectl logs and kubectl exec work
     why: The API server gets logs and exec streams from the kubelet, and metrics-server gets its metrics there too.
     weight: 40
+    items: [1]
+    skills: [kubelet]
     resource: nodes
     name: __NODE__
     first:
@@ -64,6 +66,8 @@ checks:
     title: The fix persists across a reboot
     why: The kubelet reads its flags and its configuration file again whenever it starts.
     weight: 15
+    items: [1]
+    skills: [kubelet]
     resource: nodes
     name: __NODE__
     first:
@@ -81,6 +85,8 @@ checks:
     title: mismatches.txt contains the matching log lines
     why: A report with missing or unrelated lines sends its reader to the wrong shelves.
     weight: 30
+    items: [2]
+    skills: [container-logs]
     path: mismatches.txt
     as: lines
     conditions:

@@ -39,6 +39,7 @@ checks:
     title: The node is Ready with its configured capacity
     why: While a node is NotReady, the other nodes carry its load and the cluster has less capacity for further failures.
     weight: 50
+    items: [1]
     resource: nodes
     name: node01
     within: 90
@@ -57,6 +58,7 @@ checks:
     title: The kubelet runs with its other settings
     why: If the other flags are lost, the node's IP address and Pod capacity silently revert to their defaults.
     weight: 25
+    items: [1]
     host: node01
     conditions:
       - that: has(host.processes.kubelet) && !("pod-infra-container-image" in host.processes.kubelet.flags)
@@ -89,6 +91,7 @@ checks:
     title: The fix persists across reboots
     why: A kubelet that was started manually does not come back after the next reboot.
     weight: 20
+    items: [2]
     host: node01
     resource: nodes
     name: node01

@@ -39,6 +39,7 @@ checks:
     title: The node is Ready and schedulable
     why: The scheduler does not use a node that is NotReady, cordoned or tainted, so its capacity is wasted.
     weight: 40
+    items: [1]
     resource: nodes
     name: __NODE__
     within: 90
@@ -56,6 +57,7 @@ checks:
     title: The node's services are running
     why: The kubelet starts the node's Pods and reports its status. Without it, the node is marked unreachable.
     weight: 20
+    items: [1]
     host: __NODE__
     conditions:
       - that: host.units.kubelet.active == "active"
@@ -66,6 +68,7 @@ checks:
     title: The node is Ready after a reboot
     why: A service that is started but not enabled stays down after the next reboot.
     weight: 30
+    items: [2]
     host: __NODE__
     resource: nodes
     name: __NODE__

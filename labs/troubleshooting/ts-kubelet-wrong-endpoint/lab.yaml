@@ -40,6 +40,8 @@ checks:
     title: The node is Ready
     why: Pods on an unreachable node are replaced elsewhere, although their containers may still be running on it.
     weight: 60
+    items: [1]
+    skills: [kubelet, kubeconfig]
     resource: nodes
     name: __NODE__
     within: 90

@@ -42,6 +42,8 @@ checks:
     title: The Metrics API is available
     why: kubectl top and HorizontalPodAutoscalers get their CPU and memory data from the Metrics API.
     weight: 50
+    items: [1]
+    skills: [resource-usage]
     resource: apiservices.apiregistration.k8s.io
     name: v1beta1.metrics.k8s.io
     within: 120
@@ -55,6 +57,8 @@ checks:
     title: metrics-server is ready
     why: The Service of the Metrics API sends requests only to Pods that are ready.
     weight: 10
+    items: [1]
+    skills: [pod-failures]
     resource: deployments.apps
     namespace: kube-system
     name: metrics-server
@@ -88,6 +92,8 @@ checks:
     title: nodes.txt lists the nodes by memory usage
     why: kubectl top sorts by name by default, so the first line is not necessarily the busiest node.
     weight: 30
+    items: [2]
+    skills: [resource-usage]
     path: nodes.txt
     as: lines
     conditions:

@@ -43,6 +43,8 @@ checks:
     title: container.txt names the container that exceeds its limit
     why: Memory limits apply to each container, so raising the limit of another one has no effect.
     weight: 30
+    items: [1]
+    skills: [pod-failures, inspect-resources]
     path: container.txt
     as: word
     conditions:
@@ -54,6 +56,8 @@ checks:
     title: exit-code.txt contains the exit code
     why: Init containers run in order, and the first one that fails blocks all later containers.
     weight: 25
+    items: [2]
+    skills: [pod-failures, inspect-resources]
     path: exit-code.txt
     as: word
     conditions:
@@ -65,6 +69,8 @@ checks:
     title: dispatch runs with the stored token
     why: The kubelet cannot create a container while a required key of its environment is missing.
     weight: 33
+    items: [3]
+    skills: [pod-failures, secrets]
     resource: deployments.apps
     namespace: __NS__
     name: dispatch

@@ -43,6 +43,8 @@ checks:
     title: The control plane components are running
     why: The control plane runs as static Pods, which only the kubelet on that node can start.
     weight: 35
+    items: [1]
+    skills: [kubelet, apiserver]
     host: controlplane
     within: 90
     run:
@@ -60,6 +62,8 @@ checks:
     title: The node is Ready
     why: The scheduler assigns no ordinary Pods to a NotReady node.
     weight: 25
+    items: [1]
+    skills: [kubelet]
     resource: nodes
     name: controlplane
     within: 120
@@ -72,6 +76,8 @@ checks:
     title: The fix persists across reboots
     why: A change in /run or a manually started process is lost at the next reboot, and the cluster with it.
     weight: 30
+    items: [2]
+    skills: [kubelet]
     host: controlplane
     hold: 20
     conditions:

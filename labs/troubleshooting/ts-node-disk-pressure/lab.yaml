@@ -42,6 +42,8 @@ checks:
     title: node01 is healthy and schedulable
     why: A node under resource pressure evicts its Pods and is tainted so that no ordinary Pods are scheduled on it.
     weight: 20
+    items: [1]
+    skills: [node-health]
     resource: nodes
     name: node01
     within: 400
@@ -58,6 +60,8 @@ checks:
     title: The cause of the evictions is fixed
     why: Lowering the eviction thresholds frees no space and lets the disk fill up until the node fails.
     weight: 20
+    items: [1]
+    skills: [node-health, resource-usage]
     host: node01
     run:
       used: df / | awk 'NR == 2 {print $5 + 0}'
@@ -80,6 +84,8 @@ checks:
     title: press has 3 available replicas on node01
     why: The workload is down until its Pods run again, and moving them to another node leaves node01 broken.
     weight: 30
+    items: [2]
+    skills: [node-health]
     resource: deployments.apps
     namespace: batch
     name: press
@@ -93,6 +99,8 @@ checks:
     title: No failed Pods remain in namespace batch
     why: Evicted Pods stay in the API until they are deleted, and they make new failures harder to notice.
     weight: 20
+    items: [3]
+    skills: [node-health]
     resource: pods
     namespace: batch
     selector: app=press

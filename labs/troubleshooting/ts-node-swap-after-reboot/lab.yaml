@@ -41,6 +41,8 @@ checks:
     title: The node is Ready
     why: While the kubelet is down, failed containers are not restarted and the node reports no status.
     weight: 40
+    items: [1]
+    skills: [node-health, kubelet]
     resource: nodes
     name: __NODE__
     within: 90
@@ -53,6 +55,8 @@ checks:
     title: The cause of the failure is removed
     why: By default, the kubelet refuses to start with swap enabled because swapping makes memory limits unpredictable.
     weight: 20
+    items: [1]
+    skills: [node-health]
     host: __NODE__
     conditions:
       - that: host.swaps == []
@@ -63,6 +67,8 @@ checks:
     title: The fix persists across reboots
     why: swapoff lasts only until the next boot, when the entries in /etc/fstab are activated again.
     weight: 30
+    items: [2]
+    skills: [node-health]
     host: __NODE__
     resource: nodes
     name: __NODE__

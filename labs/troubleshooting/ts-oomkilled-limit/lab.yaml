@@ -28,6 +28,7 @@ task: |
   2. Adjust the container's resources so that both replicas stay available. Keep a memory limit in the Deployment.
 
   Do not change the image, command, arguments or number of replicas. Do not modify the namespace's LimitRange.
+ungradedItems: [1]
 hints:
   - In `kubectl describe pod`, `Last State` shows why the previous container was terminated.
   - '`kubectl describe limitrange -n __NS__` shows the default and the maximum memory limit for a container.'
@@ -41,6 +42,8 @@ checks:
     title: Both replicas are available and stay available
     why: Each kill aborts the work in progress, and the delay before the next restart grows.
     weight: 50
+    items: [2]
+    skills: [pod-failures]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -58,6 +61,8 @@ checks:
     title: The memory limit is sufficient and allowed
     why: A limit that is too low gets the container killed, and one above the LimitRange maximum gets the Pod rejected.
     weight: 40
+    items: [2]
+    skills: [resources, resource-usage]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

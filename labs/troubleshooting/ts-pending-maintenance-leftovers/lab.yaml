@@ -46,6 +46,8 @@ checks:
     title: All replicas of __APP__ are available
     why: Pending Pods serve no traffic, so the few running Pods must carry the whole load.
     weight: 50
+    items: [2]
+    skills: [inspect-resources]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -59,6 +61,8 @@ checks:
     title: Both worker nodes are schedulable
     why: A node that stays cordoned or tainted after maintenance is unavailable when another node fails.
     weight: 30
+    items: [1]
+    skills: [inspect-resources, node-maintenance, taints]
     resource: nodes
     conditions:
       - that: '["node01", "node02"].all(name, objects.exists(n, n.metadata.name == name && !isCordoned(n)))'

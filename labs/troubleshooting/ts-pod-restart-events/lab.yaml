@@ -48,6 +48,8 @@ checks:
     title: pod-deleted.log contains the Events of the replacement
     why: A deleted Pod is replaced by a new one with another name, so its Events belong to two objects.
     weight: 40
+    items: [1]
+    skills: [inspect-resources]
     path: pod-deleted.log
     as: lines
     with:
@@ -71,6 +73,8 @@ checks:
     title: The container was restarted in the same Pod
     why: The kubelet restarts a stopped container in place, so the Pod keeps its name, node and IP address.
     weight: 20
+    items: [2]
+    skills: [crictl]
     resource: pods
     namespace: __NS__
     selector: app=__AGENT__
@@ -85,6 +89,8 @@ checks:
     title: container-stopped.log contains the Events of the restart
     why: A container restart involves neither the scheduler nor a controller, so only the kubelet reports Events.
     weight: 40
+    items: [2]
+    skills: [inspect-resources]
     path: container-stopped.log
     as: lines
     with:

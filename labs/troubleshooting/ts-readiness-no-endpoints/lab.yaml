@@ -42,6 +42,8 @@ checks:
     title: All 3 replicas are available
     why: A Service sends no traffic to a Pod that is running but not ready.
     weight: 40
+    items: [1]
+    skills: [service-failures]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -58,6 +60,8 @@ checks:
     title: The readiness probe uses the health endpoint
     why: A probe for the wrong endpoint either keeps traffic from healthy Pods or sends it to unhealthy ones.
     weight: 35
+    items: [2]
+    skills: [probes]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -78,6 +82,8 @@ checks:
     title: The Service responds
     why: Clients connect through the Service, which works only if it has ready endpoints.
     weight: 15
+    items: [1]
+    skills: [service-failures]
     tries:
       - from: {namespace: __NS__}
         to: {host: __APP__, port: 80, status: 200, body: fruit}

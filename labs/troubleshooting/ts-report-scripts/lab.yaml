@@ -46,6 +46,8 @@ checks:
     title: by-age.sh lists the __KIND__s by creation time
     why: A saved list is outdated as soon as the cluster changes, whereas a command reports the current state.
     weight: 50
+    items: [1]
+    skills: [output-formats]
     path: by-age.sh
     # One Pod starts after newer ones, and old objects are modified last, so that no other field has the same order.
     first:
@@ -77,6 +79,8 @@ checks:
     title: on-node.sh prints the Pods on __NODE__
     why: Another program that reads this list fails on additional columns, and misses new Pods if the names are fixed.
     weight: 50
+    items: [2]
+    skills: [output-formats, inspect-resources]
     path: on-node.sh
     first:
       - kubectl apply -f later.yaml

@@ -42,6 +42,8 @@ checks:
     title: The memory request has the right size
     why: The scheduler reserves each Pod's request, also for the extra Pod that a rolling update creates.
     weight: 45
+    items: [1]
+    skills: [resource-usage, resources]
     resource: deployments.apps
     namespace: __NS__
     name: kiln
@@ -68,6 +70,8 @@ checks:
     title: All 3 replicas are updated and available
     why: Existing Pods keep their old requests until they are replaced.
     weight: 30
+    items: [2]
+    skills: [rollouts]
     resource: deployments.apps
     namespace: __NS__
     name: kiln

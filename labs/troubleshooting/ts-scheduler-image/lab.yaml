@@ -42,6 +42,8 @@ checks:
     title: The failed component is ready
     why: Without the scheduler, no Pod is assigned to a node, including replacements for failed Pods.
     weight: 50
+    items: [1]
+    skills: [scheduler-controllers, static-pods]
     resource: pods
     namespace: kube-system
     name: kube-scheduler-controlplane
@@ -56,6 +58,8 @@ checks:
     title: All 3 replicas of trays are available
     why: Workloads that were created during the outage serve no traffic until their Pods are scheduled.
     weight: 30
+    items: [3]
+    skills: [scheduler-controllers]
     resource: deployments.apps
     namespace: __NS__
     name: trays
@@ -69,6 +73,8 @@ checks:
     title: The component has the same version as the control plane
     why: Control plane versions should differ only during an upgrade, because each version supports different API fields.
     weight: 20
+    items: [2]
+    skills: [scheduler-controllers, static-pods]
     host: controlplane
     within: 60
     conditions:

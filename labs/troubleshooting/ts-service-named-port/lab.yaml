@@ -43,6 +43,8 @@ checks:
     title: The Service serves the application's page
     why: Endpoints are listed even if nothing listens on the target port, so only a request proves that a Service works.
     weight: 50
+    items: [2]
+    skills: [service-failures]
     tries:
       - from: {namespace: default, pod: visitor}
         to: {host: __APP__.__NS__, port: 80, status: 200, body: the page of __APP__}
@@ -51,6 +53,8 @@ checks:
     title: The Service refers to the application's port by name
     why: With a named target port, the port number can change in the Pods without a change to the Service.
     weight: 25
+    items: [2]
+    skills: [service-failures, services]
     resource: services
     namespace: __NS__
     name: __APP__
@@ -88,6 +92,8 @@ checks:
     title: All Pods have the named port
     why: The Service sends no traffic to a Pod that does not declare the named port.
     weight: 10
+    items: [1]
+    skills: [services]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

@@ -41,6 +41,8 @@ checks:
     title: The Service responds
     why: A Service without endpoints refuses every connection, even if the application is healthy.
     weight: 55
+    items: [1]
+    skills: [service-failures]
     tries:
       - from: {namespace: __NS__, pod: client}
         to: {host: __APP__, port: __PORT__, status: 200, body: __APP__ at work}
@@ -49,6 +51,8 @@ checks:
     title: The endpoints are exactly the Deployment's Pods
     why: A selector that is too broad sends some requests to the wrong application, and static endpoints go stale.
     weight: 25
+    items: [1]
+    skills: [service-failures, services]
     resource: endpointslices.discovery.k8s.io
     namespace: __NS__
     selector: kubernetes.io/service-name=__APP__

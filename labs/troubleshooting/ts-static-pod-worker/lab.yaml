@@ -62,6 +62,8 @@ checks:
     title: The static Pod is running
     why: Only the kubelet can start a static Pod, and it reports problems with a manifest only in its own log.
     weight: 60
+    items: [1]
+    skills: [kubelet, static-pods, pod-failures]
     resource: pods
     namespace: default
     name: foghorn-__NODE__
@@ -83,6 +85,8 @@ checks:
     title: The static Pod runs after a reboot
     why: After a reboot, the kubelet reads its configuration and all manifests again, which undoes a temporary fix.
     weight: 40
+    items: [2]
+    skills: [kubelet, static-pods]
     first:
       - ssh __NODE__ reboot
       - sleep 90

@@ -45,6 +45,8 @@ checks:
     title: The namespace and its objects are deleted
     why: Removing the finalizer of the namespace itself leaves its objects in etcd, where they reappear if the name is reused.
     weight: 40
+    items: [1]
+    skills: [inspect-resources, crds]
     resource: namespaces
     selector: kubernetes.io/metadata.name=__OLD__
     with:
@@ -65,6 +67,8 @@ checks:
     title: The PVC is deleted, and no Pod uses it
     why: The protection finalizer keeps a volume from being deleted while a Pod is still writing to it.
     weight: 36
+    items: [2]
+    skills: [inspect-resources, persistent-volumes]
     resource: persistentvolumeclaims
     namespace: fair
     with:

@@ -48,6 +48,8 @@ checks:
     title: The page shows the items for sale
     why: A request passes through all three tiers, so a fault in any one of them results in an error page.
     weight: 40
+    items: [1]
+    skills: [service-failures, pod-failures]
     within: 90
     tries:
       - from: {namespace: __NS__}
@@ -66,6 +68,8 @@ checks:
     title: api refers to the Service store by name
     why: A wrong name does not resolve, and a Pod's IP address changes when the Pod is replaced.
     weight: 20
+    items: [2]
+    skills: [service-failures]
     resource: deployments.apps
     namespace: __NS__
     name: api
@@ -81,6 +85,8 @@ checks:
     title: The Service store forwards traffic to its Pods
     why: Kubernetes lists endpoints without verifying that anything listens on the target port.
     weight: 15
+    items: [1]
+    skills: [service-failures]
     resource: endpointslices.discovery.k8s.io
     namespace: __NS__
     selector: kubernetes.io/service-name=store
@@ -99,6 +105,8 @@ checks:
     title: api reads the password from the Secret
     why: A literal password is visible to anyone who can read the Deployment, and goes stale when the Secret changes.
     weight: 15
+    items: [2]
+    skills: [pod-failures]
     resource: deployments.apps
     namespace: __NS__
     name: api

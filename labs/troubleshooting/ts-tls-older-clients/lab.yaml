@@ -45,6 +45,8 @@ checks:
     title: Clients can connect with TLS 1.2 and TLS 1.3
     why: A handshake fails unless the client and the running server have a protocol version in common.
     weight: 55
+    items: [1, 2]
+    skills: [service-failures, configmaps]
     host: controlplane
     run:
       older: sleep 45; curl -sk --tlsv1.2 --tls-max 1.2 https://controlplane:__PORT__
@@ -58,6 +60,8 @@ checks:
     title: Older TLS versions are rejected
     why: TLS 1.0 and TLS 1.1 are deprecated because they depend on weak hash algorithms.
     weight: 30
+    items: [1]
+    skills: [configmaps]
     host: controlplane
     kept: true
     run:

@@ -39,6 +39,7 @@ checks:
     title: hot-pod.txt contains the name of the Pod
     why: Acting on the wrong Pod disrupts a healthy workload and leaves the cause of the CPU load in place.
     weight: 100
+    items: [1]
     path: hot-pod.txt
     as: names
     conditions:

@@ -53,6 +53,8 @@ checks:
     title: warnings.txt contains exactly the Warning events
     why: Events expire after an hour, so the report is the only lasting record of what failed.
     weight: 30
+    items: [1]
+    skills: [output-formats, inspect-resources]
     path: warnings.txt
     as: lines
     with:
@@ -76,6 +78,8 @@ checks:
     title: The events are sorted by creation time
     why: An early failure often causes the later ones, so the order helps to tell cause from effect.
     weight: 30
+    items: [1]
+    skills: [output-formats]
     path: warnings.txt
     as: lines
     with:
@@ -103,6 +107,8 @@ checks:
     title: warn-count.txt contains the number of objects
     why: One object can have several events, so counting events overstates how many objects failed.
     weight: 40
+    items: [2]
+    skills: [inspect-resources]
     path: warn-count.txt
     as: word
     with:

@@ -44,6 +44,8 @@ checks:
     title: Objects can be created and updated in every namespace
     why: If a webhook with the failure policy Fail is unreachable, the API server rejects every request that it matches.
     weight: 50
+    items: [1]
+    skills: [apiserver, pod-security, inspect-resources]
     first:
       - kubectl create namespace admission-test
       - run: kubectl create configmap sample -n admission-test
@@ -65,6 +67,8 @@ checks:
     title: ovens has __COUNT__ available replicas
     why: Controllers are subject to admission too, so a ReplicaSet cannot create Pods while a webhook is failing.
     weight: 25
+    items: [2]
+    skills: [apiserver]
     resource: deployments.apps
     namespace: bakery
     name: ovens

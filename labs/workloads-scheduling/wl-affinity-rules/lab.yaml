@@ -49,6 +49,7 @@ checks:
     title: previewer is required to run next to frame-cache
     why: A preferred rule is only one of several scores, so the scheduler can still choose another node.
     weight: 25
+    items: [1, 3]
     resource: deployments.apps
     namespace: studio
     name: previewer
@@ -69,6 +70,7 @@ checks:
     title: New previewer Pods follow frame-cache to another node
     why: A rule that names a node, or that selects the wrong Pods, stops working when the cache moves.
     weight: 25
+    items: [1]
     first:
       - >-
         kubectl patch deployment frame-cache -n studio
@@ -89,6 +91,7 @@ checks:
     title: renderer has both node preferences
     why: The scheduler adds the weight of each matching term, and a term with two expressions matches only if both do.
     weight: 40
+    items: [2, 3]
     resource: deployments.apps
     namespace: studio
     name: renderer

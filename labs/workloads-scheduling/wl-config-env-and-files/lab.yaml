@@ -56,6 +56,8 @@ checks:
     title: ConfigMap oven contains the file and the value
     why: Applications look up configuration by key, so a wrong key or altered file contents break them at run time.
     weight: 20
+    items: [1]
+    skills: [configmaps]
     resource: configmaps
     namespace: __NS__
     name: oven
@@ -73,6 +75,8 @@ checks:
     title: Secret pantry contains the exact password
     why: Secret data is used byte for byte, so even a trailing newline makes authentication fail.
     weight: 20
+    items: [2]
+    skills: [secrets]
     resource: secrets
     namespace: __NS__
     name: pantry
@@ -85,6 +89,8 @@ checks:
     title: FAN is set from the ConfigMap
     why: A literal value ignores the ConfigMap, and envFrom imports every key instead of only the one that is needed.
     weight: 10
+    items: [3]
+    skills: [configmaps]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -100,6 +106,8 @@ checks:
     title: The ConfigMap is mounted in __FOLDER__
     why: The application reads its configuration from a fixed path and cannot find files that are mounted elsewhere.
     weight: 15
+    items: [4]
+    skills: [configmaps]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -132,6 +140,8 @@ checks:
     title: The Secret is mounted as specified
     why: Secret files default to mode 0644, which lets every user in the container read them.
     weight: 15
+    items: [5]
+    skills: [secrets]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -159,6 +169,8 @@ checks:
     title: __APP__ runs with the new configuration
     why: A change to the Pod template takes effect only when new Pods start and become ready.
     weight: 15
+    items: [3, 4, 5, 6]
+    skills: [configmaps, secrets]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

@@ -49,6 +49,7 @@ checks:
     title: CronJob __JOB__ runs the command on schedule
     why: A wrong schedule misses runs, and the default concurrency policy lets Jobs overlap.
     weight: 30
+    items: [1]
     resource: cronjobs.batch
     namespace: __NS__
     name: __JOB__
@@ -73,6 +74,7 @@ checks:
     title: The deadline, retry and history limits are set
     why: When concurrent runs are forbidden, one Job that hangs without a deadline blocks all later runs.
     weight: 30
+    items: [1]
     resource: cronjobs.batch
     namespace: __NS__
     name: __JOB__
@@ -93,6 +95,7 @@ checks:
     title: Job __JOB__-now was created from the CronJob
     why: A manual run tests the CronJob only if it uses the same Job template as the scheduled runs.
     weight: 25
+    items: [2]
     resource: jobs.batch
     namespace: __NS__
     name: __JOB__-now
@@ -129,6 +132,7 @@ checks:
     title: A Job of the CronJob completed
     why: The API server accepts a CronJob whose command cannot run, so only a completed Job proves that it works.
     weight: 15
+    items: [2]
     resource: cronjobs.batch
     namespace: __NS__
     name: __JOB__

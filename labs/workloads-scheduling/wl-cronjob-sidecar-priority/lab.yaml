@@ -48,6 +48,8 @@ checks:
     title: forwarder is a sidecar container
     why: A Job's Pod completes when all of its regular containers have exited. The kubelet then stops the sidecars.
     weight: 25
+    items: [1]
+    skills: [pods]
     resource: cronjobs.batch
     namespace: __NS__
     name: almanac
@@ -60,6 +62,8 @@ checks:
     title: The CronJob uses the required PriorityClass
     why: By default, a pending Pod evicts running Pods with a lower priority if no node has room for it.
     weight: 35
+    items: [2]
+    skills: [pod-placement]
     resource: priorityclasses.scheduling.k8s.io
     name: __CLASS__
     with:
@@ -77,6 +81,8 @@ checks:
     title: The Job almanac-trial completes
     why: A Job copies the template when it is created, so later changes to the CronJob do not affect it.
     weight: 30
+    items: [3]
+    skills: [jobs]
     resource: jobs.batch
     namespace: __NS__
     name: almanac-trial

@@ -49,6 +49,8 @@ checks:
     title: __APP__ has a ready Pod on each node
     why: A DaemonSet skips nodes whose taints it does not tolerate, which leaves those nodes unmonitored.
     weight: 50
+    items: [2]
+    skills: [daemonsets-statefulsets, taints]
     resource: daemonsets.apps
     namespace: __NS__
     name: __APP__
@@ -68,6 +70,8 @@ checks:
     title: The Pods have the required label
     why: Selectors find Pods by the labels of the Pod template, not by those of the DaemonSet.
     weight: 10
+    items: [1]
+    skills: [daemonsets-statefulsets]
     resource: daemonsets.apps
     namespace: __NS__
     name: __APP__
@@ -80,6 +84,8 @@ checks:
     title: The container has the required name, image and command
     why: The image and the command determine what runs on each node.
     weight: 10
+    items: [1]
+    skills: [daemonsets-statefulsets]
     resource: daemonsets.apps
     namespace: __NS__
     name: __APP__
@@ -94,6 +100,8 @@ checks:
     title: The container has the required requests
     why: Requests reserve CPU and memory for the Pods on a busy node.
     weight: 10
+    items: [1]
+    skills: [daemonsets-statefulsets]
     resource: daemonsets.apps
     namespace: __NS__
     name: __APP__

@@ -50,6 +50,8 @@ checks:
     title: __NODE__ is labeled and tainted
     why: Without a taint that evicts, other Pods keep using the capacity that is reserved for this workload.
     weight: 25
+    items: [1, 2]
+    skills: [taints]
     resource: nodes
     name: __NODE__
     conditions:
@@ -68,6 +70,8 @@ checks:
     title: __APP__ runs on __NODE__
     why: Replacement Pods must also be scheduled on the dedicated node, for example after a rollout restart.
     weight: 25
+    items: [3]
+    skills: [taints, pod-placement]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -95,6 +99,8 @@ checks:
     title: __APP__ is restricted to nodes with the label
     why: A toleration allows Pods on the tainted node, but the scheduler can still place them on any other node.
     weight: 20
+    items: [3]
+    skills: [pod-placement]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -113,6 +119,8 @@ checks:
     title: The other workloads run on other nodes
     why: Evicted Pods must be replaced on another node, or their applications lose capacity.
     weight: 20
+    items: [4]
+    skills: [taints]
     resource: deployments.apps
     namespace: __NS__
     with:

@@ -52,6 +52,7 @@ checks:
     title: The target, replica range and metric are correct
     why: The replica range and the utilization target determine how much capacity the Deployment gets under load.
     weight: 30
+    items: [1, 2]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: __APP__
@@ -71,6 +72,7 @@ checks:
     title: The scale-down behavior is configured
     why: Scaling down on every short dip in load removes Pods that have to be started again for the next burst.
     weight: 25
+    items: [3, 4]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: __APP__
@@ -104,6 +106,7 @@ checks:
     title: The Deployment scales up under load
     why: Requests slow down or fail for as long as the Deployment has too few replicas for its load.
     weight: 20
+    items: [1, 2]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -122,6 +125,7 @@ checks:
     title: The Deployment scales down gradually
     why: Removing many Pods at once leaves too little capacity if the load returns.
     weight: 20
+    items: [3, 4]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

@@ -54,6 +54,7 @@ checks:
     title: The autoscaler manages the Deployment within the required range
     why: An autoscaler with a wrong target is accepted by the API server, but never scales anything.
     weight: 20
+    items: [1]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: broadcast
@@ -72,6 +73,7 @@ checks:
     title: Only the CPU utilization of encoder is measured
     why: The utilization of a whole Pod needs a CPU request on the Pod or on every container.
     weight: 30
+    items: [2]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: broadcast
@@ -87,6 +89,7 @@ checks:
     title: Scale-up is limited as required
     why: By default, an autoscaler can double the replicas every 15 seconds, and of several policies the fastest applies.
     weight: 20
+    items: [3]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: broadcast
@@ -101,6 +104,7 @@ checks:
     title: Scale-down is disabled
     why: A stabilization window only delays a scale-down, by one hour at most.
     weight: 20
+    items: [4]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: broadcast

@@ -43,6 +43,8 @@ checks:
     title: The HorizontalPodAutoscaler is active
     why: An inactive HorizontalPodAutoscaler adds no replicas when the load increases.
     weight: 35
+    items: [1]
+    skills: [autoscaling]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: __APP__
@@ -74,6 +76,8 @@ checks:
     title: The Deployment scales with the load
     why: Autoscaling works only if the replica count actually follows the CPU utilization of the Pods.
     weight: 35
+    items: [1]
+    skills: [autoscaling]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -97,6 +101,8 @@ checks:
     title: The container without a CPU request has one
     why: Utilization is a percentage of the requests, so a wrong request makes the Deployment scale too early or too late.
     weight: 20
+    items: [2]
+    skills: [resources]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

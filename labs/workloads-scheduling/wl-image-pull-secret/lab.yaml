@@ -48,6 +48,8 @@ checks:
     title: Both replicas are available
     why: A container cannot start until the kubelet can authenticate to the registry and pull its image.
     weight: 45
+    items: [3]
+    skills: [secrets, pod-failures]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -61,6 +63,8 @@ checks:
     title: The ServiceAccount references the Secret
     why: Image pull Secrets on a ServiceAccount apply to every new Pod that uses it, so they are managed in one place.
     weight: 20
+    items: [2]
+    skills: [secrets]
     resource: serviceaccounts
     namespace: __NS__
     name: __ACCOUNT__
@@ -73,6 +77,8 @@ checks:
     title: The Secret has a registry credential type
     why: The kubelet ignores an image pull Secret that does not have a Docker config type.
     weight: 10
+    items: [1]
+    skills: [secrets]
     resource: secrets
     namespace: __NS__
     name: __SECRET__
@@ -85,6 +91,8 @@ checks:
     title: A new Pod with the ServiceAccount can pull images
     why: Credentials that are set in one Deployment do not help other workloads that use the same registry.
     weight: 15
+    items: [2]
+    skills: [secrets]
     resource: pods
     namespace: __NS__
     name: newcomer

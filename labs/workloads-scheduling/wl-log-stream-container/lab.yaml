@@ -60,6 +60,8 @@ checks:
     title: __NAME__ is a __ROLE__
     why: Sidecar containers start before the application and stop after it, whereas co-located containers have no order.
     weight: 35
+    items: [1]
+    skills: [pods]
     resource: deployments.apps
     namespace: estuary
     name: gauge
@@ -79,6 +81,8 @@ checks:
     title: Both containers mount the same emptyDir volume
     why: Each container has its own file system, so a file is visible to both only if it is in a shared volume.
     weight: 20
+    items: [2]
+    skills: [volumes]
     resource: deployments.apps
     namespace: estuary
     name: gauge
@@ -94,6 +98,8 @@ checks:
     title: __NAME__ streams the log file
     why: kubectl logs and node-level log collectors read only a container's standard output and standard error.
     weight: 35
+    items: [3]
+    skills: [container-logs]
     host: controlplane
     run:
       earlier: sleep 70; kubectl --kubeconfig /etc/kubernetes/admin.conf logs -n estuary deployment/gauge -c __NAME__ --tail=3

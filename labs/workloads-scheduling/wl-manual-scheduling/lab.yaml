@@ -39,6 +39,8 @@ checks:
     title: pinned was Pending and then assigned during the outage
     why: The rehearsal shows nothing if the scheduler was running and could have placed the Pod.
     weight: 30
+    items: [1, 2, 3]
+    skills: [pod-placement, static-pods, scheduler-controllers]
     resource: pods
     namespace: __NS__
     name: pinned
@@ -60,6 +62,8 @@ checks:
     title: pinned is running on __NODE__
     why: A kubelet runs only the Pods that are assigned to its node.
     weight: 25
+    items: [3]
+    skills: [pod-placement]
     resource: pods
     namespace: __NS__
     name: pinned
@@ -76,6 +80,8 @@ checks:
     title: scheduled is running
     why: Until the scheduler is back, new Pods without a node stay Pending, including replacements for failed ones.
     weight: 30
+    items: [4]
+    skills: [static-pods, scheduler-controllers]
     resource: pods
     namespace: __NS__
     name: scheduled
@@ -98,6 +104,8 @@ checks:
     title: The choice of node for scheduled was left to the scheduler
     why: A Pod that names its node bypasses the scheduler, so it does not show that scheduling works again.
     weight: 15
+    items: [4]
+    skills: [pod-placement]
     resource: pods
     namespace: __NS__
     name: scheduled

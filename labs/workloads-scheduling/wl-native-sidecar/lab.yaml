@@ -43,6 +43,8 @@ checks:
     title: __HELPER__ is a native sidecar container
     why: A regular container has no guaranteed startup order, and a regular init container blocks the Pod until it exits.
     weight: 35
+    items: [1]
+    skills: [pods, manifests]
     resource: deployments.apps
     namespace: __NS__
     name: scribe
@@ -63,6 +65,8 @@ checks:
     title: Both containers share an ephemeral volume
     why: Each container has its own file system, and files in a hostPath volume remain on the node after the Pod is deleted.
     weight: 15
+    items: [3]
+    skills: [volumes]
     resource: deployments.apps
     namespace: __NS__
     name: scribe
@@ -79,6 +83,8 @@ checks:
     title: The sidecar keeps running alongside scribe
     why: Log lines are not collected while the sidecar is crashing or waiting to restart.
     weight: 15
+    items: [2]
+    skills: [pods]
     resource: pods
     namespace: __NS__
     selector: app=scribe
@@ -106,6 +112,8 @@ checks:
     title: The sidecar streams the log file
     why: kubectl logs and node-level log collectors read only a container's standard output and standard error.
     weight: 20
+    items: [2]
+    skills: [pods]
     host: controlplane
     run:
       log: sleep 70; kubectl --kubeconfig /etc/kubernetes/admin.conf logs -n __NS__ deployment/scribe -c __HELPER__

@@ -42,6 +42,8 @@ checks:
     title: The Deployment has __COUNT__ replicas
     why: The scheduler places the Pending replicas as soon as new nodes join the cluster.
     weight: 20
+    items: [1]
+    skills: [deployments]
     resource: deployments.apps
     namespace: airfield
     name: __APP__
@@ -55,6 +57,8 @@ checks:
     title: A mandatory rule keeps the Pods on separate nodes
     why: A preference only affects the ranking of nodes, so Pods share a node when there are more replicas than nodes.
     weight: 30
+    items: [1]
+    skills: [pod-placement]
     resource: deployments.apps
     namespace: airfield
     name: __APP__
@@ -84,6 +88,8 @@ checks:
     title: Each worker node runs one Pod, and the remaining Pods are Pending
     why: Scheduling rules apply only to new Pods, so Pods from an earlier template can still share a node.
     weight: 50
+    items: [1]
+    skills: [pod-placement]
     resource: pods
     namespace: airfield
     with:

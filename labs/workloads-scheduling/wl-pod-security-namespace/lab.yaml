@@ -48,6 +48,7 @@ checks:
     title: The namespace enforces the restricted standard
     why: The warn and audit modes only report violations, so noncompliant Pods are still admitted.
     weight: 30
+    items: [1]
     resource: namespaces
     name: __NS__
     conditions:
@@ -62,6 +63,7 @@ checks:
     title: New __APP__ Pods are admitted and run as user __UID__
     why: Admission does not evict Pods, so a noncompliant Deployment keeps running until its Pods have to be replaced.
     weight: 35
+    items: [2, 3]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -88,6 +90,7 @@ checks:
     title: Noncompliant Pods are rejected
     why: A privileged container that runs as root has full access to its node and to the other Pods on it.
     weight: 25
+    items: [1]
     resource: deployments.apps
     namespace: __NS__
     name: intruder

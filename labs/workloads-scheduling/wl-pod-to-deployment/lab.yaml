@@ -43,6 +43,8 @@ checks:
     title: The Pod template matches the original Pod
     why: The Service selects the Pods by their labels, and the application needs its environment and configuration.
     weight: 30
+    items: [1]
+    skills: [manifests]
     resource: deployments.apps
     namespace: post-office
     name: sorter
@@ -69,6 +71,8 @@ checks:
     title: __COUNT__ replicas are available, and can run on any node
     why: A template with a nodeName bypasses the scheduler, so all replicas fail together with that node.
     weight: 20
+    items: [1]
+    skills: [deployments]
     resource: deployments.apps
     namespace: post-office
     name: sorter
@@ -85,6 +89,8 @@ checks:
     title: The standalone Pod sorter is deleted
     why: A Deployment does not adopt the Pod, so it would keep receiving traffic and miss every update.
     weight: 10
+    items: [2]
+    skills: [pods]
     resource: pods
     namespace: post-office
     name: sorter
@@ -95,6 +101,8 @@ checks:
     title: stamper runs with the new value
     why: A container reads its environment when it starts, and the API server rejects changes to the environment of a Pod.
     weight: 30
+    items: [3]
+    skills: [manifests, pods]
     resource: pods
     namespace: post-office
     name: stamper
@@ -110,6 +118,8 @@ checks:
     title: stamper keeps its other settings
     why: A Pod that is recreated from memory easily loses labels, environment variables or resource requests.
     weight: 10
+    items: [3]
+    skills: [manifests, pods]
     resource: pods
     namespace: post-office
     name: stamper

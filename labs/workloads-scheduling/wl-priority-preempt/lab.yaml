@@ -47,6 +47,7 @@ checks:
     title: PriorityClass __CLASS__ is configured correctly
     why: A value that is too high, or a global default, lets Pods preempt workloads that are more important.
     weight: 40
+    items: [1]
     resource: priorityclasses.scheduling.k8s.io
     name: __CLASS__
     conditions:
@@ -64,6 +65,7 @@ checks:
     title: __APP__ runs with the new PriorityClass
     why: On a full cluster, the scheduler makes room for a Pod only if it has a higher priority than running Pods.
     weight: 40
+    items: [2]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

@@ -46,6 +46,8 @@ checks:
     title: The startup probe allows 150 seconds
     why: Without a startup probe, the liveness probe kills a slow application before it has finished starting.
     weight: 20
+    items: [1]
+    skills: [probes, manifests]
     resource: deployments.apps
     namespace: __NS__
     name: boiler
@@ -67,6 +69,8 @@ checks:
     title: The liveness and readiness probes are configured
     why: If both probes use the same endpoint, either a temporary overload causes a restart or a hang goes undetected.
     weight: 20
+    items: [2, 3]
+    skills: [probes, manifests]
     resource: deployments.apps
     namespace: __NS__
     name: boiler
@@ -90,6 +94,8 @@ checks:
     title: A new Pod starts without restarts
     why: Restarts during startup delay every rollout and make real crashes harder to notice.
     weight: 20
+    items: [1]
+    skills: [probes]
     resource: pods
     namespace: __NS__
     selector: app=boiler
@@ -109,6 +115,8 @@ checks:
     title: The container is restarted when it hangs
     why: A hung process does not exit, so the kubelet restarts it only if a liveness probe fails.
     weight: 20
+    items: [2]
+    skills: [probes]
     resource: pods
     namespace: __NS__
     selector: app=boiler
@@ -130,6 +138,8 @@ checks:
     title: The Pod gets no traffic while it is not ready
     why: A Service keeps sending requests to a Pod that cannot handle them unless a readiness probe fails.
     weight: 20
+    items: [3]
+    skills: [probes]
     resource: endpointslices.discovery.k8s.io
     namespace: __NS__
     selector: kubernetes.io/service-name=boiler

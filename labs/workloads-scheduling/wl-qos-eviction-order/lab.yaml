@@ -41,6 +41,8 @@ checks:
     title: evicted-first.txt lists the correct Pods
     why: A Pod without requests exceeds them as soon as it uses any memory, so the kubelet evicts it first.
     weight: 45
+    items: [1]
+    skills: [resources, output-formats]
     path: evicted-first.txt
     as: column
     with:
@@ -60,6 +62,8 @@ checks:
     title: The Pods of __CRITICAL__ are evicted last
     why: Without Pod-level resources, one container without matching limits lowers the QoS class of the whole Pod.
     weight: 40
+    items: [2]
+    skills: [resources]
     resource: pods
     namespace: __NS__
     selector: app=__CRITICAL__

@@ -45,6 +45,7 @@ checks:
     title: LimitRange guild-defaults sets the defaults
     why: This quota rejects every Pod without CPU and memory requests and limits, unless a LimitRange supplies defaults.
     weight: 40
+    items: [1]
     resource: limitranges
     namespace: __NS__
     name: guild-defaults
@@ -68,6 +69,7 @@ checks:
     title: __APP__ runs 4 replicas with the defaults
     why: The API server accepts a Deployment even if it rejects all of the Deployment's Pods.
     weight: 30
+    items: [2]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -102,6 +104,7 @@ checks:
     title: left.txt contains the unused CPU quota
     why: The unused quota determines whether the additional Pods of the next rolling update are admitted.
     weight: 20
+    items: [3]
     path: left.txt
     as: word
     conditions:

@@ -42,6 +42,8 @@ checks:
     title: box-office is ready while __BACK__ responds
     why: A probe that never succeeds keeps the Pod out of its Service and blocks every rollout.
     weight: 35
+    items: [1, 2]
+    skills: [probes, services]
     resource: deployments.apps
     namespace: theater
     name: box-office
@@ -63,6 +65,8 @@ checks:
     title: box-office is not ready during an outage, and keeps running
     why: A ready Pod keeps receiving requests that it cannot serve, and a restart does not fix another application.
     weight: 30
+    items: [1]
+    skills: [probes]
     first:
       - kubectl scale deployment __BACK__ -n theater --replicas=1
       - sleep 70
@@ -86,6 +90,8 @@ checks:
     title: box-office is not ready while __BACK__ only accepts connections
     why: An open port does not show that the application behind it responds to requests.
     weight: 15
+    items: [1]
+    skills: [probes]
     first:
       - kubectl scale deployment __BACK__ -n theater --replicas=1
       - sleep 70
@@ -107,6 +113,8 @@ checks:
     title: box-office becomes ready again after an outage
     why: A replacement Pod has a new IP address, so only a probe that uses the Service can succeed again.
     weight: 20
+    items: [1]
+    skills: [probes]
     first:
       - kubectl scale deployment __BACK__ -n theater --replicas=0
       - sleep 45

@@ -45,6 +45,7 @@ checks:
     title: All replicas are available on node01
     why: A Pod whose requests do not fit on any schedulable node stays Pending.
     weight: 40
+    items: [1, 3]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -66,6 +67,7 @@ checks:
     title: The requests leave the required headroom
     why: The scheduler counts requests, not actual usage, so a fully requested node cannot accept any more Pods.
     weight: 40
+    items: [2]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

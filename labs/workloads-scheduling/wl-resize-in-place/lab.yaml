@@ -41,6 +41,8 @@ checks:
     title: model has the new CPU resources
     why: A container is throttled at its CPU limit, even if the node has idle CPUs.
     weight: 25
+    items: [1]
+    skills: [resources, pods]
     resource: pods
     namespace: weather
     name: forecast
@@ -57,6 +59,8 @@ checks:
     title: model has the new memory resources
     why: A container that exceeds its memory limit is killed.
     weight: 25
+    items: [2]
+    skills: [resources, pods]
     resource: pods
     namespace: weather
     name: forecast

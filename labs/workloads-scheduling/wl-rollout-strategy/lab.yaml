@@ -45,6 +45,8 @@ checks:
     title: The update strategy is configured
     why: The rolling update parameters determine how much capacity a Deployment keeps during a rollout.
     weight: 20
+    items: [1]
+    skills: [rollouts, deployments]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -65,6 +67,8 @@ checks:
     title: One new revision contains both changes
     why: Separate changes roll out an untested intermediate revision, which also becomes the default rollback target.
     weight: 30
+    items: [2]
+    skills: [rollouts]
     resource: replicasets.apps
     namespace: __NS__
     selector: app=__APP__
@@ -105,6 +109,8 @@ checks:
     title: All replicas run the new version
     why: An incomplete rollout leaves old Pods serving traffic.
     weight: 30
+    items: [2, 3]
+    skills: [rollouts]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

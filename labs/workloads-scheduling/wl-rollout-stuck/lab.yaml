@@ -47,6 +47,8 @@ checks:
     title: All replicas run the intended version
     why: A stalled rollout leaves the previous version running, and Kubernetes does not resolve it automatically.
     weight: 45
+    items: [1]
+    skills: [rollouts, pod-failures]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -89,6 +91,8 @@ checks:
     title: The missing value is provided
     why: The kubelet cannot start a container while a required reference in its environment is unresolved.
     weight: 25
+    items: [2]
+    skills: [pod-failures]
     resource: secrets
     namespace: __NS__
     name: lamps

@@ -45,6 +45,8 @@ checks:
     title: The Pod template matches the requested revision
     why: Reverting only some fields produces a Pod template that was never tested.
     weight: 50
+    items: [1]
+    skills: [rollouts]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -68,6 +70,8 @@ checks:
     title: The rollback is complete
     why: Until the rollout completes, Pods of other revisions remain and may still serve traffic.
     weight: 30
+    items: [1]
+    skills: [rollouts, deployments]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -88,6 +92,8 @@ checks:
     title: revision.txt contains the current revision number
     why: A rollback renumbers the restored revision, so its old number is no longer valid for --to-revision.
     weight: 20
+    items: [2]
+    skills: [rollouts]
     path: revision.txt
     as: word
     with:

@@ -43,6 +43,8 @@ checks:
     title: The first workload is scaled down
     why: A controller replaces deleted Pods, so only its replica count changes their number.
     weight: 40
+    items: [1]
+    skills: [daemonsets-statefulsets, inspect-resources]
     resource: pods
     namespace: __NS__
     selector: role=storage
@@ -56,6 +58,8 @@ checks:
     title: The second workload is scaled up
     why: A Deployment reverts any change to the replica count of its ReplicaSet.
     weight: 40
+    items: [2]
+    skills: [deployments, inspect-resources]
     resource: pods
     namespace: __NS__
     selector: queue=urgent

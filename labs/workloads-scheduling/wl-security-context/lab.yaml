@@ -48,6 +48,8 @@ checks:
     title: The container runs with the required user and group
     why: A process that escapes from a container as root is also root on the node.
     weight: 25
+    items: [1]
+    skills: [pod-security]
     resource: deployments.apps
     namespace: waterworks
     name: meter
@@ -61,6 +63,8 @@ checks:
     title: __CAPABILITY__ is the only capability
     why: The container runtime grants a default set of capabilities, which remains unless it is dropped.
     weight: 25
+    items: [2]
+    skills: [pod-security]
     resource: deployments.apps
     namespace: waterworks
     name: meter
@@ -81,6 +85,8 @@ checks:
     title: The root file system is read-only
     why: A writable root file system lets an attacker replace programs or install tools in the container.
     weight: 15
+    items: [3]
+    skills: [pod-security]
     resource: deployments.apps
     namespace: waterworks
     name: meter
@@ -93,6 +99,8 @@ checks:
     title: The restricted Pod keeps running
     why: An application that writes files crashes on a read-only root file system unless it has a writable volume.
     weight: 25
+    items: [4]
+    skills: [pod-security, volumes]
     resource: deployments.apps
     namespace: waterworks
     name: meter

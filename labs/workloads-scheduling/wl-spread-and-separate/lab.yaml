@@ -50,6 +50,7 @@ checks:
     title: Each zone runs 2 Pods
     why: If a zone fails, only the Pods in the other zone can keep the application available.
     weight: 40
+    items: [3]
     resource: pods
     namespace: __NS__
     selector: app=__APP__
@@ -67,6 +68,7 @@ checks:
     title: The topology spread constraint is configured
     why: Without a mandatory constraint, the next rollout can place all Pods in one zone again.
     weight: 30
+    items: [1]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -90,6 +92,7 @@ checks:
     title: The Pod anti-affinity is configured
     why: A required anti-affinity leaves Pods Pending when there are more replicas than nodes.
     weight: 30
+    items: [2]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

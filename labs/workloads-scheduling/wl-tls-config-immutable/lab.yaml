@@ -46,6 +46,8 @@ checks:
     title: ConfigMap __CONF__ allows only TLSv1.3
     why: As long as the server accepts older TLS versions, clients can connect with weaker protocols and ciphers.
     weight: 30
+    items: [1]
+    skills: [configmaps]
     resource: configmaps
     namespace: __NS__
     name: __CONF__
@@ -83,6 +85,8 @@ checks:
     title: The updated ConfigMap is immutable
     why: An immutable ConfigMap is protected from accidental edits, and kubelets do not need to watch it.
     weight: 25
+    items: [2]
+    skills: [configmaps]
     resource: configmaps
     namespace: __NS__
     name: __CONF__
@@ -98,6 +102,8 @@ checks:
     title: All Pods use the new configuration
     why: A kubelet caches an immutable ConfigMap while any Pod on its node uses it, so even a new Pod can get the old file.
     weight: 30
+    items: [3]
+    skills: [rollouts]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

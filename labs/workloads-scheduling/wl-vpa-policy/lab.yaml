@@ -49,6 +49,8 @@ checks:
     title: The VerticalPodAutoscaler targets the Deployment
     why: The autoscaler finds its Pods through the selector of the workload in targetRef.
     weight: 15
+    items: [1]
+    skills: [autoscaling, api-discovery]
     resource: verticalpodautoscalers.autoscaling.k8s.io
     namespace: pottery
     name: kiln
@@ -60,6 +62,8 @@ checks:
     title: Recommendations are applied as required
     why: The update mode determines whether running Pods are left alone, resized or evicted.
     weight: 25
+    items: [1]
+    skills: [autoscaling]
     resource: verticalpodautoscalers.autoscaling.k8s.io
     namespace: pottery
     name: kiln
@@ -71,6 +75,8 @@ checks:
     title: controller is scaled within the bounds
     why: Without bounds, a recommendation can starve the container or exceed the capacity of every node.
     weight: 30
+    items: [2]
+    skills: [autoscaling, resources]
     resource: verticalpodautoscalers.autoscaling.k8s.io
     namespace: pottery
     name: kiln
@@ -109,6 +115,8 @@ checks:
     title: __AGENT__ is excluded
     why: A container without a policy is scaled like any other, so leaving it out does not exclude it.
     weight: 20
+    items: [3]
+    skills: [autoscaling]
     resource: verticalpodautoscalers.autoscaling.k8s.io
     namespace: pottery
     name: kiln

@@ -86,5 +86,7 @@ export interface TaskFamily {
   domain: ExamDomain;
   /** Every skill that one of its tasks can test. */
   skills: readonly SkillId[];
+  /** For tasks with several skills: the IDs of the checks that test each. A final `*` matches any ending. */
+  checksOfSkills?: Readonly<Partial<Record<SkillId, readonly string[]>>>;
   goals: readonly TaskGoal[];
 }

@@ -12,6 +12,7 @@ import { toYaml } from './manifests.ts';
 import { script } from './scripts.ts';
 import { locateSkill } from './skills.ts';
 import { formatTaskText, presentItems } from './text.ts';
+import { withItems, withSkills } from './items.ts';
 
 interface GeneratedOutline extends LabOutline {
   goal: string;
@@ -59,7 +60,9 @@ export function generateTask(options: GeneratedOptions): Lab {
   const { setup, namespace, ...content } = build();
   const task = formatTaskText(content.task);
   const manifests = presentItems(setup);
-  const checks = presentItems(content.checks);
+  const { checksOfSkills } = listTaskFamilies().find(({ id }) => id === options.family) ?? {};
+  const linked = withItems(presentItems(content.checks), content.task.steps);
+  const checks = withSkills(linked, outline.skills ?? [], checksOfSkills);
   const weights = toPercentages(checks.map(({ weight }) => weight));
   return {
     ...labOutline,

@@ -6,6 +6,7 @@ import { type Fields, fieldsAt, mergeFields } from './manifests.ts';
 import { taskScript } from './scripts.ts';
 import type { Subtask } from './subtasks.ts';
 import { code, type OptionalItems, paragraph, presentItems } from './text.ts';
+import { linkSteps } from './items.ts';
 
 export interface Requirement {
   id: string;
@@ -28,7 +29,7 @@ export function combineRequirements(
   const fields = mergeFields(...requirements.map((each) => each.fields));
   return {
     fields,
-    steps: requirements.map(({ step }) => step),
+    steps: requirements.flatMap(({ step, checks }) => linkSteps([step], checks)),
     checks: requirements.flatMap(({ checks }) => checks),
     run: render(fields),
     wrong: requirements.map(({ id, mistake }, missed) => {

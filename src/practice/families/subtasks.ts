@@ -3,12 +3,13 @@ import type { TaskCheck } from './checks.ts';
 import type { TaskContent, TaskScript } from './family.ts';
 import { script, stepComment } from './scripts.ts';
 import { type OptionalItems, presentItems, type TaskText } from './text.ts';
+import { linkSteps } from './items.ts';
 
 /** Its `also` and `wrong` scripts replace only its own commands. */
 export interface Subtask {
   /** Prefixes the names of its scripts. */
   id?: string;
-  steps: OptionalItems<string>;
+  steps: TaskText['steps'];
   checks: OptionalItems<TaskCheck>;
   /** Titled steps that only investigate. The other scripts leave them out. */
   inspect?: string;
@@ -64,7 +65,12 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
     );
   return {
     ...fields,
-    task: { context, ...(lead && { lead }), steps: subtasks.flatMap(({ steps }) => steps), constraints },
+    task: {
+      context,
+      ...(lead && { lead }),
+      steps: subtasks.flatMap((subtask) => linkSteps(subtask.steps, subtask.checks)),
+      constraints,
+    },
     docs: [...(shared.docs ?? []), ...subtasks.flatMap(({ docs = [] }) => docs)],
     hints: [...new Set([...(shared.hints ?? []), ...subtasks.map(({ hint }) => hint)])],
     checks: [...subtasks.flatMap((subtask) => subtask.checks), ...checks],

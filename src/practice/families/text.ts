@@ -24,20 +24,32 @@ export const formatLabels = (labels: Readonly<Record<string, string>>): string =
 /** Joins sentences into one paragraph. */
 export const paragraph = (...sentences: OptionalItems<string>): string => presentItems(sentences).join(' ');
 
+export interface GradedStep {
+  text: string;
+  /** The IDs of its checks. A final `*` matches any ending. */
+  checks: readonly string[];
+}
+
+/** A string is graded by the checks of its subtask that no other step names. */
+export type TaskStep = string | GradedStep;
+
+export const gradedBy = (text: string | false | undefined, ...checks: string[]): GradedStep | undefined =>
+  text ? { text, checks } : undefined;
+
 export interface TaskText {
   /** Sentences that state facts. */
   context?: OptionalItems<string>;
   /** An imperative that introduces the steps, and usually ends with a colon. A single step follows in the same paragraph. */
   lead?: string;
   /** Imperatives. They are numbered if there are several. */
-  steps: OptionalItems<string>;
+  steps: OptionalItems<TaskStep>;
   /** Sentences that start with "Do not". */
   constraints?: OptionalItems<string>;
 }
 
 export function formatTaskText({ context = [], lead, steps, constraints = [] }: TaskText): string {
   const facts = paragraph(...context);
-  const items = presentItems(steps);
+  const items = presentItems(steps).map((step) => (typeof step === 'string' ? step : step.text));
   const body =
     items.length === 1 ? [paragraph(lead, ...items)] : [lead, items.map((step, i) => `${i + 1}. ${step}`).join('\n')];
   const blocks = [facts && '**Context**', facts, '**Task**', ...body, paragraph(...constraints)];

@@ -119,8 +119,10 @@ function toCheckResults(
   const reached =
     goals.some(({ findings }) => findings.length === 0) ||
     goals.some(({ spec }) => context && getCheckKind(spec.kind).isPartlyMet?.(spec, context));
+  const isLinked = hasItems(found.map(({ spec }) => spec));
   return found.map(({ spec, findings, inputs }) => ({
     ...resultOf(spec, findings, reached),
+    ...(isLinked && { items: spec.items ?? [] }),
     ...(inputs && { inputs }),
   }));
 }
@@ -137,10 +139,19 @@ export const computePoints = ({ checks }: Lab, failures: readonly CheckResult[])
 export const unopenedScore = ({ checks }: Lab): LabScore => ({
   points: 0,
   passed: false,
-  results: checks.map((spec) => ({ ...resultOf(spec, [], false), points: 0, passed: false })),
+  results: checks.map((spec) => ({
+    ...resultOf(spec, [], false),
+    ...(hasItems(checks) && { items: spec.items ?? [] }),
+    points: 0,
+    passed: false,
+  })),
 });
 
 export const protects = (spec: CheckSpec): boolean => getCheckKind(spec.kind).protects?.(spec) ?? false;
+
+/** Whether each check has its items or is a constraint. Otherwise, results list the checks. */
+export const hasItems = (checks: readonly CheckSpec[]): boolean =>
+  checks.some(({ items }) => items?.length) && checks.every((spec) => spec.items || protects(spec));
 
 const maxFoundLength = 320;
 

@@ -75,6 +75,8 @@ export interface Lab extends VersionedContent {
   profile: ProfileName;
   /** Markdown. */
   task: string;
+  /** The numbers of the items that leave nothing to grade, such as "Find the cause". */
+  ungradedItems?: readonly number[];
   /** The namespace of the task. */
   namespace?: string;
   /** The host on which the task is solved. Defaults to the base host. */

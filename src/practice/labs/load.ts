@@ -34,6 +34,7 @@ import { type SchemaViolation, validateAgainstSchema, type SchemaValuePath } fro
 import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';
 import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf, releaseValuesOf } from './release.ts';
+import { findUnlinkedItems, validateItems } from './items/links.ts';
 
 /**
  * Loads a built-in lab. `directory` is the lab's directory as shown in errors: `labs/<domain>/<lab>`. `pages` lists the IDs
@@ -80,6 +81,7 @@ function parseLab(directory: string, sources: LabFiles, { pages, skills, isBuilt
       ...(isSingleTask ? findMissingKeys(value, isBuiltIn) : []),
       // A browser or a mail program can rename a single file.
       ...(own.length === 0 && !isSingleFileLab(texts) ? validateNames(value, directory, isBuiltIn) : []),
+      ...(own.length === 0 && !hasSteps(value) ? findUnlinkedItems(value) : []),
       ...validatePageIds(value, pages),
       ...validateSkillIds(value, skills),
     ]),
@@ -187,6 +189,7 @@ function validateLab(value: Json, texts: LabFiles, isBuiltIn: boolean): SchemaVi
     ? checks
     : [
         ...validateAnywhere(value),
+        ...(hasSteps(value) ? [] : validateItems(value)),
         ...checkLists.flatMap(([list, path]) => validateCheckList(list, path)),
         ...validatePageSize(value.task, ['task']),
         ...pages.flatMap(([page, path]) => validatePageSize(page.text, [...path, 'text'])),

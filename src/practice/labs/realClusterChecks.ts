@@ -12,12 +12,13 @@ export const canGradeOnRealCluster = (spec: CheckSpec): boolean => getCheckKind(
  * they work.
  */
 export function getSubstituteCheck(spec: CheckSpec): CheckSpec | undefined {
-  const { id, why, weight, onRealCluster } = spec;
+  const { id, why, weight, items, onRealCluster } = spec;
   if (!onRealCluster) return undefined;
   const kept = getCheckKind(spec.kind).protects?.(spec) ?? false;
   return {
     id,
     ...(why && { why }),
+    ...(items && { items }),
     ...(kept && { kept }),
     ...onRealCluster,
     kind: onRealCluster.within === undefined ? 'object' : 'converge',

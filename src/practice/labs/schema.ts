@@ -45,6 +45,12 @@ export const docsField: JsonSchema = {
   },
 };
 
+const itemNumbersField = (description: string): JsonSchema => ({
+  type: 'array',
+  items: { type: 'integer', minimum: 1 },
+  description,
+});
+
 const common: Readonly<Record<string, JsonSchema>> = {
   id: { type: 'string', pattern: '^[a-z0-9]+(-[a-z0-9]+)*$', description: 'Unique within the lab; never changes' },
   title: stringField('The name of the check in the results; it must not reveal the answer'),
@@ -55,6 +61,8 @@ const common: Readonly<Record<string, JsonSchema>> = {
     maximum: 100,
     description: 'Points for this check; the weights of all checks add up to 100',
   },
+  items: itemNumbersField("The numbers of the task's items that this check grades; empty for a constraint"),
+  skills: stringListField("Those of the lab's skills that this check tests; defaults to all"),
 };
 
 const onRealCluster: JsonSchema = {
@@ -153,6 +161,7 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
       'True if the lab also works on a real cluster: neither the setup nor the solution modifies existing objects',
   },
   task: stringField('The task, in Markdown'),
+  ungradedItems: itemNumbersField('The numbers of the items that leave nothing to grade, such as finding a cause'),
   hints: { ...stringListField('Hints, from a nudge to nearly the answer'), minItems: 0 },
   prepare: stringListField(
     'Setup steps for a new cluster: kubectl commands, `ssh HOST COMMAND` (runs as root), `sleep SECONDS`, `settle`',
@@ -182,7 +191,7 @@ const stepLabFields = (checks: JsonSchema): Readonly<Record<string, JsonSchema>>
 });
 
 const requiredStepLabFields = ['title', 'steps'];
-const fieldsOfSingleTask = ['task', 'hints', 'checks', 'anywhere', 'solution', 'also', 'wrong'];
+const fieldsOfSingleTask = ['task', 'ungradedItems', 'hints', 'checks', 'anywhere', 'solution', 'also', 'wrong'];
 
 const labFieldsOfTutorial = ['id', 'title', 'minutes', 'kubernetes', 'skills', 'profile', 'prepare'];
 const requiredTutorialFields = ['id', 'order', 'title', 'summary', 'minutes', 'skills', 'drills', 'lab', 'steps'];

@@ -11,6 +11,8 @@ export interface CheckResult {
   why?: string;
   /** What makes the check fail, and what to edit. Set only for a user's check, and only if it is certain. */
   cause?: { text: string; where: string };
+  /** The numbers of the items that it grades, or none for a constraint. Undefined if the task does not link them. */
+  items?: readonly number[];
   weight: number;
   points: number;
   passed: boolean;

@@ -45,6 +45,7 @@ export function scoreFields(score: ExplainedScore, open: OpenLab, after = open):
     return {
       id,
       title,
+      items: result.items ?? [],
       status: checkStatusOf(result),
       passed,
       points,

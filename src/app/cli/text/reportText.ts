@@ -1,6 +1,6 @@
 // Formats an exam report for the terminal or as Markdown, from the same parts as the app's results screen.
 import type { Translations } from '#practice/i18n/index.ts';
-import { checkStatusOf } from '#practice/labs/index.ts';
+import { checkStatusOf, type CheckResult } from '#practice/labs/index.ts';
 import type { ExamReport, PracticeSuggestion, TaskReport, WorkedSolution } from '#practice/session/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
@@ -33,6 +33,8 @@ import { describeWrongHost } from '../../ui/text/wrongHost.ts';
 import { escapeMarkdown, escapeTags } from './escapeMarkdown.ts';
 import { maxTextLength } from './labList.ts';
 import { renderWorkedSolution } from './solutionText.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
+import { formatItemPoints, formatItemText } from '../../ui/text/items.ts';
 
 /** The solutions that the user has asked for, by task number. */
 export type TaskSolutions = ReadonlyMap<number, WorkedSolution>;
@@ -124,7 +126,7 @@ function formatTaskMarkdown(
   solution: WorkedSolution | undefined,
   translations: Translations,
 ): string[] {
-  const checks = task.results.map((result) => {
+  const toCells = (result: CheckResult): string[] => {
     const { title, findings, why = '' } = result;
     const status = checkStatusOf(result);
     const values = (field: 'expected' | 'found'): string =>
@@ -134,7 +136,18 @@ function formatTaskMarkdown(
       translations.format(`report.statuses.${status}`),
       ...(status === 'failed' ? [values('expected'), values('found'), escapeTags(why)] : ['', '', '']),
     ];
-  });
+  };
+  const checks =
+    groupByItem(task.opened ? task.text : undefined, task.results)?.flatMap((row) => [
+      [
+        `**${escapeTags(formatItemText(row, { translations }))}**`,
+        `${translations.format(`report.statuses.${row.status}`)} ${formatItemPoints(row, task.weight)}`.trim(),
+        '',
+        '',
+        '',
+      ],
+      ...row.results.filter((result) => checkStatusOf(result) === 'failed').map(toCells),
+    ]) ?? task.results.map(toCells);
   return [
     '',
     `### ${translations.format('report.task.title', { n: task.n, title: task.title })} (${task.lab})`,

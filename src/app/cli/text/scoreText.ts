@@ -1,16 +1,16 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
 import type { OpenLab } from '#practice/session/index.ts';
 import { isSolvingScore, type LabScore, maxPointsOf } from '#practice/labs/index.ts';
-import { listShownResults, mergeRepeatedFindings, renderCheckResult } from '../../ui/screens/pager/checks.ts';
 import { wrapText } from '../../ui/text/textStyle.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
-import { describeWorkDirectory, withLocalFindings } from './localPaths.ts';
+import { describeWorkDirectory } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { formatUngradedChecks } from './realClusterText.ts';
 import { joinLines } from '#lib/strings.ts';
 import { renderCheckDiagnosis } from '../../ui/text/diagnosis.ts';
 import { renderSideEffects } from '../../ui/text/sideEffects.ts';
 import type { ExplainedScore } from './json.ts';
+import { renderCheckLines } from './checkLines.ts';
 
 export function formatLabScore(
   score: LabScore,
@@ -18,9 +18,7 @@ export function formatLabScore(
   { theme, width }: OutputStyle,
 ): string {
   const style = inEnglish({ theme, width });
-  const checks = mergeRepeatedFindings(listShownResults(score, style.translations))
-    .flatMap((result) => renderCheckResult(withLocalFindings(result, lab), style))
-    .filter((line) => line !== '');
+  const checks = renderCheckLines(score, lab, style);
   const total = `${score.points} of ${maxPointsOf(score)} points${score.passed && score.left ? ': passed, but not fully graded' : ''}`;
   const verdict = isSolvingScore(score) ? theme.success(`${total}: solved`) : theme.warning(total);
   return [

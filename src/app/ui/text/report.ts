@@ -23,6 +23,8 @@ import {
 import { alignLeftRight, alignRight } from './width.ts';
 import { wrapSpans } from './wrap.ts';
 import { formatSlipText } from './slips.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
+import { renderItemRow } from './items.ts';
 
 export function formatReportTitle(
   { exam, title, practice, duration }: Pick<ExamReport, 'exam' | 'title' | 'practice'> & { duration?: number },
@@ -135,11 +137,11 @@ function renderFailure(result: CheckResult, isBrief: boolean, style: TextStyle):
 }
 
 /**
- * The diagnosis, the failed checks, and then the others. Checks show no points, because the report counts only
- * the points of the exam. Those of an unopened task were not graded, so none of them has failed.
+ * The diagnosis, and the items with their points in the exam. A task without items has its failed checks, and then the
+ * others. Those of an unopened task were not graded, so none of them has failed.
  */
 export function renderTaskChecks(
-  task: Pick<TaskReport, 'opened' | 'results' | 'diagnosis'>,
+  task: Pick<TaskReport, 'opened' | 'results' | 'diagnosis' | 'text'> & { weight?: number },
   style: TextStyle,
   isBrief = false,
 ): string[] {
@@ -155,11 +157,18 @@ export function renderTaskChecks(
         ? renderTitle('none', translations.format('check.deferredTitle', { title }), theme.quiet)
         : renderTitle('passed', title, theme.quiet),
     );
-  const blocks = [
-    renderDiagnosis(task.diagnosis, style),
-    ...failed.map((result) => [...renderTitle('failed', result.title), ...renderFailure(result, isBrief, style)]),
-    others,
-  ];
+  const items = groupByItem(task.text, task.results)?.flatMap((row) => [
+    ...renderItemRow(row, style, task.weight),
+    ...row.results
+      .filter((result) => failed.includes(result))
+      .flatMap((result) => renderFailure(result, isBrief, { ...style, width: width - 3 }))
+      .map((line) => `   ${line}`),
+  ]);
+  const failures = failed.map((result) => [
+    ...renderTitle('failed', result.title),
+    ...renderFailure(result, isBrief, style),
+  ]);
+  const blocks = [renderDiagnosis(task.diagnosis, style), ...(items ? [items] : [...failures, others])];
   return blocks.filter(({ length }) => length > 0).flatMap((block, i) => (i > 0 ? ['', ...block] : block));
 }
 

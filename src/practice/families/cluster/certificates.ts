@@ -5,7 +5,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames } from '../names.ts';
 import { adminKubectl, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import { certificateFiles, describeFile, linesOf } from './common.ts';
 
 const host = 'controlplane';
@@ -151,8 +151,11 @@ function addName({ dnsName }: CertificatesSpec): Subtask {
   return {
     id: 'name',
     steps: [
-      `Reissue the serving certificate of the API server so that it is also valid for ${code(dnsName)}. Keep all of its current names and addresses.`,
-      'Ensure that the API server presents the new certificate.',
+      gradedBy(
+        `Reissue the serving certificate of the API server so that it is also valid for ${code(dnsName)}. Keep all of its current names and addresses.`,
+        'names',
+      ),
+      gradedBy('Ensure that the API server presents the new certificate.', 'served'),
     ],
     checks: listNameChecks(dnsName),
     inspect: script(

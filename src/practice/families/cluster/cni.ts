@@ -7,7 +7,7 @@ import { deploymentManifest, echoContainer, type Manifest, namespaceManifest, to
 import { namespaceNames, serverNames } from '../names.ts';
 import { adminKubectl, onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, codeList, type OptionalItems } from '../text.ts';
+import { code, codeList, type OptionalItems, gradedBy } from '../text.ts';
 import {
   type CniSpec,
   createNetworkCheck,
@@ -131,9 +131,22 @@ function installPlugin(spec: CniSpec): Subtask {
   return {
     id: 'plugin',
     steps: [
-      requirement ? `Install one of the two plugins. It must ${requirements[requirement].text}.` : `Install ${plugin}.`,
-      `Ensure that Pods get IP addresses from the cluster's Pod CIDR${requirement ? '' : `, ${code(podCidr)}`}.`,
-      'Ensure that both nodes are `Ready`, that CoreDNS is available, and that Pods on different nodes can communicate.',
+      gradedBy(
+        requirement
+          ? `Install one of the two plugins. It must ${requirements[requirement].text}.`
+          : `Install ${plugin}.`,
+        'network',
+        'requirement',
+      ),
+      gradedBy(
+        `Ensure that Pods get IP addresses from the cluster's Pod CIDR${requirement ? '' : `, ${code(podCidr)}`}.`,
+        'network',
+      ),
+      gradedBy(
+        'Ensure that both nodes are `Ready`, that CoreDNS is available, and that Pods on different nodes can communicate.',
+        'network',
+        'traffic',
+      ),
     ],
     checks: listPluginChecks(spec),
     run: solveInstallation(spec),

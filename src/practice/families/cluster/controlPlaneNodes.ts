@@ -4,7 +4,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import { etcdctl } from './common.ts';
 import { createNodeCheck, formatJoin, tokenCheck, tokenConstraint, tokenViolation, waitForNode } from './join.ts';
 
@@ -63,9 +63,13 @@ function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
   return {
     id: 'join',
     steps: [
-      action === 'replace' && 'Remove the failed member from the etcd cluster.',
-      `Join ${code(node)} to the cluster as a control plane node with its own etcd member.`,
-      'Ensure that the node is `Ready` and not cordoned, and that etcd has three healthy members.',
+      action === 'replace' && gradedBy('Remove the failed member from the etcd cluster.', 'members'),
+      gradedBy(`Join ${code(node)} to the cluster as a control plane node with its own etcd member.`, 'joined'),
+      gradedBy(
+        'Ensure that the node is `Ready` and not cordoned, and that etcd has three healthy members.',
+        'joined',
+        'members',
+      ),
     ],
     checks: [createNodeCheck(node, true), createMembersCheck(spec)],
     run: script(removeMember, join, waitForNode(node)),
@@ -104,7 +108,7 @@ function removeControlPlaneNode(spec: ControlPlaneSpec): Subtask {
     id: 'remove',
     steps: [
       `Remove the node ${code(node)} from the cluster, including its etcd member.`,
-      'Ensure that the host no longer has the static Pod manifests or the CA key of the cluster.',
+      gradedBy('Ensure that the host no longer has the static Pod manifests or the CA key of the cluster.', 'host'),
     ],
     checks: [
       createMembersCheck(spec),

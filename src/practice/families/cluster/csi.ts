@@ -15,7 +15,7 @@ import {
   mountedApp,
 } from '../storage/volumes.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import { workerNodes } from './common.ts';
 import { type CsiSpec, listDriverFiles, tiers } from './csiManifests.ts';
 
@@ -186,7 +186,10 @@ function createClass(spec: CsiSpec): Subtask {
   return {
     id: 'class',
     steps: [
-      `Create the StorageClass ${code(className)} for this driver, with the single parameter ${code(`kind: ${tier}`)}. Volumes must be provisioned only when a Pod needs them, and be ${retains ? 'kept' : 'deleted'} when they are released.`,
+      gradedBy(
+        `Create the StorageClass ${code(className)} for this driver, with the single parameter ${code(`kind: ${tier}`)}. Volumes must be provisioned only when a Pod needs them, and be ${retains ? 'kept' : 'deleted'} when they are released.`,
+        'class',
+      ),
       `Ensure that the Deployment ${code(app)}, which mounts the PVC, is available.`,
     ],
     checks: listClassChecks(spec, policy),

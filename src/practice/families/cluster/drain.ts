@@ -14,7 +14,7 @@ import {
 import { clientNames, namespaceNames, serverNames } from '../names.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 
 const obstacles = ['bare-pod', 'local-data', 'cordoned', 'budget'] as const;
 
@@ -172,8 +172,12 @@ function drainNode(spec: DrainSpec): Subtask {
   return {
     id: 'drain',
     steps: [
-      `Drain ${code(node)}, so that it is unschedulable and runs only DaemonSet Pods.`,
-      `Ensure that the Deployment ${code(app)} in namespace ${code(namespace)} has at least 2 ready replicas ${has('budget') ? 'at all times' : 'afterward'}.`,
+      gradedBy(`Drain ${code(node)}, so that it is unschedulable and runs only DaemonSet Pods.`, 'drained'),
+      gradedBy(
+        `Ensure that the Deployment ${code(app)} in namespace ${code(namespace)} has at least 2 ready replicas ${has('budget') ? 'at all times' : 'afterward'}.`,
+        'moved',
+        'available',
+      ),
     ],
     checks: listDrainChecks(spec),
     ...solveDrain(spec, drain),

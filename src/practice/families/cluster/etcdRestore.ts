@@ -5,7 +5,7 @@ import { coreManifest, namespaceManifest } from '../manifests.ts';
 import { namespaceNames, neutralNames, serverNames } from '../names.ts';
 import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import { etcdctl } from './common.ts';
 import { directory, etcdLink, host, manifest, tableOfStatus, toolsSentence } from './etcd.ts';
 
@@ -177,10 +177,17 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
     id: 'restore',
     steps: [
       !dataDirectory &&
-        `Move the current data directory of etcd, ${code(originalDirectory)}, to ${code(savedDirectory)}.`,
-      `Restore ${mustChoose ? 'the snapshot with the higher revision' : 'the snapshot'} to ` +
-        `${dataDirectory ? `the new data directory ${code(dataDirectory)}, and configure etcd to use it` : code(originalDirectory)}.`,
-      'Ensure that the API server is working, and that the ConfigMap is available again.',
+        gradedBy(
+          `Move the current data directory of etcd, ${code(originalDirectory)}, to ${code(savedDirectory)}.`,
+          'previous',
+        ),
+      gradedBy(
+        `Restore ${mustChoose ? 'the snapshot with the higher revision' : 'the snapshot'} to ` +
+          `${dataDirectory ? `the new data directory ${code(dataDirectory)}, and configure etcd to use it` : code(originalDirectory)}.`,
+        'restored',
+        'directories',
+      ),
+      gradedBy('Ensure that the API server is working, and that the ConfigMap is available again.', 'restored'),
     ],
     checks: listRestoreChecks(spec),
     ...(mustChoose && {

@@ -33,6 +33,16 @@ export const clusterFamily: TaskFamily = {
     'static-pods',
     'storage-classes',
   ],
+  checksOfSkills: {
+    'cluster-upgrade': ['configuration', 'kubelet', 'packages', 'components'],
+    'node-maintenance': ['drained'],
+    kubeadm: ['joined', 'mark', 'settings', 'kubeconfig', 'schedulable', 'worker', 'node', 'host'],
+    'high-availability': ['joined', 'members'],
+    'host-preparation': ['joined', 'persistent', 'kernel*', 'swap*', 'packages', 'containerd'],
+    'extension-interfaces': ['containerd', 'cri-dockerd*', 'network', 'traffic', 'requirement', 'driver'],
+    'storage-classes': ['class', 'rollout', 'default'],
+    'static-pods': ['directories'],
+  },
   goals: [
     upgradeGoal,
     joinWorkerGoal,

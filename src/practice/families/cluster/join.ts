@@ -5,7 +5,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { teamNames } from '../names.ts';
 import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import { isReady, isSchedulable, workerNodes } from './common.ts';
 
 /** What makes the preflight checks of `kubeadm join` fail. */
@@ -154,8 +154,15 @@ function joinWorker(spec: JoinSpec): Subtask {
   return {
     id: 'join',
     steps: [
-      `Join ${code(node)} to the cluster as a worker node${present.length > 0 ? ', and fix any problem on the host that prevents this' : ''}.`,
-      `Ensure that the node is \`Ready\`${mustPersist ? ', and that your fixes persist across reboots' : ''}.`,
+      gradedBy(
+        `Join ${code(node)} to the cluster as a worker node${present.length > 0 ? ', and fix any problem on the host that prevents this' : ''}.`,
+        'joined',
+      ),
+      gradedBy(
+        `Ensure that the node is \`Ready\`${mustPersist ? ', and that your fixes persist across reboots' : ''}.`,
+        'joined',
+        'persistent',
+      ),
     ],
     checks: [
       createNodeCheck(node, false),

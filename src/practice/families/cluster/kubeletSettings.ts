@@ -5,7 +5,7 @@ import type { TaskDraw } from '../draw.ts';
 import type { TaskContent } from '../family.ts';
 import { heredoc, onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, plainText } from '../text.ts';
+import { code, plainText, gradedBy } from '../text.ts';
 import { isReady } from './common.ts';
 
 export interface KubeletSetting {
@@ -147,8 +147,13 @@ export function buildKubeletTask(node: string, settings: readonly KubeletSetting
   const subtask = {
     id: 'kubelet',
     steps: [
-      ...settings.map(({ effect }) => `Configure the kubelet on ${code(node)} to ${effect}.`),
-      "Use the kubelet's configuration file. Ensure that the change is active and that the node is `Ready`.",
+      ...settings.map(({ effect }, i) =>
+        gradedBy(`Configure the kubelet on ${code(node)} to ${effect}.`, `active-${i + 1}`),
+      ),
+      gradedBy(
+        "Use the kubelet's configuration file. Ensure that the change is active and that the node is `Ready`.",
+        'file',
+      ),
     ],
     checks: listKubeletChecks(node, settings),
     ...solveKubelet(node, settings, restart),

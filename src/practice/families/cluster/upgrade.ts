@@ -6,7 +6,7 @@ import { deploymentManifest, idleContainer, namespaceManifest } from '../manifes
 import { namespaceNames, serverNames } from '../names.ts';
 import { onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import {
   certificateFiles,
   createPackagesCheck,
@@ -235,10 +235,16 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
   return {
     id: 'upgrade',
     steps: [
-      isMain && `Using kubeadm, upgrade the control plane to ${code(`v${version}`)}.`,
-      `Upgrade \`kubeadm\`, \`kubelet\` and \`kubectl\` on ${code(node)} to ${isMain ? 'the same version' : code(version)}, and ensure that the packages are held afterward.`,
+      isMain && gradedBy(`Using kubeadm, upgrade the control plane to ${code(`v${version}`)}.`, 'components'),
+      gradedBy(
+        `Upgrade \`kubeadm\`, \`kubelet\` and \`kubectl\` on ${code(node)} to ${isMain ? 'the same version' : code(version)}, and ensure that the packages are held afterward.`,
+        'packages',
+      ),
       mustDrain &&
-        `Drain the node before you upgrade its kubelet.${mayLoseLocalData(spec) ? ' Losing `emptyDir` data is acceptable.' : ''}`,
+        gradedBy(
+          `Drain the node before you upgrade its kubelet.${mayLoseLocalData(spec) ? ' Losing `emptyDir` data is acceptable.' : ''}`,
+          'drained',
+        ),
       `Ensure that the node is \`Ready\` and not cordoned, and runs the new kubelet${isMain ? '' : " with the cluster's current kubelet configuration"}.`,
     ],
     checks: listUpgradeChecks(spec),

@@ -2,7 +2,7 @@
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
-import { code, codeList, paragraph } from '../text.ts';
+import { code, codeList, paragraph, gradedBy } from '../text.ts';
 import { createPolicyCheck, createTrafficChecks, policyResource } from './checks.ts';
 import {
   allowSteps,
@@ -208,7 +208,11 @@ export const repairGoal = defineGoal<RepairSpec>({
         lead: 'Fix the policy so that it meets these requirements:',
         steps: [
           ...allowSteps(policy),
-          `Deny all other ${direction} traffic, and do not restrict ${oppositeOf(direction)} traffic.`,
+          gradedBy(
+            `Deny all other ${direction} traffic, and do not restrict ${oppositeOf(direction)} traffic.`,
+            'denied',
+            'other-direction',
+          ),
         ],
         constraints: ['Do not create other NetworkPolicies or modify the Pods.'],
       },

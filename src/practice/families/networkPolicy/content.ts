@@ -4,7 +4,7 @@ import type { TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskContent, TaskOutline, TaskScript } from '../family.ts';
 import { applyCommand, taskScript } from '../scripts.ts';
-import { code, type OptionalItems, paragraph, presentItems } from '../text.ts';
+import { code, type OptionalItems, paragraph, presentItems, gradedBy } from '../text.ts';
 import { policyResource } from './checks.ts';
 import type { PolicyMistake } from './mistakes.ts';
 import { describeRule, type Policy, policyManifest, policySpec, servicePort, shapeOfRule } from './policy.ts';
@@ -22,8 +22,8 @@ export const outlinePolicy = (
   shape: [direction, ...rules.map(shapeOfRule), ...shape],
 });
 
-export const allowSteps = ({ rules, direction }: Policy): string[] =>
-  rules.map((rule) => `Allow ${describeRule(rule, direction)}.`);
+export const allowSteps = ({ rules, direction }: Policy) =>
+  rules.map((rule, i) => gradedBy(`Allow ${describeRule(rule, direction)}.`, `rule-${i + 1}`));
 
 export const applyPolicies = (...policies: readonly Policy[]): string =>
   applyCommand(...policies.map((policy) => policyManifest(policy)));

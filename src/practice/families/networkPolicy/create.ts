@@ -2,7 +2,7 @@
 import { defineGoal, type TaskContent, type TaskGoal } from '../family.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
-import { code, codeList, paragraph } from '../text.ts';
+import { code, codeList, paragraph, gradedBy } from '../text.ts';
 import { createPolicyCheck, createTrafficChecks } from './checks.ts';
 import {
   allowSteps,
@@ -50,7 +50,10 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
         ...describeEnvironment([], [policy]),
         task: {
           lead: `Create a NetworkPolicy named ${code(name)} for ${describeSelection(policy)}:`,
-          steps: [...allowSteps(policy), `Deny all other ${direction} traffic${blocksDns ? ', including DNS' : ''}.`],
+          steps: [
+            ...allowSteps(policy),
+            gradedBy(`Deny all other ${direction} traffic${blocksDns ? ', including DNS' : ''}.`, 'denied', 'policy-*'),
+          ],
           constraints: [
             `Do not restrict ${oppositeOf(direction)} traffic or the traffic of other Pods.`,
             'Do not modify the Pods.',
@@ -169,7 +172,7 @@ export const isolateGoal = defineGoal<IsolationSpec>({
         context: [`The namespace ${code(deny.namespace)} has no NetworkPolicies.`],
         steps: [
           `Create a NetworkPolicy named ${code(deny.name)} that denies all ${directions} traffic for all current and future Pods in ${code(deny.namespace)}.`,
-          ...exceptions.map(except),
+          ...exceptions.map((policy, i) => gradedBy(except(policy), `policy-${policy.name}`, `rule-${i + 1}`)),
         ],
         constraints: [
           last && 'Do not allow any other traffic.',
@@ -250,8 +253,15 @@ export const connectGoal = defineGoal<ConnectionSpec>({
           `All ingress and egress traffic is denied by default in ${namespaces.length > 1 ? 'the namespaces' : 'namespace'} ${codeList(namespaces)}.`,
         ],
         steps: [
-          `Create NetworkPolicies that allow ${ingress.rules.map(describePorts).join()} from ${describeSelection(egress)} to ${describeSelection(ingress)}.`,
-          dns && `For the Pods labeled ${code(`app=${egress.app}`)}, also allow ${describeRule(dns, 'egress')}.`,
+          gradedBy(
+            `Create NetworkPolicies that allow ${ingress.rules.map(describePorts).join()} from ${describeSelection(egress)} to ${describeSelection(ingress)}.`,
+            'rule-1',
+          ),
+          dns &&
+            gradedBy(
+              `For the Pods labeled ${code(`app=${egress.app}`)}, also allow ${describeRule(dns, 'egress')}.`,
+              'rule-2',
+            ),
         ],
         constraints: ['Do not allow any other traffic.', 'Do not modify the Pods or the existing NetworkPolicies.'],
       },

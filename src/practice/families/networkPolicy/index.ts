@@ -9,6 +9,9 @@ export const networkPolicyFamily: TaskFamily = {
   title: 'NetworkPolicies',
   domain: 'services-networking',
   skills: ['network-policies', 'egress-policies', 'pod-connectivity'],
+  checksOfSkills: {
+    'pod-connectivity': ['rule-*'],
+  },
   goals: [
     restrictGoal('ingress'),
     restrictGoal('egress'),

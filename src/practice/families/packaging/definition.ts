@@ -8,7 +8,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { adminKubectl, applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code, codeList, type OptionalItems, presentItems } from '../text.ts';
+import { code, codeList, type OptionalItems, presentItems, gradedBy } from '../text.ts';
 import { apiGroupNames, type CustomKind, customKinds, definitionManifest } from './customKinds.ts';
 
 const features = ['short-name', 'enum', 'range', 'required', 'default', 'column'] as const;
@@ -67,9 +67,9 @@ function applyDefinition(
 function describeFeatures({
   custom: { choice, amount, shortName },
   maximum,
-}: DefinitionSpec): Record<Feature, { step: string; field: string }> {
+}: DefinitionSpec): Record<Feature, { step: string; field: string; check?: string }> {
   return {
-    'short-name': { step: `Add the short name ${code(shortName)}.`, field: '`names.shortNames`' },
+    'short-name': { step: `Add the short name ${code(shortName)}.`, field: '`names.shortNames`', check: 'names' },
     enum: {
       step: `Make ${code(choice.field)} an enumeration of ${codeList(Object.keys(choice.values))}.`,
       field: '`enum`',
@@ -82,6 +82,7 @@ function describeFeatures({
     default: { step: `Set ${code(amount.field)} to ${defaultAmount} if a \`spec\` omits it.`, field: '`default`' },
     column: {
       step: `Show ${code(choice.field)} in a column ${code(choice.field.toUpperCase())} of \`kubectl get\`.`,
+      check: 'column',
       field: '`additionalPrinterColumns`',
     },
   };
@@ -286,8 +287,13 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   const subtask = {
     id: 'definition',
     steps: [
-      `Declare only the string ${code(custom.choice.field)} and the integer ${code(custom.amount.field)} under \`spec\`.`,
-      ...described.map(({ step }) => step),
+      gradedBy(
+        `Declare only the string ${code(custom.choice.field)} and the integer ${code(custom.amount.field)} under \`spec\`.`,
+        'names',
+        'schema',
+        'rules',
+      ),
+      ...described.map(({ step, check = 'schema' }) => gradedBy(step, check)),
     ],
     checks: listDefinitionChecks(spec),
     run: script(

@@ -13,6 +13,11 @@ export const packagingFamily: TaskFamily = {
   title: 'Helm, Kustomize and CRDs',
   domain: 'cluster-architecture',
   skills: ['api-discovery', 'crds', 'helm', 'kustomize'],
+  checksOfSkills: {
+    helm: ['version'],
+    crds: ['store', 'ready', 'crds', 'scope'],
+    'api-discovery': ['store', 'explain', 'field', 'scope'],
+  },
   goals: [
     installGoal,
     templateGoal,

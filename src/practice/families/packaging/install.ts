@@ -8,7 +8,7 @@ import { askForFile } from '../fileQuestions.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, plainText, presentItems } from '../text.ts';
+import { code, paragraph, plainText, presentItems, gradedBy } from '../text.ts';
 import {
   addRepository,
   appVersions,
@@ -168,8 +168,8 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
     id: 'install',
     steps: [
       `Install ${version} as the release ${code(release.name)} in the ${hasNamespace ? 'existing' : 'new'} namespace ${code(release.namespace)}.`,
-      values,
-      'Ensure that the Pods of the release are available.',
+      gradedBy(values, 'values'),
+      gradedBy('Ensure that the Pods of the release are available.', 'available'),
     ],
     checks: [createVersionCheck(release), createValuesCheck(release), createReleaseRolloutCheck(release)],
     run: script(

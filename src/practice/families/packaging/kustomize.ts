@@ -8,7 +8,7 @@ import { deploymentManifest, namespaceManifest, serviceManifest, toYaml } from '
 import { namespaceNames, serverNames, teamNames } from '../names.ts';
 import { heredoc, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import {
   advancedFeatures,
   builtLines,
@@ -210,8 +210,11 @@ function writeOverlay(spec: OverlaySpec): Subtask {
     id: 'overlay',
     steps: [
       !exists &&
-        `Use the existing namespace ${code(namespace)}${spec.hasPrefix ? ` and the name prefix ${code(prefixOf(spec))}` : ''}.`,
-      ...described.map(({ step }) => step),
+        gradedBy(
+          `Use the existing namespace ${code(namespace)}${spec.hasPrefix ? ` and the name prefix ${code(prefixOf(spec))}` : ''}.`,
+          'overlay',
+        ),
+      ...features.map((feature, i) => gradedBy(described[i]?.step, feature)),
     ],
     checks: listOverlayChecks(spec),
     inspect: inspectBase,

@@ -4,7 +4,7 @@ import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import {
   addRepository,
   type ChartValue,
@@ -58,12 +58,19 @@ interface UpgradeSpec {
 function listUpgradeSteps({ version, added, removed }: UpgradeSpec, target: HelmRelease): Subtask['steps'] {
   return [
     version !== 'keep' &&
-      `Upgrade the release to ${version === 'latest' ? 'the latest version of the chart' : `chart version ${code(target.version)}`}.`,
-    added.length > 0 && `Using Helm, configure ${joinWithAnd(added.map(({ effect }) => effect))}.`,
-    ...removed.map(
-      ({ key }) => `Remove the custom value ${code(key)} from the release, so that the chart's default applies.`,
+      gradedBy(
+        `Upgrade the release to ${version === 'latest' ? 'the latest version of the chart' : `chart version ${code(target.version)}`}.`,
+        'version',
+      ),
+    added.length > 0 && gradedBy(`Using Helm, configure ${joinWithAnd(added.map(({ effect }) => effect))}.`, 'values'),
+    ...removed.map(({ key }) =>
+      gradedBy(`Remove the custom value ${code(key)} from the release, so that the chart's default applies.`, 'values'),
     ),
-    `Keep the release's ${added.length > 0 ? 'other ' : ''}custom values${version === 'keep' ? '' : ', and ensure that its Pods are available'}.`,
+    gradedBy(
+      `Keep the release's ${added.length > 0 ? 'other ' : ''}custom values${version === 'keep' ? '' : ', and ensure that its Pods are available'}.`,
+      'values',
+      'available',
+    ),
   ];
 }
 
@@ -250,7 +257,7 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
     id: 'rollback',
     steps: [
       `Using Helm, roll back the release to ${wanted}.`,
-      clue !== 'value' && 'Ensure that the Pods of the release are available.',
+      clue !== 'value' && gradedBy('Ensure that the Pods of the release are available.', 'available'),
     ],
     checks: [
       createRollbackCheck(release),

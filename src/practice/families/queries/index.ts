@@ -13,5 +13,8 @@ export const queriesFamily: TaskFamily = {
   title: 'Logs, Events and queries',
   domain: 'troubleshooting',
   skills: ['container-logs', 'crictl', 'inspect-resources', 'output-formats', 'resource-usage'],
+  checksOfSkills: {
+    'container-logs': ['log'],
+  },
   goals: [logsGoal, usageGoal, eventsGoal, tableGoal, selectGoal, fieldsGoal, crictlGoal],
 };

@@ -16,7 +16,7 @@ import {
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -120,8 +120,13 @@ const tokenNotes: Record<AccountSpec['token'], string> = {
 };
 
 const listAccountSteps = (spec: AccountSpec) => [
-  `Create a ServiceAccount named ${code(spec.subject.name)} in that namespace, and run the Pods of the Deployment with it.`,
-  spec.accesses.length > 0 && `Grant the ServiceAccount ${describeAccesses(spec.accesses)}, in that namespace only.`,
+  gradedBy(
+    `Create a ServiceAccount named ${code(spec.subject.name)} in that namespace, and run the Pods of the Deployment with it.`,
+    'account',
+    'rollout',
+  ),
+  spec.accesses.length > 0 &&
+    gradedBy(`Grant the ServiceAccount ${describeAccesses(spec.accesses)}, in that namespace only.`, 'allowed-*'),
   spec.accesses.length > 0
     ? 'Ensure that its API token is mounted in the Pods.'
     : 'Ensure that no API token is mounted automatically in these Pods.',

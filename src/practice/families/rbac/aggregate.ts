@@ -4,7 +4,7 @@ import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -130,7 +130,10 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
           `The ${nameSubject(subject)} is bound to the aggregated ClusterRole ${code(parent)} in namespace ${code(namespace)}.`,
         ],
         steps: [
-          `Create a ClusterRole named ${code(role.name)} that allows only ${describeAccesses(accesses)}.`,
+          gradedBy(
+            `Create a ClusterRole named ${code(role.name)} that allows only ${describeAccesses(accesses)}.`,
+            'role',
+          ),
           `Ensure that ${code(parent)} includes the rules of the new ClusterRole.`,
         ],
         constraints: ['Do not create any other role or binding, and do not modify the existing ones.'],

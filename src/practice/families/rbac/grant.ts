@@ -4,7 +4,7 @@ import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
 import { applyCommand, script, stepComment, taskScript } from '../scripts.ts';
-import { code, codeList, paragraph } from '../text.ts';
+import { code, codeList, paragraph, gradedBy } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -149,8 +149,11 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
       setup: listSetup(spec, createsAccount ? [] : [subject]),
       task: {
         steps: [
-          createsAccount && `Create ${describeSubject(subject)}.`,
-          `Create a ${roleKindOf(role)} named ${code(role.name)}${place} that allows only ${describeAccesses(accesses)}.`,
+          createsAccount && gradedBy(`Create ${describeSubject(subject)}.`, 'account'),
+          gradedBy(
+            `Create a ${roleKindOf(role)} named ${code(role.name)}${place} that allows only ${describeAccesses(accesses)}.`,
+            'role',
+          ),
           describeBindingStep(spec, `the ${roleKindOf(role)}`),
         ],
         constraints: ['Do not grant any other permissions.'],

@@ -12,6 +12,10 @@ export const rbacFamily: TaskFamily = {
   title: 'RBAC and ServiceAccounts',
   domain: 'cluster-architecture',
   skills: ['rbac', 'service-accounts', 'kubeconfig'],
+  checksOfSkills: {
+    rbac: ['role', 'binding-*', 'allowed-*'],
+    'service-accounts': ['account', 'rollout', 'token', 'identity', 'lifetime'],
+  },
   goals: [
     grantGoal,
     bindGoal,

@@ -5,7 +5,7 @@ import { defineGoal } from '../family.ts';
 import { type Manifest, toYaml } from '../manifests.ts';
 import { namespaceNames, teamNames } from '../names.ts';
 import { heredoc, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import { describeSubject, drawSubject, listPrerequisites, type Subject, usernameOf } from './access.ts';
 
 interface KubeconfigSpec {
@@ -296,9 +296,9 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
       prepare: [`ssh ${host} mkdir -m 777 ${directory}`],
       task: {
         steps: [
-          describeCredential(spec),
+          gradedBy(describeCredential(spec), 'lifetime'),
           `On ${code(host)}, create the kubeconfig ${code(pathOf(spec))}. Its current context must connect to this cluster with that credential, and use the namespace ${code(namespace)} by default.`,
-          'Embed the credential and the CA certificate in the file.',
+          gradedBy('Embed the credential and the CA certificate in the file.', 'portable'),
         ],
         constraints: ['Do not include any other credentials.'],
       },

@@ -5,7 +5,7 @@ import { defineGoal, type TaskScript } from '../family.ts';
 import { type Fields, namespaceManifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
 import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import { createRuleChecks, resourceOf } from './checks.ts';
 import {
   createSecretStep,
@@ -261,7 +261,7 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
             `${code(`http${secret ? 's' : ''}://${host}${rules[0]?.path}`)} through the Gateway ${code(parent.name)} in ` +
             `namespace ${code(gatewayNamespace)}, but requests fail.`,
         ],
-        steps: obstacles.map(({ step }) => step),
+        steps: obstacles.map(({ step, check }) => gradedBy(step, check.id)),
         constraints: [
           'Do not create other routes.',
           `Do not modify the HTTPRoute or ${access ? 'any other setting of ' : ''}the Gateway.`,

@@ -3,7 +3,7 @@ import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import { createRuleChecks, createSiteCheck, forbidOtherRules, protectSite, requestTo, resourceOf } from './checks.ts';
 import { listAdditionScripts, listMistakeScripts } from './mistakes.ts';
 import {
@@ -269,13 +269,19 @@ export const gatewayGoal = defineGoal<GatewaySpec>({
       task: {
         lead: `In namespace ${code(namespace)}:`,
         steps: [
-          `Create a Gateway named ${code(parent.name)} of the class ${code(controllerClass)}. Give it ${describeListeners(spec)}.`,
+          gradedBy(
+            `Create a Gateway named ${code(parent.name)} of the class ${code(controllerClass)}. Give it ${describeListeners(spec)}.`,
+            'gateway',
+          ),
           paragraph(
             `Create an HTTPRoute named ${code(name)} for the host ${code(host)}, and attach it to ${redirects ? 'only the listener `https`' : 'the Gateway'}.`,
             ...rules.map((rule) => describeRule(rule)),
           ),
           redirects &&
-            `Create an HTTPRoute named ${code(`${name}-redirect`)} that redirects all requests for that host on the listener \`http\` to HTTPS, with status \`301\`.`,
+            gradedBy(
+              `Create an HTTPRoute named ${code(`${name}-redirect`)} that redirects all requests for that host on the listener \`http\` to HTTPS, with status \`301\`.`,
+              'redirect*',
+            ),
         ],
         constraints: [forbidOtherRules(site), protectSite(site, false).constraint],
       },
@@ -335,11 +341,14 @@ export const migrateGoal = defineGoal<{ site: Site; deletesIngress: boolean }>({
           `The Ingress ${code(name)} in namespace ${code(namespace)} no longer has a controller, and must be migrated to Gateway API.`,
         ],
         steps: [
-          `Create a Gateway named ${code(parent.name)} of the class ${code(controllerClass)} in the same namespace. ` +
-            `Give it one ${secret ? 'HTTPS listener on port `443`, with the hostname and the TLS Secret' : 'HTTP listener on port `80`, with the hostname'} ` +
-            `of the Ingress.`,
+          gradedBy(
+            `Create a Gateway named ${code(parent.name)} of the class ${code(controllerClass)} in the same namespace. ` +
+              `Give it one ${secret ? 'HTTPS listener on port `443`, with the hostname and the TLS Secret' : 'HTTP listener on port `80`, with the hostname'} ` +
+              `of the Ingress.`,
+            'gateway',
+          ),
           `Create an HTTPRoute named ${code(name)} in that namespace. Attach it to the Gateway, and give it the same routing rules as the Ingress.`,
-          deletesIngress && 'Delete the Ingress.',
+          deletesIngress && gradedBy('Delete the Ingress.', 'ingress'),
         ],
         constraints: [
           forbidOtherRules(site),

@@ -9,6 +9,11 @@ export const routingFamily: TaskFamily = {
   title: 'Ingress and Gateway API',
   domain: 'services-networking',
   skills: ['ingress', 'gateways', 'http-routes'],
+  checksOfSkills: {
+    gateways: ['gateway', 'allowed-routes', 'secret-grant'],
+    'http-routes': ['rule-*', 'split', 'definition', 'redirect*', 'service-grant'],
+    ingress: ['ingress'],
+  },
   goals: [
     ...(['Ingress', 'HTTPRoute'] as const).flatMap((kind) => [createGoal(kind), extendGoal(kind), repairGoal(kind)]),
     gatewayGoal,

@@ -3,7 +3,7 @@ import type { TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskLevel, type TaskOutline } from '../family.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, codeList, type OptionalItems, paragraph, presentItems, type TaskText } from '../text.ts';
+import { code, codeList, type OptionalItems, paragraph, presentItems, type TaskText, gradedBy } from '../text.ts';
 import { createRuleChecks, createSiteCheck, forbidOtherRules, protectSite, requestTo } from './checks.ts';
 import { listAdditionScripts, listMistakes, listMistakeScripts, type SiteMistake } from './mistakes.ts';
 import {
@@ -65,6 +65,9 @@ function listListeners({ parent }: Site): Listener[] {
 
 const describeGateway = ({ parent: { name, namespace, listener } }: Site): string =>
   `${listener ? `only the listener ${code(listener)} of ` : ''}the Gateway ${code(name)}${namespace ? ` in namespace ${code(namespace)}` : ''}`;
+
+const gradeRule = (step: string, { canary }: Site['rules'][number], index: number) =>
+  gradedBy(step, canary ? 'split' : `rule-${index + 1}`, 'definition');
 
 const describeTls = (site: Site): string | undefined =>
   site.secret && `Terminate TLS for ${codeList(hostsOf(site))} with the existing Secret ${code(site.secret)}.`;
@@ -154,10 +157,10 @@ export const createGoal = (kind: SiteKind): TaskGoal =>
         text: {
           lead: `Create an ${kind} named ${code(name)} in namespace ${code(namespace)} for the host ${code(host)}:`,
           steps: [
-            `${attachment}.`,
-            ...rules.map((rule) => describeRule(rule, showsPorts)),
-            describeTls(site),
-            describeDefault(site),
+            gradedBy(`${attachment}.`, 'definition'),
+            ...rules.map((rule, i) => gradeRule(describeRule(rule, showsPorts), rule, i)),
+            gradedBy(describeTls(site), 'definition'),
+            gradedBy(describeDefault(site), 'default-backend', 'definition'),
           ],
         },
         hint:
@@ -193,9 +196,9 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
           context: [`The ${kind} ${code(name)} in namespace ${code(namespace)} serves ${code(`http://${host}`)}.`],
           lead: `Extend the ${kind} as follows:`,
           steps: [
-            ...rules.slice(1).map((rule) => describeRule(rule, false, true)),
-            describeTls(site),
-            describeDefault(site),
+            ...rules.slice(1).map((rule, i) => gradeRule(describeRule(rule, false, true), rule, i + 1)),
+            gradedBy(describeTls(site), 'definition'),
+            gradedBy(describeDefault(site), 'default-backend', 'definition'),
           ],
           constraints: ['Do not remove the existing rule or change its effect.'],
         },
@@ -281,7 +284,7 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
             `The ${kind} ${code(name)} in namespace ${code(namespace)} is meant to serve ${url} through ${entry}, but it does not work as intended.`,
           ],
           lead: `Fix the ${kind}, so that it routes requests as follows:`,
-          steps: rules.map((rule) => describeRule(rule)),
+          steps: rules.map((rule, i) => gradeRule(describeRule(rule), rule, i)),
         },
         hint: `Compare ${code(`kubectl describe ${kind.toLowerCase()} ${name} -n ${namespace}`)} with the task, the Services and the ${kind === 'Ingress' ? 'IngressClasses' : 'Gateway'}.`,
         ruleChecks: createRuleChecks(site, (rule) => !faults.some(({ broken }) => broken.includes(rule))),

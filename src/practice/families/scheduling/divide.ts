@@ -6,7 +6,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import {
   createPlacedCheck,
   drawPlacement,
@@ -199,9 +199,15 @@ export const divideGoal = defineGoal<DivisionSpec>({
           `The ${describeApp(spec)} must run on node ${code(target)}, but only one of its ${replicas} Pods fits.`,
         ],
         steps: [
-          `Lower the ${describeResources(spec)} requests so that all Pods fit.${hasInitContainer ? ' Use the same requests for the container and the init container.' : ''}`,
-          `Leave between ${spare}% and ${spare + range}% of the node's allocatable ${describeResources(spec)} unrequested, counting all Pods on the node.`,
-          ensureAvailable(spec),
+          gradedBy(
+            `Lower the ${describeResources(spec)} requests so that all Pods fit.${hasInitContainer ? ' Use the same requests for the container and the init container.' : ''}`,
+            'rollout',
+          ),
+          gradedBy(
+            `Leave between ${spare}% and ${spare + range}% of the node's allocatable ${describeResources(spec)} unrequested, counting all Pods on the node.`,
+            'reserve',
+          ),
+          gradedBy(ensureAvailable(spec), 'rollout'),
         ],
         constraints: ['Do not modify the nodes, or any other settings of the Deployment.'],
       },

@@ -16,6 +16,11 @@ export const schedulingFamily: TaskFamily = {
   title: 'Scheduling and admission',
   domain: 'workloads-scheduling',
   skills: ['pod-placement', 'taints', 'resources', 'pod-security'],
+  checksOfSkills: {
+    taints: ['taint', 'rule'],
+    'pod-placement': ['rule', 'rollout'],
+    resources: ['request'],
+  },
   goals: [
     requireGoal,
     preferGoal,

@@ -5,7 +5,7 @@ import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import {
   describeRule,
   expectNoOtherLabels,
@@ -199,9 +199,9 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
       docs: [docs, !isSelector && placementDocs('Node affinity')],
       task: {
         steps: [
-          labelStep,
+          gradedBy(labelStep, 'label'),
           `Configure the ${describeApp(spec)} so that its Pods can be scheduled on all worker nodes that ${rule.text}, and on no others. This must also hold for nodes that are added later.`,
-          ensureAvailable(spec),
+          gradedBy(ensureAvailable(spec), 'rollout'),
         ],
         constraints,
       },
@@ -299,9 +299,9 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
       docs: [placementDocs('Node affinity weight')],
       task: {
         steps: [
-          labelStep,
+          gradedBy(labelStep, 'label'),
           `Configure the ${describeApp(spec)} to prefer nodes that ${rule.text}. Use the weight ${code(weight)}. Its Pods must still be scheduled if no such node is available.`,
-          'Ensure that its Pod is updated, and runs on a preferred node.',
+          gradedBy('Ensure that its Pod is updated, and runs on a preferred node.', 'rollout'),
         ],
         constraints,
       },

@@ -13,7 +13,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import {
   createPlacedCheck,
   drawPlacement,
@@ -204,7 +204,7 @@ export const affinityGoal = defineGoal<AffinitySpec>({
       task: {
         steps: [
           `Add one affinity or anti-affinity rule to the ${describeApp(spec)}, so that ${describeAffinity(spec)}.${hasAnchor ? ' This must also hold if that Pod moves to another node.' : ''}`,
-          ensureAvailable(spec),
+          gradedBy(ensureAvailable(spec), 'rollout'),
         ],
         constraints: [
           otherRulesConstraint,

@@ -15,7 +15,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import { ensureAvailable, recreatedApp, scaleApp, stopApp } from './placement.ts';
 
 interface Violation {
@@ -212,7 +212,10 @@ export const securityGoal = defineGoal<SecuritySpec>({
           `Enforce ${isPinned ? 'version `v__K8S_PREVIOUS_MINOR__`' : 'the latest version'} of the ${code(standard)} Pod Security Standard in that namespace.`,
           reporting &&
             `Configure the namespace so that violations of the \`restricted\` standard ${reporting === 'warn' ? 'return a warning to the user' : 'are recorded in the audit log'}.`,
-          `Update the Deployment so that its Pods comply with the ${code(standard)} standard. ${ensureAvailable(spec)}`,
+          gradedBy(
+            `Update the Deployment so that its Pods comply with the ${code(standard)} standard. ${ensureAvailable(spec)}`,
+            'rollout',
+          ),
         ],
         constraints: ['Do not change the image or the number of replicas.'],
       },

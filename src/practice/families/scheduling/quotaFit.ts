@@ -15,7 +15,7 @@ import { namespaceManifest, toYaml } from '../manifests.ts';
 import { clientNames } from '../names.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import { ensureAvailable, recreatedApp } from './placement.ts';
 import { type Amounts, hasAmount, quotaDocs, quotaManifest } from './quotas.ts';
 
@@ -99,7 +99,7 @@ function fitQuota(spec: QuotaFitSpec): Subtask {
         'Set the requests and limits that the quota covers on the container.',
         `Together, the ${replicas} replicas must use exactly ${neighbor ? 'what is left of the quota' : 'the whole quota'}.`,
       ),
-      ensureAvailable(spec),
+      gradedBy(ensureAvailable(spec), 'rollout'),
     ],
     checks: createFitChecks(spec),
     inspect: script(

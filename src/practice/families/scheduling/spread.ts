@@ -5,7 +5,7 @@ import { createRolloutCheck, describeApp, expectOfPods, patchApp } from '../depl
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import {
   drawPlacement,
   ensureAvailable,
@@ -104,7 +104,7 @@ function describeSpreadTask(spec: SpreadSpec): TaskContent['task'] {
         `Add a topology spread constraint that spreads these Pods across ${isZonal ? 'zones' : 'worker nodes'}, with a maximum difference of ${maxSkew} between their Pod counts.`,
         `If the constraint cannot be satisfied, a new Pod must ${isStrict ? 'stay Pending' : 'be scheduled anyway'}.`,
       ),
-      `${ensureAvailable(spec).slice(0, -1)} on the worker nodes.`,
+      gradedBy(`${ensureAvailable(spec).slice(0, -1)} on the worker nodes.`, 'rollout'),
     ],
     constraints: ['Do not add a second constraint, and do not modify the nodes.'],
   };

@@ -6,7 +6,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { teamNames } from '../names.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import { expectNoOtherNodes, isIn } from './labelRules.ts';
 import {
   controlPlaneRole,
@@ -122,9 +122,12 @@ function describeTaintTask(spec: TaintSpec) {
     ],
     steps: [
       mode === 'reserve' &&
-        `Taint ${code(target)} with the key ${code(taint.key)} and the value ${code(taint.value ?? '')}. Pods that do not tolerate the taint ${effect}.`,
+        gradedBy(
+          `Taint ${code(target)} with the key ${code(taint.key)} and the value ${code(taint.value ?? '')}. Pods that do not tolerate the taint ${effect}.`,
+          'taint',
+        ),
       `Configure the ${describeApp(spec)} so that its Pods run only on ${nodes}.`,
-      ensureAvailable(spec),
+      gradedBy(ensureAvailable(spec), 'rollout'),
     ],
     constraints: [
       `Do not ${mode === 'reserve' ? 'make other changes to' : 'modify'} the nodes.`,

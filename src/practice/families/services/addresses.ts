@@ -5,7 +5,7 @@ import { defineGoal } from '../family.ts';
 import { idleContainer, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import { dnsDocs, drawServer, type Server, serviceTarget } from './server.ts';
 
 type Question = 'pod-ip' | 'response' | 'service-name' | 'pod-name' | 'srv-name';
@@ -174,7 +174,7 @@ export const addressesGoal = defineGoal<AddressSpec>({
           `In namespace ${code(namespace)}, the Pod ${code(name)} serves HTTP behind the Service ${code(name)}. ` +
             `The Pod ${code(client.name)} in namespace ${code(client.namespace)} has \`wget\` and \`nslookup\`.`,
         ],
-        steps: answers.map(({ step, path }) => `${step} to ${code(`~/${path}`)}.`),
+        steps: answers.map(({ id, step, path }) => gradedBy(`${step} to ${code(`~/${path}`)}.`, id)),
         constraints: ['Do not modify the Pods or the Service.'],
       },
       hints: [

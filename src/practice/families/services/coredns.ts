@@ -7,7 +7,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { runInTestPod, script, stepComment, taskScript } from '../scripts.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import { drawServer, type Server, serverPod, serviceTarget } from './server.ts';
 
 type Feature = 'forward' | 'record' | 'alias' | 'domain';
@@ -323,8 +323,9 @@ export const corednsGoal = defineGoal<CorednsSpec>({
       task: {
         lead: 'Configure CoreDNS for all Pods in the cluster:',
         steps: [
-          needsBackup && 'Before you make any changes, save its ConfigMap as YAML to `~/coredns-backup.yaml`.',
-          ...changes.map(({ step }) => step),
+          needsBackup &&
+            gradedBy('Before you make any changes, save its ConfigMap as YAML to `~/coredns-backup.yaml`.', 'backup'),
+          ...changes.map(({ step }, i) => gradedBy(step, `${spec.changes[i]}*`)),
         ],
         constraints: ['Do not change how any other name is resolved, inside or outside the cluster.'],
       },

@@ -15,7 +15,7 @@ import {
   taskScript,
   withOutput,
 } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import { drawServer, protectObject, type Server, serviceTarget } from './server.ts';
 
 interface HeadlessSpec extends Server {
@@ -182,10 +182,13 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
           isUnready && 'The Pods are not ready, and are not expected to become ready during this task.',
         ],
         steps: [
-          exists
-            ? `Replace the Service with a headless Service that has the same name, selector and port.`
-            : `Create ${namesService ? `a headless Service named ${code(service)}` : 'the headless Service that the StatefulSet refers to'}, ` +
-              `with the selector of the StatefulSet and the TCP port ${code(podPort)}.`,
+          gradedBy(
+            exists
+              ? `Replace the Service with a headless Service that has the same name, selector and port.`
+              : `Create ${namesService ? `a headless Service named ${code(service)}` : 'the headless Service that the StatefulSet refers to'}, ` +
+                  `with the selector of the StatefulSet and the TCP port ${code(podPort)}.`,
+            'service',
+          ),
           `Ensure that each Pod has its own DNS name under this Service${isUnready ? ', even while it is not ready' : ''}.`,
         ],
         constraints: ['Do not modify the StatefulSet.'],

@@ -3,7 +3,7 @@ import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.
 import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, type Fields, type Manifest, namespaceManifest } from '../manifests.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, codeList, presentItems } from '../text.ts';
+import { code, codeList, presentItems, gradedBy } from '../text.ts';
 import { expectOnlyPort } from './endpoints.ts';
 import { drawServer, protectObject, type Server, serviceDocs, serviceTarget } from './server.ts';
 
@@ -187,7 +187,10 @@ function buildSliceTask(spec: ExternalSpec): TaskContent {
       ],
       steps: [
         !hasService &&
-          `Create a ClusterIP Service named ${code(name)} in namespace ${code(namespace)}, with the port ${code(podPort)} and without a selector.`,
+          gradedBy(
+            `Create a ClusterIP Service named ${code(name)} in namespace ${code(namespace)}, with the port ${code(podPort)} and without a selector.`,
+            'service',
+          ),
         `Create an EndpointSlice, so that the Service forwards connections to ${addresses.length > 1 ? 'both hosts' : 'this host'}.`,
       ],
       constraints: [hasService && 'Do not modify the Service.'],

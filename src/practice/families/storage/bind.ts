@@ -6,7 +6,7 @@ import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames, teamNames } from '../names.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, formatLabels, paragraph } from '../text.ts';
+import { code, formatLabels, paragraph, gradedBy } from '../text.ts';
 import {
   applyClaim,
   type Claim,
@@ -188,7 +188,10 @@ export const selectGoal = defineGoal<SelectionSpec>({
       docs: [volumeDocs('PersistentVolumeClaims')],
       setup: [namespaceManifest(namespace), ...volumes.map(volumeManifest)],
       task: {
-        steps: [`Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)}.`, describeCriterion(spec)],
+        steps: [
+          gradedBy(`Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)}.`, 'request'),
+          describeCriterion(spec),
+        ],
         constraints: ['Do not create, modify or delete any PersistentVolume.'],
       },
       hints: [
@@ -260,7 +263,7 @@ function describeRepairTask(spec: ClaimRepairSpec): TaskContent['task'] {
     ],
     steps: [
       `Fix or replace the PVC so that it is bound to the PersistentVolume ${code(volume)}. Keep its name.`,
-      'Ensure that the Pod is running.',
+      gradedBy('Ensure that the Pod is running.', 'rollout'),
     ],
     constraints: ['Do not modify the Deployment.', 'Do not create, modify or delete any PersistentVolume.'],
   };

@@ -5,7 +5,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import {
   applyClaim,
   claimDocs,
@@ -185,12 +185,18 @@ export const classGoal = defineGoal<ClassSpec>({
       docs: [classDocs, isUsed && claimDocs, isUsed && mountDocs],
       task: {
         steps: [
-          `Create a StorageClass named ${code(name)} with the provisioner ${code(provisioner)}. ` +
-            `Its volumes must be provisioned only when a Pod needs them, ` +
-            `${expands ? 'be expandable, ' : ''}and be ${retains ? 'kept' : 'deleted'} when they are released.`,
-          isDefault && 'Make it the only default StorageClass.',
+          gradedBy(
+            `Create a StorageClass named ${code(name)} with the provisioner ${code(provisioner)}. ` +
+              `Its volumes must be provisioned only when a Pod needs them, ` +
+              `${expands ? 'be expandable, ' : ''}and be ${retains ? 'kept' : 'deleted'} when they are released.`,
+            'class',
+          ),
+          isDefault && gradedBy('Make it the only default StorageClass.', 'default'),
           isUsed &&
-            `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} of this class with the access mode ${code(claim.mode)}.`,
+            gradedBy(
+              `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} of this class with the access mode ${code(claim.mode)}.`,
+              'bound',
+            ),
           isUsed && describeMountStep(spec),
         ],
         constraints: [

@@ -4,7 +4,7 @@ import { describeApp } from '../deployment.ts';
 import { defineGoal } from '../family.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import { drawNeighbors, findClaimStep, findVolume, listNeighbors, type NeighborsSpec } from './lifecycle.ts';
 import {
   type Claim,
@@ -112,7 +112,7 @@ function expandClaim(spec: ExpansionSpec): Subtask {
         `Increase the storage request of its PersistentVolumeClaim (PVC) to ${code(`${size}Gi`)}.`,
         !isAllowed && 'Adjust the settings of its StorageClass as needed.',
       ),
-      isTemporary && 'Afterward, ensure that the StorageClass does not allow further expansions.',
+      isTemporary && gradedBy('Afterward, ensure that the StorageClass does not allow further expansions.', 'class'),
     ],
     checks: createExpansionChecks(spec),
     inspect: script(

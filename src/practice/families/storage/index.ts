@@ -13,5 +13,12 @@ export const storageFamily: TaskFamily = {
   title: 'Storage',
   domain: 'storage',
   skills: ['storage-classes', 'volumes', 'access-modes', 'reclaim-policies', 'persistent-volumes'],
+  checksOfSkills: {
+    'storage-classes': ['class', 'default'],
+    'reclaim-policies': ['class', 'retained', 'available'],
+    'persistent-volumes': ['volume', 'bound', 'request', 'no-app', 'no-claim'],
+    'access-modes': ['volume', 'bound'],
+    volumes: ['rollout'],
+  },
   goals: [staticGoal, classGoal, selectGoal, repairGoal, rebindGoal, reclaimGoal, expandGoal, mountGoal],
 };

@@ -17,7 +17,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import { claimManifest, defaultClass, drawStorageApp, expectMount, type StorageApp, usesClaim } from './volumes.ts';
 
 type MountType = 'scratch' | 'memory' | 'host' | 'sub-path' | 'ephemeral';
@@ -284,12 +284,15 @@ export const mountGoal = defineGoal<MountSpec>({
       task: {
         lead: `Update the ${describeApp(spec)}:`,
         steps: [
-          ...plans.map(
-            ({ text, mount }) => `At ${code(mount.mountPath)} in the container ${code(app)}, mount ${text}.`,
+          ...plans.map(({ text, mount }, i) =>
+            gradedBy(`At ${code(mount.mountPath)} in the container ${code(app)}, mount ${text}.`, `mount-${i + 1}`),
           ),
           isShared &&
-            `Make the files in ${code(plans[0]?.mount.mountPath ?? '')} available at ${code(readerPath)} in the container ${code(reader)}, read-only.`,
-          'Ensure that the updated Pod is running.',
+            gradedBy(
+              `Make the files in ${code(plans[0]?.mount.mountPath ?? '')} available at ${code(readerPath)} in the container ${code(reader)}, read-only.`,
+              'rollout',
+            ),
+          gradedBy('Ensure that the updated Pod is running.', isShared ? 'rollout' : `mount-${plans.length}`),
         ],
         constraints: ['Do not add other mounts, or change any image, command or arguments.'],
       },

@@ -4,7 +4,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import { volumeFor } from './bind.ts';
 import {
   applyClaim,
@@ -44,7 +44,10 @@ function describeRebindTask(spec: RebindSpec): TaskContent['task'] {
       `The PersistentVolumeClaim (PVC) ${code(claim.name)} in namespace ${code(namespace)} was deleted by accident.`,
       `Its PersistentVolume${rival ? '' : `, ${code(volume)},`} was retained and still has the data.`,
     ],
-    steps: ['Create the PVC again, and bind it to that volume. Request its full capacity.', describeMountStep(spec)],
+    steps: [
+      gradedBy('Create the PVC again, and bind it to that volume. Request its full capacity.', 'bound'),
+      describeMountStep(spec),
+    ],
     constraints: [
       'Do not create or delete any PersistentVolume, or change its source, capacity, access modes, class or reclaim policy.',
       rival !== undefined && 'Do not modify the other PersistentVolume.',

@@ -7,7 +7,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, paragraph, presentItems, gradedBy } from '../text.ts';
 import {
   type AccessMode,
   applyClaim,
@@ -83,10 +83,16 @@ function describeStaticTask(spec: StaticSpec) {
       : `the access mode ${code(claim.mode)}`;
   return {
     steps: [
-      `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. ` +
-        `Give it a capacity of ${code(`${volume.size}Gi`)}, ${describeClass(claim.className)}, and ${mode}. ` +
-        `Its data must be kept when it is released.`,
-      `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} and is bound to this volume.`,
+      gradedBy(
+        `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. ` +
+          `Give it a capacity of ${code(`${volume.size}Gi`)}, ${describeClass(claim.className)}, and ${mode}. ` +
+          `Its data must be kept when it is released.`,
+        'volume',
+      ),
+      gradedBy(
+        `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} and is bound to this volume.`,
+        'bound',
+      ),
       isMounted && describeMountStep(spec),
     ],
     constraints: [rival !== undefined && 'Do not modify or use the existing PersistentVolume.'],

@@ -16,7 +16,7 @@ import { type Fields, fieldsAt, mergeFields, namespaceManifest } from '../manife
 import { combineRequirements, requireFields, type Requirement, requireSetting } from '../requirements.ts';
 import { applyFields, patchCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import { webContainer } from './application.ts';
 
 interface AutoscaleSpec extends TaskApp {
@@ -300,7 +300,10 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
       steps: [
         ...task.steps,
         lacksRequest &&
-          `Make the Deployment's container request ${code(requests[metric])} of ${metric === 'cpu' ? 'CPU' : 'memory'}.`,
+          gradedBy(
+            `Make the Deployment's container request ${code(requests[metric])} of ${metric === 'cpu' ? 'CPU' : 'memory'}.`,
+            'request',
+          ),
       ],
       explanation:
         'The autoscaler compares the average usage of the Pods with their requests, and changes `replicas` of the Deployment within the range. Scaling up and scaling down each have their own `behavior`.',

@@ -16,7 +16,7 @@ import {
   withOutput,
 } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import { createBehaviorCheck, listProtectiveChecks, listScaleCommands } from './configFileChecks.ts';
 import {
   type ConfigFileSpec,
@@ -140,7 +140,10 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
   return {
     steps: [
       ...changes.map(({ step }) => step),
-      `Ensure that all running Pods use the new configuration. One way to test it is ${code(formatCurl(spec, changes[0]?.verify ?? ['', '']))}${changes[0]?.value === 'TLSv1.3' ? ', which must fail' : ''}.`,
+      gradedBy(
+        `Ensure that all running Pods use the new configuration. One way to test it is ${code(formatCurl(spec, changes[0]?.verify ?? ['', '']))}${changes[0]?.value === 'TLSv1.3' ? ', which must fail' : ''}.`,
+        'running',
+      ),
     ],
     checks: [createBehaviorCheck(spec, true), createBehaviorCheck(spec, false)],
     ...solveConfigFile(spec, edit),

@@ -19,7 +19,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { deploymentManifest, namespaceManifest } from '../manifests.ts';
 import { adminKubectl, patchCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, gradedBy } from '../text.ts';
 import { expectCommand } from './application.ts';
 
 interface SidecarSpec extends TaskApp {
@@ -251,7 +251,10 @@ export const sidecarGoal = defineGoal<SidecarSpec>({
             : `The ${describeApp(spec)} writes its log to ${code(`${directory}/app.log`)}, where \`kubectl logs\` cannot read it.`,
         ],
         steps: [
-          `Add ${roles[role][0]} named ${code(helperName)} to the Deployment. Use the image ${code(helperImage)} and the command ${code(`sh -c '${helperCommand(spec)}'`)}.`,
+          gradedBy(
+            `Add ${roles[role][0]} named ${code(helperName)} to the Deployment. Use the image ${code(helperImage)} and the command ${code(`sh -c '${helperCommand(spec)}'`)}.`,
+            'container',
+          ),
           hasVolume
             ? `Mount the existing volume at ${code(directory)} in the new container.`
             : `Mount one \`emptyDir\` volume at ${code(directory)} in both containers.`,

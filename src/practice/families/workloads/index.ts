@@ -28,6 +28,13 @@ export const workloadsFamily: TaskFamily = {
     'jobs',
     'daemonsets-statefulsets',
   ],
+  checksOfSkills: {
+    manifests: ['basics', 'container', 'volume', 'variable', 'all-variables', 'directory', 'single-file'],
+    rollouts: ['image', 'cause', 'strategy', 'type', 'revision', 'running', 'progress-deadline-seconds'],
+    deployments: ['basics', 'replicas', 'revision-history-limit', 'min-ready-seconds'],
+    resources: ['bounds', 'resource', 'limits'],
+    configmaps: ['data', 'configured', 'immutable', 'variable', 'all-variables', 'directory', 'single-file'],
+  },
   goals: [
     ...(['Pod', 'Deployment', 'DaemonSet', 'StatefulSet', 'Job', 'CronJob'] as const).map(createGoal),
     configureGoal('ConfigMap'),

@@ -40,6 +40,10 @@ export interface CheckSpec {
   why?: string;
   /** Points out of 100. */
   weight: number;
+  /** The numbers of the task's items that the check grades. A constraint has none, which is the default if it protects. */
+  items?: readonly number[];
+  /** Those of the task's skills that the check tests. Read them with `skillsOfCheck`, which has the defaults. */
+  skills?: readonly string[];
   /** The title and the fields of an `object` or `converge` check for real clusters. The simulator ignores it. */
   onRealCluster?: { title: string; within?: number };
 }

@@ -95,6 +95,13 @@ export class AttemptReviews {
     return this.store.attempts?.ids().find((known) => known === id);
   }
 
+  /** The number of recorded changes in the open lab. */
+  countChanges(): number {
+    const id = this.findCurrent();
+    const events = id === undefined ? undefined : this.store.attempts?.readEvents(id);
+    return events?.filter(({ type }) => type === 'change').length ?? 0;
+  }
+
   /** Returns the attempt at a task of the exam that started at this time, if it is recorded. */
   findExamTask(startedAt: Instant, task: number): number | undefined {
     const all = this.store.attempts ? listAttempts(this.store.attempts) : [];

@@ -14,6 +14,8 @@ import { listReasons, listShownResults, mergeRepeatedFindings, renderLabeled } f
 import { type HelpPart, optionalRank } from '../work/fit.ts';
 import { renderProse } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
+import type { ItemResult } from '#practice/labs/items/results.ts';
+import { renderItemRow } from '../../text/items.ts';
 
 const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
 
@@ -82,6 +84,27 @@ export function renderChecks(
       rank: 4,
     },
   ];
+}
+
+/** Lists the task's items, and the findings of the failed ones. `total` is what the whole task is worth. */
+export function renderItems(
+  rows: readonly ItemResult[],
+  { concealed = {}, total = 100 }: Pick<LabScore, 'concealed'> & { total?: number },
+  style: TextStyle,
+): HelpPart[] {
+  const inner = { ...style, width: style.width - 3 };
+  const first = rows.find(({ results }) => results.some(isFailed));
+  return rows.flatMap((row): HelpPart[] => {
+    const shown = listShownResults({ results: row.results.filter(isFailed), concealed }, style.translations);
+    const details = mergeRepeatedFindings(shown).map((result, i) => {
+      // The row of the constraints does not say which one is broken.
+      const title = result.isConcealed || !row.item ? wrapText(printable(result.title), inner.width - 2) : [];
+      const lines = [...title.map((line) => `  ${line}`), ...renderFinding(result, inner)];
+      return { lines: lines.map((line) => `   ${line}`), rank: row === first && i === 0 ? 1 : optionalRank };
+    });
+    const rank = row === first ? 0 : row.status === 'failed' ? 2 : 3;
+    return [{ lines: renderItemRow(row, style, total), rank }, ...details];
+  });
 }
 
 function renderCause(diagnosis: Diagnosis, { theme, translations, width }: TextStyle): string[] {

@@ -24,6 +24,8 @@ export interface LabOutcome {
   /** The lab as it was right after grading. */
   open: OpenLab;
   isTest: boolean;
+  /** How often the user had changed the cluster or a file by then. */
+  edits: number;
   diagnosis: StagedResult<CheckDiagnosis>;
   /** Set if the attempt has ended, and counts toward the progress. */
   changes: ProgressChanges | undefined;
@@ -94,6 +96,7 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
         mark: markOfPoints(score.points),
         side: changes ? describeSkillChanges(app, changes, lab.skills?.[0]) : [],
       },
+      task: lab.task,
       results: score.results,
       checked: score,
       renderNotes: createSlipRenderer(app, outcome),

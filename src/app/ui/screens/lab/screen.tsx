@@ -30,6 +30,8 @@ import { TaskObjects } from './objects.tsx';
 import { type LabOutcome, showLabResult } from './result.ts';
 import { revealSolutionStep, solutionAction } from './solution.ts';
 import { resetAction, stopAction } from './start.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
+import type { ItemMarks } from '../../text/items.ts';
 
 /** How often the timer is read, in seconds. It stops when the user is away. */
 const timerInterval = 10;
@@ -48,14 +50,14 @@ interface LabContext {
   request: RequestTrace | undefined;
 }
 
-function describeTask(app: App, { lab, isFinalCheck, mode }: OpenLab): TaskText {
+function describeTask(app: App, { lab, isFinalCheck, mode }: OpenLab, marks: ItemMarks | undefined): TaskText {
   const { namespace, task } = lab;
   const lead = [
     isFinalCheck && mode === 'test' && app.translate('finalCheck.lead'),
     connectionNote(taskHosts(lab), app.deps.translations),
     namespace !== undefined && !task.includes(namespace) && app.translate('lab.namespace', { namespace }),
   ];
-  return { markdown: task, render: (style) => renderTaskLines(lead.filter(Boolean).join(' '), task, style) };
+  return { markdown: task, render: (style) => renderTaskLines(lead.filter(Boolean).join(' '), task, style, marks) };
 }
 
 function formatClock({ deps, theme }: App, { timeUsed, solved, isPaused, lab }: OpenLab, readAt: number): string {
@@ -89,7 +91,14 @@ function check(context: LabContext): LabScore {
   const open = session.opened();
   const isNew = score.passed && !wasSolved && !open.retry && !open.isFinalCheck;
   const changes = isNew ? session.progress.changesOf({ kind: 'lab', id: open.lab.id }) : undefined;
-  const outcome = { score, open, changes, diagnosis: session.reviews.openDiagnosis(score), isTest: false };
+  const outcome = {
+    score,
+    open,
+    changes,
+    diagnosis: session.reviews.openDiagnosis(score),
+    isTest: false,
+    edits: session.reviews.countChanges(),
+  };
   context.outcome.current = outcome;
   panes.showHelp(score.passed ? undefined : checkHelp(app, score, outcome.diagnosis));
   if (score.passed) showResult(context, outcome);
@@ -103,7 +112,14 @@ function submit(context: LabContext): LabScore {
     return submitFinalCheck(context.app, () => revealSolutionStep(context.app, context.panes));
   const { open, ...score } = session.submit();
   const changes = session.progress.changesOf({ kind: 'test', id: open.lab.id });
-  context.outcome.current = { score, open, changes, diagnosis: session.reviews.openDiagnosis(score), isTest: true };
+  context.outcome.current = {
+    score,
+    open,
+    changes,
+    diagnosis: session.reviews.openDiagnosis(score),
+    isTest: true,
+    edits: session.reviews.countChanges(),
+  };
   showResult(context, context.outcome.current);
   return score;
 }
@@ -194,6 +210,13 @@ function findNextRow(app: App, { solved, isAfterTest, lab }: OpenLab): NextRow |
   return solved || isAfterTest ? nextPlanRow(app, { kind, id: lab.id }) : undefined;
 }
 
+/** The marks of the latest check. */
+function useItemMarks(task: string, outcome: LabOutcome | undefined): ItemMarks | undefined {
+  const [edits] = useSession(0, (session) => outcome && session.reviews.countChanges());
+  const rows = outcome && groupByItem(task, outcome.score.results);
+  return outcome && rows && { rows, isStale: edits > outcome.edits };
+}
+
 function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTerminals }) {
   const app = useApp();
   const [open, readAt] = useSession(initial, (session) =>
@@ -209,7 +232,7 @@ function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTe
   const viewLive = (rows: number) =>
     request ? <ConnectionPicture {...{ request, rows }} /> : <TaskObjects lab={initial.lab} rows={rows} />;
   const context = { app, open, panes, outcome, next, request };
-  const task = describeTask(app, open);
+  const task = describeTask(app, open, useItemMarks(lab.task, outcome.current));
   const clock = (): string => formatClock(app, open, readAt);
   const leave = (): void => app.returnToOrigin();
   return (

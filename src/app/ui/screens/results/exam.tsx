@@ -21,7 +21,6 @@ import { renderSlipNotes } from '../../text/slips.ts';
 import { alignRight } from '../../text/width.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { disputeAction } from '../lab/dispute.ts';
-import { renderChecks } from '../lab/help.ts';
 import { joinParts, optionalRank } from '../work/fit.ts';
 import { useSession } from '../work/useSession.ts';
 import { completeInBackground } from './background.ts';
@@ -34,6 +33,7 @@ import {
   renderWrongHost,
   type ReportedTask,
   showTaskResult,
+  renderTaskGrading,
 } from './examTask.ts';
 import { allChecksAction, PartsPanel, useResultHint } from './hints.tsx';
 import { nextPlanRow } from './next.tsx';
@@ -211,7 +211,7 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
   const { help, actions: hintActions } = useResultHint(listTaskHints(subject), n);
   const style = app.textStyle(app.size.columns - 2);
   const checks = task.opened
-    ? renderChecks(task.results, { isDiagnosed: help !== undefined }, style)
+    ? renderTaskGrading(task, help !== undefined, style)
     : [{ lines: [app.translate('result.exam.skipped')] }];
   const parts = help
     ? [...help.render(style), ...[{ lines: [''] }, ...checks].map(({ lines }) => ({ lines, rank: optionalRank }))]

@@ -6,7 +6,7 @@ import { type Action, backAction } from '../../frame/actions.ts';
 import { formatSpokenDuration } from '../../text/duration.ts';
 import { markOfPoints } from '../../text/glyphs.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
-import { wrapText } from '../../text/textStyle.ts';
+import { wrapText, type TextStyle } from '../../text/textStyle.ts';
 import { describeWrongHost } from '../../text/wrongHost.ts';
 import type { HelpPart } from '../work/fit.ts';
 import { readSolution } from '../lab/solution.ts';
@@ -16,6 +16,8 @@ import { type HintSource, hintAt } from './hints.tsx';
 import type { NextRow } from './next.tsx';
 import { describeTime } from './summary.tsx';
 import { openReview, taskResultScreen } from './task.tsx';
+import { groupByItem } from '#practice/labs/items/results.ts';
+import { renderChecks, renderItems } from '../lab/help.ts';
 
 export interface ReportedTask {
   app: App;
@@ -32,6 +34,11 @@ export const formatTitle = (app: App, { lab, title }: TaskReport): string =>
 
 export const renderWrongHost = ({ deps, size }: App, task: TaskReport): HelpPart[] =>
   task.wrongHost ? [{ lines: [...wrapText(describeWrongHost(task, deps.translations), size.columns - 2), ''] }] : [];
+
+export function renderTaskGrading(task: TaskReport, isDiagnosed: boolean, style: TextStyle): HelpPart[] {
+  const items = groupByItem(task.text, task.results);
+  return items ? renderItems(items, { total: task.weight }, style) : renderChecks(task.results, { isDiagnosed }, style);
+}
 
 export function listTaskHints({ app, readTask }: ReportedTask): HintSource | undefined {
   const { translations } = app.deps;
@@ -98,6 +105,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
           describeTime(app, { time, target: minutes * 60_000, isUnsolved: points < 100 }),
         ],
       },
+      task: task.text,
       // The checks of a skipped task were not graded.
       results: opened ? task.results : [],
       renderPreface: () => renderWrongHost(app, task),

@@ -11,7 +11,7 @@ import { panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import type { TextStyle } from '../../text/textStyle.ts';
-import { formatCheckCount, renderChecks } from '../lab/help.ts';
+import { formatCheckCount, renderChecks, renderItems } from '../lab/help.ts';
 import { listShownResults } from '../pager/checks.ts';
 import { type HelpPart, joinParts } from '../work/fit.ts';
 import { completeInBackground } from './background.ts';
@@ -20,12 +20,15 @@ import { allChecksAction, type HintSource, PartsPanel, useResultHint } from './h
 import { type NextRow, useNextPanel } from './next.tsx';
 import { renderSummary, type Summary } from './summary.tsx';
 import { renderSideEffects } from '../../text/sideEffects.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
 
 interface TaskResultContent {
   label: string;
   isGraded: boolean;
   title: string;
   summary: Summary;
+  /** Markdown. Undefined if this release lacks the task. */
+  task: string | undefined;
   results: readonly CheckResult[];
   /** The check that has led to this result, whose state is not graded again. */
   checked?: LabScore;
@@ -77,9 +80,24 @@ function renderTop(app: App, { summary, renderNotes }: TaskResultContent, review
   ];
 }
 
+/** The task's own items, or its checks if they are not linked to items. */
+function describeGrading(app: App, content: TaskResultContent, shown: readonly CheckResult[], isDiagnosed: boolean) {
+  const { task, results, checked, hasPoints, weight = 100 } = content;
+  const style = app.textStyle(app.size.columns - 2);
+  const items = groupByItem(task, results);
+  const rows = items
+    ? renderItems(items, { ...checked, total: weight }, style)
+    : renderChecks(shown, { isDiagnosed, hasPoints }, style);
+  return {
+    title: app.translate(items ? 'work.notes.task' : 'check.heading'),
+    note: items ? '' : formatCheckCount(app, results),
+    parts: [...(content.renderPreface?.() ?? []), ...rows],
+  };
+}
+
 function TaskResult({ content, review }: { content: TaskResultContent; review: AttemptReview | undefined }) {
   const app = useApp();
-  const { label, isGraded, title, results, hasPoints, weight = 100 } = content;
+  const { label, isGraded, title, results, weight = 100 } = content;
   const [number, setNumber] = useState<number>();
   const selected = number === undefined ? undefined : review?.commands[number - 1];
   const next = useNextPanel(content.next, !selected);
@@ -88,10 +106,7 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const summary = renderTop(app, content, review);
   const shown = listShownResults({ ...content.checked, results }, style.translations);
   const hint = help?.render(style) ?? [];
-  const checks = [
-    ...(content.renderPreface?.() ?? []),
-    ...renderChecks(shown, { isDiagnosed: help !== undefined, hasPoints }, style),
-  ];
+  const { parts: checks, ...heading } = describeGrading(app, content, shown, help !== undefined);
   // The focused commands replace the checks and Next.
   const room = bodyHeight(app.size) - summary.length - (selected ? 0 : next.height);
   const hintRows = Math.min(measureParts(hint), selected ? Math.floor(room / 3) : room);
@@ -124,13 +139,7 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
     <Screen {...{ label, isGraded, title, actions }} about={['help.review']}>
       <Lines lines={summary} marginLeft={2} />
       {help && <PartsPanel title={help.title} note={help.note} parts={hint} height={hintRows} moreKey="F3" />}
-      <PartsPanel
-        title={app.translate('check.heading')}
-        note={formatCheckCount(app, results)}
-        parts={checks}
-        height={checkRows}
-        moreKey="d"
-      />
+      <PartsPanel {...heading} parts={checks} height={checkRows} moreKey="d" />
       {review && <CommandsPanel {...{ review, selected, weight }} onSelect={setNumber} height={commandRows} />}
       {!selected && next.panel}
     </Screen>

@@ -7,6 +7,8 @@ export interface TaskLines {
   lead: readonly string[];
   context: readonly string[];
   body: readonly string[];
+  /** The number of the first item that has failed the latest check. */
+  failedItem?: number | undefined;
 }
 
 export interface TaskText {

@@ -7,6 +7,8 @@ import { renderMarkdown } from '../../text/markdown.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { splitPaths, wrapSpans } from '../../text/wrap.ts';
 import type { HelpPart, TaskLines } from './fit.ts';
+import { splitTask } from '#practice/labs/items/text.ts';
+import { type ItemMarks, markItems } from '../../text/items.ts';
 
 /** Renders Markdown with its names in bold, because cyan is for commands. */
 export const renderProse = (markdown: string, { width, theme }: TextStyle): readonly string[] =>
@@ -15,12 +17,15 @@ export const renderProse = (markdown: string, { width, theme }: TextStyle): read
 export const wrapPaths = (text: string, width: number): string[] => wrapSpans(splitPaths(text), width);
 
 /** Splits a task at its heading `Task`, and drops the headings. `lead` is Markdown too. */
-export function renderTaskLines(lead: string, task: string, style: TextStyle): TaskLines {
-  const [, context = '', body = task] = /^(.*?)^\*\*Task\*\* *$(.*)$/ms.exec(task) ?? [];
+export function renderTaskLines(lead: string, task: string, style: TextStyle, marks?: ItemMarks): TaskLines {
+  const { context, body } = splitTask(task);
   return {
     lead: renderProse(lead, style),
-    context: renderProse(context.replace(/^\*\*Context\*\* *$/m, '').trim(), style),
-    body: renderProse(body.trim(), style),
+    context: renderProse(context, style),
+    body: marks
+      ? markItems(renderProse(body, { ...style, width: style.width - 2 }), marks, style.theme)
+      : renderProse(body, style),
+    failedItem: marks?.isStale ? undefined : marks?.rows.find(({ status }) => status === 'failed')?.item?.number,
   };
 }
 

@@ -88,9 +88,9 @@ interface FailingRequirement {
 }
 
 /** The parts of the help with the first rank describe the first failure. */
-function findFailing({ body }: TaskLines, parts: readonly HelpPart[]): FailingRequirement {
+function findFailing({ body, failedItem }: TaskLines, parts: readonly HelpPart[]): FailingRequirement {
   const blocks = splitRequirements(body);
-  return { blocks, index: findRequirement(blocks, joinParts(parts.filter(({ rank }) => !rank))) };
+  return { blocks, index: findRequirement(blocks, joinParts(parts.filter(({ rank }) => !rank)), failedItem) };
 }
 
 function scrollTask(

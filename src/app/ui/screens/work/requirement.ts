@@ -1,5 +1,5 @@
-// Chooses the requirement of a task that a failed check or a hint is about. The lab format does not link a check to a
-// sentence of the task, so it is the one that shares the most distinctive words with the help.
+// Chooses the requirement of a task that a failed check or a hint is about. Unless a check has just named
+// its item, it is the one that shares the most distinctive words with the help.
 import { stripStyles } from '../../text/width.ts';
 
 const commonWord = /^(the|and|that|with|for|from|not|its|has|have|are|but|this|your?|must|any|all|only|task|use)$/;
@@ -18,7 +18,7 @@ export function splitRequirements(lines: readonly string[]): string[][] {
   const blocks: string[][] = [];
   for (const [y, line] of lines.entries()) {
     const text = stripStyles(line);
-    const startsBlock = y === 0 || /^(\d+\.|•) /.test(text) || (lines[y - 1] === '' && /^\S/.test(text));
+    const startsBlock = y === 0 || /^((\S )?\d+\.|•) /.test(text) || (lines[y - 1] === '' && /^\S/.test(text));
     if (startsBlock) blocks.push([]);
     if (line !== '') blocks.at(-1)?.push(line);
   }
@@ -26,7 +26,13 @@ export function splitRequirements(lines: readonly string[]): string[][] {
 }
 
 /** Returns the index of the best match, which is 0 if no word matches. */
-export function findRequirement(blocks: readonly (readonly string[])[], help: readonly string[]): number {
+export function findRequirement(
+  blocks: readonly (readonly string[])[],
+  help: readonly string[],
+  item?: number,
+): number {
+  const marked = blocks.findIndex(([first = '']) => stripStyles(first).startsWith(`${item}. `, 2));
+  if (marked >= 0) return marked;
   const [wanted, all] = [[...listWords(help)], blocks.map(listWords)];
   const weigh = (word: string): number => 1 / all.filter((words) => words.has(word)).length ** 2;
   const scores = all.map((words) => wanted.reduce((sum, word) => sum + (words.has(word) ? weigh(word) : 0), 0));

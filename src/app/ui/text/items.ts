@@ -1,0 +1,61 @@
+// Renders the items of a task with their marks: as the rows of a result, and in the displayed task.
+import type { ItemResult } from '#practice/labs/items/results.ts';
+import { renderMark } from './glyphs.ts';
+import { renderMarkdown } from './markdown.ts';
+import { hangIndent, type TextStyle } from './textStyle.ts';
+import type { Theme } from './theme.ts';
+import { alignLeftRight, stripStyles, truncateToWidth } from './width.ts';
+
+const renderItemMark = ({ status }: ItemResult, theme: Theme): string =>
+  renderMark(status === 'not scored' ? 'none' : status, theme);
+
+/** Markdown on one line, with the item's number. */
+export const formatItemText = ({ item }: ItemResult, { translations }: Pick<TextStyle, 'translations'>): string =>
+  item
+    ? `${item.isWholeTask ? '' : `${item.number}. `}${item.text.replace(/\s+/g, ' ')}`
+    : translations.format('check.constraints');
+
+/** `total` is what the whole task is worth. Empty if the item's checks are under a later item. */
+export function formatItemPoints({ results }: ItemResult, total: number): string {
+  const sum = (field: 'points' | 'weight'): number =>
+    Math.round((results.reduce((points, result) => points + result[field], 0) * total) / 10) / 10;
+  return results.length > 0 ? `${sum('points')}/${sum('weight')}` : '';
+}
+
+const pointsWidth = 10;
+
+/** A failed item is shown whole, and any other on one line. Without `total`, the row has no points. */
+export function renderItemRow(row: ItemResult, style: TextStyle, total?: number): string[] {
+  const { item, status } = row;
+  const { theme, width } = style;
+  const lead = `${renderItemMark(row, theme)} ${item && !item.isWholeTask ? `${item.number}. ` : ''}`;
+  const textWidth = width - stripStyles(lead).length - (total === undefined ? 0 : pointsWidth);
+  const text = item?.text ?? formatItemText(row, style);
+  const lines = renderMarkdown(text, textWidth, { ...theme, hasBoldNames: true }).filter((line) => line !== '');
+  const shown = status === 'failed' || lines.length < 2 ? lines : [truncateToWidth(`${lines[0]}…`, textWidth + 1)];
+  const [first = '', ...rest] = hangIndent(lead, shown);
+  const points = total === undefined ? '' : formatItemPoints(row, total);
+  return [points ? alignLeftRight(first, points, width) : first, ...rest];
+}
+
+export interface ItemMarks {
+  rows: readonly ItemResult[];
+  /** The user has changed something since the check, so the marks may no longer be true. */
+  isStale: boolean;
+}
+
+/** Puts the marks before the items in the rendered `lines` of a task, which become two columns wider. */
+export function markItems(lines: readonly string[], { rows, isStale }: ItemMarks, theme: Theme): string[] {
+  const fade = (mark: string): string => (theme.hasColor ? theme.quiet(stripStyles(mark)) : renderMark('none', theme));
+  let next = 0;
+  let current: ItemResult['item'];
+  return lines.map((line) => {
+    const [row, text] = [rows[next], stripStyles(line)];
+    if (row?.item && (row.item.isWholeTask || text.startsWith(`${row.item.number}. `))) {
+      [next, current] = [next + 1, row.item];
+      return `${isStale ? fade(renderItemMark(row, theme)) : renderItemMark(row, theme)} ${line}`;
+    }
+    if (current?.isWholeTask ? text === '' : /^\S/.test(text)) current = undefined;
+    return current && text !== '' ? `  ${line}` : line;
+  });
+}

@@ -1,0 +1,42 @@
+// The links from a task's checks to its items and its skills.
+import type { CheckSpec } from '../checks/kind.ts';
+import { protects } from '../grade.ts';
+import type { Lab } from '../lab.ts';
+import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
+import { listTaskItems } from './text.ts';
+
+type LinkedTask = Pick<Lab, 'task' | 'checks' | 'skills' | 'ungradedItems'>;
+
+/** By default, the check of an item tests all skills of its task, and a constraint only the main one. */
+export const skillsOfCheck = ({ skills = [] }: Pick<Lab, 'skills'>, check: CheckSpec): readonly string[] =>
+  check.skills ?? (check.items?.length ? skills : skills.slice(0, 1));
+
+/** Reports the links to items and skills that the task does not have. */
+export function validateItems({ task, checks, skills = [], ungradedItems }: LinkedTask): SchemaViolation[] {
+  const { length } = listTaskItems(task);
+  const validateNumbers = (numbers: readonly number[] = [], path: SchemaValuePath): SchemaViolation[] =>
+    numbers.flatMap((n, i) => (n > length ? { path: [...path, i], message: `the task has no item ${n}` } : []));
+  return [
+    ...validateNumbers(ungradedItems, ['ungradedItems']),
+    ...checks.flatMap((check, i) => [
+      ...validateNumbers(check.items, ['checks', i, 'items']),
+      ...(check.skills ?? []).flatMap((id, at) =>
+        skills.includes(id) ? [] : { path: ['checks', i, 'skills', at], message: `the lab has no skill "${id}"` },
+      ),
+    ]),
+  ];
+}
+
+/** If any check has `items`, reports the checks without an item, and the items without a check. */
+export function findUnlinkedItems({ task, checks, ungradedItems = [] }: LinkedTask): SchemaViolation[] {
+  if (!checks.some(({ items }) => items)) return [];
+  const linked = [...ungradedItems, ...checks.flatMap(({ items = [] }) => items)];
+  return [
+    ...checks.flatMap((check, i) =>
+      check.items || protects(check) ? [] : { path: ['checks', i], message: 'items is missing; a constraint has []' },
+    ),
+    ...listTaskItems(task)
+      .filter(({ number }) => !linked.includes(number))
+      .map(({ number }) => ({ path: ['task'], message: `item ${number} has no check, and is not in ungradedItems` })),
+  ];
+}
