@@ -119,6 +119,12 @@ home:
     withdrawn: You have withdrawn this result.
     copied: Solved with the solution. It returns tomorrow.
     in-progress: In progress. Press Enter to continue.
+    exam-technique: Learn how the remote desktop works, and when to use the exam simulator.
+    warm-up: Your exam is today. Warm up with a few commands, and start nothing new.
+    omitted-items:
+      one: You left out {count} requirement. Practice comparing an answer with its task.
+      other: You left out {count} requirements. Practice comparing an answer with its task.
+    omitted-skill: You left out a requirement on "{skill}" twice.
   domains:
     cluster-architecture: Cluster Architecture
     workloads-scheduling: Workloads & Scheduling
@@ -128,7 +134,6 @@ home:
   tomorrow: Tomorrow
   done: '{count} done'
   more: '{count} more'
-  unfold: Press Enter to list what you have done today.
   nothingPlanned: Nothing is planned.
   dayDone: 'Today is done: {list}.'
   counts:
@@ -170,8 +175,17 @@ home:
     incident: Find the cause without a topic
     mock-exam: Take it in one sitting
     check-in: Prepare for the check-in
+    exam-technique: How the exam works
+    warm-up: A warm-up for the exam
+    omitted-items:
+      one: You left out {count} requirement
+      other: You left out {count} requirements
+    omitted-skill: 'Left out twice: {skill}'
   dayPartlyDone: 'Done today: {list}.'
   dayUnsolved: 'Not solved: {list}.'
+  examOn: '{weekday} exam'
+  newDate: Set a new exam date
+  examPassed: Your exam date has passed
 
 # The day's summary.
 
@@ -374,6 +388,7 @@ slips:
     dryRun: The command was only a dry run.
     notApplied: You saved {file}, but did not apply it.
     notRestarted: You changed {subject}, but did not restart what reads it.
+    omitted: 'You left out item {number}: {item}'
 
 # The map of skills, and the detail of one skill.
 map:
@@ -385,7 +400,6 @@ map:
   moreLabs:
     one: '{count} more lab'
     other: '{count} more labs'
-  weakest: most points to gain
   counts:
     practiced: '{count} of {total} practiced'
     proven: '{count} of {total} proven'
@@ -409,7 +423,6 @@ firstStart:
   experience:
     new: A {tutorial}-minute tutorial
     some: 'A {placement}-minute first exam'
-    exam-soon: The first exam, then exam-level labs
   shortage: 'All labs would need {count} minutes a day. With less, weak skills come first.'
 
 dates:
@@ -1456,6 +1469,7 @@ sprint:
   count: '{count} sprints'
   time: '{seconds} s of {target} s'
   overview: Your sprint record is {record}, where 100 is the target pace.
+  inaccurate: A record needs {right} answers right the first time
 
 drills:
   final-check: A task that has been answered, perhaps with one mistake. Verify it, as in the last minutes of the exam.
@@ -1551,6 +1565,7 @@ drill:
   previousDrill: 'Previous drill: {title}'
   wrong: Wrong.
   restored: That cannot be undone, so the cluster has been restored. Try again.
+  stillMissing: 'Still missing: {missing}'
 
 # The lab list.
 labs:
@@ -1978,7 +1993,6 @@ estimate:
   trend: Estimate by day
   pass: 'pass {pass}'
   range: '({low} to {high})'
-  probably: 'Your score is probably {low} to {high}.'
   today: today
   thisWeek: this week
   skills:
@@ -1992,7 +2006,6 @@ estimate:
   howToProve: Full points in a test prove a skill. Ten tests or exam tasks give you an estimate of your score.
   needsTasks: '{count} of {needed} tasks needed for an estimate'
   needsDomain: 'It needs a test in {domain}'
-  evidence: 'From {count} tasks: {parts}'
   counts:
     passed: '{count} solved'
     partial: '{count} partly solved'

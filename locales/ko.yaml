@@ -109,6 +109,11 @@ home:
     withdrawn: 이의를 제기해 철회한 결과입니다.
     copied: 풀이를 보고 해결했습니다. 내일 다시 나옵니다.
     in-progress: 진행 중입니다. Enter를 눌러 계속하세요.
+    exam-technique: 원격 데스크톱 사용법과 시험 시뮬레이터를 쓸 시기를 알아 두세요.
+    warm-up: 오늘이 시험일입니다. 명령 몇 개로 손만 풀고, 새로운 것은 시작하지 마세요.
+    omitted-items:
+      other: 요구 사항 {count}개를 빠뜨렸습니다. 답안을 문제와 대조하는 연습을 하세요.
+    omitted-skill: '"{skill}" 역량의 요구 사항을 두 번 빠뜨렸습니다.'
   domains:
     cluster-architecture: 클러스터 아키텍처
     workloads-scheduling: 워크로드와 스케줄링
@@ -118,7 +123,6 @@ home:
   tomorrow: 내일 할 일
   done: '{count}개 완료'
   more: '{count}개 더'
-  unfold: Enter를 누르면 오늘 한 일을 볼 수 있습니다.
   nothingPlanned: 계획된 항목이 없습니다.
   dayDone: '오늘 할 일 완료: {list}'
   counts:
@@ -156,8 +160,16 @@ home:
     incident: 주제를 모른 채 원인 찾기
     mock-exam: 한 번에 끝까지
     check-in: 체크인 준비
+    exam-technique: 시험 진행 방식
+    warm-up: 시험 전 손 풀기
+    omitted-items:
+      other: 요구 사항 {count}개 누락
+    omitted-skill: '두 번 누락: {skill}'
   dayPartlyDone: '오늘 완료: {list}.'
   dayUnsolved: '미해결: {list}.'
+  examOn: '{weekday} 시험'
+  newDate: 새 시험 날짜 정하기
+  examPassed: 시험 날짜가 지났습니다
 
 
 settings:
@@ -341,6 +353,7 @@ slips:
     dryRun: 명령이 드라이 런으로만 실행되었습니다.
     notApplied: '{file} 파일을 저장했지만 적용하지 않았습니다.'
     notRestarted: '{subject} 변경 후 이를 읽는 프로그램을 재시작하지 않았습니다.'
+    omitted: '{number}번 항목을 빠뜨렸습니다: {item}'
 
 map:
   title: 역량
@@ -349,7 +362,6 @@ map:
   test: 도움 없이 푸는 새 문제
   moreLabs:
     other: 랩 {count}개 더 보기
-  weakest: 점수를 가장 많이 올릴 영역
   counts:
     practiced: '{total}개 중 {count}개 연습함'
     proven: '{total}개 중 {count}개 검증됨'
@@ -372,7 +384,6 @@ firstStart:
   experience:
     new: '{tutorial}분 튜토리얼'
     some: '{placement}분짜리 첫 시험'
-    exam-soon: 첫 시험 후 시험 수준의 랩
   shortage: '모든 랩을 풀려면 하루 {count}분이 필요합니다. 시간이 모자라면 부족한 역량부터 연습합니다.'
 
 dates:
@@ -1386,6 +1397,7 @@ sprint:
   count: 스프린트 {count}회
   time: '{seconds}초 / 목표 {target}초'
   overview: 스프린트 최고 기록은 {record}입니다(목표 속도는 100).
+  inaccurate: 기록을 세우려면 {right}개를 한 번에 맞혀야 합니다
 
 drills:
   final-check: 이미 풀려 있지만 실수가 하나 있을 수도 있는 문제입니다. 시험 막바지처럼 답안을 검증하세요.
@@ -1476,6 +1488,7 @@ drill:
   previousDrill: '이전 드릴: {title}'
   wrong: 틀렸습니다.
   restored: 되돌릴 수 없어 클러스터를 복원했습니다. 다시 해 보세요.
+  stillMissing: '아직 남은 것: {missing}'
 
 labs:
   total: '{count}개 중 {solved}개 해결'
@@ -1862,7 +1875,6 @@ estimate:
   trend: 날짜별 예상 점수
   pass: '합격 {pass}'
   range: '({low}~{high})'
-  probably: '실제 점수는 {low}~{high}점으로 예상됩니다.'
   today: 오늘
   thisWeek: 이번 주
   skills:
@@ -1874,7 +1886,6 @@ estimate:
   howToProve: 테스트에서 만점을 받으면 역량이 검증됩니다. 테스트나 시험 문제 10개를 풀면 예상 점수가 나옵니다.
   needsTasks: '예상 점수에 필요한 {needed}문제 중 {count}문제'
   needsDomain: '{domain} 테스트 필요'
-  evidence: '{count}문제 기준: {parts}'
   counts:
     passed: '해결 {count}'
     partial: '일부 해결 {count}'

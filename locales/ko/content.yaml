@@ -71,6 +71,10 @@ slips:
     title: 확인하지 않음
     mistake: 틀린 답안을 확인하지 않았습니다
     habit: '문제마다 `kubectl describe`처럼 결과를 보여 주는 명령으로 마무리하세요.'
+  omitted:
+    title: 요구 사항 누락
+    mistake: 번호가 붙은 요구 사항 하나를 빠뜨렸습니다
+    habit: 제출하기 전에 문제를 다시 읽고 번호가 붙은 항목을 하나씩 확인하세요.
 mistakes:
   slip: '{mistake}({tasks}번 문제, 이전 {before}회). {habit}'
   skill: '"{skill}" 역량에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).'

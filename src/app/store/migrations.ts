@@ -53,6 +53,8 @@ export const migrationSteps = (): readonly MigrationStep[] => [
   { progress: (progress) => upgradeLegacyProgress(progress) },
   // A saved task states the rules that it was opened with.
   { labs: (labs, by) => mapValues(labs, (lab) => keepRulesOfTask(lab, by)) },
+  // Results can have the slip `omitted`, which earlier releases cannot display. Older results and open tasks stay as they are.
+  {},
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(

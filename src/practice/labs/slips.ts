@@ -97,6 +97,12 @@ const descriptions = {
     habit: 'End each task with a command that shows the result, such as `kubectl describe`.',
     isOmission: true,
   },
+  omitted: {
+    title: 'Requirement left out',
+    mistake: 'A numbered requirement was left out',
+    habit: 'Before you submit, read the task again and verify each numbered item.',
+    isOmission: true,
+  },
 } satisfies Record<string, SlipDescription>;
 
 export type SlipKind = keyof typeof descriptions;
@@ -122,6 +128,8 @@ export const slipSentence = (name: string, params: SlipSentence['params'] = {}):
 export interface SavedSlip {
   kind: SlipKind;
   command?: string;
+  /** The line that works in place of `command`. Only a drill knows it. */
+  correction?: string;
   sentence?: SlipSentence;
   /** What it cost, out of the task's 100 points. */
   points: number;

@@ -26,6 +26,8 @@ export interface SavedResult {
   disputedAt?: Instant;
   /** Undefined until the result has been diagnosed, and in results from before 1.3. */
   slips?: readonly SavedSlip[];
+  /** In a test or an exam, the skills whose own checks failed. Without it, as before 1.4, a loss counts against all. */
+  lostSkills?: readonly string[];
 }
 
 /** One attempt at a lab that was checked or got help, or one test. Times are wall-clock times, not simulated ones. */

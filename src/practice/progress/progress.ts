@@ -47,7 +47,13 @@ export interface DrillRun {
   /** In a sprint, the target in seconds, so that a later change of the target leaves its speed unchanged. */
   par?: number;
   /** The run's round, and its seed if the user chose one. Missing in saves from older versions. */
-  round?: { name: string; at: Instant; seed?: number };
+  round?: {
+    name: string;
+    at: Instant;
+    seed?: number;
+    /** In a sprint since 1.4: how many answers must be right the first time for a record. */
+    minRight?: number;
+  };
   /** The drill was repeated in the same round, shortly after its solution was shown. */
   repeat?: boolean;
   /** Missing if there were none, and in saves from before 1.3. */

@@ -31,15 +31,18 @@ const helpFields = {
   seen: bool,
 };
 const finding = shape({ expected: { type: 'string' }, found: { type: 'string' } });
-const result = shape({
-  id: text,
-  kind: text,
-  title: text,
-  weight: nonNegativeNumber,
-  points: nonNegativeNumber,
-  passed: bool,
-  findings: each(finding),
-});
+const result = shape(
+  {
+    id: text,
+    kind: text,
+    title: text,
+    weight: nonNegativeNumber,
+    points: nonNegativeNumber,
+    passed: bool,
+    findings: each(finding),
+  },
+  { items: each(count) },
+);
 const about = {
   lab: text,
   title: text,
@@ -60,11 +63,12 @@ const outline = shape(
 const slips = each(
   shape(
     { kind: { type: 'string', enum: listSlipKinds() }, points },
-    { command: text, sentence: shape({ key: text, params: values }) },
+    { command: text, correction: text, sentence: shape({ key: text, params: values }) },
   ),
 );
 const resultFields = {
   slips,
+  lostSkills: each(line),
   shape: text,
   outline,
   legacy: shape({ score: { ...nonNegativeNumber, maximum: 1 }, at: count, points, time: count }),
@@ -151,7 +155,13 @@ const schema = shape(
     drills: each(
       shape(
         { drill: text, at: count, done: bool, time: duration, keys: count },
-        { round: shape({ name: text, at: count }, { seed: count }), repeat: bool, firstTry: bool, par: count, slips },
+        {
+          round: shape({ name: text, at: count }, { seed: count, minRight: count }),
+          repeat: bool,
+          firstTry: bool,
+          par: count,
+          slips,
+        },
       ),
     ),
     exams: each(

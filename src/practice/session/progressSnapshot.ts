@@ -19,6 +19,8 @@ import {
   findSkillTest,
   type SkillStep,
   type StudyModel,
+  parseDay,
+  wasListDone,
 } from '../progress/study/index.ts';
 import { listPracticeDays } from './progressView.ts';
 
@@ -35,6 +37,9 @@ export interface SkillDetail {
 }
 
 const maxHistory = { days: 84, samples: 14 };
+
+/** By store and past day, because Home takes a new snapshot whenever it opens. */
+const doneLists = new WeakMap<object, Map<number, boolean>>();
 
 export class ProgressSnapshot {
   readonly readiness: Readiness;
@@ -66,6 +71,19 @@ export class ProgressSnapshot {
 
   get today(): number {
     return this.model.today;
+  }
+
+  get isAfterExam(): boolean {
+    return (parseDay(this.model.progress.goal?.examDate ?? '') ?? this.today) < this.today;
+  }
+
+  /** Slow the first time. */
+  wasListDone(day: number): boolean {
+    const { model } = this;
+    const known = doneLists.get(model.sources) ?? new Map<number, boolean>();
+    const isDone = this.practiceDays.includes(day) && (known.get(day) ?? wasListDone(model, this.today - day));
+    doneLists.set(model.sources, known.set(day, isDone));
+    return isDone;
   }
 
   /** The expected score at the end of an earlier day. Null if there was no estimate. */

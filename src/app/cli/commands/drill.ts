@@ -11,7 +11,7 @@ import type { LabLease } from '../../cluster/index.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import { DrillShell } from '../../ui/terminal/drillShell.ts';
 import type { InlineOutput } from '../../ui/inline/index.ts';
-import { renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
+import { renderNearMiss, renderVerdict, formatStillMissing } from '../../ui/text/drillFeedback.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatDrillGoal, formatDrillList, formatDrillRound, formatSprintStatus } from '../text/drillText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
@@ -76,6 +76,10 @@ class RoundPrinter {
     if (!view) return;
     const style = detectDrillStyle();
     const rows = (hasVerdict ? renderVerdict : renderNearMiss)(view, style);
+    if (view.stillMissing && this.isInteractive)
+      this.shell.remindLater(() => output.printMessage(formatStillMissing(view, style)));
+    // Reading a pipe blocks, so no pause can be measured.
+    else if (view.stillMissing) rows.push(formatStillMissing(view, style));
     const isFinished = view.phase === 'finished';
     if (isFinished && view.isSprint && this.drills.hasNext())
       rows.push(formatSprintStatus(this.drills.summary(), style));

@@ -7,6 +7,8 @@ import {
   type PlanItem,
   type StudyPlan,
   targetOf,
+  findExamMinutes,
+  needsTimeWarning,
 } from '#practice/progress/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { renderMark } from '../../ui/text/glyphs.ts';
@@ -27,8 +29,10 @@ const kinds: Readonly<Record<PlanItem['kind'], { label: string; command: string 
   page: { label: 'Docs', command: 'docs' },
 };
 
-export const planItemCommand = ({ kind, id }: PlanItem): string =>
-  `cka-lab ${id === finalCheckItem.id ? 'start' : kinds[kind].command} ${id}`;
+export function planItemCommand(item: PlanItem): string {
+  const [{ kind, id }, minutes] = [item, findExamMinutes(item)];
+  return `cka-lab ${id === finalCheckItem.id ? 'start' : kinds[kind].command} ${id}${minutes ? ` --minutes ${minutes}` : ''}`;
+}
 
 export const planJson = ({ next, items, extraMinutes: _, ...plan }: StudyPlan): string =>
   toJson({
@@ -52,7 +56,9 @@ function describeGoal({ examDate, daysLeft, minutes }: StudyPlan): string {
   return `Your exam is ${when}, on ${examDate}. ${daily}`;
 }
 
-function describeTime({ enough, labs, needed, available, minutesPerDay }: NonNullable<StudyPlan['time']>): string {
+function describeTime(time: NonNullable<StudyPlan['time']>): string {
+  const { enough, labs, needed, available, minutesPerDay } = time;
+  if (time.reachesEverySkill) return 'The plan reaches every skill before the exam.';
   if (needed === 0) return 'You have finished the core path. The remaining time is for tests and repetition.';
   const work = `The rest of the core path (${formatCount(labs, 'lab')}) takes about ${formatTime(needed)} with repetition and tests, and you have ${formatTime(available)} apart from mock exams.`;
   if (enough) return `There is enough time. ${work}`;
@@ -86,7 +92,9 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
   const isLonger = pending.some((item) => item.kind === 'exam' && item.minutes > plan.minutes);
   const lines = [
     wrap(describeGoal(plan)),
-    ...(time ? [time.enough ? wrap(describeTime(time)) : theme.warning(wrap(describeTime(time)))] : []),
+    ...(time && plan.daysLeft !== 0
+      ? [needsTimeWarning(time) ? theme.warning(wrap(describeTime(time))) : wrap(describeTime(time))]
+      : []),
     '',
     theme.strong(`Today, ${plan.today}: ${pending.length === 0 ? ending : `${formatCount(minutes, 'minute')} to go`}`),
     ...items.flatMap((item) => formatItem(item, pending.indexOf(item) + 1, style)),

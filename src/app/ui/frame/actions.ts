@@ -41,6 +41,8 @@ export interface InputScope {
   readonly actions: readonly Action[];
   /** Whether typed characters are input. If so, letters and `?` work only in the menu. */
   readonly acceptsText?: boolean;
+  /** Whether a letter or a digit starts the input, although other characters are still shortcuts. */
+  readonly startsText?: boolean;
   /** Whether a key handler needs this key even though it is a shortcut, as a history search needs Ctrl-G. */
   claims?(key: KeyPress): boolean;
   /** The keys of the messages that the help page shows below the shortcuts. */

@@ -26,6 +26,8 @@ export function toMoveKey(key: KeyPress): KeyPress {
   return name ? { name, text: '' } : key;
 }
 
+export const startsWord = ({ name, text }: KeyPress): boolean => name === 'text' && /^[\p{L}\d]/u.test(text);
+
 export class InputRouter implements AppInput {
   scope: InputScope = { actions: [] };
   question: PendingQuestion | undefined;
@@ -34,6 +36,8 @@ export class InputRouter implements AppInput {
   readonly selection = new TextSelection();
   /** When the pending question last received a key that is no answer. */
   private strayKeyAt = Number.NEGATIVE_INFINITY;
+  /** When the previous key was pressed, if it was a letter that served as a shortcut. */
+  private letterAt = Number.NEGATIVE_INFINITY;
   /** The name of the last key that ran an action, or `click`. */
   private lastTrigger: string | undefined;
   private droppedTrigger: string | undefined;
@@ -57,16 +61,36 @@ export class InputRouter implements AppInput {
       this.app.changed();
     }
     if (key.position) this.point(key, key.position);
-    else if (key.name !== 'text') this.route(key);
-    else if (this.scope.acceptsText && !this.question && !this.menu) this.callHandlers(key);
+    else if (key.name !== 'text') {
+      this.letterAt = Number.NEGATIVE_INFINITY;
+      this.route(key);
+    } else if ((this.scope.acceptsText || (this.scope.startsText && startsWord(key))) && !this.question && !this.menu)
+      this.callHandlers(key);
     else {
       // Characters that are typed quickly arrive together, but the first one is a shortcut.
       const [first = '', ...others] = key.text;
       const [letter = '', ...otherLetters] = toLatinKeys(first);
       const rest = [...otherLetters, ...others].join('');
-      this.route({ name: 'text', text: letter });
+      this.pressLetter(letter);
       if (rest !== '') this.app.press({ name: 'text', text: rest });
     }
+  }
+
+  private pressLetter(text: string): void {
+    const { deps } = this.app;
+    const isAnswer = this.question !== undefined;
+    const isInWord = deps.now() - this.letterAt < deps.typeAheadDelays.typing;
+    this.route({ name: 'text', text });
+    this.letterAt = deps.now();
+    if (isInWord && !isAnswer) this.guardQuestion();
+  }
+
+  /** The user is typing a word, so the Enter that ends it cancels the pending question. */
+  private guardQuestion(): void {
+    const { question } = this;
+    if (!question) return;
+    this.question = { ...question, labels: { ...question.labels, defaultsToNo: true } };
+    this.strayKeyAt = this.app.deps.now();
   }
 
   dropRepeats(): void {
@@ -125,6 +149,7 @@ export class InputRouter implements AppInput {
     else if (name === 'y') this.answer(true);
     else if (['escape', 'ctrl-c', 'n'].includes(name)) this.answer(false);
     else if (name === 'r' && this.question?.labels.other) this.answer('other');
+    else if (name.length === 1 || name === 'paste') this.guardQuestion();
     else this.strayKeyAt = deps.now();
   }
 

@@ -88,9 +88,15 @@ export function MenuOverlay() {
   );
 }
 
+const renderQuestion = (app: App, { text }: PendingQuestion): string[] => [...wrapText(text, overlayWidth(app)), ''];
+
+/** The rows at the bottom of the body that a pending question covers. */
+export const questionRows = (app: App): number =>
+  app.input.question ? renderQuestion(app, app.input.question).length + panelRows : 0;
+
 export function QuestionOverlay({ question }: { question: PendingQuestion }) {
   const app = useApp();
-  const lines = [...wrapText(question.text, overlayWidth(app)), ''];
+  const lines = renderQuestion(app, question);
   return (
     <Overlay rows={lines.length}>
       <Panel title={question.labels.title ?? app.translate('app.confirm')} isModal>

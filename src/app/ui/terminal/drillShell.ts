@@ -9,6 +9,9 @@ const isGiveUp = (line: string): boolean => line.trim() === '?';
 
 const ignore = (): void => {};
 
+/** In milliseconds. An answer in two steps is usually complete by then. */
+const reminderDelay = 4000;
+
 export class DrillShell implements AppShell {
   private shell: AppShell;
   private isRoundOver = false;
@@ -16,6 +19,7 @@ export class DrillShell implements AppShell {
   private effects = new EffectLog();
   /** The user is reading a result. No timer runs, and command lines are ignored until `advance` is called. */
   isPaused = false;
+  private reminder: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly drills: DrillRunner,
@@ -37,6 +41,11 @@ export class DrillShell implements AppShell {
       return { view: { ...view, isRestored: true }, hasVerdict: false };
     }
     return { view, hasVerdict: view.phase === 'finished' };
+  }
+
+  /** Calls `remind` after a pause, unless another line runs or the drill ends first. */
+  remindLater(remind: () => void): void {
+    this.reminder = setTimeout(remind, reminderDelay).unref();
   }
 
   giveUp(): DrillView {
@@ -73,6 +82,7 @@ export class DrillShell implements AppShell {
 
   /** A shell must be closed before its cluster is replaced. */
   private reopenAfter<Result>(replaceCluster: () => Result): Result {
+    clearTimeout(this.reminder);
     this.shell.close();
     try {
       return replaceCluster();
@@ -82,6 +92,7 @@ export class DrillShell implements AppShell {
   }
 
   run(line: string, window: TerminalWindow): Running {
+    clearTimeout(this.reminder);
     if (!isGiveUp(line) && !this.isPaused) return this.runWithTimerHeld(line, window);
     const done = Promise.resolve({ status: 0, unread: '' });
     return { input: ignore, endInput: ignore, interrupt: ignore, suspend: ignore, done };
@@ -138,6 +149,7 @@ export class DrillShell implements AppShell {
   /** Ends the round. A command line that is still running is not graded. */
   close(): void {
     this.isRoundOver = true;
+    clearTimeout(this.reminder);
     this.shell.close();
   }
 }

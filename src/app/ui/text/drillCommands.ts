@@ -127,19 +127,28 @@ const renderRightLines = (
   );
 
 /** A wrong line is never in the color of commands to type. */
+const renderWrongLine = (line: SolutionLine, style: TextStyle, lead = renderMark('failed', style.theme)): string[] =>
+  renderMarkedLine(toOneLine(line), lead, [String, (text) => style.theme.inverse(style.theme.failure(text))], style);
+
+export const renderCommandPair = (wrong: string, right: string, style: TextStyle): string[] => [
+  ...markDifferences([wrong], [right]).flatMap((line) => renderWrongLine(line, style)),
+  ...renderRightLines(markDifferences([right], [wrong]), style),
+];
+
 function renderCorrectedLines(result: DrillResult, style: TextStyle): string[] {
-  const { theme } = style;
   const { wrong = [], right = [] } = result.correction ?? {};
-  const renderWrong = (line: SolutionLine, lead = renderMark('failed', theme)): string[] =>
-    renderMarkedLine(toOneLine(line), lead, [String, (text) => theme.inverse(theme.failure(text))], style);
   const pair = pairFileLines(result);
   const isEdited = right.some(({ diff }) => diff);
   const unmark = (line: SolutionLine): SolutionLine => (pair || isEdited ? { ...line, marks: [] } : line);
   // A later line can be right, and fail only because the first mistake is still in place.
   const shown = wrong.filter(({ text }, index) => index === 0 || !right.some((line) => line.text === text));
-  const commands = shown.slice(0, pair ? 1 : maxWrongLines).flatMap((line) => renderWrong(unmark(line)));
+  const commands = shown.slice(0, pair ? 1 : maxWrongLines).flatMap((line) => renderWrongLine(unmark(line), style));
   if (!pair) return [...commands, ...renderRightLines(right.map(unmark), style)];
-  return [...commands, ...pair[0].flatMap((line) => renderWrong(line, ' ')), ...renderRightLines(pair[1], style)];
+  return [
+    ...commands,
+    ...pair[0].flatMap((line) => renderWrongLine(line, style, ' ')),
+    ...renderRightLines(pair[1], style),
+  ];
 }
 
 export function renderCorrection(result: DrillResult, style: TextStyle): string[] {

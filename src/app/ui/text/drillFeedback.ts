@@ -109,6 +109,18 @@ export function renderNearMiss(
   return wrapSpans([heading, { text: ` ${lines.join('\n')}` }], width);
 }
 
+/** Neutral, because an answer in two steps is not wrong. */
+export function formatStillMissing(
+  { stillMissing = [] }: DrillView,
+  { width, theme, translations }: TextStyle,
+): string {
+  const missing = stillMissing
+    .slice(0, maxMissing)
+    .map(({ expected }) => expected)
+    .join('; ');
+  return wrapText(translations.format('drill.stillMissing', { missing }), width).map(theme.quiet).join('\n');
+}
+
 const describeTotals = (totals: DrillRoundTotals, translations: Translations): string =>
   translations.format(totals.pace === undefined ? 'drill.totals' : 'drill.totalsWithPace', { ...totals });
 

@@ -1,4 +1,4 @@
-// Renders where the user stands: one large number with its evidence, and the trend of the estimate.
+// Renders where the user stands: one large number, the remaining days, and the trend of the estimate.
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import {
   minEstimateTasks,
@@ -8,13 +8,14 @@ import {
   type SkillChange,
   type StudyPlan,
 } from '#practice/progress/study/index.ts';
-import { formatMonthDay, formatWeekday } from './dates.ts';
+import { formatMonthDay } from './dates.ts';
 import { markOfPoints, renderMark } from './glyphs.ts';
 import { nameVerdict } from './readiness.ts';
 import { renderDifference, renderEstimateScale, renderFigure } from './scales.ts';
 import { countProgress, formatShortName, listGained } from './skillMap.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
 import { alignLeftRight, widthOf } from './width.ts';
+import { type DayStrip, renderDayStrip } from './dayStrip.ts';
 
 /** Counts the days with practice, including today. */
 export const describeDay = ({ practiceDays, today }: ProgressSnapshot, { translations }: TextStyle): string =>
@@ -28,7 +29,8 @@ export interface Standing {
   evidence: ReturnType<ProgressSnapshot['listEvidence']>;
   /** With their states before today. */
   skills: readonly SkillChange[];
-  today: number;
+  /** Set in the last two weeks. */
+  strip?: DayStrip | undefined;
   /** The estimate of a week ago. */
   before?: number | null | undefined;
 }
@@ -36,49 +38,22 @@ export interface Standing {
 /** The columns of two large digits and their margin. */
 const figureWidth = 12;
 
-/** One mark for each task, of which the newest are shown. With `hasDays`, those of this week follow their day. */
-function renderMarks(
-  { evidence, today }: Standing,
-  hasDays: boolean,
-  { theme, translations, width }: TextStyle,
-): string {
-  const render = (tasks: Standing['evidence']): string =>
-    tasks
-      .map(({ day, score }, i) => {
-        const mark = score === undefined ? theme.quiet('-') : renderMark(markOfPoints(100 * score), theme);
-        const isNamed = hasDays && day !== tasks[i - 1]?.day && today - day < 7;
-        return isNamed ? `${i > 0 ? '  ' : ''}${theme.quiet(formatWeekday(day, translations))} ${mark}` : mark;
-      })
-      .join(' ');
-  let shown = evidence.slice(-Math.floor(width / 2));
-  while (shown.length > 1 && widthOf(render(shown)) > width) shown = shown.slice(1);
-  return render(shown);
-}
+/** One mark for each task, of which the newest are shown. */
+const renderMarks = ({ evidence }: Standing, { theme, width }: TextStyle): string =>
+  evidence
+    .slice(-Math.max(1, Math.floor(width / 2)))
+    .map(({ score }) => (score === undefined ? theme.quiet('-') : renderMark(markOfPoints(100 * score), theme)))
+    .join(' ');
 
-function describeEvidence({ evidence, readiness }: Standing, { translations }: TextStyle): string {
-  const marks = evidence.map(({ score }) => (score === undefined ? 'skipped' : markOfPoints(100 * score)));
-  const counts = [
-    ...['passed', 'partial', 'failed', 'skipped'].map((name) => ({
-      name,
-      count: marks.filter((mark) => mark === name).length,
-    })),
-    { name: 'withdrawn', count: readiness.withdrawn },
-  ];
-  const parts = counts.flatMap(({ name, count }) =>
-    count > 0 ? translations.format(`estimate.counts.${name}`, { count }) : [],
-  );
-  return translations.format('estimate.evidence', {
-    count: evidence.length + readiness.withdrawn,
-    parts: parts.join(', '),
-  });
-}
+const needsTasks = ({ evidence, readiness }: Standing, gained: readonly SkillChange[]): boolean =>
+  evidence.length > 0 && (readiness.low !== null || gained.length === 0);
 
 /** What the estimate still needs, or else the skills that the user has gained. */
 function describeStart(standing: Standing, gained: readonly SkillChange[], style: TextStyle): string[] {
   const { theme, translations, width } = style;
   const { readiness, evidence, skills } = standing;
   const { low, high, missing } = readiness;
-  if (evidence.length > 0 && (low !== null || gained.length === 0)) {
+  if (needsTasks(standing, gained)) {
     const [domain] = missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
     const need =
       domain && evidence.length >= minEstimateTasks
@@ -87,7 +62,7 @@ function describeStart(standing: Standing, gained: readonly SkillChange[], style
     const range = low === null || high === null ? '' : ` ${translations.format('estimate.range', { low, high })}`;
     return [
       `${translations.format('estimate.title')}: ${translations.format('estimate.verdicts.early')}${range}`,
-      `${renderMarks(standing, false, { ...style, width: width - widthOf(need) - 2 })}  ${theme.quiet(need)}`,
+      `${renderMarks(standing, { ...style, width: width - widthOf(need) - 2 })}  ${theme.quiet(need)}`,
     ];
   }
   if (gained.length === 0)
@@ -97,7 +72,7 @@ function describeStart(standing: Standing, gained: readonly SkillChange[], style
     ).map(theme.quiet);
   const names = gained.map((skill) => formatShortName(translations, skill));
   const forms = names.map((_, count) => {
-    const shown = names.slice(0, names.length - count).join(', ');
+    const shown = names.slice(0, names.length - count).join(' · ');
     return wrapText(count === 0 ? shown : translations.format('result.andMore', { names: shown, count }), width);
   });
   return forms.find(({ length }) => length <= 2) ?? [];
@@ -110,6 +85,7 @@ export function renderStanding(standing: Standing, style: TextStyle): string[] {
   const { expected, low, high, missing, pass } = readiness;
   const verdict = nameVerdict(readiness);
   const beside = { ...style, width: style.width - figureWidth };
+  const days = standing.strip ? [renderDayStrip(standing.strip, beside)] : [];
   const formatGain = (points: number, period: string): string =>
     points === 0
       ? ''
@@ -120,27 +96,28 @@ export function renderStanding(standing: Standing, style: TextStyle): string[] {
     const title =
       theme.strong(translations.format(`estimate.skills.${level}`, { count, total })) +
       formatGain(gained.length, 'today');
-    return renderFigure({ value: count, lines: [title, ...describeStart(standing, gained, beside)] }, style);
+    const start = describeStart(standing, gained, beside);
+    const lines = [
+      title,
+      ...days,
+      ...(days.length > 0 && start.length > 1
+        ? start.filter((_, i) => i === 1 && needsTasks(standing, gained))
+        : start),
+    ];
+    return renderFigure({ value: count, lines }, style);
   }
   const lines = [
     theme.strong(`${translations.format('estimate.title')}: ${translations.format(`estimate.verdicts.${verdict}`)}`) +
+      ` ${translations.format('estimate.range', { low, high })}` +
       formatGain(expected - (before ?? expected), 'thisWeek'),
-    translations.format('estimate.probably', { low, high }),
+    ...days,
     theme.quiet(translations.format(`estimate.next.${missing[0]?.kind ?? 'none'}`, { low, pass })),
   ];
   const renderSide = (width: number): string[] => [
     '',
     ...renderEstimateScale({ expected, low, high }, { ...style, width }),
   ];
-  const evidence = [
-    renderMarks(standing, true, beside),
-    ...wrapText(describeEvidence(standing, style), beside.width).map(theme.quiet),
-  ];
-  return [
-    ...renderFigure({ value: expected, lines, renderSide }, style),
-    '',
-    ...evidence.map((line) => ' '.repeat(figureWidth) + line),
-  ];
+  return renderFigure({ value: expected, lines, renderSide }, style);
 }
 
 const labelWidth = 4;

@@ -1,6 +1,6 @@
 // Renders the user's progress for `cka-lab progress`.
 import type { ProgressOverview } from '#practice/session/index.ts';
-import type { Readiness, StudyCalendar } from '#practice/progress/study/index.ts';
+import { type Readiness, type StudyCalendar, needsTimeWarning } from '#practice/progress/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { chartMarks, hasTrend, renderChart } from './chart.ts';
 import {
@@ -45,8 +45,8 @@ function describeStreak({ days, longest }: ProgressOverview['streak'], { transla
   return translations.format(days === 0 ? 'progress.lostStreak' : 'progress.streak', { count: days, longest });
 }
 
-function renderTimeWarning({ time }: StudyCalendar, { theme, translations, width }: TextStyle): string[] {
-  if (!time || time.enough) return [];
+function renderTimeWarning({ time, daysLeft }: StudyCalendar, { theme, translations, width }: TextStyle): string[] {
+  if (!time || !needsTimeWarning(time) || daysLeft === 0) return [];
   return wrapText(translations.format('home.notEnoughTime', { count: time.minutesPerDay }), width).map(theme.warning);
 }
 

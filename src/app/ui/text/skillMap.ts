@@ -70,19 +70,13 @@ function nameLostSkills(skills: readonly MapSkill[], { theme, translations, widt
     .sort((a, b) => (a.strength ?? 0) - (b.strength ?? 0))
     .map((skill) => formatShortName(translations, skill));
   const forms = names.map(
-    (_, count) => names.slice(0, names.length - count).join(', ') + (count > 0 ? ` +${count}` : ''),
+    (_, count) => names.slice(0, names.length - count).join(' · ') + (count > 0 ? ` +${count}` : ''),
   );
   const text = forms.find((form) => widthOf(form) <= width) ?? truncateToWidth(names[0] ?? '', Math.max(0, width));
   return text === '' || width < 8 ? '' : theme.failure(text);
 }
 
-/** `weakest` is the domain with the most points to gain, which is named if there is room. */
-export function renderMapRows(
-  skills: readonly MapSkill[],
-  style: TextStyle,
-  selected?: string,
-  weakest?: ExamDomain,
-): string[] {
+export function renderMapRows(skills: readonly MapSkill[], style: TextStyle, selected?: string): string[] {
   const { theme, translations, width } = style;
   const { labelWidth, cellWidth } = measureMap(width, skills);
   return groupByDomain(skills).map(({ domain, skills: own }) => {
@@ -94,9 +88,7 @@ export function renderMapRows(
       return names ? alignLeftRight(row, names, width) : row;
     }
     const names = nameLostSkills(own, { ...style, width: width - wideMap.notes });
-    const gain = domain === weakest ? theme.quiet(`← ${translations.format('map.weakest')}`) : '';
-    const notes = [names, gain].filter(Boolean).join('  ');
-    return notes ? fitToWidth(row, wideMap.notes) + (widthOf(notes) <= width - wideMap.notes ? notes : names) : row;
+    return names ? fitToWidth(row, wideMap.notes) + names : row;
   });
 }
 

@@ -11,6 +11,7 @@ import { hangIndent, renderSection, type TextStyle } from './textStyle.ts';
 import { translateContent } from './titles.ts';
 import { truncateToWidth } from './width.ts';
 import { wrapSpans } from './wrap.ts';
+import { markDifferences } from '#practice/labs/index.ts';
 
 export const formatSlipText = (
   translations: Translations,
@@ -63,6 +64,29 @@ export const renderSlipText = (text: string, { theme, width }: TextStyle): strin
 export const formatSlipCommand = ({ examples }: Pick<RecurringSlip, 'examples'>): string =>
   printable(examples.find(({ command }) => command)?.command ?? '').replace(/[\t\n]/g, ' ');
 
+/** What was found and expected, or else the parts in which the command differs from its correction. */
+function findContrast({ sentence, command, correction }: Omit<SavedSlip, 'kind'>): string[] {
+  const { found, expected } = sentence?.params ?? {};
+  if (typeof found === 'string' && typeof expected === 'string') return [found, expected];
+  if (!command || !correction) return [];
+  return [...markDifferences([command], [correction]), ...markDifferences([correction], [command])].map(
+    ({ text, marks }) => marks.map(([start, end]) => text.slice(start, end)).join(' '),
+  );
+}
+
+/** The latest mistake itself, on one line. */
+export function summarizeSlip({ kind, examples }: RecurringSlip, translations: Translations): string {
+  const example = examples.find(({ sentence, correction }) => sentence ?? correction);
+  if (!example) return formatSlipCommand({ examples });
+  const [found, expected] = findContrast(example);
+  const { number, item } = example.sentence?.params ?? {};
+  const contrast = expected && (found ? `${found} → ${expected}` : `+ ${expected}`);
+  const text = kind === 'omitted' && typeof item === 'string' ? `"${number}. ${item}"` : contrast;
+  return printable(text || describeSlip({ ...example, kind }, translations))
+    .replaceAll('`', '')
+    .replace(/\s+/g, ' ');
+}
+
 const formatCleared = (kinds: readonly SlipKind[], translations: Translations): string =>
   translations.format('slips.cleared', {
     slips: kinds.map((kind) => formatSlipText(translations, kind, 'title')).join(', '),
@@ -70,7 +94,7 @@ const formatCleared = (kinds: readonly SlipKind[], translations: Translations): 
 
 /**
  * What a result says about slips. A solved task names what was repaired. An unsolved one has its diagnosis, so it only
- * says which slips recur.
+ * says which slips recur, and whether a requirement was left out.
  */
 export function listSlipNotes(
   { made, cleared, mistake }: ResultSlips,
@@ -79,12 +103,18 @@ export function listSlipNotes(
 ): { mark: 'passed' | 'partial'; text: string }[] {
   const other = made.length === 0 ? formatSentence(mistake, translations) : undefined;
   const repaired = [
-    ...made.map((slip) => `${formatRecurrence(slip, translations)}. ${describeSlip(slip, translations)}`),
+    ...made.map((slip) =>
+      slip.kind === 'unverified'
+        ? describeSlip(slip, translations)
+        : `${formatRecurrence(slip, translations)}. ${describeSlip(slip, translations)}`,
+    ),
     ...(other === undefined ? [] : [toSentence(other)]),
   ];
   const texts = isSolved
     ? repaired.map((text) => translations.format('slips.repaired', { mistake: text }))
-    : made.filter(({ count }) => count > 1).map((slip) => toSentence(formatRecurrence(slip, translations)));
+    : made
+        .filter(({ kind, count }) => count > 1 || kind === 'omitted')
+        .map((slip) => toSentence(formatRecurrence(slip, translations)));
   return [
     ...texts.map((text) => ({ mark: 'partial', text }) as const),
     ...(cleared.length > 0 ? [{ mark: 'passed', text: formatCleared(cleared, translations) } as const] : []),
@@ -104,7 +134,7 @@ export function renderSlipSection(slips: readonly RecurringSlip[], style: TextSt
   const { theme, translations, width } = style;
   const lines = slips.flatMap((slip) => {
     const { kind, count, answers } = slip;
-    const command = formatSlipCommand(slip);
+    const command = formatSlipCommand(slip) || summarizeSlip(slip, translations);
     const habit = renderSlipText(formatSlipText(translations, kind, 'habit'), { ...style, width: width - 4 });
     return [
       `  ${formatSlipText(translations, kind, 'title')}: ${translations.format('slips.share', { count, answers })}`,

@@ -31,10 +31,11 @@ export const formatSprintPace = (
     .join(' · ');
 
 function describeRecord(
-  { speed = 0, record, isRecord, seed }: SprintScore,
+  { speed = 0, record, isRecord, isInaccurate, seed }: SprintScore,
   { theme, translations }: TextStyle,
 ): string {
   if (seed !== undefined) return translations.format('sprint.seeded', { seed: String(seed) });
+  if (isInaccurate) return translations.format('sprint.inaccurate', { right: sprintRound.minRight });
   if (!isRecord) return translations.format('sprint.record', { record: record ?? 0 });
   const text =
     record === null

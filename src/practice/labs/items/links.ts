@@ -1,9 +1,10 @@
 // The links from a task's checks to its items and its skills.
 import type { CheckSpec } from '../checks/kind.ts';
-import { protects } from '../grade.ts';
+import { protects, hasItems } from '../grade.ts';
 import type { Lab } from '../lab.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
 import { listTaskItems } from './text.ts';
+import type { LabScore } from '../score.ts';
 
 type LinkedTask = Pick<Lab, 'task' | 'checks' | 'skills' | 'ungradedItems'>;
 
@@ -39,4 +40,13 @@ export function findUnlinkedItems({ task, checks, ungradedItems = [] }: LinkedTa
       .filter(({ number }) => !linked.includes(number))
       .map(({ number }) => ({ path: ['task'], message: `item ${number} has no check, and is not in ungradedItems` })),
   ];
+}
+
+/** The field of a saved result that says which skills have lost its points. Empty if that is unknown. */
+export function describeLostSkills(lab: Lab, { passed, results }: LabScore): { lostSkills?: string[] } {
+  if (passed || !lab.skills || !hasItems(lab.checks)) return {};
+  const failed = lab.checks.filter((check) => !results.some((result) => result.id === check.id && result.passed));
+  return {
+    lostSkills: lab.skills.filter((skill) => failed.some((check) => skillsOfCheck(lab, check).includes(skill))),
+  };
 }

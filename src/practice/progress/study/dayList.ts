@@ -3,7 +3,7 @@ import { domainWeights, type LabOutline, parseIncidentId, type Tutorial } from '
 import { isSameItem } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { planFinalCheck } from './finalChecks.ts';
-import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
+import { isLabReason, LabPicker, type LabRecommendation, findLabForSkill } from './labPicker.ts';
 import { listFirstTests } from './firstTests.ts';
 import type { MockExam } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
@@ -11,7 +11,7 @@ import {
   findBeginnerSyllabus,
   isPending,
   listNeededTutorials,
-  planCheckIn,
+  planExamTechnique,
   planDrillRound,
   planLookupDrill,
   planIncident,
@@ -25,10 +25,11 @@ import { sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { listLackingDomains, minEstimateTasks, placementTest } from './requirements.ts';
 import { listCopiedLabs } from './setbacks.ts';
-import { planSlipPractice } from './slipPractice.ts';
+import { planSlipPractice, listOmittedSkills, planCarelessLosses } from './slipPractice.ts';
 import { listRecurringSlips } from './slips.ts';
 import type { TaskOutline } from './sources.ts';
 import { explainDueTest, findTest, findTestInDomain, rankSkillsForTest } from './tests.ts';
+import { sprintRound } from './sprints.ts';
 
 /** The share of a day that tests can take while the core path has new labs, and afterward. */
 const maxTestShare = { onPath: 1 / 3, afterward: 2 / 3 };
@@ -177,20 +178,37 @@ export class DayList {
     }
   }
 
+  private addExercise(item: PlanItem): void {
+    const task = item.kind === 'drill' ? undefined : this.model.findOutline(item.id);
+    if (task) this.addTask(task, item.reason, item);
+    else if (!this.has(item)) this.items.push(item);
+  }
+
   /** Adds an exercise for each recurring slip, whatever time is left. */
-  addSlipHabits(): void {
+  addSlipHabits(accepts: (item: PlanItem) => boolean = () => true): void {
     const { model } = this;
-    for (const slip of listRecurringSlips(model.progress, model.sources.day)) {
-      const item = planSlipPractice(model, slip);
-      const task = item.kind === 'drill' ? undefined : model.findOutline(item.id);
-      if (task) this.addTask(task, item.reason, item);
-      else if (!this.has(item)) this.items.push(item);
+    const items = listRecurringSlips(model.progress, model.sources.day).map((slip) => planSlipPractice(model, slip));
+    for (const item of items.filter(accepts)) this.addExercise(item);
+  }
+
+  /** Adds the exercises for the slips that have cost points, and a lab for each skill that was left out twice. */
+  addCarelessLosses(): void {
+    const { model } = this;
+    for (const item of planCarelessLosses(model)) this.addExercise(item);
+    for (const skill of listOmittedSkills(model)) {
+      const lab = findLabForSkill(model, skill.id);
+      if (lab) this.addTask(lab, 'retry', explain({ kind: 'omitted-skill', ...nameSkill(skill) }));
     }
   }
 
-  /** Call last: the checklist must not take the place of practice. */
-  addCheckIn(daysLeft: number | null): void {
-    const item = planCheckIn(this.model, daysLeft);
+  addWarmUp(): void {
+    const { name: id, title, minutes } = sprintRound;
+    this.addExercise({ kind: 'drill', id, title, minutes, reason: 'speed', ...explain({ kind: 'warm-up' }) });
+  }
+
+  /** Call last: the page must not take the place of practice. */
+  addExamTechnique(daysLeft: number | null): void {
+    const item = planExamTechnique(this.model, daysLeft);
     if (item) this.items.push(item);
   }
 

@@ -11,7 +11,7 @@ export const isSameItem = (a: PlanItem, b: PlanItem): boolean => a.kind === b.ki
 
 /** The model before today's results, or before those that followed an exam today. Undefined if today has none. */
 export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
-  const { progress, sources } = model;
+  const { progress } = model;
   const reads = Object.entries(progress.readPages ?? {}).map(([id, at]) => ({ id, at }));
   const { finalChecks = [] } = progress;
   const results = [
@@ -26,6 +26,17 @@ export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
   if (today.length === 0) return undefined;
   const exam = progress.exams.findLast((one) => model.wasDoneToday(one) && today.some(({ at }) => at > one.at));
   const isEarlier = (result: { at: Instant }): boolean => !model.wasDoneToday(result) || result.at <= (exam?.at ?? -1);
+  return restrictModel(model, isEarlier, model.now);
+}
+
+/** The model at the time `now`, with only some of the results. */
+export function restrictModel(
+  model: StudyModel,
+  isEarlier: (result: { at: Instant }) => boolean,
+  now: Instant,
+): StudyModel {
+  const { progress, sources, tutorialResults } = model;
+  const { finalChecks = [], readPages = {} } = progress;
   const attempts = progress.attempts.filter(isEarlier);
   const newLabs = new Set(progress.attempts.map(({ lab }) => lab));
   for (const { lab } of attempts) newLabs.delete(lab);
@@ -39,9 +50,11 @@ export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
     drills: progress.drills.filter(isEarlier),
     finalChecks: finalChecks.filter(isEarlier),
     exams: progress.exams.filter(isEarlier),
-    readPages: Object.fromEntries(reads.filter(isEarlier).map(({ id, at }) => [id, at])),
+    readPages: Object.fromEntries(Object.entries(readPages).filter(([, at]) => isEarlier({ at }))),
   };
-  return new StudyModel({ ...sources, readProgress: () => earlier }, isEarlier);
+  return new StudyModel({ ...sources, readProgress: () => earlier, now: () => now }, ({ id }) =>
+    tutorialResults.some((one) => one.id === id && isEarlier(one)),
+  );
 }
 
 /**

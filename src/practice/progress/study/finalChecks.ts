@@ -60,11 +60,13 @@ export function chooseFinalCheckTask(model: StudyModel, seed: number, planned: r
   const listRecentSkills = (count: number): string[] =>
     earlier.slice(-count).flatMap(({ outline, lab }) => (outline ?? model.findOutline(lab))?.skills ?? []);
   const [latestSkills, recentSkills] = [listRecentSkills(variedCount), listRecentSkills(recentCount)];
-  const rate = ({ id, shape, skills = [] }: TaskOutline): number => {
+  const todaysTitles = model.tasks.filter((task) => model.wasDoneToday(task)).map(({ lab }) => lab.title);
+  const rate = ({ id, title, shape, skills = [] }: TaskOutline): number => {
     const [main = ''] = skills;
     // Each preference outweighs all later ones.
     return [
       !plannedShapes.includes(shape),
+      !todaysTitles.includes(title),
       !earlier.slice(-recentCount).some(({ lab }) => lab === id),
       lostSkills.includes(main),
       !latestSkills.includes(main),

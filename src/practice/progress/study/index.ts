@@ -22,12 +22,19 @@ export {
   type TestChoice,
   type TestRequest,
 } from './nextStep.ts';
-export { buildStudyCalendar, buildStudyPlan, buildTomorrowsPlan, type StudyCalendar, type StudyPlan } from './plan.ts';
-export { isPending, type PlanItem, targetOf } from './planItems.ts';
+export {
+  buildStudyCalendar,
+  buildStudyPlan,
+  buildTomorrowsPlan,
+  type StudyCalendar,
+  type StudyPlan,
+  wasListDone,
+} from './plan.ts';
+export { findExamMinutes, isPending, type PlanItem, targetOf } from './planItems.ts';
 export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness } from './readiness.ts';
 export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
 export { isFailure, isMiss } from './results.ts';
-export { formatDay, parseDay } from './schedule.ts';
+export { finalDays, formatDay, needsTimeWarning, parseDay } from './schedule.ts';
 export { listDecidedTasks, ranOutOfTime, wasAttempted } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
 export { isProven, levelOf, type SkillLevel, skillLevels, type SkillState } from './skillStates.ts';

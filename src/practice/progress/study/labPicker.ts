@@ -19,6 +19,7 @@ import { placementTest } from './requirements.ts';
 import { isFailure } from './results.ts';
 import { findStuckSkills, type LostTask, rankLostTasks, type StuckSkill } from './setbacks.ts';
 import { isDrawn, type TaskOutline } from './sources.ts';
+import { isCarelessLoss } from './losses.ts';
 
 const labReasons = ['new', 'due', 'retry', 'exam', 'smaller', 'early'] as const;
 
@@ -101,12 +102,15 @@ export class LabPicker {
       this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true);
     this.stuck = findStuckSkills(model);
     this.failed = [...model.labStandings].flatMap(([id, { last }]) => {
-      const task = isFailure(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
+      const task =
+        isFailure(last) && !isCarelessLoss(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
       return task && this.isAssignable(task) ? [task] : [];
     });
     this.isAfterExam = sinceExam.length === 0;
+    const isCareless = ({ id }: LabOutline): boolean =>
+      model.tasks.some((one) => one.id === id && one.startedAt === exam?.startedAt && isCarelessLoss(one));
     this.lostTasks = (exam && model.daysSince(exam.at) <= examFollowUpDays ? rankLostTasks(model, exam) : []).filter(
-      ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab),
+      ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab) && !isCareless(lab),
     );
   }
 

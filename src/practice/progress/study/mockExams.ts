@@ -2,7 +2,7 @@
 import { examMinutes, type ExamPlan } from '../../labs/index.ts';
 import type { StudyModel } from './model.ts';
 import { countDifferentTasks } from './requirements.ts';
-import { findExamDay, formatDay } from './schedule.ts';
+import { findExamDay, formatDay, finalDays } from './schedule.ts';
 import { generatedTasksOf } from './sources.ts';
 
 /** The English name of an exam. Saved results and `--json` keep the titles of earlier releases. */
@@ -29,6 +29,24 @@ const tasksBeforeEarlyExam = 10;
 /** Day 0 was a Thursday. */
 const nextSaturday = (day: number): number => day + ((9 - (day % 7)) % 7);
 
+function findFirstDay(model: StudyModel): number {
+  const results = [...model.tasks, ...model.drillResults, ...model.tutorialResults, ...model.pastExams];
+  return model.sources.day(results.reduce((first, { at }) => Math.min(first, at), model.now));
+}
+
+const shortExam = { minutes: 60, minDays: 7 };
+
+/** With a week or more, the first half of the final days gets a short exam, unless it has a mock exam on one of `days`. */
+function findShortExamDay(model: StudyModel, examDay: number, days: readonly number[]): number | undefined {
+  const start = Math.max(findFirstDay(model), examDay - finalDays);
+  const length = examDay - start;
+  const taken = model.pastExams.filter(({ practice, duration }) => !practice && duration >= shortExam.minutes * 60_000);
+  const isInFirstHalf = (day: number): boolean => day >= start && day <= start + length / 2;
+  const hasExam = [...days, ...taken.map(({ at }) => model.sources.day(at))].some(isInFirstHalf);
+  const day = Math.max(model.today, start + Math.floor(length / 3));
+  return length >= shortExam.minDays && !hasExam && isInFirstHalf(day) ? day : undefined;
+}
+
 function listMockExamDays(model: StudyModel, examDay: number | undefined): number[] {
   const { today } = model;
   // Today's work does not add a mock exam to today's list, where it would replace everything else.
@@ -38,8 +56,7 @@ function listMockExamDays(model: StudyModel, examDay: number | undefined): numbe
   const earliest = Math.max(today, lastExam ? model.sources.day(lastExam.at) + minDaysBetweenExams : today);
   const saturday = nextSaturday(earliest);
   const weekly = [saturday, saturday + 7].filter((day) => tasksBy(day) >= tasksBeforeWeeklyExams).slice(0, 1);
-  const results = [...model.tasks, ...model.drillResults, ...model.tutorialResults, ...model.pastExams];
-  const firstDay = model.sources.day(results.reduce((first, { at }) => Math.min(first, at), model.now));
+  const firstDay = findFirstDay(model);
   // A user with few results would learn little from an early mock exam. The limit is measured from the first day of
   // practice, so that an announced exam stays as it comes closer.
   const isUseful = (day: number, i: number): boolean =>
@@ -88,11 +105,15 @@ export function scheduleMockExams(model: StudyModel): MockExam[] {
     generatedTasksOf(sources).families.length > 0
       ? { id: 'generated', title: 'Generated exam', minutes: examMinutes }
       : { id: 'random', title: 'Random exam', minutes: examMinutes };
-  return listMockExamDays(model, examDay).map((day, i) => {
+  const days = listMockExamDays(model, examDay);
+  const exams = days.map((day, i) => {
     const { id, title, minutes } =
       (isLast(day) ? reserved : undefined) ?? (i === 0 ? findFirstExam(model) : undefined) ?? drawn;
     return { id, title, date: formatDay(day), minutes };
   });
+  const shortDay = examDay === undefined ? undefined : findShortExamDay(model, examDay, days);
+  if (shortDay !== undefined) exams.push({ ...drawn, date: formatDay(shortDay), minutes: shortExam.minutes });
+  return exams.sort((a, b) => Number(a.date > b.date) - Number(a.date < b.date));
 }
 
 /** The IDs of the labs of the first mock exam, if it is planned. Without an exam date, it is always ahead. */

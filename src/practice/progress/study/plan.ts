@@ -1,15 +1,16 @@
 // Builds today's list from the model and the user's goal. The first lab of the list is the recommended lab.
 import type { StudyGoal } from '../index.ts';
 import { DayList } from './dayList.ts';
-import { buildEarlierModel, mergeDoneItems, sumExtraMinutes } from './dayOrder.ts';
+import { buildEarlierModel, mergeDoneItems, sumExtraMinutes, restrictModel } from './dayOrder.ts';
 import type { LabRecommendation } from './labPicker.ts';
 import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
 import { isPending, listNeededTutorials, type PlanItem } from './planItems.ts';
 import { placementTest } from './requirements.ts';
-import { computeTimeBudget, findExamDay, formatDay, type TimeBudget } from './schedule.ts';
-import type { StudySources } from './sources.ts';
+import { computeTimeBudget, findExamDay, formatDay, type TimeBudget, coversNewSkills, finalDays } from './schedule.ts';
+import { type StudySources, findEndOfDay } from './sources.ts';
+import { sumOf } from './practiceLevel.ts';
 
 const defaultDailyMinutes = 45;
 
@@ -49,7 +50,7 @@ export function buildStudyCalendar(model: StudyModel): StudyCalendar {
   const daysLeft = examDay === undefined ? null : examDay - model.today;
   const mockExams = scheduleMockExams(model);
   const tutorials = listNeededTutorials(model);
-  return {
+  const calendar = {
     today: formatDay(model.today),
     examDate: daysLeft === null ? null : examDate,
     daysLeft,
@@ -58,15 +59,17 @@ export function buildStudyCalendar(model: StudyModel): StudyCalendar {
     mockExams,
     time: daysLeft === null ? null : computeTimeBudget(model, tutorials, daysLeft - mockExams.length, minutes),
   };
+  const { time } = calendar;
+  if (!time || time.enough || daysLeft === null || daysLeft > finalDays) return calendar;
+  const testTime = sumOf(mockExams, (exam) => exam.minutes) + (isShortOfTime(calendar) ? time.available : 0);
+  return coversNewSkills(model, testTime) ? { ...calendar, time: { ...time, reachesEverySkill: true } } : calendar;
 }
-
-const maxDaysLeft = 14;
 
 /** In the last two weeks, a user with experience who cannot finish the core path starts with tests. */
 const isShortOfTime = ({ experience, daysLeft, time }: StudyCalendar): boolean =>
   (experience === 'some' || experience === 'exam-soon') &&
   daysLeft !== null &&
-  daysLeft <= maxDaysLeft &&
+  daysLeft <= finalDays &&
   time?.enough === false;
 
 /** The core path continues only once every skill has had a test. */
@@ -96,7 +99,13 @@ function planCorePath(model: StudyModel, list: DayList, hasExam: boolean): void 
 
 function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): void {
   const { mockExams, today, daysLeft } = calendar;
+  if (daysLeft === 0) {
+    list.addWarmUp();
+    list.addSlipHabits(({ kind }) => kind === 'drill');
+    return;
+  }
   if (daysLeft === 1) list.addSlipHabits();
+  list.addCarelessLosses();
   const mockExam = mockExams.find(({ date }) => date === today);
   const needsPlacement = needsPlacementTest(model);
   if (mockExam) list.addMockExam(mockExam);
@@ -104,19 +113,23 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   else list.addLackingTests();
   if (isShortOfTime(calendar)) planTestsFirst(list);
   else planCorePath(model, list, mockExam !== undefined || needsPlacement);
-  list.addCheckIn(daysLeft);
+  list.addExamTechnique(daysLeft);
 }
 
-/** The list is fixed for the day. Only a planned exam is followed by new items, which depend on its result. */
+/** The list is fixed for the day. New items follow only a planned exam, and a requirement that was left out again. */
 export function buildStudyPlan(model: StudyModel): StudyPlan {
   const calendar = buildStudyCalendar(model);
   const earlierModel = buildEarlierModel(model);
   const { items: earlier = [], extraMinutes: earlierExtra = 0 } = earlierModel ? buildStudyPlan(earlierModel) : {};
   const findPending = (kind: PlanItem['kind']): PlanItem | undefined =>
-    earlier.find((item) => item.kind === kind && isPending(item) && item.cause.kind !== 'slip-habit');
+    earlier.find(
+      (item) => item.kind === kind && isPending(item) && !['slip-habit', 'omitted-items'].includes(item.cause.kind),
+    );
   const list = new DayList(model, calendar.minutes, findPending('drill'));
   const hasNewExam = earlierModel?.progress.exams.length !== model.progress.exams.length;
   const isKept = earlierModel !== undefined && !(hasNewExam && findPending('exam'));
+  const hasOmittedToday = model.tasks.some((task) => task.loss?.slips.includes('omitted') && model.wasDoneToday(task));
+  if (isKept && hasOmittedToday) list.addSlipHabits(({ cause }) => cause.kind === 'omitted-items');
   if (isKept) list.keep(earlier);
   else planDay(model, list, calendar);
   const items = mergeDoneItems(list.done, list.items.filter(isPending), earlier);
@@ -132,4 +145,10 @@ export function buildTomorrowsPlan(sources: StudySources): StudyPlan {
     .map((days) => now + days * dayLength)
     .find((at) => sources.day(at) === sources.day(now) + 1);
   return buildStudyPlan(new StudyModel({ ...sources, now: () => tomorrow ?? now + dayLength }));
+}
+
+/** Whether the user finished the list of an earlier day. It is planned again, so this is slow. */
+export function wasListDone(model: StudyModel, daysAgo: number): boolean {
+  const end = findEndOfDay(model.sources, daysAgo);
+  return !buildStudyPlan(restrictModel(model, ({ at }) => at <= end, end)).items.some(isPending);
 }

@@ -11,6 +11,7 @@ import {
   Syllabus,
   type Tutorial,
   worksOffline,
+  examMinutes,
 } from '../../labs/index.ts';
 import { type LabRecommendation, maxBy } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
@@ -22,6 +23,7 @@ import { computeDrillStanding, groupRunsByDrill } from './standings.ts';
 import { findUnseenIncident } from './tests.ts';
 import { sumOf } from './practiceLevel.ts';
 import { listAvailableDrills, listAvailableTutorials, listBlockedTutorials } from './vimLessons.ts';
+import { finalDays } from './schedule.ts';
 
 export interface PlanItem extends PlanExplanation {
   kind: 'tutorial' | 'drill' | 'lab' | 'incident' | 'test' | 'exam' | 'page';
@@ -233,17 +235,19 @@ export function planIncident(model: StudyModel, maxMinutes: number): PlanItem | 
 export const pageMinutes = 3;
 
 /** Early enough to change a booking, which is impossible in the last 24 hours. */
-const checkInDays = 3;
+const checkInDays = 2;
 
-/** The page with the checklist for the check-in, until the user has read it in the last days before the exam. */
-export function planCheckIn(model: StudyModel, daysLeft: number | null): PlanItem | undefined {
-  if (daysLeft === null || daysLeft > checkInDays) return undefined;
+/** The page is planned once when the last two weeks begin, and again for its checklist for the check-in. */
+export function planExamTechnique(model: StudyModel, daysLeft: number | null): PlanItem | undefined {
+  if (daysLeft === null || daysLeft > finalDays) return undefined;
   const page = model.sources.pages().find(({ id }) => id === 'exam-technique');
   if (!page) return undefined;
   const { id, title } = page;
   const readAt = model.progress.readPages?.[id];
-  if (readAt !== undefined && model.daysSince(readAt) + daysLeft <= checkInDays) return undefined;
-  return { kind: 'page', id, title, minutes: pageMinutes, reason: 'rehearse', ...explain({ kind: 'check-in' }) };
+  const [kind, days] =
+    daysLeft > checkInDays ? (['exam-technique', finalDays] as const) : (['check-in', checkInDays] as const);
+  if (readAt !== undefined && model.daysSince(readAt) + daysLeft <= days) return undefined;
+  return { kind: 'page', id, title, minutes: pageMinutes, reason: 'rehearse', ...explain({ kind }) };
 }
 
 /** A documentation page, unless it has been read since, and a drill for a skill on which the user is stuck. */
@@ -272,3 +276,7 @@ export function planSmallerSteps(model: StudyModel, stuck: StuckSkill): PlanItem
     ...(drill ? [step('drill', drill, estimateDrillMinutes([drill]))] : []),
   ];
 }
+
+/** The time limit to request for a planned exam that is drawn, if it is not the default. */
+export const findExamMinutes = ({ id, minutes, cause }: PlanItem): number | undefined =>
+  cause.kind === 'mock-exam' && ['generated', 'random'].includes(id) && minutes < examMinutes ? minutes : undefined;

@@ -3,6 +3,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import { domainWeights, type Skill } from '../../labs/index.ts';
 import { grades, type Memory, recallOf, reviewMemory } from './memory.ts';
 import type { PracticeResult } from './results.ts';
+import { attributeResult } from './losses.ts';
 
 export interface SkillResult extends PracticeResult {
   /** Main skill first. */
@@ -81,8 +82,10 @@ export function computeSkillStandings(
 ): SkillStanding[] {
   const bySkill = new Map(skills.map(({ id }): [string, SkillResult[]] => [id, []]));
   for (const result of results)
-    for (const [i, id] of result.skills.entries())
-      bySkill.get(id)?.push(i === 0 ? result : { ...result, weight: result.weight * secondaryShare });
+    for (const [i, id] of result.skills.entries()) {
+      const own = attributeResult(result, id);
+      if (own) bySkill.get(id)?.push(i === 0 ? own : { ...own, weight: own.weight * secondaryShare });
+    }
   const weighed = skills.map((skill) => {
     const own = bySkill.get(skill.id) ?? [];
     return { skill, own, ...weighScores(own, now) };

@@ -14,6 +14,7 @@ import {
   type ReadinessGap,
 } from './requirements.ts';
 import { isProven, type SkillState } from './skillStates.ts';
+import { countsAgainst } from './losses.ts';
 
 /** All three are null if there is too little evidence. */
 type ScoreEstimate = Record<keyof ScoreRange, number | null>;
@@ -141,7 +142,9 @@ export function computeReadiness(model: StudyModel): Readiness {
   const { results, pace, reached } = estimate;
   const judged = judgeEstimate(model);
   const skills = [...model.skills.values()];
-  const latest = new Map(results.flatMap(({ skills, examScore }) => skills.map((id) => [id, examScore] as const)));
+  const latest = new Map(
+    results.flatMap((one) => one.skills.map((id) => [id, countsAgainst(one, id) ? one.examScore : 1] as const)),
+  );
   const hasLostPoints = ({ id }: SkillStanding): boolean => (latest.get(id) ?? 1) < 1;
   const [weakest] = skills.filter(hasLostPoints).sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));
   const counted = evidence.filter(({ withdrawn }) => !withdrawn);

@@ -20,12 +20,13 @@ type PlanCause =
   | { kind: 'failed-lab' | 'copied-lab' | 'due-lab'; daysAgo: number }
   | ({ kind: 'practiced-skill' | 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
   | { kind: 'lost-points'; lost: number; weight: number }
-  | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' } & SkillName)
+  | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' | 'omitted-skill' } & SkillName)
   | { kind: 'sprint-record'; record: number }
   | { kind: 'slip-habit'; slip: SlipKind }
   | { kind: 'tutorial'; summary: string }
   | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'lookup-drill' | 'incident' | 'mock-exam' | 'placement' }
-  | { kind: 'final-check' | 'exam-slips' | 'check-in' }
+  | { kind: 'final-check' | 'exam-slips' | 'check-in' | 'exam-technique' | 'warm-up' }
+  | { kind: 'omitted-items'; count: number }
   /** Today's round of drills, of which too few are solved. */
   | { kind: 'unfinished-drills'; solved: number; needed: number }
   /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
@@ -49,6 +50,8 @@ const fixedTexts = {
   incident: 'As in the exam, you have to find the cause without knowing the topic.',
   'mock-exam': 'Take it in one sitting. Exams count most toward your estimate.',
   'check-in': 'Your exam is near. Go through the checklist for the check-in.',
+  'exam-technique': 'Learn how the remote desktop works, and when to use the exam simulator.',
+  'warm-up': 'Your exam is today. Warm up with a few commands, and start nothing new.',
   placement: 'One short task in each domain shows where to start.',
   done: '',
   unsolved: 'Not solved.',
@@ -68,6 +71,10 @@ function describeCause(cause: PlanCause): string {
       return `A sprint builds the speed that the exam requires. Your record is ${cause.record}.`;
     case 'slip-habit':
       return `${slipDescriptions[cause.slip].title} is one of your slips. ${slipDescriptions[cause.slip].habit}`;
+    case 'omitted-items':
+      return `You left out ${cause.count} ${cause.count === 1 ? 'requirement' : 'requirements'}. Practice comparing an answer with its task.`;
+    case 'omitted-skill':
+      return `You left out a requirement on "${cause.title}" twice.`;
     case 'untested-skill':
       return `${describeDomain(cause)} The skill "${cause.title}" is untested.`;
     case 'weak-skill':

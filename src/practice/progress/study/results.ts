@@ -4,6 +4,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import { type Drill, type Tutorial, worksOffline } from '../../labs/index.ts';
 import type { DrillRun } from '../index.ts';
 import { dayLength, grades } from './memory.ts';
+import type { SlipKind } from '../../labs/slips.ts';
 
 export interface PracticeResult {
   /** `lab` is any task in practice, and `exam` is one task of an exam. */
@@ -25,6 +26,8 @@ export interface PracticeResult {
   weight: number;
   /** The user had done this exercise before. */
   isRepeat?: boolean;
+  /** The skills whose own checks failed, and the slips if they explain all lost points. Undefined if that is unknown. */
+  loss?: { skills: readonly string[]; slips: readonly SlipKind[] };
 }
 
 export const weights = { exam: 2, practiceExam: 1.5, lab: 1, drill: 0.1, tutorial: 0.1 };

@@ -21,8 +21,13 @@ export function findExamDay({ progress, today }: StudyModel): number | undefined
   return day !== undefined && day >= today ? day : undefined;
 }
 
+/** The plan changes in this many days before the exam. */
+export const finalDays = 14;
+
 export interface TimeBudget {
   enough: boolean;
+  /** Set in the final days if there is no time for the core path, but the plan still reaches every skill. */
+  reachesEverySkill?: true;
   /** The number of labs on the core path that are not solved yet. */
   labs: number;
   /** The minutes for those labs, repetition, the remaining tutorials and tests. Mock exams have days of their own. */
@@ -54,3 +59,14 @@ export function computeTimeBudget(
   const available = days * minutes;
   return { enough: needed <= available, labs: labs.length, needed, available, minutesPerDay: Math.ceil(needed / days) };
 }
+
+/** The new skills that a typical test or exam task has. */
+const skillsPerTest = 1.5;
+
+/** Whether tests and exam tasks of this many minutes cover the skills that the user has not met. */
+export function coversNewSkills(model: StudyModel, minutes: number): boolean {
+  const { length } = [...model.skills.values()].filter(({ tasks }) => tasks.length === 0);
+  return model.minutesFor((length / skillsPerTest) * testMinutes) <= minutes;
+}
+
+export const needsTimeWarning = ({ enough, reachesEverySkill }: TimeBudget): boolean => !enough && !reachesEverySkill;

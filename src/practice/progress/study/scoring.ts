@@ -5,6 +5,8 @@ import { grades } from './memory.ts';
 import { sumOf } from './practiceLevel.ts';
 import { type PracticeResult, weights } from './results.ts';
 import type { TaskOutline } from './sources.ts';
+import { describeLoss } from './losses.ts';
+import { listExamTaskSlips } from '../mistakes.ts';
 
 export interface ScoredTask extends PracticeResult {
   lab: TaskOutline;
@@ -39,6 +41,7 @@ export function scoreAttempt(attempt: LabAttempt, lab: TaskOutline): ScoredTask 
     minutes,
     target,
     weight: weights.lab,
+    ...describeLoss(attempt, attempt.slips),
   };
 }
 
@@ -51,6 +54,7 @@ export const scoreExamTask = (
     { lab: lab.id, startedAt, at, points: task.points, time: task.time, hints: 0 },
     { ...lab, minutes: task.minutes },
   ),
+  ...describeLoss(task, listExamTaskSlips(task)),
   kind: 'exam',
   withdrawn: task.withdrawn === true,
   lab,

@@ -21,7 +21,10 @@ export function computeSkillProgress(
   results: readonly SkillResult[],
   daysSince: (at: Instant) => number,
 ): SkillProgress {
-  const lastTest = results.findLast(({ kind }) => kind === 'test' || kind === 'exam');
+  // A task that lost points for another reason than this skill counts only as practice.
+  const lastTest = results.findLast(
+    (one) => (one.kind === 'test' || one.kind === 'exam') && (!one.loss || isFailure(one)),
+  );
   const lastSolve = results.findLast((one) => one.kind !== 'drill' && one.kind !== 'tutorial' && !isFailure(one));
   const practicedAt = Math.max(lastSolve?.at ?? 0, results.findLast(({ kind }) => kind === 'tutorial')?.at ?? 0);
   const hasLostPoints = lastTest !== undefined && isFailure(lastTest) && practicedAt <= lastTest.at;

@@ -5,6 +5,10 @@ import type { StudyModel } from './model.ts';
 import type { PlanItem } from './planItems.ts';
 import { explain } from './reasons.ts';
 import type { RecurringSlip } from './slips.ts';
+import { finalCheckItem } from './finalChecks.ts';
+import { isCarelessLoss, isOmissionOf } from './losses.ts';
+import type { SkillResult, SkillStanding } from './practiceLevel.ts';
+import { isFailure } from './results.ts';
 
 export const slipRound = { length: 6, minutes: 3 };
 
@@ -30,10 +34,20 @@ export const listSlipDrills = (drills: readonly Drill[], kind: SlipKind): Drill[
   drills.filter(worksOffline).filter(risks[kind] ?? createsObject);
 
 /** A kind that drills cannot show is practiced in the latest task in which it happened. */
-export function planSlipPractice(model: StudyModel, { kind, examples }: RecurringSlip): PlanItem {
+export const planSlipPractice = (model: StudyModel, { kind, examples }: RecurringSlip): PlanItem =>
+  planExercise(
+    model,
+    kind,
+    examples.map(({ answer }) => answer.lab),
+  );
+
+/** `tasks` are the IDs of those in which the slip happened, newest first. */
+function planExercise(model: StudyModel, kind: SlipKind, tasks: readonly string[]): PlanItem {
+  if (kind === 'omitted')
+    return { ...finalCheckItem, reason: 'speed', ...explain({ kind: 'omitted-items', count: tasks.length }) };
   const { title, isInDrills } = slipDescriptions[kind];
   const explanation = explain({ kind: 'slip-habit', slip: kind });
-  const task = isInDrills ? undefined : examples.map(({ answer }) => model.findSameTask(answer.lab)).find(Boolean);
+  const task = isInDrills ? undefined : tasks.map((id) => model.findSameTask(id)).find(Boolean);
   if (!task)
     return {
       kind: 'drill',
@@ -46,4 +60,40 @@ export function planSlipPractice(model: StudyModel, { kind, examples }: Recurrin
   const { id, minutes, domain } = task;
   const about = { id, title: task.title, minutes, domain, ...explanation };
   return { kind: parseIncidentId(id) ? 'incident' : 'lab', ...about, reason: 'retry' };
+}
+
+/** The exercise of a slip that has cost points stays in the plan for this many days. */
+const followUpDays = 7;
+
+/** The exercises that replace the labs of the tasks whose lost points were only slips, until the user has done them. */
+export function planCarelessLosses(model: StudyModel): PlanItem[] {
+  const { finalChecks = [], drills } = model.progress;
+  const losses = model.tasks
+    .filter((task) => isCarelessLoss(task) && model.daysSince(task.at) <= followUpDays)
+    .reverse();
+  return [...new Set(losses.flatMap(({ loss }) => loss?.slips ?? []))].flatMap((kind) => {
+    const own = losses.filter(({ loss }) => loss?.slips.includes(kind));
+    const item = planExercise(
+      model,
+      kind,
+      own.map(({ id }) => id),
+    );
+    const exercises =
+      kind === 'omitted'
+        ? finalChecks
+        : [...drills.filter(({ round }) => round?.name === item.id), ...model.tasks.filter(({ id }) => id === item.id)];
+    return exercises.some(({ at }) => at > (own[0]?.at ?? 0)) ? [] : item;
+  });
+}
+
+/** The skills of which the user has left out items twice since another lab or a passed test, and so may be avoiding. */
+export function listOmittedSkills(model: StudyModel): SkillStanding[] {
+  const losses = model.tasks.filter(isCarelessLoss);
+  return [...model.skills.values()].filter(({ id, tasks }) => {
+    const omissions = losses.filter((task) => isOmissionOf(task, id));
+    const isPractice = (task: SkillResult): boolean =>
+      (task.kind === 'lab' || !isFailure(task)) && !omissions.some((one) => one.kind === 'test' && one.id === task.id);
+    const practicedAt = tasks.findLast(isPractice)?.at ?? 0;
+    return omissions.filter(({ at }) => at > practicedAt).length >= 2;
+  });
 }

@@ -4,7 +4,7 @@ import { type Drill, worksOffline } from '../../labs/index.ts';
 import type { DrillRun } from '../index.ts';
 import { sumOf } from './practiceLevel.ts';
 
-export const sprintRound = { name: 'sprint', title: 'Sprint', length: 10, minutes: 4 } as const;
+export const sprintRound = { name: 'sprint', title: 'Sprint', length: 10, minutes: 4, minRight: 8 } as const;
 
 const maxTargetSeconds = 35;
 const recentRuns = 50;
@@ -21,6 +21,8 @@ export interface SprintResult {
   speed: number | undefined;
   /** A sprint with a chosen seed can be rehearsed, so it sets no record. */
   isSeeded: boolean;
+  /** Too few answers were right the first time for a record. */
+  isInaccurate?: true;
 }
 
 /** The target times as a percentage of the time used. Undefined if no time was used. */
@@ -38,12 +40,20 @@ export function listSprints(runs: readonly DrillRun[]): SprintResult[] {
     const speed = computeSpeed(own);
     if (own.length < sprintRound.length || speed === undefined) return [];
     const isSeeded = own.some(({ round }) => round?.seed !== undefined);
-    return { at, speed: own.every(({ done }) => done) ? speed : undefined, isSeeded };
+    const isInaccurate = own.filter(({ firstTry }) => firstTry).length < (own[0]?.round?.minRight ?? 0);
+    return {
+      at,
+      speed: own.every(({ done }) => done) ? speed : undefined,
+      isSeeded,
+      ...(isInaccurate && { isInaccurate }),
+    };
   });
 }
 
 export function findSprintRecord(sprints: readonly SprintResult[]): number | null {
-  const speeds = sprints.flatMap(({ speed, isSeeded }) => (isSeeded ? [] : (speed ?? [])));
+  const speeds = sprints.flatMap(({ speed, isSeeded, isInaccurate }) =>
+    isSeeded || isInaccurate ? [] : (speed ?? []),
+  );
   return speeds.length > 0 ? Math.max(...speeds) : null;
 }
 

@@ -37,7 +37,7 @@ import type { DrillRound, DrillSummary, DrillView } from './types.ts';
 import { createDrillInput, type StartRequest } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { planSkillRound } from './skillRound.ts';
-import { isMisplacement, planSlipRound, saveDrillSlip } from './slips.ts';
+import { isMisplacement, planSlipRound, saveDrillSlip, addCorrection } from './slips.ts';
 import { scoreLab } from '../../runner/score.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 
@@ -125,6 +125,7 @@ export class DrillRunner {
       ...(round.name === sprintRound.name && { isSprint: true }),
       elapsed: result?.time ?? (isWaiting ? 0 : this.timeOf(running)),
       missing: running.isWrong ? running.unmet : [],
+      ...(running.isIncomplete && phase === 'solving' && { stillMissing: running.unmet }),
       ...(running.isWrong && running.misplacement && { misplacement: running.misplacement }),
       ...(result ? { result } : {}),
     };
@@ -146,7 +147,8 @@ export class DrillRunner {
     const { passed, unmet, isWrong } = this.grade(running, line, effects);
     Object.assign(running, { timedFrom: this.readTimer() - time, heldAt: undefined });
     const hasChanged = JSON.stringify(unmet) !== JSON.stringify(running.unmet);
-    running.isWrong = isWrong && !passed;
+    running.isWrong = isWrong && !passed && !running.answers.hasRetracted;
+    running.isIncomplete = !isWrong && !passed && (hasChanged || running.isIncomplete === true);
     running.unmet = unmet;
     if (running.phase === 'solving') {
       running.lines.push(line);
@@ -365,6 +367,9 @@ export class DrillRunner {
     const { round, running } = this.requireDrill();
     running.result = buildDrillResult(running, done, time);
     round.results.push(running.result);
+    const [{ slips }, { correction }] = [running, running.result];
+    if (slips && correction)
+      running.slips = this.store.drillSlot.withCluster(({ state }) => addCorrection(slips, correction, state));
     this.saveRun(time);
     const isOwn = ({ lab, at }: Answer): boolean => lab === running.drill.id && at === running.shownAt;
     const slip = running.slips && this.findSlipChanges(isOwn).made.find(({ count }) => count > 1);

@@ -39,7 +39,12 @@ export function buildDrillRun(round: RunningRound, running: RunningDrill, time: 
     keys: running.keys,
     ...(result && (done || worksOffline(drill)) && { firstTry: done && !result.slips }),
     ...(round.name === sprintRound.name && { par: drill.par }),
-    round: { name: round.name, at: round.startedAt, ...(round.seed !== undefined && { seed: round.seed }) },
+    round: {
+      name: round.name,
+      at: round.startedAt,
+      ...(round.seed !== undefined && { seed: round.seed }),
+      ...(round.name === sprintRound.name && { minRight: sprintRound.minRight }),
+    },
     ...(running.slips && { slips: running.slips }),
     ...(running.isRepeat ? { repeat: true } : {}),
   };
@@ -49,9 +54,10 @@ function scoreSprint({ results, seed, sprints }: RunningRound): SprintScore {
   const speed = results.every(({ done }) => done) ? computeSpeed(results) : undefined;
   const finalSpeed = results.length === sprintRound.length ? speed : undefined;
   const record = findSprintRecord(sprints);
-  const isRecord = finalSpeed !== undefined && seed === undefined && finalSpeed > (record ?? 0);
+  const isInaccurate = finalSpeed !== undefined && results.filter(({ slips }) => !slips).length < sprintRound.minRight;
+  const isRecord = finalSpeed !== undefined && !isInaccurate && seed === undefined && finalSpeed > (record ?? 0);
   const speeds = [...sprints.map((sprint) => sprint.speed), finalSpeed].filter((each) => each !== undefined);
-  return { speed, record, isRecord, seed, speeds };
+  return { speed, record, isRecord, seed, speeds, ...(isInaccurate && { isInaccurate }) };
 }
 
 export function summarizeRound(round: RunningRound): DrillRound {

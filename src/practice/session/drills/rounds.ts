@@ -108,7 +108,7 @@ export function planRound(name: string, offers: readonly DrillSummary[], seed: n
   const ordered = isKnown ? shuffle(group, seed, ({ id }) => id) : group;
   if (group.length > 0) return { name, title: drillGroups[name as DrillGroup], ids: listMissedFirst(ordered) };
   const drill = offers.find(({ id }) => id === name || id === `dr-${name}`);
-  if (drill) return { name: drill.id, title: drill.id.replace('dr-', ''), ids: [drill.id] };
+  if (drill) return { name: drill.id, title: drill.title, ids: [drill.id] };
   const names = [
     ...Object.keys(drillGroups),
     'mixed',

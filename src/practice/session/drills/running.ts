@@ -57,6 +57,8 @@ export interface RunningDrill {
   unmet: readonly UnmetRequirement[];
   /** The last line wrote something that a right answer must undo or replace. */
   isWrong: boolean;
+  /** The user has given a part of the answer, without a mistake. */
+  isIncomplete?: boolean;
   /** Set if it wrote to the wrong namespace, name, node or file. */
   misplacement?: SavedSlip | undefined;
   /** The best time before this run. */

@@ -11,11 +11,12 @@ import {
   slipSentence,
 } from '../../labs/slips.ts';
 import { listAvailableDrills, listSlipDrills, slipRound } from '../../progress/study/index.ts';
-import { toSavedSlip } from '../../review/savedSlips.ts';
+import { toSavedSlip, maskSlipCommand } from '../../review/savedSlips.ts';
 import { createMaskOfStates } from '../review/userChanges.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { DrillMistake, DrillSlip } from './accuracy/types.ts';
 import type { DrillRoundPlan } from './rounds.ts';
+import type { DrillCorrection } from './types.ts';
 
 const slipKinds: Readonly<Record<DrillMistake['kind'], SlipKind>> = {
   namespace: 'namespace',
@@ -67,4 +68,16 @@ export function planSlipRound(name: string, store: SessionStore, seed: number): 
   const ids = listSlipDrills(listAvailableDrills(store), kind).map(({ id }) => id);
   const chosen = ids.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, slipRound.length);
   return chosen.length > 0 ? { name, title: slipDescriptions[kind].title, ids: chosen } : undefined;
+}
+
+/** Adds the right line to the slip of the first wrong one. A slip about a Secret has a masked command, and gets none. */
+export function addCorrection(
+  slips: readonly SavedSlip[],
+  { wrong, right }: DrillCorrection,
+  state: ClusterState,
+): readonly SavedSlip[] {
+  const [line, ...others] = right;
+  if (!line || line.diff || others.length > 0 || line.text === wrong[0]?.text) return slips;
+  const correction = maskSlipCommand(line.text, createMaskOfStates([state]));
+  return slips.map((slip) => (slip.command === wrong[0]?.text.trim() ? { ...slip, correction } : slip));
 }

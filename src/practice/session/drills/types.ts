@@ -84,6 +84,8 @@ export interface DrillView {
   remaining?: number;
   /** The unmet requirements, if the last command line was wrong. */
   missing: readonly UnmetRequirement[];
+  /** The unmet requirements after a right part of the answer. The user may be about to type the rest. */
+  stillMissing?: readonly UnmetRequirement[];
   /** Set if that line wrote to the wrong namespace, name, node or file. */
   misplacement?: SavedSlip;
   /** Set once the drill is solved or given up. */
@@ -106,6 +108,8 @@ export interface SprintScore {
   /** The record before this sprint. */
   record: number | null;
   isRecord: boolean;
+  /** Set if too few answers were right the first time for a record. */
+  isInaccurate?: true;
   /** Set if the user chose it. */
   seed: number | undefined;
   /** The speeds of all sprints that were solved to the end, including this one. */

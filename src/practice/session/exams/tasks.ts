@@ -34,6 +34,7 @@ import { startRecording } from '../review/start.ts';
 import { scoreLab } from '../../runner/score.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import type { TimeSpan } from '../../review/record.ts';
+import { describeLostSkills } from '../../labs/items/links.ts';
 
 /** The key under which a task's cluster and files are stored. */
 export const taskStorageKey = (n: number): string => `exam/${String(n).padStart(2, '0')}`;
@@ -245,6 +246,7 @@ export class ExamTasks {
       ...(this.store.readProgress().labs[lab.id] && { seen: true }),
       ...(pages && { pages }),
       points: score.points,
+      ...describeLostSkills(lab, score),
       results: score.results.map(({ symptom: _, inputs: __, ...result }) => result),
     };
   }

@@ -13,6 +13,7 @@ import { isSolvingScore, type Lab, type LabScore, playedLabPrefix } from '../../
 import { describeSavedTask } from '../generatedLabs.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { readTimer, stopTimer, type TimerReading } from './timer.ts';
+import { describeLostSkills } from '../../labs/items/links.ts';
 
 /** For this long, a solution is fresh in the user's mind, and also applies to a new attempt at its lab. */
 const solutionMemory = 8 * 3600_000;
@@ -64,7 +65,12 @@ export function recordScore(store: SessionStore, lab: Lab, score: LabScore): voi
     record.best = Math.max(record.best, points);
     if (opened.solvedAt !== undefined) return;
     const faults = classifyMistakes(score.results);
-    recordAttempt(draft, { ...attempt, points, ...(faults.length > 0 && { faults }) });
+    recordAttempt(draft, {
+      ...attempt,
+      points,
+      ...(faults.length > 0 && { faults }),
+      ...(opened.mode && describeLostSkills(lab, score)),
+    });
     if (passed) stopTimer(opened, timer);
     const isTimed = !attempt.untimed && isPlausibleTime(timer.used, lab.minutes);
     if (isSolvingScore(score) && isTimed && attempt.hints === 0 && !attempt.helped)

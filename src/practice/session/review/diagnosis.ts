@@ -21,6 +21,7 @@ import { isFailureStatus } from '../../review/slips.ts';
 import { createAttemptClock } from '../../review/time.ts';
 import { noChanges, type UserChanges } from '../../diagnosis/concealment.ts';
 import { findUserChanges } from '../../diagnosis/readChanges.ts';
+import { findOmittedItem } from '../../diagnosis/omission.ts';
 
 /** About one second and five seconds. A command that also has a verdict to print is quick. */
 export const maxDiagnosisWork = { quick: 120_000, patient: 600_000 };
@@ -164,8 +165,13 @@ export function diagnoseAttempt(
     const work = loadWork(store, attempt);
     return work && diagnose(work.task, { steps: listWorkSteps(attempt), state: work.state }, results, options);
   });
+  const addSlips = (): DiagnosisResult => {
+    const work = keepsChain(attempt) ? loadWork(store, attempt) : undefined;
+    const omitted = work && findOmittedItem({ ...work, results }, found.diagnosis);
+    return { ...found, ...proveSlips(attempt, found.diagnosis, results, keepsChain(attempt), omitted) };
+  };
   const result = {
-    ...guardDiagnosis(() => ({ ...found, ...proveSlips(attempt, found.diagnosis, results, keepsChain(attempt)) })),
+    ...guardDiagnosis(addSlips),
     key: keyOf(attempt, results),
     ...(options.isQuick && (found.diagnosis || !found.isComplete) && { isQuick: true }),
   };

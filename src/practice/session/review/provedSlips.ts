@@ -10,10 +10,11 @@ import { findUnverifiedCommand, slipKindOf } from '../../review/slips.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
 import type { RecordedAttempt } from './grading.ts';
 import { createMaskOfStates } from './userChanges.ts';
+import type { TaskItem } from '../../labs/items/text.ts';
 
 interface ProvedSlip {
   kind: SlipKind;
-  /** Numbered from 1. */
+  /** Numbered from 1, and 0 if no command has caused it. */
   command: number;
   sentence: SlipSentence | undefined;
   points: number;
@@ -79,6 +80,13 @@ function findDiagnosedSlip(
     : undefined;
 }
 
+const describeOmission = ({ number, text }: TaskItem, results: readonly CheckResult[]): ProvedSlip => ({
+  kind: 'omitted',
+  command: 0,
+  sentence: slipSentence('omitted', { number, item: text.replace(/\s+/g, ' ') }),
+  points: results.reduce((sum, { weight, points }) => sum + weight - points, 0),
+});
+
 /** A save belongs to the command that opened the editor. */
 function findTypedStep(steps: readonly TimelineStep[], command: number): TimelineStep | undefined {
   const step = steps[command - 1];
@@ -94,6 +102,7 @@ export function proveSlips(
   found: Diagnosis | undefined,
   results: readonly CheckResult[],
   isGradedOnce: boolean,
+  omitted: TaskItem | undefined,
 ): Pick<SavedDiagnosis, 'slips' | 'mistake'> {
   const diagnosis = found?.isHidden ? undefined : found;
   const own = diagnosis && findDiagnosedSlip(attempt, diagnosis, results, isGradedOnce);
@@ -101,9 +110,12 @@ export function proveSlips(
     slip.command === diagnosis?.command ? { ...slip, points: Math.max(slip.points, diagnosis.gain ?? 0) } : slip,
   );
   const isGeneral = own?.kind === 'value' || own?.kind === 'unverified';
-  const proved = (isGeneral ? [...checked, own] : [own, ...checked])
+  const made = (isGeneral ? [...checked, own] : [own, ...checked])
     .flatMap((slip) => slip ?? [])
     .filter((slip, i, all) => all.findIndex(({ command }) => command === slip.command) === i);
+  // Any other slip shows that the user has tried to do the item.
+  const isLeftOut = omitted && made.every(({ kind }) => kind === 'unverified');
+  const proved = isLeftOut ? [describeOmission(omitted, results)] : made;
   const mistake = diagnosis && describeMistake(diagnosis);
   if (proved.length === 0 && !mistake) return { slips: [] };
   const { checkpoints, timeline, lab } = attempt;

@@ -6,9 +6,15 @@ import type { SessionStore } from '../sessionStore.ts';
 
 type FoundSlips = Pick<SavedDiagnosis, 'slips' | 'mistake' | 'hasStarted'>;
 
-/** What is left undone is a slip only if the user has presented the work as finished. */
-const selectSlips = ({ slips, hasStarted }: FoundSlips, isFinished: boolean): SavedSlip[] | undefined =>
-  (slips ?? (hasStarted ? undefined : []))?.filter(({ kind }) => isFinished || !slipDescriptions[kind].isOmission);
+/** What is left undone is a slip only if the user has presented the work as finished, and a whole item only with time left. */
+const selectSlips = (
+  { slips, hasStarted }: FoundSlips,
+  isFinished: boolean,
+  hadTime: boolean,
+): SavedSlip[] | undefined =>
+  (slips ?? (hasStarted ? undefined : []))?.filter(({ kind }) =>
+    kind === 'omitted' ? hadTime : isFinished || !slipDescriptions[kind].isOmission,
+  );
 
 /**
  * Call right after a check, or before a hint, and pass the diagnosis to the returned function. Nothing is saved for a
@@ -21,8 +27,9 @@ export function trackOpenSlips(store: SessionStore, trigger: 'check' | 'help'): 
   const latest = trigger === 'check' && !opened.retry ? attempts.findLast(({ lab }) => lab === opened.lab) : undefined;
   const isOfTest = latest?.mode === 'test' && opened.testTime !== undefined;
   const startedAt = isOfTest ? latest.startedAt : opened.startedAt;
+  const hadTime = isOfTest && latest.time < (latest.outline?.minutes ?? 0) * 60_000;
   return (found) => {
-    const slips = selectSlips(found, trigger === 'check');
+    const slips = selectSlips(found, trigger === 'check', hadTime);
     if (!slips) return;
     store.changeProgress((draft) => {
       const result = draft.attempts.find((attempt) => attempt.lab === opened.lab && attempt.startedAt === startedAt);
@@ -39,7 +46,8 @@ export function saveExamSlips(store: SessionStore, startedAt: Instant, n: number
   const findTask = ({ exams }: ReturnType<SessionStore['readProgress']>) =>
     exams.find((exam) => exam.startedAt === startedAt)?.tasks.find((task) => task.n === n);
   const known = findTask(store.readProgress());
-  const slips = known && found && selectSlips(found, known.answered || !known.flagged);
+  const hadTime = store.readProgress().exams.some((exam) => exam.startedAt === startedAt && exam.time < exam.duration);
+  const slips = known && found && selectSlips(found, known.answered || !known.flagged, hadTime && !known.flagged);
   if (!known?.awaitsDiagnosis && (!slips || known?.slips)) return;
   store.changeProgress((draft) => {
     const task = findTask(draft);

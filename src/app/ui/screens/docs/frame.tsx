@@ -29,7 +29,8 @@ interface DocsFrameProps extends InputScope {
   page: ReactNode;
 }
 
-export function DocsFrame({ docs, note = '', list, page, ...scope }: DocsFrameProps) {
+export function DocsFrame({ docs, note = '', list, page, ...input }: DocsFrameProps) {
+  const scope = { ...input, startsText: true };
   const app = useApp();
   const { listWidth, width, height } = measureDocs(app, docs);
   const content = (

@@ -78,7 +78,7 @@ const nextMatchAction = (run: () => void): Action => ({
   name: 'pages.nextMatch',
   key: 'next',
   keys: ['ctrl-n'],
-  keyLabel: 'n',
+  keyLabel: '^N',
   priority: 5,
   run,
 });

@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'react';
 import { type DocsPage, type FoundPage, pageGroups } from '#practice/labs/index.ts';
 import { type Action, closeAction, enterAction } from '../../frame/actions.ts';
-import { useApp } from '../../frame/hooks.ts';
+import { useApp, useKeys } from '../../frame/hooks.ts';
 import { List, type ListRow, selectAction } from '../../frame/list.tsx';
 import { SearchField, useSearch } from '../../frame/search.tsx';
 import { Line } from '../../frame/text.tsx';
@@ -10,6 +10,7 @@ import { DocsFrame, measureDocs } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
 import { PagePreview, PageReader } from './pageReader.tsx';
 import { formatPageTitle } from '../../text/titles.ts';
+import { startsWord } from '../../frame/input.ts';
 
 /** Without a query, the task's pages come first, and the others are grouped. */
 function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<FoundPage>[] {
@@ -49,6 +50,11 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
     () => setChosen(undefined),
     () => read(selected),
   );
+  useKeys((key) => {
+    const startsSearch = !search.isTyping && startsWord(key);
+    if (startsSearch) search.setQuery(key.text);
+    return startsSearch;
+  });
   const rows = useSearchRows(search.query, related);
   const isBlank = docs.isInTest && !chosen && search.query.trim() === '';
   const selected: FoundPage | undefined = isBlank ? undefined : (chosen ?? rows.find(({ item }) => item)?.item);

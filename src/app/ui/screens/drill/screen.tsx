@@ -8,7 +8,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { DrillShell } from '../../terminal/drillShell.ts';
 import { TerminalTabs } from '../../terminal/tabs.ts';
 import { Terminal } from '../../terminal/terminal.ts';
-import { renderNearMiss, renderVerdict, translateRoundTitle } from '../../text/drillFeedback.ts';
+import { renderNearMiss, renderVerdict, translateRoundTitle, formatStillMissing } from '../../text/drillFeedback.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderBar } from '../../text/glyphs.ts';
 import { formatSprintPace, renderSprintMarks } from '../../text/sprint.ts';
@@ -78,6 +78,8 @@ function grade(context: RoundContext, panes: Panes, line: string, keys: number):
   const terminal = terminals.tabs.current;
   const { view, hasVerdict } = shell.grade(line, keys) ?? {};
   if (view && hasVerdict) showVerdict(context, panes, view);
+  else if (view?.stillMissing)
+    shell.remindLater(() => terminal.printMessage(formatStillMissing(view, app.textStyle(terminal.width))));
   else if (view) for (const row of renderNearMiss(view, app.textStyle(terminal.width))) terminal.printMessage(row);
 }
 

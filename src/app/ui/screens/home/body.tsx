@@ -2,18 +2,20 @@
 import { Box } from 'ink';
 import { type ComponentProps, useEffect, useState } from 'react';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
-import type { StudyPlan } from '#practice/progress/study/index.ts';
+import { type StudyPlan, needsTimeWarning } from '#practice/progress/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderStanding, renderTrend, type Standing } from '../../text/estimate.ts';
+import { renderStanding, renderTrend, type Standing, describeExamDay } from '../../text/estimate.ts';
 import { nameVerdict } from '../../text/readiness.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { MapPanel, measureMapRows } from './mapPanel.tsx';
 import { SkillPanel } from './skillPanel.tsx';
 import { SlipPanel } from './slipPanel.tsx';
 import { type DayList, measureDayList, renderDayDone, TodayPanel } from './todayPanel.tsx';
+import { type DayStrip, hasDayStrip } from '../../text/dayStrip.ts';
+import { alignLeftRight, widthOf } from '../../text/width.ts';
 
 export interface HomeContent extends Pick<DayList, 'plan' | 'tomorrow'> {
   snapshot: ProgressSnapshot;
@@ -50,24 +52,38 @@ function usePastEstimates(snapshot: ProgressSnapshot, hasTrend: boolean) {
 }
 
 function renderShortage({ time, daysLeft }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
-  if (!time || time.enough || daysLeft === null || daysLeft < 2) return [];
+  if (!time || !needsTimeWarning(time) || daysLeft === null || daysLeft < 2) return [];
   return wrapText(translations.format('home.shortage', { count: time.minutesPerDay }), width).map(theme.warning);
 }
 
-/** The longest form that leaves the list its rows. The evidence is the first to go, and then the blank rows. */
+/** The past days join the strip after the first frame, because their lists must be planned again. */
+function useDayStrip({ plan, snapshot, tomorrow }: HomeContent): DayStrip | undefined {
+  const [past, setPast] = useState<number[]>([]);
+  const { today } = snapshot;
+  useEffect(() => {
+    if (!hasDayStrip(plan)) return undefined;
+    const timer = setTimeout(() => setPast([today - 2, today - 1].filter((day) => snapshot.wasListDone(day))));
+    return () => clearTimeout(timer);
+  }, [plan, snapshot, today]);
+  return hasDayStrip(plan) ? { plan, doneDays: tomorrow ? [...past, today] : past } : undefined;
+}
+
+/** The header of a narrow window has no room for the days that are left, so they go above the figure or beside it. */
+function addDaysLeft(top: readonly string[], plan: StudyPlan, style: TextStyle): string[] {
+  const text = describeExamDay(plan, style);
+  const y = text ? top.findIndex((line) => widthOf(line + text) + 2 <= style.width) : -1;
+  return top.map((line, i) => (i === y ? alignLeftRight(line, style.theme.quiet(text), style.width) : line));
+}
+
+/** The longest form that leaves the list its rows. */
 function chooseTop(
-  standing: readonly string[],
+  figure: readonly string[],
   notes: readonly string[],
   room: { needed: number; list: number },
 ): string[] {
-  const [figure, spaced] = [standing.slice(0, figureRows), notes.length > 0 ? ['', ...notes] : []];
-  const roomy = [
-    ['', ...standing, ...spaced],
-    ['', ...standing, ...notes],
-    ['', ...figure, ...spaced],
-  ];
+  const roomy = ['', ...figure, ...(notes.length > 0 ? ['', ...notes] : [])];
   const tight = ['', ...figure, ...notes];
-  return roomy.find(({ length }) => length <= room.needed) ?? (tight.length <= room.list ? tight : tight.slice(1));
+  return roomy.length <= room.needed ? roomy : tight.length <= room.list ? tight : tight.slice(1);
 }
 
 /** If rows are short, the detail of a skill replaces the figure and the slips, and the list of the day pushes out the map. */
@@ -82,7 +98,8 @@ export function HomeBody({ content, day, slips, map, detail }: BodyProps) {
   const hasMap = detail !== undefined || body - figureRows - slipHeight - mapHeight >= minListHeight;
   const free = body - slipHeight - (hasMap ? mapHeight : 0);
   const notes = day.tomorrow ? renderDayDone(day.plan, style).slice(1) : renderShortage(day.plan, style);
-  const top = chooseTop(renderStanding({ ...content.standing, before }, style), notes, {
+  const strip = useDayStrip(content);
+  const top = chooseTop(renderStanding({ ...content.standing, before, strip }, style), notes, {
     needed: free - (detail ? minDetailHeight : list.needed),
     list: free - (detail ? minDetailHeight : list.list),
   }).slice(0, Math.max(figureRows, free - minListHeight));
@@ -99,7 +116,7 @@ export function HomeBody({ content, day, slips, map, detail }: BodyProps) {
   const width = size.columns - 2 - (trend.length > 0 ? trendWidth + 3 : 0);
   return (
     <>
-      {hasTop && <Lines lines={top} marginLeft={2} />}
+      {hasTop && <Lines lines={isWide(size) ? top : addDaysLeft(top, day.plan, style)} marginLeft={2} />}
       <Box columnGap={3} flexShrink={0}>
         {detail ? (
           <SkillPanel {...detail} {...{ width, height }} />

@@ -1,7 +1,13 @@
 // The first start: the language, and one question at a time about experience, the exam date and the daily time.
 import { Box } from 'ink';
 import { useMemo, useState } from 'react';
-import { experienceLevels, placementTest, type SkillLevel } from '#practice/progress/study/index.ts';
+import {
+  placementTest,
+  type SkillLevel,
+  finalDays,
+  needsTimeWarning,
+  parseDay,
+} from '#practice/progress/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
@@ -69,10 +75,13 @@ function TextAnswer({ field, answers, today }: { field: 'examDate' | 'minutes'; 
   const app = useApp();
   const { experience, examDate, [field]: value } = answers;
   const time = useMemo(
-    () => (field === 'minutes' && examDate ? app.session.progress.previewTime({ experience, examDate }) : null),
-    [app, field, experience, examDate],
+    () =>
+      field === 'minutes' && examDate
+        ? app.session.progress.previewTime({ experience, examDate, minutes: Number(value) })
+        : null,
+    [app, field, experience, examDate, value],
   );
-  const isShort = time !== null && Number(value) < time.minutesPerDay;
+  const isShort = time !== null && needsTimeWarning(time);
   const placeholder = field === 'examDate' ? app.theme.quiet(app.translate('settings.datePlaceholder')) : '';
   return (
     <>
@@ -107,7 +116,12 @@ function useQuestions({ initial, today }: FirstStartProps) {
   });
   const save = (): void => {
     const { experience, examDate, minutes } = answers;
-    app.session.progress.setGoal({ experience, examDate: examDate || 'none', minutes: Number(minutes) });
+    const isSoon = (parseDay(examDate) ?? Number.POSITIVE_INFINITY) - (parseDay(today) ?? 0) <= finalDays;
+    app.session.progress.setGoal({
+      experience: experience === 'some' && isSoon ? 'exam-soon' : experience,
+      examDate: examDate || 'none',
+      minutes: Number(minutes),
+    });
     app.navigate('home');
   };
   const submit = (): void => {
@@ -133,7 +147,7 @@ function FirstStart(props: FirstStartProps) {
   const width = Math.min(maxWidth, size.columns - 2);
   const spare = bodyHeight(size) - panelRows - 7 - logoRows - 2;
   const minutes = { tutorial: props.tutorialMinutes, placement: placementTest.minutes };
-  const rows = experienceLevels.map((item) => ({
+  const rows = (['new', 'some'] as const).map((item) => ({
     item,
     cells: [
       app.translate(`home.experience.${item}.label`),

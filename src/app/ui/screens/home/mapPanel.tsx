@@ -1,5 +1,3 @@
-// The Skills panel: five rows of cells, or in the wide layout five columns with the name of every skill.
-import type { ExamDomain } from '#practice/labs/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
 import { Panel } from '../../frame/panel.tsx';
@@ -27,7 +25,7 @@ interface MapProps {
   isFocused: boolean;
   hasNames: boolean;
   /** Set while the estimate leads the screen. The title line then counts the proven skills. */
-  weakest: ExamDomain | undefined;
+  hasEstimate: boolean;
   /** The blank rows below the title line. */
   gap: number;
 }
@@ -70,7 +68,7 @@ function renderColumn(
   ];
 }
 
-function MapContent({ skills, selected, onSelect, hasNames, weakest }: MapProps) {
+function MapContent({ skills, selected, onSelect, hasNames }: MapProps) {
   const style = useTextStyle();
   const domains = groupByDomain(skills);
   const width = Math.floor((style.width + columnGap) / Math.max(1, domains.length)) - columnGap;
@@ -89,7 +87,7 @@ function MapContent({ skills, selected, onSelect, hasNames, weakest }: MapProps)
   };
   return (
     <Region onClick={click}>
-      <Lines lines={hasNames ? renderColumns() : renderMapRows(skills, style, selected?.id, weakest)} />
+      <Lines lines={hasNames ? renderColumns() : renderMapRows(skills, style, selected?.id)} />
     </Region>
   );
 }
@@ -104,7 +102,7 @@ export function MapPanel(props: MapProps) {
   const app = useApp();
   const { level, count, total } = countProgress(props.skills);
   const share =
-    props.weakest && level === 'proven'
+    props.hasEstimate && level === 'proven'
       ? app.theme.quiet(`: ${app.translate('check.count', { passed: count, count: total })}`)
       : '';
   return (

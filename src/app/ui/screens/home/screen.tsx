@@ -1,7 +1,6 @@
-// The home screen: one figure with its evidence, the list of the day, the slips that recur, and the map of skills.
+// The home screen: one figure, the list of the day, the slips that recur, and the map of skills.
 import { useState } from 'react';
-import type { ExamDomain } from '#practice/labs/index.ts';
-import { type Readiness, type RecurringSlip, rankBySkills } from '#practice/progress/study/index.ts';
+import { type RecurringSlip, rankBySkills } from '#practice/progress/study/index.ts';
 import type { App, AppScreen, TerminalSize } from '../../context.ts';
 import { type Action, appAction, closeAction, docsAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
@@ -39,7 +38,10 @@ function useSlipChoice({ snapshot, plan }: HomeContent, today: DayList, isFocuse
     onSelect(undefined);
     today.select(row);
   };
-  return { day: { ...today, select }, slips: { slips, selected, onSelect, showsHabits: plan.daysLeft === 1 } };
+  return {
+    day: { ...today, select },
+    slips: { slips, selected, onSelect, showsHabits: plan.daysLeft !== null && plan.daysLeft <= 1 },
+  };
 }
 
 function listFocusActions(focus: HomeFocus, setFocus: (focus: HomeFocus) => void): Action[] {
@@ -60,19 +62,13 @@ function findFirstSkill({ plan, snapshot }: HomeContent): MapSkill | undefined {
   return skills.find((skill) => skill.id === id) ?? skills[0];
 }
 
-function findWeakestDomain(readiness: Readiness): ExamDomain | undefined {
-  const gainOf = ({ weight, expected }: Readiness['domains'][number]): number => weight - (expected ?? 0);
-  const [weakest] = readiness.domains.toSorted((a, b) => gainOf(b) - gainOf(a));
-  return nameVerdict(readiness) === 'early' ? undefined : weakest?.domain;
-}
-
 function Home({ content }: { content: HomeContent }) {
   const app = useApp();
   const { plan, tomorrow, snapshot } = content;
   const { skills } = snapshot.readiness;
   const [focus, setFocus] = useState<HomeFocus>('today');
   const [chosen, setChosen] = useState<MapSkill>();
-  const { day, slips } = useSlipChoice(content, useDayList(plan, tomorrow), focus === 'today');
+  const { day, slips } = useSlipChoice(content, useDayList(plan, tomorrow, snapshot.isAfterExam), focus === 'today');
   const skill = focus === 'today' ? undefined : (chosen ?? findFirstSkill(content));
   const choice = useSkillChoice(snapshot, skill);
   const hasNames = app.size.columns >= 160 && app.size.rows >= 45;
@@ -100,7 +96,7 @@ function Home({ content }: { content: HomeContent }) {
     onSelect,
     isFocused: focus === 'map',
     hasNames,
-    weakest: findWeakestDomain(snapshot.readiness),
+    hasEstimate: nameVerdict(snapshot.readiness) !== 'early',
   };
   const style = app.textStyle(app.size.columns);
   const note = isWide(app.size) ? [describeDay(snapshot, style), describeExamDay(plan, style)] : [];
@@ -115,13 +111,13 @@ export function homeScreen(app: App): AppScreen {
   const { progress } = app.session;
   if (progress.isNewUser) return firstStartScreen(app);
   const [plan, snapshot] = [readToday(app), progress.snapshot()];
-  const { readiness, today } = snapshot;
-  const standing = { readiness, today, evidence: snapshot.listEvidence(), skills: snapshot.listTodaysChanges() };
+  const { readiness } = snapshot;
+  const standing = { readiness, evidence: snapshot.listEvidence(), skills: snapshot.listTodaysChanges() };
   const content = {
     plan,
     snapshot,
     standing,
-    tomorrow: plan.items.some(isToDo) ? undefined : progress.tomorrow().items,
+    tomorrow: plan.items.some(isToDo) ? undefined : plan.daysLeft === 0 ? [] : progress.tomorrow().items,
   };
   const exam = snapshot.findUndiagnosedExam();
   return {

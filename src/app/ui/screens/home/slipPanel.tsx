@@ -8,12 +8,13 @@ import { List } from '../../frame/list.tsx';
 import { Panel } from '../../frame/panel.tsx';
 import { formatMonthDay, formatWeekday } from '../../text/dates.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';
-import { describeSlip, formatSlipCommand, formatSlipText, renderSlipText } from '../../text/slips.ts';
+import { describeSlip, formatSlipCommand, formatSlipText, renderSlipText, summarizeSlip } from '../../text/slips.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatDrillTitle, formatTaskTitle } from '../../text/titles.ts';
 import { alignLeftRight, fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { openPlanItem } from './today.ts';
+import { renderCommandPair } from '../../text/drillCommands.ts';
 
 const maxExamples = 4;
 
@@ -41,7 +42,8 @@ function renderExample(snapshot: ProgressSnapshot, slip: RecurringSlip, index: n
     ...renderSlipText(sentence, { ...style, width: width - 2 }).map(theme.quiet),
   ];
   const heading = theme.strong(`${formatAnswerDay(day, snapshot.today, style)}, ${printable(name)}`);
-  return [alignLeftRight(heading, cost, width), ...details.map((line) => `  ${line}`)];
+  const pair = command && example.correction && renderCommandPair(command, example.correction, style);
+  return [alignLeftRight(heading, cost, width), ...(pair || details.map((line) => `  ${line}`))];
 }
 
 export function showSlip(app: App, snapshot: ProgressSnapshot, slip: RecurringSlip): void {
@@ -68,7 +70,7 @@ interface SlipPanelProps {
   /** Undefined while the list of the day has the selection. */
   selected: RecurringSlip | undefined;
   onSelect(slip: RecurringSlip): void;
-  /** On the day before the exam, the habits replace the commands. */
+  /** From the day before the exam, the habits replace the mistakes. */
   showsHabits: boolean;
   /** The blank rows below the title line. */
   gap: number;
@@ -87,7 +89,7 @@ export function SlipPanel({ slips, selected, onSelect, showsHabits, gap }: SlipP
       cells: [
         item === selected ? app.theme.selected(title) : app.theme.warning(title),
         showsHabits ? '' : app.translate('slips.times', { count: item.count }),
-        showsHabits ? habit : formatSlipCommand(item),
+        showsHabits ? habit : summarizeSlip(item, translations),
       ],
     };
   });

@@ -1,6 +1,12 @@
 // Today's list: how its items are opened, and how one leads to the next.
 import type { ExamView } from '#practice/session/index.ts';
-import { finalCheckItem, isPending, type PlanItem, type StudyPlan } from '#practice/progress/study/index.ts';
+import {
+  finalCheckItem,
+  isPending,
+  type PlanItem,
+  type StudyPlan,
+  findExamMinutes,
+} from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import { startDrills } from '../drill/start.ts';
 import { showExamTask, startExam } from '../exam/actions.ts';
@@ -46,13 +52,14 @@ function openPage(app: App, item: PlanItem): void {
 export function openPlanItem(app: App, item: PlanItem): void {
   const { session } = app;
   const { kind, id } = item;
+  const minutes = findExamMinutes(item);
   if (kind === 'page') openPage(app, item);
   else if (kind === 'tutorial') openTutorial(app, id);
   else if (id === finalCheckItem.id) openFinalCheck(app);
   else if (kind === 'drill') startDrills(app, id);
   else if (kind === 'exam' && session.exam.isRunning) app.navigate('exam');
   else if (kind === 'exam' && !isToDo(item)) app.navigate('exams');
-  else if (kind === 'exam') startExam(app, id, item.minutes, {});
+  else if (kind === 'exam') startExam(app, id, item.minutes, minutes ? { minutes } : {});
   else if (kind === 'test' && isToDo(item)) openTest(app, item);
   else if (session.current()?.lab.id === id) app.busy(app.translate('app.opening'), () => app.work('lab', id));
   else openLab(app, item);

@@ -1,4 +1,4 @@
-// The list of the day: one row for what is done, and then what is left. Once nothing is, it is tomorrow's list.
+// The list of the day: what is left to do. Once nothing is, it is tomorrow's list.
 import { useMemo, useState } from 'react';
 import { type PlanItem, type StudyPlan, targetOf } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
@@ -15,6 +15,7 @@ import { formatExamTitle } from '../../text/titles.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { findOpenWork, formatMinutes, type HomeRow, markOf, toItemRow } from './rows.ts';
 import { isDone, isToDo, isUnsolved } from './today.ts';
+import { hasDayStrip } from '../../text/dayStrip.ts';
 
 export interface DayList {
   plan: StudyPlan;
@@ -27,36 +28,32 @@ export interface DayList {
 
 const sumTargets = (items: readonly PlanItem[]): number => items.reduce((sum, item) => sum + targetOf(item), 0);
 
-/** Enter on the first row unfolds the finished items. Work in progress gets a row unless it is on the list. */
-export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow']): DayList {
+const createNewDateRow = (app: App): HomeRow => ({
+  kind: app.translate('home.kinds.exam'),
+  title: app.translate('home.newDate'),
+  right: '',
+  reason: app.translate('home.examPassed'),
+  run: () => app.actions.find(({ key }) => key === 'settings')?.run?.(),
+});
+
+/** Work in progress gets a row unless it is on the list. A submitted test keeps its row while it can be continued. */
+export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow'], isAfterExam: boolean): DayList {
   const app = useApp();
   const [chosen, select] = useState<HomeRow>();
-  const [isUnfolded, setUnfolded] = useState(false);
-  const { done, others } = useMemo(() => {
+  const rows = useMemo(() => {
     const open = plan.items.some(({ cause }) => cause.kind === 'in-progress') ? undefined : findOpenWork(app);
-    const toRows = (items: readonly PlanItem[]): HomeRow[] => items.map((item) => toItemRow(app, item));
-    return {
-      done: toRows(plan.items.filter(isDone)),
-      others: [
-        ...(open ? [open] : []),
-        ...toRows(tomorrow ?? [...plan.items.filter(isToDo), ...plan.items.filter(isUnsolved)]),
-      ],
-    };
-  }, [app, plan, tomorrow]);
-  const folded = useMemo(
-    (): HomeRow => ({
-      kind: app.translate('home.done', { count: done.length }),
-      title: done.map(({ title }) => title).join('; '),
-      right: '',
-      isFinished: true,
-      about: app.translate('home.unfold'),
-      run: () => setUnfolded(true),
-    }),
-    [app, done],
-  );
-  const rows = [...(tomorrow || done.length === 0 ? [] : isUnfolded ? done : [folded]), ...others];
-  const first = chosen === folded ? done[0] : (others.find(({ isNext }) => isNext) ?? others[0]);
-  return { plan, tomorrow, rows, selected: rows.find((row) => row === chosen) ?? first, select };
+    const current = app.session.current();
+    const canContinue = (item: PlanItem): boolean =>
+      isUnsolved(item) || (item.cause.kind === 'lost-test' && item.id === current?.lab.id && !current.solved);
+    const items = tomorrow ?? [...plan.items.filter(isToDo), ...plan.items.filter(canContinue)];
+    return [
+      ...(open ? [open] : []),
+      ...(isAfterExam ? [createNewDateRow(app)] : []),
+      ...items.map((item) => toItemRow(app, item)),
+    ];
+  }, [app, plan, tomorrow, isAfterExam]);
+  const selected = rows.find((row) => row === chosen) ?? rows.find(({ isNext }) => isNext) ?? rows[0];
+  return { plan, tomorrow, rows, selected, select };
 }
 
 /** The sentence that ends a day, after a blank line. */
@@ -77,15 +74,24 @@ export function renderDayDone({ items }: StudyPlan, { theme, translations, width
 
 function formatNote(app: App, { plan, tomorrow }: DayList): string {
   if (tomorrow) return formatMinutes(app, sumTargets(tomorrow));
-  return formatDayProgress(app, plan, 'home.toGo');
+  const { length: count } = plan.items.filter(isDone);
+  const done = count > 0 ? `${app.translate('home.done', { count })} · ` : '';
+  return app.theme.quiet(done + formatTimeLeft(app, plan, 'home.toGo'));
 }
 
-/** One segment for each item of the day, and the time that is left, which also falls with work that is not on the list. */
-export function formatDayProgress(app: App, { items, extraMinutes }: StudyPlan, key: string): string {
-  const toDo = items.filter(isToDo);
-  const count = sumTargets(toDo) - extraMinutes;
-  const left = app.theme.quiet(count > 0 ? app.translate(key, { count }) : app.translate('home.timeUsed'));
-  return toDo.length === 0 ? '' : `${renderSegments(items.filter(isDone).length, items.length, 24, app.theme)} ${left}`;
+/** The time also falls with work that is not on the list. */
+function formatTimeLeft(app: App, { items, extraMinutes }: StudyPlan, key: string): string {
+  const count = sumTargets(items.filter(isToDo)) - extraMinutes;
+  return count > 0 ? app.translate(key, { count }) : app.translate('home.timeUsed');
+}
+
+/** One segment for each item of the day, and the time that is left. */
+export function formatDayProgress(app: App, plan: StudyPlan, key: string): string {
+  const { items } = plan;
+  const left = app.theme.quiet(formatTimeLeft(app, plan, key));
+  return !items.some(isToDo)
+    ? ''
+    : `${renderSegments(items.filter(isDone).length, items.length, 24, app.theme)} ${left}`;
 }
 
 /** Moves the column of the reasons toward the titles. */
@@ -139,7 +145,7 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const gap = isWide(app.size) && height > panelRows + visible + aboutRows ? 1 : 0;
   const room = height - panelRows - gap;
   const listHeight = Math.min(visible, room);
-  const exam = plan.mockExams.find(({ date }) => date > plan.today);
+  const exam = hasDayStrip(plan) ? undefined : plan.mockExams.find(({ date }) => date > plan.today);
   const date = exam && fitToWidth(formatMonthDay(exam.date, app.deps.translations), 10);
   // Without a blank row above it, the exam would look like an item of the list.
   const hasRoom = room - listHeight > 1;

@@ -73,7 +73,7 @@ export function describeSkillChanges(app: App, { skills }: ProgressChanges, main
   const [gain, gained = []] = Object.entries(groupGains(skills)).find(([, group]) => group.length > 0) ?? [];
   const skill = gained.find(({ id }) => id === main) ?? gained[0];
   if (!skill) return [];
-  const names = [...new Set([skill, ...gained])].map((one) => formatShortName(deps.translations, one)).join(', ');
+  const names = [...new Set([skill, ...gained])].map((one) => formatShortName(deps.translations, one)).join(' · ');
   const { level, count, total } = countProgress(skills);
   const cells = skills
     .filter(({ domain }) => domain === skill.domain)

@@ -1,7 +1,7 @@
 // Computes the size and the visible lines of each pane of a work screen.
 import { type ReactNode, useMemo } from 'react';
 import type { App } from '../../context.ts';
-import { menuRows } from '../../frame/menu.tsx';
+import { menuRows, questionRows } from '../../frame/menu.tsx';
 import { boxInset, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight } from '../../frame/screen.tsx';
 import type { Terminal } from '../../terminal/terminal.ts';
@@ -152,7 +152,7 @@ export function measureWork(
   const names = parts.some(({ command }) => command) ? [] : extractTaskNames(content.task.markdown);
   const marked = names[panes.inserted ?? -1];
   const text = content.task.render(app.textStyle(textWidth, marked ? { ...app.theme, marked } : app.theme));
-  const body = bodyHeight(app.size);
+  const body = bodyHeight(app.size) - questionRows(app);
   const failing = chosen === 'help' && panes.help?.namesFailure ? findFailing(text, parts) : undefined;
   const demand = {
     requirement: failing?.blocks[failing.index]?.length ?? 0,

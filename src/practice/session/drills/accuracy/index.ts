@@ -14,6 +14,8 @@ export type { DrillSlip } from './types.ts';
 export class AnswerHistory {
   /** In the order in which they were typed. The drill is right the first time if there are none. */
   readonly slips: DrillSlip[] = [];
+  /** The last write has deleted an incomplete answer. That is a repair, so only the earlier line was wrong. */
+  hasRetracted = false;
   private task: DrillTask;
   /** The lines that wrote something. */
   private readonly steps: AnswerStep[] = [];
@@ -36,9 +38,11 @@ export class AnswerHistory {
     const step = { line, effects, files, before, after: passed ? state : copyClusterState(state), failed };
     const mayBeSurplus = listAcceptedWrites(effects).length > 1;
     const mistake = passed ? mayBeSurplus && findSurplusChange(task, step) : findMistake(task, step, earlier.at(-1));
-    const findEarlierSlip = (): DrillSlip | undefined =>
-      findReplacedAnswer(task, step, earlier) ?? (passed ? undefined : findRetractedLine(task, step, earlier));
-    const slip = mistake ? { line, mistake } : slips.length === 0 && findEarlierSlip();
+    const looksBack = !mistake && slips.length === 0;
+    const replaced = looksBack && findReplacedAnswer(task, step, earlier);
+    const retracted = looksBack && !replaced && !passed && findRetractedLine(task, step, earlier);
+    const slip = mistake ? { line, mistake } : replaced || retracted;
+    this.hasRetracted = Boolean(retracted);
     this.steps.push(step);
     if (slip && !slips.some((known) => known.line === slip.line)) slips.push(slip);
     return Boolean(slip);

@@ -12,6 +12,7 @@ import { isUserFile, listAcceptedWrites } from './steps.ts';
 import { describeWrite, findObject, isSameTarget, isUnchanged, readDecision } from './storedObjects.ts';
 import { loadRightAnswer } from './trial.ts';
 import type { AnswerStep, DrillMistake, DrillTask } from './types.ts';
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 
 /** A ClusterRole in place of a Role is the same answer in the wrong scope. */
 const familyOf = ({ kind }: WriteRequest): string => kind.replace(/^Cluster/, '');
@@ -43,6 +44,10 @@ function findMisplacedObject(task: DrillTask, write: WriteRequest, created: Kube
   const candidates = right.writes.filter((each) => findObject(right.state, each));
   const isAlike = (each: WriteRequest): boolean => {
     if (familyOf(each) !== familyOf(write)) return false;
+    // An unrelated name in another namespace is an experiment, whatever its content.
+    const { name = '' } = each;
+    const isUnrelated = goal.includes(name) && name !== write.name && !isSimilarName(name, created.metadata.name);
+    if (isUnrelated && each.kind === write.kind && each.namespace !== write.namespace) return false;
     const differences = compareValues(toWritten(created), toWritten(findObject(right.state, each)));
     if (differences.every(({ mine }) => listScalars(mine).includes(created.metadata.name))) return true;
     if (findObject(task.start, each)) return false;

@@ -1,0 +1,64 @@
+// Finds the one item of a task that the user has left out, although all others are finished.
+import { isObject } from '#lib/json.ts';
+import { appendPath } from '../labs/checks/differences.ts';
+import type { CheckSpec } from '../labs/checks/kind.ts';
+import { hasItems, protects } from '../labs/grade.ts';
+import { type CheckResult, checkStatusOf, isQuickCheck, type Lab } from '../labs/index.ts';
+import { listTaskItems, type TaskItem } from '../labs/items/text.ts';
+import { listUserChanges } from './compare/index.ts';
+import { toWritten } from './compare/objects.ts';
+import { hidesFault } from './hidden.ts';
+import { type GradedState, readsSubject } from './inputs.ts';
+import { findUserChanges } from './readChanges.ts';
+import { withInputs } from './trial.ts';
+import type { Diagnosis } from './types.ts';
+
+/** The checks that grade only this item, or else those that it shares. */
+function listOwnChecks({ checks }: Lab, { number }: TaskItem): CheckSpec[] {
+  const linked = checks.filter((check) => check.items?.includes(number) && !protects(check));
+  const own = linked.filter(({ items }) => items?.length === 1);
+  return own.length > 0 ? own : linked;
+}
+
+function listFields(value: unknown, path = ''): string[] {
+  const children = Array.isArray(value) ? [...value.entries()] : Object.entries(isObject(value) ? value : {});
+  return [path, ...children.flatMap(([key, child]) => listFields(child, appendPath(path, key)))];
+}
+
+/** Whether the check reads an object that the user has created for other items, but only fields that it lacks. */
+function readsOnlyUnsetFields({ task, state }: GradedState, result: CheckResult): boolean {
+  const results = withInputs(task, state, [result]);
+  const fields = results[0]?.inputs?.fields ?? [];
+  const isParent = (field: string): boolean =>
+    fields.some((other) => other.startsWith(`${field}.`) || other.startsWith(`${field}[`));
+  // A container's name is read only to find the container.
+  const leaves = fields.filter((field) => !isParent(field) && !/ontainers\[\d+\]\.name$/.test(field));
+  const changes = listUserChanges(task, state).filter((change) => readsSubject({ task, state, results }, change));
+  const created = changes.flatMap((change) => (change.type === 'object' && change.mine) || []);
+  const written = created.flatMap((object) => listFields(toWritten(object)).map((field) => `${object.kind} ${field}`));
+  const isUnset = (field: string): boolean => !written.includes(field) && !/ status\b/.test(field);
+  return created.length > 0 && created.length === changes.length && leaves.length > 0 && leaves.every(isUnset);
+}
+
+export function findOmittedItem(view: GradedState, diagnosis: Diagnosis | undefined): TaskItem | undefined {
+  const { task, state, results } = view;
+  const { lab } = task;
+  if (hidesFault(lab) || !hasItems(lab.checks) || !results.some(({ points }) => points > 0)) return undefined;
+  const failureOf = ({ id }: CheckSpec): CheckResult | undefined =>
+    results.find((result) => result.id === id && checkStatusOf(result) === 'failed');
+  const [item, ...others] = listTaskItems(lab.task).filter((one) => {
+    const own = listOwnChecks(lab, one);
+    const hasAllFailures = lab.checks.filter(failureOf).every(({ items }) => items?.includes(one.number));
+    return hasAllFailures && own.length > 0 && own.every(failureOf);
+  });
+  if (!item || item.isWholeTask || others.length > 0) return undefined;
+  const changes = findUserChanges(task, state);
+  const isUntouched = (check: CheckSpec): boolean => {
+    const result = failureOf(check);
+    if (!result) return false;
+    if (changes.affects(result)) return readsOnlyUnsetFields(view, result);
+    // A check of behavior, such as a probe, does not read the objects that cause it.
+    return diagnosis?.kind === 'unfinished' || (isQuickCheck(check) && diagnosis?.command === undefined);
+  };
+  return listOwnChecks(lab, item).every(isUntouched) ? item : undefined;
+}
