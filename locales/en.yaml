@@ -2006,12 +2006,6 @@ estimate:
   howToProve: Full points in a test prove a skill. Ten tests or exam tasks give you an estimate of your score.
   needsTasks: '{count} of {needed} tasks needed for an estimate'
   needsDomain: 'It needs a test in {domain}'
-  counts:
-    passed: '{count} solved'
-    partial: '{count} partly solved'
-    failed: '{count} failed'
-    skipped: '{count} skipped (as 0)'
-    withdrawn: '{count} withdrawn (left out)'
   verdicts:
     early: too early to tell
     not-ready: not ready yet

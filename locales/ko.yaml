@@ -1886,12 +1886,6 @@ estimate:
   howToProve: 테스트에서 만점을 받으면 역량이 검증됩니다. 테스트나 시험 문제 10개를 풀면 예상 점수가 나옵니다.
   needsTasks: '예상 점수에 필요한 {needed}문제 중 {count}문제'
   needsDomain: '{domain} 테스트 필요'
-  counts:
-    passed: '해결 {count}'
-    partial: '일부 해결 {count}'
-    failed: '실패 {count}'
-    skipped: '건너뜀 {count} (0점 처리)'
-    withdrawn: '철회 {count} (제외)'
   verdicts:
     early: 아직 판단 불가
     not-ready: 아직 준비 부족

@@ -87,7 +87,10 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     expect(collapseWhitespace(type('cka-lab check'))).toBe(
       collapseWhitespace(`${lab.title}
       Not done yet: The next requirement is "${permissions?.title}". RoleBinding crane-bot does not exist.
+      ✓ 1. Create a ServiceAccount named crane-bot in namespace shipyard.
       10/10 ✓ passed ${account?.title}
+      × 2. Create a ClusterRole named workload-creator that only allows creating Deployments, StatefulSets and DaemonSets.
+      × 3. Bind the ClusterRole to the ServiceAccount, limited to namespace shipyard. Name the binding crane-bot.
       0/40 × failed ${permissions?.title}
         ${forbidden('deployments')}; ${unbound}
         ${forbidden('statefulsets').replace(' Found', '; ServiceAccount crane-bot can create daemonsets.apps in namespace shipyard Found')}
@@ -95,6 +98,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
       0/15 × failed ${binding?.title}
         Expected: RoleBinding crane-bot in namespace shipyard Found: it does not exist
         Why it matters: ${binding?.why}
+      × Constraints
       0/35 × failed ${nothingElse?.title}
         It fails for the same reason as a check above.
       10 of 100 points (time 0:00, target 4:00)
@@ -241,7 +245,7 @@ it('a drill counts as missed if abandoned midway, but not if only viewed', () =>
   expect(end('')).toBe('cronjob: no drills attempted.\n=> 1\n');
   expect(type('cka-lab drills')).not.toContain('missed');
   expect(end('kubectl get cj\n')).toBe(
-    'cronjob: 0 of 1 done, 0 within target\n0 of 1 right the first time\nMissed: dr-cronjob\nThese come first in the next round. To retry now, run `cka-lab drill missed`.\n=> 1\n',
+    'create cronjob: 0 of 1 done, 0 within target\n0 of 1 right the first time\nMissed: dr-cronjob\nThese come first in the next round. To retry now, run `cka-lab drill missed`.\n=> 1\n',
   );
   expect(type('cka-lab drills')).toMatch(/dr-cronjob .* missed\n/);
   expect(type('cka-lab drill --list cron')).toBe(type('cka-lab drills cron'));

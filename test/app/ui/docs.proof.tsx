@@ -37,7 +37,7 @@ it('reopens at the last position, and opens a search result at the match', async
   const { frame, type } = await openLab(80, 24);
   await type(keys.f8, '/costs', '\r');
   expect(frame()).toContain('What it costs');
-  await type('j', 'j');
+  await type(keys.down, keys.down);
   const left = frame();
   await type(keys.escape, keys.escape);
   expect(frame()).not.toContain('What it costs');
@@ -97,3 +97,27 @@ it('opens without a page in a test, and forgets the search in the next one', asy
   await openTest('role');
   expect(frame()).not.toMatch(/claims|A claim asks/);
 });
+
+it.each(['claims', 'network', '볼륨'])('starts the search when "%s" is typed, also on an open page', async (word) => {
+  const search = async (prefix: string): Promise<string[]> => {
+    const { frame, type } = await openLab(80, 24);
+    await type(keys.f8, ...prefix, ...word);
+    const inList = frame();
+    await type(keys.escape, '/costs', '\r', ...prefix, ...word);
+    return [inList, frame()];
+  };
+  expect(await search('')).toEqual(await search('/'));
+});
+
+it.each(['fix', 'xargs', 'fxy'])(
+  'does not finish an exam when "%s" and Enter are typed on its list of tasks',
+  async (word) => {
+    const { app, deps, type } = openTestApp(80, 24);
+    deps.session.exam.start('mock-a');
+    app.navigate('exam');
+    await type('');
+    deps.typeAheadDelays.typing = 600_000;
+    await type(...word, '\r');
+    expect(deps.session.exam.isRunning).toBe(true);
+  },
+);

@@ -39,7 +39,7 @@ it('opens a section without an answer, and does not ask a user with progress', a
   student.drill('dr-role');
   app.navigate('home');
   await waitForStableFrame();
-  expect(frame()).toMatch(/ Today ─.*\n {3}1 done {4}create role\n/);
+  expect(frame()).toMatch(/ Today ─.* 1 done · \d+ min left\n/);
 });
 
 it.each([
@@ -63,10 +63,8 @@ it('counts skills after the first exam, and says what the estimate needs', async
   const student = new Student();
   student.progress.setGoal({ experience: 'some' });
   student.takeExam('placement');
-  const { frame, type } = await openHome(student, 80, 24);
+  const { frame } = await openHome(student, 80, 24);
   expect(frame()).toMatchSnapshot();
-  await type('k', '\r');
-  expect(frame()).toMatch(/\n ▌ Exam +First exam\n/);
 });
 
 it('says once, in the question about minutes, that the time is short', async () => {
@@ -142,9 +140,9 @@ it("opens each kind of item in today's list", async () => {
   await type('\r');
   expect(app.docs.reading?.page.title).toBe('RBAC: Roles and bindings');
   for (const kind of ['drill', 'tutorial', 'test', 'lab', 'incident']) {
-    // The page is done, and has become the first row.
+    // The page is done, and has left the list.
     const index = items.findIndex((item) => item.kind === kind);
-    await type(keys.escape, keys.escape, `\x1b[H${keys.down.repeat(index)}\r`);
+    await type(keys.escape, keys.escape, `\x1b[H${keys.down.repeat(index - 1)}\r`);
     expect(/\n +opens (\S+).*$/.exec(frame())?.[1]).toBe(items[index]?.id ?? kind);
   }
 });
@@ -276,4 +274,16 @@ it('shows pages, drills and families in Korean, and finds them by those titles',
   expect(frame()).toContain('들여쓰기 수정');
   await type(keys.escape, keys.escape, '2', '/어드미션');
   expect(frame()).toContain('스케줄링과 어드미션');
+});
+
+it('has only a warm-up on the day of the exam, and then offers a new date', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some', examDate: '2026-03-03' });
+  student.sleep();
+  expect((await openHome(student, 80, 24)).frame()).toMatchSnapshot('day of the exam');
+  student.sleep();
+  const { app, frame, type } = await openHome(student, 80, 24);
+  expect(frame()).toMatchSnapshot('next day');
+  await type('\r');
+  expect(app.settings).toBeDefined();
 });

@@ -49,7 +49,7 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.press('\r', 'base:~$');
     await first.press('\x07x', 'Finish the exam?');
     await first.press('\r', /points in your first exam.*Menu/s);
-    await first.press(f6, /1 done +First exam *\n ▌ Test .*Menu/s);
+    await first.press(f6, /1 done · [^\n]*\n ▌ Test .*Menu/s);
 
     await first.press('\r', 'Your first test');
     await first.press('\r', /TEST .*base:~\$/s);
@@ -63,8 +63,8 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.press('/wl-rollout-undo-revision\r', /▌ .*Roll back a Deployment.*Enter {2}Open/s);
     await first.press('\r', /LAB {2}Roll back.*base:~\$/s);
     await first.press('k -n studio rollout undo deploy leaflet --to-revision=3\r', 'rolled back');
-    await first.press('echo 6 > ~/revision.txt; cka-lab check\r', /◧ Now practiced: Rollouts, Deployments.*F6 Home/s);
-    await first.press(f6, /skills practiced of 60 +\+2 today.*Deployments, Rollouts.* 3 done .*Menu/s);
+    await first.press('echo 6 > ~/revision.txt; cka-lab check\r', /◧ Now practiced: Rollouts · Deployments.*F6 Home/s);
+    await first.press(f6, /skills practiced of 60 +\+2 today.*Deployments · Rollouts.* 3 done .*Menu/s);
     expect(first.seen()).toMatch(filledCells);
     expect(first.listItems('Today')).toEqual(planned);
     first.child.write('q');

@@ -4,7 +4,19 @@ import * as names from '#practice/families/names.ts';
 import type { Lab } from '#practice/labs/index.ts';
 
 /** These keys of a check are for the report or for waiting, and require nothing. */
-const ignoredKeys = new Set(['id', 'kind', 'weight', 'title', 'why', 'expect', 'found', 'within', 'hold']);
+const ignoredKeys = new Set([
+  'id',
+  'kind',
+  'weight',
+  'items',
+  'skills',
+  'title',
+  'why',
+  'expect',
+  'found',
+  'within',
+  'hold',
+]);
 
 const drawnNames = new Set<unknown>(Object.values(names).flat());
 

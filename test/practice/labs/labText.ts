@@ -1,10 +1,12 @@
 // Expected screens that take their text from the built-in labs and pages, so that rewording a lab does not break these
 // tests.
-import { plainTheme } from '#app/cli/text/outputStyle.ts';
+import { plainTheme, inEnglish } from '#app/cli/text/outputStyle.ts';
 import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
 import { readLabs, readPages } from '#app/content/labs.ts';
 import { renderMarkdown } from '#app/ui/text/markdown.ts';
 import { wrapSpans } from '#app/ui/text/wrap.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
+import { renderItemRow } from '#app/ui/text/items.ts';
 
 /** The width that commands use when their output is not a terminal. */
 const width = 110;
@@ -22,11 +24,15 @@ export const renderPlainMarkdown = (markdown: string): string => renderMarkdown(
 export const collapseWhitespace = (text: string): string => text.trim().replace(/\s+/g, ' ');
 
 /** The output of `cka-lab check` for a solved lab, with the time replaced by 0:00. */
-export function solvedScreen({ title, checks, minutes }: Lab): string {
+export function solvedScreen({ title, task, checks, minutes }: Lab): string {
   const indent = ' '.repeat(21);
-  const rows = checks.map(
-    ({ weight, title: text }) =>
-      `${`${weight}/${weight}`.padStart(7)} ✓ passed     ${wrapSpans([{ text }], width - indent.length).join(`\n${indent}`)}`,
-  );
+  const results = checks.map((check) => ({ items: [], ...check, passed: true, points: check.weight, findings: [] }));
+  const rows = (groupByItem(task, results) ?? []).flatMap((row) => [
+    ...renderItemRow(row, inEnglish({ width, theme: plainTheme })),
+    ...row.results.map(
+      ({ weight, title: text }) =>
+        `${`${weight}/${weight}`.padStart(7)} ✓ passed     ${wrapSpans([{ text }], width - indent.length).join(`\n${indent}`)}`,
+    ),
+  ]);
   return [title, ...rows, '', `100 of 100 points: solved (time 0:00, target ${minutes}:00)`, ''].join('\n');
 }

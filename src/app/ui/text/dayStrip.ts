@@ -13,7 +13,7 @@ export interface DayStrip {
 
 export const hasDayStrip = ({ daysLeft }: DayStrip['plan']): boolean => daysLeft !== null && daysLeft <= finalDays;
 
-/** If the line is too long, it loses the past days, then its wide gaps, and then the names of ordinary days. */
+/** If the line is too long, it loses its wide gaps, then the past days, and then the names of ordinary days. */
 export function renderDayStrip({ plan, doneDays }: DayStrip, { theme, translations, width }: TextStyle): string {
   const today = parseDay(plan.today) ?? 0;
   const last = today + (plan.daysLeft ?? 0);
@@ -27,6 +27,6 @@ export function renderDayStrip({ plan, doneDays }: DayStrip, { theme, translatio
   };
   const render = (first: number, gap: string, isShort = false): string =>
     Array.from({ length: last - first + 1 }, (_, i) => renderDay(first + i, isShort)).join(gap);
-  const forms = [...[...doneDays, today].map((first) => render(first, '  ')), render(today, ' ')];
+  const forms = [...doneDays, today].flatMap((first) => [render(first, '  '), render(first, ' ')]);
   return forms.find((form) => widthOf(form) <= width) ?? render(today, ' ', true);
 }

@@ -37,6 +37,8 @@ export interface Standing {
 
 /** The columns of two large digits and their margin. */
 const figureWidth = 12;
+/** The least columns of the gauge and its margin. */
+const gaugeWidth = 33;
 
 /** One mark for each task, of which the newest are shown. */
 const renderMarks = ({ evidence }: Standing, { theme, width }: TextStyle): string =>
@@ -85,7 +87,10 @@ export function renderStanding(standing: Standing, style: TextStyle): string[] {
   const { expected, low, high, missing, pass } = readiness;
   const verdict = nameVerdict(readiness);
   const beside = { ...style, width: style.width - figureWidth };
-  const days = standing.strip ? [renderDayStrip(standing.strip, beside)] : [];
+  const hasGauge = verdict !== 'early' && beside.width >= 3 * gaugeWidth;
+  const days = standing.strip
+    ? [renderDayStrip(standing.strip, { ...beside, width: beside.width - (hasGauge ? gaugeWidth : 0) })]
+    : [];
   const formatGain = (points: number, period: string): string =>
     points === 0
       ? ''

@@ -325,7 +325,7 @@ export const corednsGoal = defineGoal<CorednsSpec>({
         steps: [
           needsBackup &&
             gradedBy('Before you make any changes, save its ConfigMap as YAML to `~/coredns-backup.yaml`.', 'backup'),
-          ...changes.map(({ step }, i) => gradedBy(step, `${spec.features[i]}*`)),
+          ...changes.map(({ step }, i) => gradedBy(step, `${features[i]}*`)),
         ],
         constraints: ['Do not change how any other name is resolved, inside or outside the cluster.'],
       },

@@ -282,8 +282,12 @@ export class LabPicker {
   private pickAhead(): LabRecommendation | undefined {
     const { model } = this;
     const dueOf = ({ id }: Lab): number => model.labStandings.get(id)?.due ?? 0;
+    const isExcused = ({ id }: Lab): boolean => {
+      const last = model.labStandings.get(id)?.last;
+      return last !== undefined && isCarelessLoss(last);
+    };
     const lab = maxBy(
-      this.labs.filter((one) => !this.isPicked(one)),
+      this.labs.filter((one) => !this.isPicked(one) && !isExcused(one)),
       (one) => -dueOf(one),
     );
     if (!lab) return undefined;

@@ -54,6 +54,22 @@ const reader = withCheck('Let the user `ana` read Pods in namespace `shop`.', `$
 });
 const stoppedKubelet = readLabs().find(({ id }) => id === 'ts-kubelet-stopped') as Lab;
 
+const itemized: Lab = {
+  ...offers,
+  task: '1. Create the ConfigMap `offers` in namespace `shop`.\n2. Set its key `size` to `large`.\n3. Delete the ConfigMap `prices`.\n',
+  skills: ['configmaps', 'manifests'],
+  solution: `${createSize}\nkubectl delete cm prices -n shop\n`,
+  checks: [
+    hasData('configmaps', 'true'),
+    isLarge,
+    { kind: 'absent', goal: true, resource: 'configmaps', namespace: 'shop', name: 'prices' },
+  ].map((check, i) => ({
+    ...{ id: `item-${i + 1}`, kind: 'object', title: 'The item is done', weight: i === 0 ? 40 : 30 },
+    ...{ items: [i + 1], skills: [i < 2 ? 'configmaps' : 'manifests'], ...check },
+  })),
+};
+const remove = 'k delete cm prices -n shop';
+
 interface Work {
   lab: Lab;
   lines: readonly string[];
@@ -75,6 +91,7 @@ const work = {
   unapplied: { lab: offers, lines: [`${create} --dry-run=client -o yaml > cm.yaml`, answer] },
   error: { lab: offers, lines: [`${create} --from-literal`, answer] },
   unverified: { lab: unstated, lines: ['k create cm offers -n shop --from-literal=size=small'], isTest: true },
+  omitted: { lab: itemized, lines: [createSize], isTest: true },
 } satisfies Partial<Record<SlipKind, Work>>;
 
 /** Each answer is to another task. */
@@ -88,6 +105,7 @@ class Learner {
     this.labs.push(lab);
     if (isTest) enterTest(this.fixture.store, lab);
     else this.session.start(lab.id);
+    this.session.taskShown();
     const [node = ''] = /\bnode\d+/.exec(this.session.opened().lab.solution) ?? [];
     await this.fixture.type(...lines.map((line) => line.replace('NODE', node)));
     this.fixture.wait(30);
@@ -127,7 +145,7 @@ it('saves the kind, the cost, the command and one sentence', async () => {
 });
 
 // test/practice/session/drills/recurringSlips.proof.ts has the kinds that drills can show.
-it.each(['anew', 'reboot', 'allowed', 'unapplied', 'error', 'unverified'] as const)(
+it.each(['anew', 'reboot', 'allowed', 'unapplied', 'error', 'unverified', 'omitted'] as const)(
   'names %s first, if it is in a third of the answers',
   async (kind) => {
     const learner = new Learner();
@@ -206,4 +224,46 @@ it('finds the slips of an exam after it has ended, and suggests those tasks firs
   expect(tasks.map(({ slips }) => slips?.map(({ kind }) => kind))).toEqual([undefined, ['error']]);
   expect(faults).toContainEqual(expect.objectContaining({ fault: 'error', tasks: [2] }));
   expect(next.slice(0, 2).map(({ id }) => id)).toEqual(['wl-offers-2', 'wl-offers']);
+});
+
+it.each([
+  ['a field of a new object', { lines: [create, remove] }, ['omitted']],
+  ['a wrong value', { lines: [`${create} --from-literal=size=small`, remove] }, ['value']],
+  ['a careful answer', { lines: [createSize, remove] }, []],
+  ['two untouched items', { lines: [remove] }, []],
+  ['a lab', { isTest: false }, []],
+  ['a hidden fault', { lab: { ...itemized, hidesFault: true } }, []],
+  ['a test with no time left', { lab: { ...itemized, minutes: 0.1 } }, []],
+])('decides whether an item was left out: %s', async (_, changes, kinds) => {
+  const learner = new Learner();
+  await learner.answer({ ...work.omitted, ...changes });
+  expect(learner.saved.map((line) => line.split(',')[0])).toEqual(kinds);
+});
+
+it('marks only the skills that have failed, and keeps those of a slip proven', async () => {
+  const learner = new Learner();
+  const { progress } = learner.session;
+  const readStates = () =>
+    itemized.skills
+      ?.map((id) => progress.readiness().skills.find((skill) => skill.id === id))
+      .map((skill) => (skill?.hasLostPoints ? 'lost' : skill?.state));
+  const listOmissionCauses = () =>
+    progress
+      .tomorrow()
+      .items.map(({ cause }) => cause.kind)
+      .filter((kind) => /^(omitted|failed)-/.test(kind));
+  await learner.answer({ ...work.omitted, lines: [createSize, remove] });
+  expect(await learner.answer(work.omitted)).toBe('Requirement left out.');
+  expect(listOmissionCauses()).toEqual(['omitted-items']);
+  await learner.answer(work.omitted);
+  expect(listOmissionCauses()).toEqual(['omitted-items', 'omitted-skill']);
+  expect(readStates()).toEqual(['proven', 'proven']);
+  await learner.answer({ ...work.omitted, lines: [remove] });
+  expect(readStates()).toEqual(['lost', 'proven']);
+  expect(parseProgressExport(progress.exported(), 'p.json').attempts.map(({ lostSkills }) => lostSkills)).toEqual([
+    undefined,
+    ['manifests'],
+    ['manifests'],
+    ['configmaps'],
+  ]);
 });

@@ -121,18 +121,32 @@ it('a planned page stays done after a restart, and is not planned again the next
   expect(listPages()).toEqual([]);
 });
 
-it('plans the checklist for the check-in from three days before the exam, until it has been read', () => {
+it('plans the exam technique early and from two days before the exam, each time until it has been read', () => {
   const student = new Student({}, readBuiltInCatalog());
   student.progress.setGoal({ experience: 'some', examDate: '2026-03-06' });
-  const isPlannedAfter = (days: number): boolean => {
+  const findCauseAfter = (days: number): string | undefined => {
     student.sleep(days);
-    return listItems(student).some(({ id, cause }) => id === 'exam-technique' && cause.kind === 'check-in');
+    return listItems(student).find(({ id }) => id === 'exam-technique')?.cause.kind;
   };
-  expect([0, 1, 1].map(isPlannedAfter)).toEqual([false, true, true]);
+  expect(findCauseAfter(0)).toBe('exam-technique');
   student.progress.recordPageRead('exam-technique');
-  expect(isPlannedAfter(1)).toBe(false);
+  expect([1, 1].map(findCauseAfter)).toEqual([undefined, 'check-in']);
+  student.progress.recordPageRead('exam-technique');
+  expect(findCauseAfter(1)).toBeUndefined();
   student.progress.setGoal({ examDate: '2026-03-12' });
-  expect(isPlannedAfter(4)).toBe(true);
+  expect([5, 1].map(findCauseAfter)).toEqual(['check-in', 'check-in']);
+});
+
+it('plans ten days with an early exam and no warning, and only a warm-up on the day of the exam', () => {
+  const student = studentWith({ experience: 'some', examDate: '2026-03-12' });
+  const { mockExams, time } = student.progress.plan();
+  expect(mockExams.map(({ date, minutes }) => `${date} ${minutes}`)).toEqual(['2026-03-05 60', '2026-03-09 120']);
+  expect([time?.enough, time?.reachesEverySkill]).toEqual([false, true]);
+  student.sleep(10);
+  expect(listItems(student).map(({ cause }) => cause.kind)).toEqual(['warm-up']);
+  expect(student.progress.snapshot().isAfterExam).toBe(false);
+  student.sleep(1);
+  expect(student.progress.snapshot().isAfterExam).toBe(true);
 });
 
 describe('an exam that is ended early', () => {

@@ -111,7 +111,7 @@ describe("today's list", () => {
     const student = studentWith({ examDate: '2026-03-12', minutes: 90 });
     student.takeExam('placement');
     for (const { id } of student.store.labs().slice(0, 10)) student.attempt(id);
-    expect(student.progress.plan().mockExams.map(({ date }) => date)).toEqual(['2026-03-09']);
+    expect(student.progress.plan().mockExams.map(({ date }) => date)).toEqual(['2026-03-05', '2026-03-09']);
   });
 
   it('ends when the user works through it, and its first lab is always the next lab', () => {

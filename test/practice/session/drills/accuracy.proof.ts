@@ -5,7 +5,7 @@ import { readDrills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { renderNearMiss } from '#app/ui/text/drillFeedback.ts';
 import { renderSprint } from '#app/ui/text/sprint.ts';
-import { drawValues, fillPlaceholders } from '#practice/labs/index.ts';
+import { drawValues, fillPlaceholders, markDifferences } from '#practice/labs/index.ts';
 import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
 import { planRound, planSprintRound } from '#practice/session/drills/rounds.ts';
 import { DrillRunner } from '#practice/session/index.ts';
@@ -69,7 +69,6 @@ it.each<[name: string, isRight: boolean, drill: string, ...lines: string[]]>([
     `${run} -l tier=x`,
     'k label po __POD__ -n __SPACE__ tier=__TIER__ --overwrite',
   ],
-  ['a recreated object', false, 'run-pod', run, 'k delete po __POD__ -n __SPACE__ --force', 'SOLUTION'],
   [
     'a replaced default',
     true,
@@ -374,4 +373,42 @@ describe('a sprint', () => {
       accuracy: { right: 40, of: 41 },
     });
   });
+});
+
+it('says what an incomplete answer lacks, and counts its recreation without calling the deletion wrong', () => {
+  drills.start('run-pod');
+  const views = [run, 'k delete po __POD__ -n __SPACE__ --force', 'SOLUTION'].map((line) => type(line));
+  expect(views.map(({ missing, stillMissing }) => [missing, stillMissing !== undefined])).toEqual([
+    [[], true],
+    [[], false],
+    [[], false],
+  ]);
+  expect(store.readProgress().drills).toMatchObject([{ done: true, firstTry: false }]);
+});
+
+it('marks only the field in which two JSONPath expressions differ', () => {
+  const [line] = markDifferences(
+    ["-o jsonpath='{.status.nodeInfo.osImage}'"],
+    ["-o jsonpath='{.status.nodeinfo.osImage}'"],
+  );
+  expect(line?.marks.map((range) => line.text.slice(...range))).toEqual(['nodeInfo']);
+});
+
+it.each([
+  [7, { minRight: 8 }, null],
+  [8, { minRight: 8 }, 200],
+  [4, {}, 200],
+])('with %d right in the sprint %j, the record is %s', (right, rule, record) => {
+  const solved = {
+    drill: 'dr-role',
+    done: true,
+    time: 5000,
+    keys: 1,
+    par: 10,
+    round: { name: 'sprint', at: 0, ...rule },
+  };
+  store.changeProgress((draft) => {
+    draft.drills = Array.from({ length: 10 }, (_, at) => ({ ...solved, at, firstTry: at < right }));
+  });
+  expect(drills.readSprintRecord()).toBe(record);
 });

@@ -51,4 +51,6 @@ export function describeItem(app: App, item: Pick<PlanItem, 'id' | 'cause'>): st
 
 /** Fits beside the title. Empty if the kind and the title say enough. */
 export const formatShortReason = (app: App, item: PlanItem): string =>
-  app.deps.translations.has(`home.reasons.${item.cause.kind}`) ? formatCause(app, 'reasons', item) : '';
+  ['', '.other'].some((form) => app.deps.translations.has(`home.reasons.${item.cause.kind}${form}`))
+    ? formatCause(app, 'reasons', item)
+    : '';

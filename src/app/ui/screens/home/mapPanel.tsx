@@ -1,3 +1,4 @@
+// The Skills panel: five rows of cells, or in the wide layout five columns with the name of every skill.
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
 import { Panel } from '../../frame/panel.tsx';

@@ -89,7 +89,7 @@ export function renderChecks(
 /** Lists the task's items, and the findings of the failed ones. `total` is what the whole task is worth. */
 export function renderItems(
   rows: readonly ItemResult[],
-  { concealed = {}, total = 100 }: Pick<LabScore, 'concealed'> & { total?: number },
+  { concealed = {}, total, isDiagnosed }: Pick<LabScore, 'concealed'> & CheckListOptions & { total: number },
   style: TextStyle,
 ): HelpPart[] {
   const inner = { ...style, width: style.width - 3 };
@@ -100,7 +100,10 @@ export function renderItems(
       // The row of the constraints does not say which one is broken.
       const title = result.isConcealed || !row.item ? wrapText(printable(result.title), inner.width - 2) : [];
       const lines = [...title.map((line) => `  ${line}`), ...renderFinding(result, inner)];
-      return { lines: lines.map((line) => `   ${line}`), rank: row === first && i === 0 ? 1 : optionalRank };
+      return {
+        lines: lines.map((line) => `   ${line}`),
+        rank: row === first && i === 0 && !isDiagnosed ? 1 : optionalRank,
+      };
     });
     const rank = row === first ? 0 : row.status === 'failed' ? 2 : 3;
     return [{ lines: renderItemRow(row, style, total), rank }, ...details];

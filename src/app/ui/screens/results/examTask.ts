@@ -37,7 +37,9 @@ export const renderWrongHost = ({ deps, size }: App, task: TaskReport): HelpPart
 
 export function renderTaskGrading(task: TaskReport, isDiagnosed: boolean, style: TextStyle): HelpPart[] {
   const items = groupByItem(task.text, task.results);
-  return items ? renderItems(items, { total: task.weight }, style) : renderChecks(task.results, { isDiagnosed }, style);
+  return items
+    ? renderItems(items, { total: task.weight, isDiagnosed }, style)
+    : renderChecks(task.results, { isDiagnosed }, style);
 }
 
 export function listTaskHints({ app, readTask }: ReportedTask): HintSource | undefined {

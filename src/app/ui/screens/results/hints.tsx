@@ -71,7 +71,7 @@ export function PartsPanel({ title, note = '', parts, height, moreKey }: PartsPa
   const lines = fitParts(parts, height - panelRows);
   const more =
     lines.length < joinParts(parts).length
-      ? app.theme.quiet(`${app.translate('result.showAll', { key: moreKey })}  `)
+      ? app.theme.quiet(`${app.translate('result.showAll', { key: moreKey })}${note && '  '}`)
       : '';
   return (
     <Panel title={title} note={more + note}>

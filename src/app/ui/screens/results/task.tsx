@@ -86,11 +86,12 @@ function describeGrading(app: App, content: TaskResultContent, shown: readonly C
   const style = app.textStyle(app.size.columns - 2);
   const items = groupByItem(task, results);
   const rows = items
-    ? renderItems(items, { ...checked, total: weight }, style)
+    ? renderItems(items, { ...checked, total: weight, isDiagnosed }, style)
     : renderChecks(shown, { isDiagnosed, hasPoints }, style);
   return {
     title: app.translate(items ? 'work.notes.task' : 'check.heading'),
     note: items ? '' : formatCheckCount(app, results),
+    hasItems: items !== undefined,
     parts: [...(content.renderPreface?.() ?? []), ...rows],
   };
 }
@@ -106,13 +107,18 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const summary = renderTop(app, content, review);
   const shown = listShownResults({ ...content.checked, results }, style.translations);
   const hint = help?.render(style) ?? [];
-  const { parts: checks, ...heading } = describeGrading(app, content, shown, help !== undefined);
+  const { parts: checks, hasItems, ...heading } = describeGrading(app, content, shown, help !== undefined);
   // The focused commands replace the checks and Next.
   const room = bodyHeight(app.size) - summary.length - (selected ? 0 : next.height);
   const hintRows = Math.min(measureParts(hint), selected ? Math.floor(room / 3) : room);
+  // The task's items leave the commands one row.
+  const maxCommandRows = hasItems ? Math.max(panelRows + 1, room - hintRows - measureParts(checks)) : room;
   const [checkRows = 0, commandRows = 0] = selected
     ? [0, room - hintRows]
-    : shareRows([measureParts(checks), review ? measureCommands(app, review) : 0], room - hintRows);
+    : shareRows(
+        [measureParts(checks), review ? Math.min(maxCommandRows, measureCommands(app, review)) : 0],
+        room - hintRows,
+      );
   const unfocus = (): void => setNumber(undefined);
   const focus: Action = {
     name: 'result.commands',
