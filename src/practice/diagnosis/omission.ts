@@ -12,6 +12,7 @@ import { type GradedState, readsSubject } from './inputs.ts';
 import { findUserChanges } from './readChanges.ts';
 import { withInputs } from './trial.ts';
 import type { Diagnosis } from './types.ts';
+import type { CheckTarget } from '../labs/checks/target.ts';
 
 /** The checks that grade only this item, or else those that it shares. */
 function listOwnChecks({ checks }: Lab, { number }: TaskItem): CheckSpec[] {
@@ -25,8 +26,18 @@ function listFields(value: unknown, path = ''): string[] {
   return [path, ...children.flatMap(([key, child]) => listFields(child, appendPath(path, key)))];
 }
 
-/** Whether the check reads an object that the user has created for other items, but only fields that it lacks. */
-function readsOnlyUnsetFields({ task, state }: GradedState, result: CheckResult): boolean {
+type TargetedCheck = CheckSpec & Partial<CheckTarget>;
+
+/** Whether another item is about the same object. */
+const sharesTarget = ({ checks }: Lab, check: TargetedCheck, { number }: TaskItem): boolean =>
+  check.resource !== undefined &&
+  checks.some(
+    ({ resource, name, items }: TargetedCheck) =>
+      resource === check.resource && name === check.name && items?.some((n) => n !== number),
+  );
+
+/** Whether the check reads an object that the user has created, but only fields that it lacks or that have their defaults. */
+function readsOnlyUnsetFields({ task, state }: GradedState, result: CheckResult, isUnfinished: boolean): boolean {
   const results = withInputs(task, state, [result]);
   const fields = results[0]?.inputs?.fields ?? [];
   const isParent = (field: string): boolean =>
@@ -37,7 +48,12 @@ function readsOnlyUnsetFields({ task, state }: GradedState, result: CheckResult)
   const created = changes.flatMap((change) => (change.type === 'object' && change.mine) || []);
   const written = created.flatMap((object) => listFields(toWritten(object)).map((field) => `${object.kind} ${field}`));
   const isUnset = (field: string): boolean => !written.includes(field) && !/ status\b/.test(field);
-  return created.length > 0 && created.length === changes.length && leaves.length > 0 && leaves.every(isUnset);
+  return (
+    created.length > 0 &&
+    created.length === changes.length &&
+    leaves.length > 0 &&
+    (isUnfinished || leaves.every(isUnset))
+  );
 }
 
 export function findOmittedItem(view: GradedState, diagnosis: Diagnosis | undefined): TaskItem | undefined {
@@ -52,13 +68,15 @@ export function findOmittedItem(view: GradedState, diagnosis: Diagnosis | undefi
     return hasAllFailures && own.length > 0 && own.every(failureOf);
   });
   if (!item || item.isWholeTask || others.length > 0) return undefined;
+  const isUnfinished = diagnosis?.kind === 'unfinished';
   const changes = findUserChanges(task, state);
   const isUntouched = (check: CheckSpec): boolean => {
     const result = failureOf(check);
     if (!result) return false;
-    if (changes.affects(result)) return readsOnlyUnsetFields(view, result);
+    if (changes.affects(result))
+      return sharesTarget(lab, check, item) && readsOnlyUnsetFields(view, result, isUnfinished);
     // A check of behavior, such as a probe, does not read the objects that cause it.
-    return diagnosis?.kind === 'unfinished' || (isQuickCheck(check) && diagnosis?.command === undefined);
+    return isUnfinished || (isQuickCheck(check) && diagnosis?.command === undefined);
   };
   return listOwnChecks(lab, item).every(isUntouched) ? item : undefined;
 }

@@ -22,6 +22,7 @@ export function withItems(checks: readonly TaskCheck[], steps: OptionalItems<Tas
   const linked = linkSteps(steps, checks);
   return checks.map((check) => {
     const items = linked.flatMap((step, i) => (isNamed(check, step.checks) ? i + 1 : []));
+    if (check.items) return check;
     if (items.length > 0) return { ...check, items };
     return protects(check) ? check : { ...check, items: linked.map((_, i) => i + 1) };
   });

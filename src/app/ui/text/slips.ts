@@ -76,7 +76,7 @@ function findContrast({ sentence, command, correction }: Omit<SavedSlip, 'kind'>
 
 /** The latest mistake itself, on one line. */
 export function summarizeSlip({ kind, examples }: RecurringSlip, translations: Translations): string {
-  const example = examples.find(({ sentence, correction }) => sentence ?? correction);
+  const example = examples.find(({ sentence, correction }) => correction ?? formatSentence(sentence, translations));
   if (!example) return formatSlipCommand({ examples });
   const [found, expected] = findContrast(example);
   const { number, item } = example.sentence?.params ?? {};

@@ -117,6 +117,23 @@ function listPluginChecks(spec: CniSpec): Subtask['checks'] {
   ];
 }
 
+const listPluginSteps = ({ podCidr, plugin, requirement }: CniSpec) => [
+  gradedBy(
+    requirement ? `Install one of the two plugins. It must ${requirements[requirement].text}.` : `Install ${plugin}.`,
+    'network',
+    'requirement',
+  ),
+  gradedBy(
+    `Ensure that Pods get IP addresses from the cluster's Pod CIDR${requirement ? '' : `, ${code(podCidr)}`}.`,
+    'network',
+  ),
+  gradedBy(
+    'Ensure that both nodes are `Ready`, that CoreDNS is available, and that Pods on different nodes can communicate.',
+    'network',
+    'traffic',
+  ),
+];
+
 function installPlugin(spec: CniSpec): Subtask {
   const { podCidr, plugin, requirement, usesOperator } = spec;
   const other = plugin === 'Flannel' ? 'Calico' : 'Flannel';
@@ -130,24 +147,7 @@ function installPlugin(spec: CniSpec): Subtask {
       : [`kubectl get installation default -o yaml | sed s,192.168.0.0/16,${podCidr}, | kubectl replace -f -`];
   return {
     id: 'plugin',
-    steps: [
-      gradedBy(
-        requirement
-          ? `Install one of the two plugins. It must ${requirements[requirement].text}.`
-          : `Install ${plugin}.`,
-        'network',
-        'requirement',
-      ),
-      gradedBy(
-        `Ensure that Pods get IP addresses from the cluster's Pod CIDR${requirement ? '' : `, ${code(podCidr)}`}.`,
-        'network',
-      ),
-      gradedBy(
-        'Ensure that both nodes are `Ready`, that CoreDNS is available, and that Pods on different nodes can communicate.',
-        'network',
-        'traffic',
-      ),
-    ],
+    steps: listPluginSteps(spec),
     checks: listPluginChecks(spec),
     run: solveInstallation(spec),
     also: [

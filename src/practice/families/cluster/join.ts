@@ -142,6 +142,18 @@ const solveJoin = ({ node, obstacles: own }: JoinSpec): string =>
 
 const showBootSettings = ['systemctl is-enabled containerd', 'grep -r ip_forward /etc/sysctl.d'];
 
+const listJoinSteps = (spec: JoinSpec, mustPersist: boolean) => [
+  gradedBy(
+    `Join ${code(spec.node)} to the cluster as a worker node${spec.obstacles.length > 0 ? ', and fix any problem on the host that prevents this' : ''}.`,
+    'joined',
+  ),
+  gradedBy(
+    `Ensure that the node is \`Ready\`${mustPersist ? ', and that your fixes persist across reboots' : ''}.`,
+    'joined',
+    'persistent',
+  ),
+];
+
 function joinWorker(spec: JoinSpec): Subtask {
   const { node } = spec;
   const present = spec.obstacles.map((id) => obstacles[id]);
@@ -153,17 +165,7 @@ function joinWorker(spec: JoinSpec): Subtask {
 
   return {
     id: 'join',
-    steps: [
-      gradedBy(
-        `Join ${code(node)} to the cluster as a worker node${present.length > 0 ? ', and fix any problem on the host that prevents this' : ''}.`,
-        'joined',
-      ),
-      gradedBy(
-        `Ensure that the node is \`Ready\`${mustPersist ? ', and that your fixes persist across reboots' : ''}.`,
-        'joined',
-        'persistent',
-      ),
-    ],
+    steps: listJoinSteps(spec, mustPersist),
     checks: [
       createNodeCheck(node, false),
       mustPersist && {

@@ -215,6 +215,15 @@ interface ConnectionSpec {
   dns: Rule | undefined;
 }
 
+const listConnectionSteps = ({ ingress, egress, dns }: ConnectionSpec) => [
+  gradedBy(
+    `Create NetworkPolicies that allow ${ingress.rules.map(describePorts).join()} from ${describeSelection(egress)} to ${describeSelection(ingress)}.`,
+    'rule-1',
+  ),
+  dns &&
+    gradedBy(`For the Pods labeled ${code(`app=${egress.app}`)}, also allow ${describeRule(dns, 'egress')}.`, 'rule-2'),
+];
+
 export const connectGoal = defineGoal<ConnectionSpec>({
   id: 'connect',
   levels: [2, 3],
@@ -252,17 +261,7 @@ export const connectGoal = defineGoal<ConnectionSpec>({
         context: [
           `All ingress and egress traffic is denied by default in ${namespaces.length > 1 ? 'the namespaces' : 'namespace'} ${codeList(namespaces)}.`,
         ],
-        steps: [
-          gradedBy(
-            `Create NetworkPolicies that allow ${ingress.rules.map(describePorts).join()} from ${describeSelection(egress)} to ${describeSelection(ingress)}.`,
-            'rule-1',
-          ),
-          dns &&
-            gradedBy(
-              `For the Pods labeled ${code(`app=${egress.app}`)}, also allow ${describeRule(dns, 'egress')}.`,
-              'rule-2',
-            ),
-        ],
+        steps: listConnectionSteps({ ingress, egress, dns }),
         constraints: ['Do not allow any other traffic.', 'Do not modify the Pods or the existing NetworkPolicies.'],
       },
       hints: [

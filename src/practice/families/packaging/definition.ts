@@ -281,20 +281,22 @@ const verifyDefinition = ({ custom, group }: DefinitionSpec): string =>
     ),
   );
 
+const listDefinitionSteps = ({ custom }: DefinitionSpec, described: readonly { step: string; check?: string }[]) => [
+  gradedBy(
+    `Declare only the string ${code(custom.choice.field)} and the integer ${code(custom.amount.field)} under \`spec\`.`,
+    'names',
+    'schema',
+    'rules',
+  ),
+  ...described.map(({ step, check = 'schema' }) => gradedBy(step, check)),
+];
+
 function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   const { custom, group, version, isNamespaced } = spec;
   const described = spec.features.map((feature) => describeFeatures(spec)[feature]);
   const subtask = {
     id: 'definition',
-    steps: [
-      gradedBy(
-        `Declare only the string ${code(custom.choice.field)} and the integer ${code(custom.amount.field)} under \`spec\`.`,
-        'names',
-        'schema',
-        'rules',
-      ),
-      ...described.map(({ step, check = 'schema' }) => gradedBy(step, check)),
-    ],
+    steps: listDefinitionSteps(spec, described),
     checks: listDefinitionChecks(spec),
     run: script(
       stepComment(

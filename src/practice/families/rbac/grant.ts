@@ -126,6 +126,15 @@ const listBindingMistakes = (spec: GrantSpec, prepare?: string): TaskContent['wr
         )),
 ];
 
+const listGrantSteps = (spec: GrantSpec & { createsAccount: boolean }, place: string) => [
+  spec.createsAccount && gradedBy(`Create ${describeSubject(spec.subject)}.`, 'account'),
+  gradedBy(
+    `Create a ${roleKindOf(spec.role)} named ${code(spec.role.name)}${place} that allows only ${describeAccesses(spec.accesses)}.`,
+    'role',
+  ),
+  describeBindingStep(spec, `the ${roleKindOf(spec.role)}`),
+];
+
 export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
   id: 'grant',
   draw(draw, level) {
@@ -148,14 +157,7 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
       docs: [rbacDocs(`${roleKindOf(role)} example`)],
       setup: listSetup(spec, createsAccount ? [] : [subject]),
       task: {
-        steps: [
-          createsAccount && gradedBy(`Create ${describeSubject(subject)}.`, 'account'),
-          gradedBy(
-            `Create a ${roleKindOf(role)} named ${code(role.name)}${place} that allows only ${describeAccesses(accesses)}.`,
-            'role',
-          ),
-          describeBindingStep(spec, `the ${roleKindOf(role)}`),
-        ],
+        steps: listGrantSteps(spec, place),
         constraints: ['Do not grant any other permissions.'],
       },
       hints: [`${explainScope(spec)} ${hintCanI(subject, scope[0])}`, paragraph(...explainAccesses(accesses))],

@@ -154,6 +154,18 @@ const listDivisionMistakes = (spec: DivisionSpec, percent: number): TaskScript[]
     : taskScript('no-reserve', 'You divided the whole node among the Pods, and left no reserve.', divide(spec, 99)),
 ];
 
+const listDivisionSteps = (spec: DivisionSpec) => [
+  gradedBy(
+    `Lower the ${describeResources(spec)} requests so that all Pods fit.${spec.hasInitContainer ? ' Use the same requests for the container and the init container.' : ''}`,
+    'rollout',
+  ),
+  gradedBy(
+    `Leave between ${spec.spare}% and ${spec.spare + range}% of the node's allocatable ${describeResources(spec)} unrequested, counting all Pods on the node.`,
+    'reserve',
+  ),
+  gradedBy(ensureAvailable(spec), 'rollout'),
+];
+
 export const divideGoal = defineGoal<DivisionSpec>({
   id: 'divide-node',
   levels: [2, 3],
@@ -198,17 +210,7 @@ export const divideGoal = defineGoal<DivisionSpec>({
         context: [
           `The ${describeApp(spec)} must run on node ${code(target)}, but only one of its ${replicas} Pods fits.`,
         ],
-        steps: [
-          gradedBy(
-            `Lower the ${describeResources(spec)} requests so that all Pods fit.${hasInitContainer ? ' Use the same requests for the container and the init container.' : ''}`,
-            'rollout',
-          ),
-          gradedBy(
-            `Leave between ${spare}% and ${spare + range}% of the node's allocatable ${describeResources(spec)} unrequested, counting all Pods on the node.`,
-            'reserve',
-          ),
-          gradedBy(ensureAvailable(spec), 'rollout'),
-        ],
+        steps: listDivisionSteps(spec),
         constraints: ['Do not modify the nodes, or any other settings of the Deployment.'],
       },
       hints: [

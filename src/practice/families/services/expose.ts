@@ -281,8 +281,8 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
           `${code(`kubectl describe deployment ${name} -n ${namespace}`)} shows the selector and the ports. \`kubectl expose\` copies the selector.`,
         ],
         checks: [
-          createRequestCheck(spec, 80, name),
-          createEndpointCheck(spec),
+          { ...createRequestCheck(spec, 80, name), items: [1] },
+          { ...createEndpointCheck(spec), items: [1] },
           protectObjects(
             'The Deployment and the existing Pods are unchanged',
             'Other objects rely on the labels and ports of these Pods.',

@@ -157,6 +157,11 @@ const solveSelection = (spec: SelectionSpec, own: Claim): string =>
     showClaim(own),
   );
 
+const listSelectionSteps = (spec: SelectionSpec) => [
+  gradedBy(`Create ${describeNewClaim(spec.claim)} that requests ${code(`${spec.claim.size}Gi`)}.`, 'request'),
+  describeCriterion(spec),
+];
+
 export const selectGoal = defineGoal<SelectionSpec>({
   id: 'select',
   levels: [1, 2],
@@ -188,10 +193,7 @@ export const selectGoal = defineGoal<SelectionSpec>({
       docs: [volumeDocs('PersistentVolumeClaims')],
       setup: [namespaceManifest(namespace), ...volumes.map(volumeManifest)],
       task: {
-        steps: [
-          gradedBy(`Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)}.`, 'request'),
-          describeCriterion(spec),
-        ],
+        steps: listSelectionSteps(spec),
         constraints: ['Do not create, modify or delete any PersistentVolume.'],
       },
       hints: [

@@ -156,6 +156,22 @@ const solveClass = (spec: ClassSpec): string =>
     spec.isUsed && showMountedClaim(spec),
   );
 
+const listClassSteps = (spec: ClassSpec) => [
+  gradedBy(
+    `Create a StorageClass named ${code(spec.name)} with the provisioner ${code(provisioner)}. ` +
+      `Its volumes must be provisioned only when a Pod needs them, ` +
+      `${spec.expands ? 'be expandable, ' : ''}and be ${spec.retains ? 'kept' : 'deleted'} when they are released.`,
+    'class',
+  ),
+  spec.isDefault && gradedBy('Make it the only default StorageClass.', 'default'),
+  spec.isUsed &&
+    gradedBy(
+      `Create ${describeNewClaim(spec.claim)} that requests ${code(`${spec.claim.size}Gi`)} of this class with the access mode ${code(spec.claim.mode)}.`,
+      'bound',
+    ),
+  spec.isUsed && describeMountStep(spec),
+];
+
 export const classGoal = defineGoal<ClassSpec>({
   id: 'class',
   draw(draw, level) {
@@ -177,28 +193,14 @@ export const classGoal = defineGoal<ClassSpec>({
     shape: [retains && 'retain', expands && 'expansion', isDefault && 'default', isUsed && 'claim'],
   }),
   build(spec) {
-    const { namespace, name, claim, retains, expands, isDefault, isUsed } = spec;
+    const { namespace, name, claim, retains, isDefault, isUsed } = spec;
     const switchDefault = isDefault && script(markDefault(defaultClass, false), markDefault(name, true));
     const use = isUsed && script(applyClaim(claim), mountClaim(spec));
     return {
       ...(isUsed && { namespace, setup: [namespaceManifest(namespace), appManifest(spec)] }),
       docs: [classDocs, isUsed && claimDocs, isUsed && mountDocs],
       task: {
-        steps: [
-          gradedBy(
-            `Create a StorageClass named ${code(name)} with the provisioner ${code(provisioner)}. ` +
-              `Its volumes must be provisioned only when a Pod needs them, ` +
-              `${expands ? 'be expandable, ' : ''}and be ${retains ? 'kept' : 'deleted'} when they are released.`,
-            'class',
-          ),
-          isDefault && gradedBy('Make it the only default StorageClass.', 'default'),
-          isUsed &&
-            gradedBy(
-              `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} of this class with the access mode ${code(claim.mode)}.`,
-              'bound',
-            ),
-          isUsed && describeMountStep(spec),
-        ],
+        steps: listClassSteps(spec),
         constraints: [
           isDefault
             ? `Do not delete ${code(defaultClass)} or change its other settings.`

@@ -13,6 +13,8 @@ import { type StudySources, findEndOfDay } from './sources.ts';
 import { sumOf } from './practiceLevel.ts';
 
 const defaultDailyMinutes = 45;
+/** What drills and labs take of a day that begins with tests, as measured with simulated learners. */
+const otherDailyMinutes = 12;
 
 export interface StudyCalendar {
   today: string;
@@ -61,7 +63,10 @@ export function buildStudyCalendar(model: StudyModel): StudyCalendar {
   };
   const { time } = calendar;
   if (!time || time.enough || daysLeft === null || daysLeft > finalDays) return calendar;
-  const testTime = sumOf(mockExams, (exam) => exam.minutes) + (isShortOfTime(calendar) ? time.available : 0);
+  // About half of an exam's tasks are on skills that the user has already met.
+  const testTime =
+    sumOf(mockExams, (exam) => exam.minutes) / 2 +
+    (isShortOfTime(calendar) ? time.available * Math.max(0, 1 - otherDailyMinutes / minutes) : 0);
   return coversNewSkills(model, testTime) ? { ...calendar, time: { ...time, reachesEverySkill: true } } : calendar;
 }
 

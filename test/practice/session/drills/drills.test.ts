@@ -158,7 +158,8 @@ it('says what is missing after a near miss, but not after a command that only re
   ]);
   expect(type('k get pods').missing).toEqual([]);
   expect(type('k run --help').missing).toEqual([]);
-  expect(type('k run other --image=nginx:1.29').missing).toHaveLength(1);
+  expect(type('k run other --image=nginx:1.29').missing).toEqual([]);
+  expect(type(`k run other --image=nginx:1.29 -n ${namespace}`).missing).toHaveLength(1);
 });
 
 describe('giving up', () => {
