@@ -86,7 +86,6 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
       'Cause: ClusterRole workload-creator would allow the request, but no binding grants it to ServiceAccount shipyard/crane-bot. Where: a new RoleBinding';
     expect(collapseWhitespace(type('cka-lab check'))).toBe(
       collapseWhitespace(`${lab.title}
-      Not done yet: The next requirement is "${permissions?.title}". RoleBinding crane-bot does not exist.
       ✓ 1. Create a ServiceAccount named crane-bot in namespace shipyard.
       10/10 ✓ passed ${account?.title}
       × 2. Create a ClusterRole named workload-creator that only allows creating Deployments, StatefulSets and DaemonSets.
@@ -102,6 +101,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
       0/35 × failed ${nothingElse?.title}
         It fails for the same reason as a check above.
       10 of 100 points (time 0:00, target 4:00)
+      Not done yet: The next requirement is "${permissions?.title}". RoleBinding crane-bot does not exist.
       Related documentation:
         cka-lab docs rbac ${pageTitle('rbac')}
       => 1`),
@@ -241,8 +241,9 @@ it('refuses the options of generated tasks where they do not apply', () => {
 });
 
 it('a drill counts as missed if abandoned midway, but not if only viewed', () => {
-  const end = (input: string): string => type('cka-lab drill cronjob', { input }).replace(/^.*(?=cronjob: )/s, '');
-  expect(end('')).toBe('cronjob: no drills attempted.\n=> 1\n');
+  const end = (input: string): string =>
+    type('cka-lab drill cronjob', { input }).replace(/^.*(?=create cronjob: )/s, '');
+  expect(end('')).toBe('create cronjob: no drills attempted.\n=> 1\n');
   expect(type('cka-lab drills')).not.toContain('missed');
   expect(end('kubectl get cj\n')).toBe(
     'create cronjob: 0 of 1 done, 0 within target\n0 of 1 right the first time\nMissed: dr-cronjob\nThese come first in the next round. To retry now, run `cka-lab drill missed`.\n=> 1\n',
