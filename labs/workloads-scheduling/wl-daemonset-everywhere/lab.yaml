@@ -65,6 +65,12 @@ checks:
         expect: Pods on controlplane, node01 and node02
         main: true
         found: ownedPods(object, pods).map(p, p.spec.?nodeName.orValue("unscheduled")).distinct().sort()
+      - that: >-
+          !object.spec.template.spec.?tolerations.orValue([])
+          .filter(t, t.?key.orValue("") in ["", "__PART__"] && t.?effect.orValue("") in ["", "NoExecute"])
+          [?0].?tolerationSeconds.hasValue()
+        expect: a Pod that stays on node02
+        found: '"its toleration has tolerationSeconds"'
   - id: label
     kind: object
     title: The Pods have the required label

@@ -7,6 +7,7 @@ import { checkStatusOf } from '#practice/labs/index.ts';
 import { allLabVariants } from '#practice/labs/values.ts';
 import { scoreLab } from '#practice/runner/score.ts';
 import { prepareLabCached } from './learner.ts';
+import { createRunsOf } from '../../tasks/runs.ts';
 
 it.each([
   ['ca-encrypt-secrets', 'identity-removed-early', ['readable']],
@@ -26,4 +27,15 @@ it.each([
   runScript(cluster, script);
   const { results } = scoreLab(lab, cluster, before, () => undefined);
   expect(results.filter((result) => checkStatusOf(result) === 'failed').map((result) => result.id)).toEqual(failed);
+});
+
+it.each([
+  ['', ['everywhere']],
+  ['key: node.kubernetes.io/unreachable, ', []],
+])('wl-daemonset-everywhere grades a first toleration with %stolerationSeconds', (key, failed) => {
+  const runs = createRunsOf('wl-daemonset-everywhere', 0);
+  const run = runs.fork();
+  const toleration = `- {${key}operator: Exists, effect: NoExecute, tolerationSeconds: 3600}`;
+  runScript(run.cluster, runs.lab.solution.replace('- operator: Exists', `${toleration}\n      $&`));
+  expect(run.listFailures().map(({ id }) => id)).toEqual(failed);
 });
