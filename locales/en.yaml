@@ -737,6 +737,8 @@ sideEffects:
     workload: '{objectKind} {name} in namespace {scope} has no ready Pod'
     service: 'Service {name} in namespace {scope} has no ready endpoint'
     dns: 'the cluster DNS fails for Pods in a new namespace'
+    defaultClass: 'the cluster no longer has a default StorageClass'
+    deleted: '{objectKind} {name} in namespace {scope} no longer exists'
     access: '{subject} now has the ClusterRole {role} in all namespaces'
     safeguard: 'a safeguard is off. Expected: {subject}. Found: {found}'
 

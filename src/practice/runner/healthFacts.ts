@@ -14,6 +14,7 @@ export const healthFactKinds = [
   'workload',
   'service',
   'dns',
+  'defaultClass',
   'enabled',
 ] as const;
 
@@ -66,6 +67,11 @@ function* listObjectFacts(state: ClusterState): Generator<string> {
     if (service && endpoints?.some(({ conditions }: Json) => conditions?.ready !== false))
       yield formatHealthFact('service', metadata.namespace, service);
   }
+  const isDefault = ({ metadata }: KubeObject): boolean =>
+    ['', 'beta.'].some(
+      (version) => metadata.annotations?.[`storageclass.${version}kubernetes.io/is-default-class`] === 'true',
+    );
+  if (listStored(state, 'StorageClass').some(isDefault)) yield formatHealthFact('defaultClass');
   for (const { metadata, spec } of listStored(state, 'Service'))
     if (spec?.type === 'ExternalName') yield formatHealthFact('service', metadata.namespace, metadata.name);
 }

@@ -9,6 +9,7 @@ import {
   type HealthFactKind,
   healthFactKinds,
   listHealthFacts,
+  listStored,
   parseHealthFact,
 } from '../runner/healthFacts.ts';
 import { copyClusterState } from '#cluster/copy.ts';
@@ -52,6 +53,7 @@ function describeOutage(fact: string): SideEffect {
     enabled: `ssh ${scope} systemctl is-enabled ${name}`,
     component: `ssh ${scope} sudo crictl ps --name ${name}`,
     api: 'kubectl get nodes',
+    defaultClass: 'kubectl get storageclasses',
     ready: `kubectl get node ${scope}`,
     schedulable: `kubectl get node ${scope}`,
     workload: `kubectl get ${objectKind.toLowerCase()} ${name} -n ${scope}`,
@@ -59,6 +61,21 @@ function describeOutage(fact: string): SideEffect {
     dns: 'kubectl run dns -n kube-public --image=busybox --restart=Never --rm -i -- nslookup kubernetes.default.svc.cluster.local',
   };
   return { kind, params: { scope, name, objectKind }, command: commands[kind] };
+}
+
+/** Returns undefined unless the fact is about an object that no longer exists. */
+function describeDeletion(fact: string, state: ClusterState): SideEffect | undefined {
+  const { kind, scope, name, ...rest } = parseHealthFact(fact);
+  const objectKind = kind === 'service' ? 'Service' : rest.objectKind;
+  const exists = listStored(state, objectKind).some(
+    ({ metadata }) => metadata.namespace === scope && metadata.name === name,
+  );
+  if (objectKind === '' || exists) return undefined;
+  return {
+    kind: 'deleted',
+    params: { scope, name, objectKind },
+    command: `kubectl get ${objectKind.toLowerCase()}s -n ${scope}`,
+  };
 }
 
 function describeLatentOutage(fact: string, restarts: readonly string[]): SideEffect {
@@ -89,7 +106,7 @@ function compareWithSolution(task: DiagnosedTask, state: ClusterState, health: r
   if (listFailures(task, forkCluster(solved)).length > 0) return [];
   const reference = examine(task, solved, [...outages, ...latent]);
   return [
-    ...selectUnintended(outages, reference).map(describeOutage),
+    ...selectUnintended(outages, reference).map((fact) => describeDeletion(fact, state) ?? describeOutage(fact)),
     // The others are consequences of the same restart.
     ...selectUnintended(latent, reference)
       .slice(0, 1)

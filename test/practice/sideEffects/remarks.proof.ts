@@ -26,6 +26,8 @@ it.each([
     /^CONTAINER .*\n$/,
   ],
   ['a disabled kubelet', 'ssh node01 sudo systemctl disable --now kubelet', /^inactive\n$/],
+  ['a deleted Service', 'kubectl delete service metrics-server -n kube-system', /^NAME.*\nkube-dns .*\n$/],
+  ['no default StorageClass', 'kubectl delete storageclasses --all', /^$/],
   ['a cordoned node', 'kubectl cordon node02', /SchedulingDisabled/],
   ['no add-ons', 'kubectl scale deployment --all -n kube-system --replicas=0', / 0\/0 /],
   ['isolated DNS', `printf -- '---\\n${policy}' | kubectl create -n kube-system -f -`, /no servers could be reached/],
