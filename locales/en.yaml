@@ -1705,7 +1705,7 @@ exam:
     elsewhere: '"{command}" in another window'
     connect: Only one task's cluster can run at a time. Connect to the cluster of task {n}?
     pause: Pause the exam?
-    effect: This stops {commands}.
+    effect: This stops {commands}. Unsaved edits are lost.
     'yes': Yes, stop
     'no': 'No'
     stopped: '"{command}" was stopped.'

@@ -1620,7 +1620,7 @@ exam:
     elsewhere: '다른 창의 "{command}"'
     connect: 클러스터는 한 번에 하나만 실행할 수 있습니다. {n}번 문제의 클러스터에 연결할까요?
     pause: 시험을 일시 정지할까요?
-    effect: '{commands} 명령이 중지됩니다.'
+    effect: '{commands} 명령이 중지됩니다. 저장하지 않은 편집 내용은 사라집니다.'
     'yes': 예, 중지
     'no': 아니요
     stopped: '"{command}" 명령이 중지되었습니다.'

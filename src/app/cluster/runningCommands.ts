@@ -63,7 +63,7 @@ export function formatStopQuestion(lease: LabLease, question: string): string | 
   const commands = listRunningCommands(lease).map(
     ({ command, isElsewhere }) => `"${command}"${isElsewhere ? ' in another window' : ''}`,
   );
-  return commands.length === 0 ? undefined : `${question} This stops ${commands.join(', ')}.`;
+  return commands.length === 0 ? undefined : `${question} This stops ${commands.join(', ')}. Unsaved edits are lost.`;
 }
 
 export const formatConnectQuestion = (lease: LabLease, task: number): string | undefined =>

@@ -50,7 +50,7 @@ function startExam(exam = 'random --domain storage --tasks 2') {
 }
 
 const question = (task: number, command: string): string =>
-  `Only one task's cluster can run at a time. Connect to the cluster of task ${task}? This stops "${command}" in another window. [y/N]`;
+  `Only one task's cluster can run at a time. Connect to the cluster of task ${task}? This stops "${command}" in another window. Unsaved edits are lost. [y/N]`;
 
 describe.runIf(pty && process.platform !== 'win32')('an exam on the command line', () => {
   it('keeps logins, and asks before it stops the command of another window', async () => {
@@ -64,7 +64,7 @@ describe.runIf(pty && process.platform !== 'win32')('an exam on the command line
     await two.press('yq\r', `[y/N] yq\ncandidate@${second}:~$`);
     for (const line of ['kubectl get nodes', `ssh ${second} true`, 'exam finish']) {
       const other = open(line);
-      await other.shows(`This stops "${waiting}" in another window. [y/N]`);
+      await other.shows(`This stops "${waiting}" in another window. Unsaved edits are lost. [y/N]`);
       other.child.write('n\r');
       expect(await other.exit(), line).toBe(1);
     }

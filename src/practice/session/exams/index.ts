@@ -276,7 +276,7 @@ export class ExamRunner {
     if (!record || (number ?? 1) < 1)
       throw new SessionError(
         exams.length === 0
-          ? 'You have not finished an exam yet.'
+          ? `You have not finished an exam yet.${store.readExam() ? ' Run `cka-lab exam finish` to grade the current one.' : ''}`
           : `Report ${number} not found. There ${exams.length === 1 ? 'is 1 report' : `are ${exams.length} reports`}.`,
       );
     const labs = store.labs();
