@@ -267,3 +267,20 @@ it('marks only the skills that have failed, and keeps those of a slip proven', a
     ['configmaps'],
   ]);
 });
+
+it('finds an item that was left out in an exam, unless its task is flagged', async () => {
+  const fixture = new AttemptFixture(reviewLabs.map(({ id }) => ({ ...itemized, id })));
+  const { exam, reviews, progress } = fixture.session;
+  for (const { n, hosts } of exam.start('mock-x').tasks) {
+    exam.open(n);
+    await fixture.type(`ssh ${hosts[0]}`, createSize, 'exit');
+  }
+  exam.flag(2);
+  exam.finish();
+  const record = progress.snapshot().findUndiagnosedExam();
+  if (record) completeStagedResult(reviews.openPendingDiagnoses(record));
+  expect(exam.report().tasks.map(({ points, slips }) => [points, slips?.map(({ kind }) => kind)])).toEqual([
+    [70, ['omitted']],
+    [70, []],
+  ]);
+});
