@@ -162,6 +162,7 @@ it('prints the review without control characters', () => {
     diagnosis: null,
     exam: null,
     retryOf: null,
+    sideEffects: [],
   });
 });
 

@@ -116,7 +116,7 @@ export function formatStillMissing(
 ): string {
   const missing = stillMissing
     .slice(0, maxMissing)
-    .map(({ expected }) => expected)
+    .map((unmet) => unmet.missing ?? unmet.expected)
     .join('; ');
   return wrapText(translations.format('drill.stillMissing', { missing }), width).map(theme.quiet).join('\n');
 }

@@ -73,6 +73,8 @@ export type AwaitedState =
 export interface Finding {
   expected: string;
   found: string;
+  /** The part of `expected` that is lacking, if `expected` does not name it. */
+  missing?: string;
   /** The objects or the rules that are responsible. The grader appends this to `found`. */
   source?: string;
   /** The kind of mistake, set only if it is certain that the user had the right intent. */

@@ -9,6 +9,8 @@ export interface UnmetRequirement {
   subject?: string;
   expected: string;
   found: string;
+  /** As in a finding. */
+  missing?: string;
 }
 
 type TargetedCheck = CheckSpec & Partial<CheckTarget> & { path?: string; host?: string };
@@ -25,9 +27,10 @@ export const listUnmetRequirements = (checks: readonly CheckSpec[], { results }:
   results.flatMap(({ id, findings }) => {
     const check = checks.find((one) => one.id === id);
     const subject = check && describeSubject(check);
-    return findings.map(({ expected, found }) => ({
+    return findings.map(({ expected, found, missing }) => ({
       ...(subject === undefined || expected.includes(subject) ? {} : { subject }),
       expected: revealInvisible(expected),
       found: revealInvisible(found),
+      ...(missing && { missing }),
     }));
   });

@@ -412,3 +412,9 @@ it.each([
   });
   expect(drills.readSprintRecord()).toBe(record);
 });
+
+it('names the permission that an incomplete Role lacks', () => {
+  drills.start('role');
+  const { stillMissing } = type('k create role __ROLE__ -n __SPACE__ --verb=get,list,watch --resource=pods');
+  expect(stillMissing?.map(({ missing }) => missing)).toEqual(['the permission to get services']);
+});

@@ -193,6 +193,7 @@ function checkRole({ role }: PermissionSpec, { client }: LabCluster, possible: (
     return {
       expected,
       found: `it does not allow a subject to ${describeAction(missing)}`,
+      missing: `the permission to ${describeAction(missing)}`,
       source: `its rules are ${formatFieldValue(object.rules ?? [], 2 * maxRuleLength)}`,
     };
   const excess = findUncovered(actual, [...wanted, tolerated], possible);
