@@ -58,7 +58,7 @@ function describeGoal({ examDate, daysLeft, minutes }: StudyPlan): string {
 
 function describeTime(time: NonNullable<StudyPlan['time']>): string {
   const { enough, labs, needed, available, minutesPerDay } = time;
-  if (time.reachesEverySkill) return 'The plan reaches every skill before the exam.';
+  if (time.reachesEverySkill) return 'The plan should reach every skill before the exam.';
   if (needed === 0) return 'You have finished the core path. The remaining time is for tests and repetition.';
   const work = `The rest of the core path (${formatCount(labs, 'lab')}) takes about ${formatTime(needed)} with repetition and tests, and you have ${formatTime(available)} apart from mock exams.`;
   if (enough) return `There is enough time. ${work}`;
