@@ -5,14 +5,7 @@ import { seededInt } from '#lib/sim/index.ts';
 
 export type Format = 'yaml' | 'json' | 'pem' | 'text';
 export type DamageName =
-  | 'tab'
-  | 'empty'
-  | 'truncated'
-  | 'wrong type'
-  | 'unknown field'
-  | 'wrong nested type'
-  | 'null field'
-  | 'missing line';
+  'tab' | 'empty' | 'truncated' | 'wrong type' | 'unknown field' | 'wrong nested type' | 'null field' | 'missing line';
 
 type Damage = (text: string, format: Format, seed: string) => string;
 

@@ -4,11 +4,7 @@ import { baselineRelease, type Release } from '#releases/index.ts';
 
 /** The programs whose behavior is simulated. Each is active only while a host runs it. */
 export type ControlPlaneProgram =
-  | 'etcd'
-  | 'kube-apiserver'
-  | 'kube-controller-manager'
-  | 'kube-scheduler'
-  | 'local-path-provisioner';
+  'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler' | 'local-path-provisioner';
 
 export interface ProfileNode {
   name: string;

@@ -10,20 +10,7 @@ export interface LabelRequirement {
 }
 
 type TokenKind =
-  | 'end'
-  | 'identifier'
-  | 'error'
-  | '('
-  | ')'
-  | ','
-  | '!'
-  | '='
-  | '=='
-  | '!='
-  | '>'
-  | '<'
-  | 'in'
-  | 'notin';
+  'end' | 'identifier' | 'error' | '(' | ')' | ',' | '!' | '=' | '==' | '!=' | '>' | '<' | 'in' | 'notin';
 
 interface Token {
   kind: TokenKind;

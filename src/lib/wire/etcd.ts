@@ -77,13 +77,9 @@ export interface EtcdCompare {
 }
 
 export type RequestOp =
-  | { request_range: RangeRequest }
-  | { request_put: PutRequest }
-  | { request_delete_range: DeleteRangeRequest };
+  { request_range: RangeRequest } | { request_put: PutRequest } | { request_delete_range: DeleteRangeRequest };
 export type ResponseOp =
-  | { response_range: RangeResponse }
-  | { response_put: PutResponse }
-  | { response_delete_range: DeleteRangeResponse };
+  { response_range: RangeResponse } | { response_put: PutResponse } | { response_delete_range: DeleteRangeResponse };
 
 export interface TxnRequest {
   compare: EtcdCompare[];
@@ -209,6 +205,4 @@ export interface SnapshotResponse {
  * that no response arrives.
  */
 export type EtcdReply<Message> =
-  | { message: Message }
-  | { code: string; desc: string; after?: number }
-  | { code: 'never' };
+  { message: Message } | { code: string; desc: string; after?: number } | { code: 'never' };

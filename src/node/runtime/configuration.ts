@@ -32,9 +32,7 @@ interface ContainerdConfig {
 }
 
 type ConfigKey =
-  | DeclaredKey<'containerd'>
-  | `io.containerd.${'grpc.v1.cri' | `cri.v1.${'images' | 'runtime'}`}`
-  | 'runc';
+  DeclaredKey<'containerd'> | `io.containerd.${'grpc.v1.cri' | `cri.v1.${'images' | 'runtime'}`}` | 'runc';
 
 const getSetting = (table: unknown, ...keys: ConfigKey[]): unknown => getTomlValue(table, ...keys);
 const text = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);

@@ -9,9 +9,7 @@ import type { OutputStyle } from './outputStyle.ts';
 import { formatStepHeading } from './stepText.ts';
 
 export type PracticeStatus =
-  | { mode: 'sandbox' | 'tutorial' }
-  | { mode: 'lab'; open: OpenLab; isReal: boolean }
-  | { mode: 'exam'; exam: ExamView };
+  { mode: 'sandbox' | 'tutorial' } | { mode: 'lab'; open: OpenLab; isReal: boolean } | { mode: 'exam'; exam: ExamView };
 
 const countAnsweredTasks = ({ tasks }: ExamView): number => tasks.filter(({ answered }) => answered).length;
 

@@ -21,8 +21,7 @@ import { formatSortedPairs, truncateToBytes } from './metadata.ts';
 
 /** Either a field name with the value to print if it is unset, or a function that formats the source. */
 export type VolumeSourceField<Source> =
-  | readonly [name: keyof Source, zero: string | number | boolean]
-  | ((source: Source) => string);
+  readonly [name: keyof Source, zero: string | number | boolean] | ((source: Source) => string);
 
 export interface VolumeSourceFormat<Source> {
   type: string;

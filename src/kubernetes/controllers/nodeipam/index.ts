@@ -20,6 +20,7 @@ function findFreeCidr(cluster: IpPrefix, length: number, allocated: readonly IpP
   const { bits: first, family } = networkOf(cluster);
   const [size, end] = [countAddresses({ family, length }), first + countAddresses(cluster)];
   const used = new Set(allocated.filter((each) => prefixContains(cluster, each)).map(({ bits }) => bits));
+  // biome-ignore lint/complexity/useMathMinMax: Math.max does not accept a BigInt.
   let bits = [...used].reduce((last, each) => (each > last ? each : last), first - size) + size;
   if (bits >= end) for (bits = first; used.has(bits); ) bits += size;
   return bits < end ? formatIpPrefix({ family, bits, length }) : undefined;

@@ -36,7 +36,7 @@ function processor(index: number, all: number): string {
     bogomips: '4999.99',
   };
   return `${Object.entries(facts)
-    .map(([name, value]) => `${name.padEnd(name.length < 8 ? 8 : name.length)}\t: ${value}\n`)
+    .map(([name, value]) => `${name.padEnd(8)}\t: ${value}\n`)
     .join('')}\n`;
 }
 

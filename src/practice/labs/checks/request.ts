@@ -79,8 +79,7 @@ export const buildCountingCommand = (request: ProbeRequestSpec, host: string, ti
 
 /** The result of a connection attempt, with fields in the order in which they can fail. */
 export type ProbeCheckOutcome =
-  | { reached: false; why: string }
-  | { reached: true; status?: number; body?: string; certificate?: string | undefined };
+  { reached: false; why: string } | { reached: true; status?: number; body?: string; certificate?: string | undefined };
 
 const reasons: readonly (readonly [RegExp, string])[] = [
   [/resolve/, 'the name does not resolve'],

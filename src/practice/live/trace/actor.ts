@@ -3,12 +3,7 @@ import type { WriteRecord } from '#kubernetes/apiserver/index.ts';
 
 /** A component as shown in the cluster diagram. Each node's kubelet is separate. */
 type ActorComponent =
-  | 'you'
-  | 'kube-apiserver'
-  | 'kube-controller-manager'
-  | 'kube-scheduler'
-  | 'containers'
-  | `kubelet/${string}`;
+  'you' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler' | 'containers' | `kubelet/${string}`;
 
 export interface WriteActor {
   component: ActorComponent;

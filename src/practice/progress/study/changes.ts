@@ -10,9 +10,7 @@ import { findEndOfDay } from './sources.ts';
 
 /** The latest result of a task or a tutorial, the exam that ended at a time, or today. */
 export type ChangeSubject =
-  | { kind: 'lab' | 'test' | 'tutorial'; id: string }
-  | { kind: 'exam'; at: Instant }
-  | { kind: 'day' };
+  { kind: 'lab' | 'test' | 'tutorial'; id: string } | { kind: 'exam'; at: Instant } | { kind: 'day' };
 
 export interface SkillChange extends Pick<Skill, 'id' | 'title' | 'domain'> {
   before: SkillState;

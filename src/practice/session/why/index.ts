@@ -27,9 +27,7 @@ import { explainOpenTask, findOpenTutorialStep, isRelatedToCheck } from './requi
 import { explainUserCommand } from './userCommand.ts';
 
 export type WhyTarget =
-  | { type: string; name: string; namespace: string | undefined }
-  | { argv: readonly string[] }
-  | undefined;
+  { type: string; name: string; namespace: string | undefined } | { argv: readonly string[] } | undefined;
 
 export interface RecordedFailure {
   command: UserCommand;

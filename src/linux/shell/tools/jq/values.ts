@@ -8,13 +8,7 @@ export class JqNumberLiteral {
 }
 
 export type JqValue =
-  | null
-  | boolean
-  | number
-  | JqNumberLiteral
-  | string
-  | readonly JqValue[]
-  | ReadonlyMap<string, JqValue>;
+  null | boolean | number | JqNumberLiteral | string | readonly JqValue[] | ReadonlyMap<string, JqValue>;
 export type JqObjectMembers = Map<string, JqValue>;
 
 /** A runtime error, raised by the `error` builtin or by jq itself. */

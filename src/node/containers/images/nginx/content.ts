@@ -12,9 +12,7 @@ import type { NginxDirective } from './syntax.ts';
 
 /** A response, a status for which nginx generates the page, or a URI to redirect to internally. */
 export type NginxContentResult =
-  | { answer: ContainerResponse }
-  | { status: number; location?: string }
-  | { uri: string };
+  { answer: ContainerResponse } | { status: number; location?: string } | { uri: string };
 
 const pathOf = (exchange: NginxRequestContext, uri: string, location: NginxDirective | undefined): string => {
   const alias = getSetting({ levels: [location?.block ?? []] }, 'alias')?.[0];

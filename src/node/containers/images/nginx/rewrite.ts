@@ -6,9 +6,7 @@ import { type NginxDirective, compilePcre } from './syntax.ts';
 
 /** The next step: return a response, search for a location again, or stay in the current one. */
 export type NginxRewriteResult =
-  | { sort: 'return'; status: number; text?: string }
-  | { sort: 'again' }
-  | { sort: 'stay' };
+  { sort: 'return'; status: number; text?: string } | { sort: 'again' } | { sort: 'stay' };
 
 const redirects: readonly number[] = [301, 302, 303, 307, 308];
 

@@ -9,8 +9,7 @@ import { SqlError, splitSqlStatements } from './tokens.ts';
 
 /** The result or error of one statement. Execution stops at the first error. */
 export type SqlStatementOutcome =
-  | { result: Omit<SqlResult, 'changed'> }
-  | { error: { postgres: string; mysql: SqlError['mysql']; near: string } };
+  { result: Omit<SqlResult, 'changed'> } | { error: { postgres: string; mysql: SqlError['mysql']; near: string } };
 
 /** The server's response: a rejected login, for which the client formats the message, or the statements' outcomes. */
 export type SqlResponse = { refused: 'password' | 'role' | 'database' } | { said: SqlStatementOutcome[] };

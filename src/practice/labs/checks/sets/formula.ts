@@ -14,11 +14,7 @@ export interface VariableTest {
 }
 
 export type Formula =
-  | boolean
-  | VariableTest
-  | { all: readonly Formula[] }
-  | { any: readonly Formula[] }
-  | { not: Formula };
+  boolean | VariableTest | { all: readonly Formula[] } | { any: readonly Formula[] } | { not: Formula };
 
 export const allOf = (...all: Formula[]): Formula => ({ all });
 export const anyOf = (any: readonly Formula[]): Formula => ({ any });
