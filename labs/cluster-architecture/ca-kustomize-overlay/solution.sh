@@ -4,7 +4,7 @@ cat base/deployment.yaml
 #> kind:|^metadata:|name: press$|containers:|image:|resources:|limits|requests
 
 # Write the prod overlay
-# `includeTemplates` adds the label to the Pods too. Memorize it, because kubernetes.io does not mention it. One patch sets the memory limit and the replicas. The example keeps it in a file (`path`), and `patch` takes it inline.
+# `includeTemplates` adds the label to the Pods too. Memorize it and `replicas`, because kubernetes.io mentions neither. The memory limit needs a patch. The example keeps it in a file (`path`), and `patch` takes it inline.
 #docs Customizing
 mkdir overlays/prod
 cat > overlays/prod/kustomization.yaml <<'EOF'
@@ -18,6 +18,9 @@ labels:
   - pairs:
       tier: prod
     includeTemplates: true
+replicas:
+  - name: press
+    count: __REPLICAS__
 images:
   - name: nginx
     newTag: "__TAG__"
@@ -29,9 +32,6 @@ patches:
       - op: replace
         path: /spec/template/spec/containers/0/resources/limits/memory
         value: __LIMIT__
-      - op: add
-        path: /spec/replicas
-        value: __REPLICAS__
 EOF
 
 # Preview the result, and apply it

@@ -1,6 +1,9 @@
 description: You scaled the Deployment with kubectl, so the next apply of the overlay reverts it.
 replace:
-  - from: "      - op: add\n        path: /spec/replicas\n        value: __REPLICAS__\n"
+  - from: |
+      replicas:
+        - name: press
+          count: __REPLICAS__
     to: ""
 after: |
   kubectl scale deployment __PREFIX__press -n __SPACE__ --replicas=__REPLICAS__
