@@ -78,7 +78,7 @@ function listWords({ line, input = '' }: WorkStep): string[] {
 
 /** An abbreviation counts as the word itself, and a misspelling nearly so. */
 function matchWord(word: string, others: readonly string[]): number {
-  const isShortFor = (short: string, long: string): boolean => /^(|s|ment)$/.test(long.replace(short, ''));
+  const isShortFor = (short: string, long: string): boolean => [short, `${short}s`, `${short}ment`].includes(long);
   if (others.some((other) => isShortFor(word, other) || isShortFor(other, word))) return 1;
   return others.some((other) => isTypo(word, other)) ? 0.9 : 0;
 }
