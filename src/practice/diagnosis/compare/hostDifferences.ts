@@ -6,7 +6,7 @@ import type { DiagnosedTask } from '../types.ts';
 import { compareBootstrap } from './bootstrap.ts';
 import { joinCredentials } from './credentials.ts';
 import type { Difference } from './difference.ts';
-import { adoptVolumeNames } from './objectDifferences.ts';
+import { adoptVolumeNames } from './freeNames.ts';
 import { compareLines, compareValues } from './values.ts';
 
 /** Programs write these files all the time. */

@@ -2,7 +2,7 @@
 import { printable } from '#lib/formats/printable.ts';
 import { type Difference, type FieldPath, isPart, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
-import { isNamedInTask } from '../compare/objectDifferences.ts';
+import { hasValue } from '../words.ts';
 import { objectsOf, parseObjectId, provisionedPrefix } from '../compare/objects.ts';
 import { valueAt } from '../compare/values.ts';
 import { shortenPath } from '../files.ts';
@@ -16,7 +16,7 @@ function namespaceMatters({ task, state }: GradedState, id: string): boolean {
   const hasTwin = [...objectsOf(state)].some(
     ([other, each]) => other !== id && each.kind === kind && each.metadata.name === name,
   );
-  return hasTwin || !isNamedInTask(task, namespace);
+  return hasTwin || !hasValue(task.lab.task, namespace);
 }
 
 export function nameSubject(view: GradedState, difference: Difference, hasNamespace = false): Phrase {
