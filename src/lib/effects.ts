@@ -192,7 +192,9 @@ export class EffectLog {
     this.openedFiles.clear();
   }
 
-  endProgram(run: ProgramRun, output: ErrorOutput): void {
+  /** `pipedPath` is the file in which a pipeline ends. Any of its programs can be the reason for the content. */
+  endProgram(run: ProgramRun, output: ErrorOutput, pipedPath = ''): void {
+    this.openedFiles.delete(pipedPath);
     const argv = run.argv.slice(0, maxArguments).map(shorten);
     const filesEdited = [...this.openedFiles].flatMap(([path, isWritten]) => (isWritten ? shorten(path) : []));
     const program: ProgramRun = { ...run, argv, ...(filesEdited.length > 0 && { filesEdited }) };

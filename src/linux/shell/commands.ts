@@ -217,7 +217,7 @@ export class SimpleCommandRunner {
       if (shell.functions.has(name)) return yield* this.function(name, args, io);
       const builtin = shell.builtin(name);
       if (builtin) return yield* this.program(builtin, callOf(shell, name, args, io, declared), false);
-      return yield* logProgram(shell.machine, argv, io.err, (err) => {
+      return yield* logProgram(shell.machine, argv, io, (err) => {
         const command = findProgram(shell, name);
         if (typeof command === 'function')
           return this.program(command, callOf(shell, name, args, { ...io, err }, declared), true);

@@ -1,7 +1,7 @@
 // Reports the programs that a shell runs, and the files that they access, to the log of the user's command line.
 import { type EffectLog, ErrorOutput } from '#lib/effects.ts';
 import type { ShellFileSystem } from './machine.ts';
-import type { OutputSink } from './streams.ts';
+import { type InputSource, type OutputSink, Pipe } from './streams.ts';
 import type { ShellProgram } from './tasks.ts';
 import type { ShellMachine } from './types.ts';
 
@@ -9,7 +9,7 @@ import type { ShellMachine } from './types.ts';
 export function* logProgram(
   { effects, hostname }: ShellMachine,
   argv: readonly string[],
-  err: OutputSink,
+  { input, out, err }: { input: InputSource; out: OutputSink; err: OutputSink },
   run: (err: OutputSink) => ShellProgram<number>,
 ): ShellProgram<number> {
   if (!effects) return yield* run(err);
@@ -25,7 +25,7 @@ export function* logProgram(
     terminal: err.terminal,
     path: err.path,
   });
-  effects.endProgram({ argv, host: hostname, status }, output);
+  effects.endProgram({ argv, host: hostname, status }, output, input instanceof Pipe ? out.path : undefined);
   return status;
 }
 

@@ -39,7 +39,7 @@ export function* runChildProgram(
   if (wait) yield wait;
   child.standard = { input, out: call.out, err: call.err, more: call.shell.standard.more };
   try {
-    return yield* logProgram(child.machine, argv, call.err, (err) =>
+    return yield* logProgram(child.machine, argv, child.standard, (err) =>
       program({ name, args, shell: child, input, out: call.out, err, env: all, declared: [] }),
     );
   } catch (error) {

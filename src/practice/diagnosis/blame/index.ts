@@ -11,7 +11,7 @@ import {
 } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf } from '../compare/objects.ts';
-import { directoryOf } from '../files.ts';
+import { baseNameOf, directoryOf, isAnswerFile } from '../files.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
 import { addPreparation } from '../search/preparation.ts';
@@ -66,14 +66,14 @@ export function traceAttempts({ steps }: Work, attempts: readonly WorkStep[]): O
   return step && toOrigin({ kind: hasError(step) ? 'failed' : isPlainDryRun(step) ? 'dryRun' : 'ineffective', step });
 }
 
-export function traceWriter(work: Work, edit: Difference): Origin | undefined {
+export function traceWriter(work: Work, edit: Difference, isOutput = edit.type === 'file'): Origin | undefined {
   const writer = findWriter(work, edit);
   if (!writer) return undefined;
   const source = findSource(work, writer, edit);
   if (source) return toOrigin({ kind: 'wrote', step: source.step, via: { file: source.file, reader: writer } });
   // A redirection creates its file even if the command fails.
   const producers = [...listSources(work, writer).map(({ step }) => step), writer];
-  const failed = edit.type === 'file' && producers.find(({ effects }) => effects?.error);
+  const failed = isOutput && producers.find(({ effects }) => effects?.error);
   return toOrigin(failed ? { kind: 'failed', step: failed } : { kind: 'wrote', step: writer });
 }
 
@@ -107,8 +107,9 @@ function traceMisplaced(
   const candidates = differences.filter(
     (own) => (isPending(edit) || isMoved(own)) && isMisplaced(edit, own) && !isPending(own),
   );
+  const namesakes = candidates.filter(({ host, subject }) => host && baseNameOf(subject) === baseNameOf(edit.subject));
   // A file on another host may be only the draft that the user has copied.
-  const actual = candidates.find(({ host }) => host === edit.host) ?? candidates[0];
+  const actual = [...namesakes, ...candidates].find(({ host }) => host === edit.host) ?? namesakes[0] ?? candidates[0];
   if (hasFreeName && actual && !edit.host && directoryOf(actual.subject) === directoryOf(edit.subject))
     return undefined;
   const origin = actual && traceWriter(work, actual);
@@ -131,7 +132,9 @@ export function traceOrigin(context: BlameContext, edit: Difference, hasFreeName
   const attempt = traceAttempts(work, [...attempts.listAimedAt(edit, hasFreeName), ...versions]);
   const failure = attempt && isMistake(attempt) ? attempt : undefined;
   if (isRestart(edit)) return failure ?? traceRestart(context, edit) ?? untouched();
-  const written = isPending(edit) ? undefined : traceWriter(work, edit);
+  const written = isPending(edit)
+    ? undefined
+    : traceWriter(work, edit, edit.type === 'file' || isAnswerFile(task, edit));
   // A default value is not the user's mistake if the command that was to replace it has failed.
   const isTyped = written?.kind === 'wrote' && (written.via || hasValue(written.step.line, findOwnValue(edit) ?? ''));
   const isOutdated =
