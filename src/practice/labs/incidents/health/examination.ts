@@ -11,7 +11,7 @@ import {
   dropUnboundVolume,
 } from './canaries.ts';
 import { checkData } from './data.ts';
-import { checkEvictions, checkJobs, checkMetrics, restartWorkloads, startJobs } from './exercise.ts';
+import { checkEvictions, checkMetrics, checkNewJobs, restartWorkloads } from './exercise.ts';
 import { type BootFingerprints, computeBootFingerprints } from './fingerprints.ts';
 import { checkPermissions, checkSafeguards } from './harm.ts';
 import {
@@ -88,12 +88,9 @@ function examineRollouts(world: LabCluster, target: HealthTarget, baseline?: Inc
   };
 }
 
-function examineJobs(world: LabCluster, target: HealthTarget): HealthFindings {
-  const jobs = startJobs(world, target);
-  if (jobs.length > 0) return { jobs };
-  waitUntil(world, startupSteps, () => checkJobs(world, target).length === 0);
-  return { jobs: checkJobs(world, target) };
-}
+const examineJobs = (world: LabCluster, target: HealthTarget): HealthFindings => ({
+  jobs: checkNewJobs(world, target),
+});
 
 /** Starts canaries, and tests the cluster from them a minute later. */
 function examineCanaries(world: LabCluster, target: HealthTarget, baseline?: IncidentBaseline): HealthFindings {

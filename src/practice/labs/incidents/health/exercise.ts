@@ -4,7 +4,7 @@ import type { Job } from '#kubernetes/apis/types.ts';
 import type { Finding } from '../../checks/kind.ts';
 import type { LabCluster } from '../../labCluster.ts';
 import { describeCommandError, describePodStatus, toExcerpt } from './errors.ts';
-import { withApi } from './observe.ts';
+import { startupSteps, waitUntil, withApi } from './observe.ts';
 import type { HealthTarget } from './target.ts';
 
 export const restartWorkloads = (world: LabCluster, { namespace, workloads }: HealthTarget): readonly Finding[] =>
@@ -19,7 +19,7 @@ export const restartWorkloads = (world: LabCluster, { namespace, workloads }: He
 const jobNameFor = (cronJob: string): string => `${cronJob}-health-check`;
 
 /** Starts a run of each CronJob now. A CronJob that would not start its next run itself is reported instead. */
-export const startJobs = (world: LabCluster, { namespace, cronJobs }: HealthTarget): readonly Finding[] =>
+const startJobs = (world: LabCluster, { namespace, cronJobs }: HealthTarget): readonly Finding[] =>
   withApi(() =>
     cronJobs.flatMap((name) => {
       const spec = world.client.find('cronjobs.batch', name, namespace)?.spec;
@@ -43,7 +43,7 @@ function describeIncompleteJob(world: LabCluster, { metadata: { name, namespace 
   return pod ? `${state}, and its Pod has the status ${describePodStatus(world, pod)}` : `${state}, and it has no Pod`;
 }
 
-export const checkJobs = (world: LabCluster, { namespace, cronJobs }: HealthTarget): readonly Finding[] =>
+const checkJobs = (world: LabCluster, { namespace, cronJobs }: HealthTarget): readonly Finding[] =>
   withApi(() =>
     cronJobs.flatMap((name) => {
       const job = world.client.find('jobs.batch', jobNameFor(name), namespace);
@@ -52,6 +52,13 @@ export const checkJobs = (world: LabCluster, { namespace, cronJobs }: HealthTarg
         : [{ expected: `a new Job from CronJob ${name} completes`, found: describeIncompleteJob(world, job) }];
     }),
   );
+
+export function checkNewJobs(world: LabCluster, target: HealthTarget): readonly Finding[] {
+  const unstarted = startJobs(world, target);
+  if (unstarted.length > 0) return unstarted;
+  waitUntil(world, startupSteps, () => checkJobs(world, target).length === 0);
+  return checkJobs(world, target);
+}
 
 export function checkMetrics(world: LabCluster): Finding[] {
   const result = world.kubectl(['top', 'nodes'], {});

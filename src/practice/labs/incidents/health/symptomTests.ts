@@ -4,7 +4,7 @@ import type { Finding } from '../../checks/kind.ts';
 import type { LabCluster } from '../../labCluster.ts';
 import type { SymptomName } from '../symptoms.ts';
 import { checkLogsAndExec, checkNewPods, checkNewVolume } from './canaries.ts';
-import { checkEvictions, checkMetrics } from './exercise.ts';
+import { checkEvictions, checkMetrics, checkNewJobs } from './exercise.ts';
 import { checkNodes, checkResponses, withApi } from './observe.ts';
 import type { HealthTarget } from './target.ts';
 
@@ -26,6 +26,7 @@ const symptomTests: Partial<Record<SymptomName, SymptomTest>> = {
   node: checkNodes,
   outage: checkResponses,
   pods: checkNewPods,
+  job: checkNewJobs,
   volumes: checkNewVolume,
   logs: checkLogsAndExec,
   metrics: checkMetrics,
