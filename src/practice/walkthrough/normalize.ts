@@ -7,8 +7,8 @@ const generated = '[bcdfghjklmnpqrstvwxz2456789]';
 
 const ids = /\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b|\b[\da-f]{12,}\b/g;
 
-/** Also as they appear in DNS names. A range and a loopback address are settings. */
-const addresses = /\b(?!127\.|0\.)\d+([.-]\d+){3}\b(?!\/\d)/g;
+/** Also as they appear in DNS names. A range and a loopback address are settings, and `3.6.8-0` is a version. */
+const addresses = /\b(?!127\.|0\.)\d+([.-])\d+(?:\1\d+){2}\b(?!\/\d)/g;
 
 const otherIncidentalValues: readonly [RegExp, string][] = [
   [/\d\d:\d\d:\d\d(\.\d+)?|(?<= )\d\d:\d\d(?= )/g, 'TIME'],
