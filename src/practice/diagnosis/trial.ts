@@ -25,6 +25,7 @@ import {
 import { applyLines, applyValues } from './compare/values.ts';
 import { findFile, findHost, parseDocument } from './files.ts';
 import { forkCluster, openShell } from './scripts.ts';
+import { computePoints } from '../labs/grade.ts';
 import type { DiagnosedTask } from './types.ts';
 
 export interface Trial {
@@ -226,6 +227,15 @@ export function listFailures(
   const { results } = scoreLab({ ...lab, checks }, cluster, before, (path) => files[path]);
   return results.filter(({ findings }) => findings.length > 0);
 }
+
+/** An incident with several faults can earn points although the checks of all its symptoms fail. */
+export const countPoints = (
+  { lab, before }: DiagnosedTask,
+  state: ClusterState,
+  failures: readonly CheckResult[],
+): number =>
+  computePoints(lab, failures) ||
+  (lab.incident?.faults[1] ? scoreLab(lab, forkCluster(state), before, () => undefined).points : 0);
 
 /** A saved result does not say what its check has read, so that check is graded again. */
 export function withInputs(task: DiagnosedTask, state: ClusterState, results: readonly CheckResult[]): CheckResult[] {

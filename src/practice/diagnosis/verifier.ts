@@ -11,10 +11,9 @@ import { subtract } from './compare/values.ts';
 import { addsFinding, corruptsFile } from './damage.ts';
 import { forkCluster, openShell } from './scripts.ts';
 import { listImpliedRestarts } from './search/restarts.ts';
-import { applyEdits, listFailures, type Trial } from './trial.ts';
+import { applyEdits, countPoints, listFailures, type Trial } from './trial.ts';
 import type { DiagnosedTask, RepairStep } from './types.ts';
 import { type Draft, RepairTerminal, waitFor } from './typing.ts';
-import { computePoints } from '../labs/grade.ts';
 
 const proof = Symbol('proof');
 
@@ -278,7 +277,7 @@ export class Verifier {
     const isWhole = cluster === whole.trial.cluster;
     const remaining =
       isWhole && whole.remaining === 0 ? [] : this.listFailed(cluster, (isWhole ? this : this.hurried).failed);
-    return computePoints(this.task.lab, remaining) - computePoints(this.task.lab, this.results);
+    return countPoints(this.task, cluster.state, remaining) - countPoints(this.task, this.state, this.results);
   }
 
   /** Like `prove`, for the checks that these edits repair and that waiting does not. */

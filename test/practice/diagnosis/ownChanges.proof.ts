@@ -1,9 +1,12 @@
 // In an incident, the diagnosis names the user's own harmful change, and never a fault that they have not touched.
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
-import { splitScript } from '#practice/diagnosis/scripts.ts';
+import { forkCluster, splitScript } from '#practice/diagnosis/scripts.ts';
+import { countPoints, listFailures } from '#practice/diagnosis/trial.ts';
+import { computePoints } from '#practice/labs/grade.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { expectMasked } from '../../masks.ts';
-import { createIncident, createIncidentWith, prepareIncident } from '../labs/incidents/proof.ts';
+import { createIncident, createIncidentWith, getFault, grade, prepareIncident } from '../labs/incidents/proof.ts';
 import { formatDiagnosis, ScriptedTask } from './scripts.ts';
 
 function diagnoseIncident(fault: string, script: string): string {
@@ -74,4 +77,20 @@ it('says nothing about a harmless change of the faulty object', () => {
   expect(diagnoseIncident('kube-proxy-selector', 'kubectl annotate daemonset kube-proxy -n kube-system seen=yes')).toBe(
     'none',
   );
+});
+
+it('counts the points for a repaired symptom whose check still fails', () => {
+  const catalog = readIncidentCatalog();
+  const faults = ['job-deadline', 'node-taint'].map(getFault);
+  const lab = createIncident(
+    { level: 2, seed: 324671 },
+    { ...catalog, faults, applications: catalog.applications.slice(0, 1) },
+  );
+  const { state, before } = prepareIncident(lab);
+  const [task, cluster] = [{ lab, before, start: state }, forkCluster(state)];
+  runScript(cluster, lab.incident.faults.find(({ id }) => id === 'job-deadline')!.repair);
+  const failures = listFailures(task, cluster);
+  const { points } = grade(lab, cluster);
+  expect(points).toBeGreaterThan(computePoints(lab, failures));
+  expect(countPoints(task, cluster.state, failures)).toBe(points);
 });
