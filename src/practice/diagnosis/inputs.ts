@@ -55,6 +55,11 @@ export function isRequired({ task: { lab }, results }: GradedState, value: unkno
   );
 }
 
+export function isInGivenFile({ lab }: DiagnosedTask, id: string): boolean {
+  const [{ kind, name }, given] = [parseObjectId(id), Object.values(lab.files).flatMap(parseDocuments)];
+  return given.some((each) => valueAt(each, ['kind']) === kind && valueAt(each, ['metadata', 'name']) === name);
+}
+
 /** Whether a missing object or drop-in file has a name that only the solution has chosen. */
 export function hasFreeName(view: GradedState, difference: Difference): boolean {
   const [{ task, state, results }, { type, subject }] = [view, difference];
@@ -67,9 +72,8 @@ export function hasFreeName(view: GradedState, difference: Difference): boolean 
     `${kind.replace(/.*(?=Claim)/, '')}(Name"|\\w*":\\{[^{}]*"name"):"${escapeRegExp(name)}"`,
     'i',
   );
-  const given = Object.values(task.lab.files).flatMap(parseDocuments);
   return (
     ![...objectsOf(state).values()].some(({ spec }) => reference.test(JSON.stringify(spec ?? {}))) &&
-    !given.some((each) => valueAt(each, ['kind']) === kind && valueAt(each, ['metadata', 'name']) === name)
+    !isInGivenFile(task, subject)
   );
 }

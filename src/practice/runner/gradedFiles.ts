@@ -25,18 +25,26 @@ export function readsFile(lab: Lab, state: ClusterState, { inputs }: CheckResult
 /** The other kinds are slow, and read no file of the user's. */
 const kindsWithFiles = ['file', 'output', 'host', 'script'];
 
-const graded = new WeakMap<ClusterState, { lab: Lab; results: readonly CheckResult[] }>();
+const graded = new WeakMap<ClusterState, { lab: Lab; kinds: readonly string[]; results: readonly CheckResult[] }[]>();
 
-function gradeFiles({ lab, before }: GradedTask, state: ClusterState): readonly CheckResult[] {
-  const known = graded.get(state);
-  if (known?.lab === lab) return known.results;
-  const checks = lab.checks.filter(({ kind }) => kindsWithFiles.includes(kind)).map((spec) => ({ ...spec, within: 0 }));
+/** Grades some kinds of checks without waiting, to learn what they read. The state must no longer change. */
+export function gradeAtOnce(
+  { lab, before }: GradedTask,
+  state: ClusterState,
+  kinds: readonly string[],
+): readonly CheckResult[] {
+  const earlier = graded.get(state)?.filter((each) => each.lab === lab) ?? [];
+  const known = earlier.find((each) => each.kinds === kinds);
+  if (known) return known.results;
+  const checks = lab.checks.filter(({ kind }) => kinds.includes(kind)).map((spec) => ({ ...spec, within: 0 }));
   if (checks.length === 0) return [];
   const { results } = scoreLab({ ...lab, checks }, new Cluster(state, false), before, () => undefined);
-  graded.set(state, { lab, results });
+  graded.set(state, [...earlier, { lab, kinds, results }]);
   return results;
 }
 
 /** Returns the IDs of the checks that read a file in this state, which must no longer change. */
 export const listFileReaders = (task: GradedTask, state: ClusterState, file: FileAccess): string[] =>
-  gradeFiles(task, state).flatMap((result) => (readsFile(task.lab, state, result, file) ? result.id : []));
+  gradeAtOnce(task, state, kindsWithFiles).flatMap((result) =>
+    readsFile(task.lab, state, result, file) ? result.id : [],
+  );

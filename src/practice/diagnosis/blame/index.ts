@@ -3,6 +3,7 @@ import {
   type Difference,
   isExtra,
   isMissing,
+  isPart,
   isRestart,
   isSameSubject,
   keyOf,
@@ -12,6 +13,7 @@ import {
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf } from '../compare/objects.ts';
 import { baseNameOf, directoryOf, isAnswerFile } from '../files.ts';
+import { isInGivenFile } from '../inputs.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
 import { addPreparation } from '../search/preparation.ts';
@@ -94,7 +96,7 @@ function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | 
 }
 
 function traceMisplaced(
-  { work, comparison }: BlameContext,
+  { task, work, comparison }: BlameContext,
   edit: Difference,
   hasFreeName: boolean,
 ): Origin | undefined {
@@ -110,8 +112,9 @@ function traceMisplaced(
   const namesakes = candidates.filter(({ host, subject }) => host && baseNameOf(subject) === baseNameOf(edit.subject));
   // A file on another host may be only the draft that the user has copied.
   const actual = [...namesakes, ...candidates].find(({ host }) => host === edit.host) ?? namesakes[0] ?? candidates[0];
-  if (hasFreeName && actual && !edit.host && directoryOf(actual.subject) === directoryOf(edit.subject))
-    return undefined;
+  const hasOtherName = actual && !edit.host && directoryOf(actual.subject) === directoryOf(edit.subject);
+  // If the user has applied the wrong one of several given files, the right name would be the answer.
+  if (hasOtherName && (hasFreeName || (!isPart(actual) && isInGivenFile(task, actual.subject)))) return undefined;
   const origin = actual && traceWriter(work, actual);
   if (!actual || origin?.kind !== 'wrote') return origin;
   const step = origin.via?.reader ?? origin.step;

@@ -3,26 +3,21 @@ import { isObject, type Json, mapValues } from '#lib/json.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { hasKind } from '../../labs/checks/inputs.ts';
 import type { CheckResult } from '../../labs/index.ts';
+import type { ClusterState } from '#cluster/index.ts';
+import { gradeAtOnce } from '../../runner/gradedFiles.ts';
 import { directoryOf } from '../files.ts';
-import { forkCluster } from '../scripts.ts';
-import { listFailures } from '../trial.ts';
 import type { DiagnosedTask } from '../types.ts';
 import { isReleaseRecord, type ObjectIndex, objectsOf, parseObjectId, toWritten } from './objects.ts';
 import { measureSimilarity, pairEntries } from './values.ts';
 
-const startFailures = new WeakMap<DiagnosedTask, CheckResult[]>();
+const kindsWithObjects = ['object', 'converge', 'probe', 'output'];
 
-/** Whether a check of the untouched task looks for this object by its name. Otherwise, the user may choose another. */
-function hasRequiredName(task: DiagnosedTask, id: string): boolean {
+/** Whether a check looks for this object by its name. One that fails early has not read all of its objects. */
+function hasRequiredName(task: DiagnosedTask, solved: ClusterState, id: string): boolean {
   const { kind, name } = parseObjectId(id);
-  const checks = task.lab.checks.map((spec) => ({ ...spec, within: 0 }));
-  const results = startFailures.get(task) ?? listFailures(task, forkCluster(task.start), checks);
-  startFailures.set(task, results);
-  return results.some(({ inputs }) =>
-    inputs?.objects.some(
-      (input) => hasKind(input, kind) && (input.name ? input.name === name : inputs.values.includes(name)),
-    ),
-  );
+  const looksForName = ({ inputs }: CheckResult): boolean | undefined =>
+    inputs?.objects.some((input) => hasKind(input, kind) && (input.name ? [input.name] : inputs.values).includes(name));
+  return [solved, task.start].some((state) => gradeAtOnce(task, state, kindsWithObjects).some(looksForName));
 }
 
 /** Replaces the values of the fields that refer to something by name. */
@@ -64,7 +59,8 @@ const findMostSimilar = (ids: readonly string[], read: (id: string) => unknown, 
   ids.toSorted((a, b) => measureSimilarity(read(b), value) - measureSimilarity(read(a), value))[0];
 
 /** Permissions add up, so the reference's rules are divided among the user's roles, each with its own bindings. */
-export function divideRoles(task: DiagnosedTask, mine: ObjectIndex, reference: ObjectIndex): ObjectIndex {
+export function divideRoles(task: DiagnosedTask, mine: ObjectIndex, solved: ClusterState): ObjectIndex {
+  const reference = objectsOf(solved);
   const [own, wanted, divided] = [listNewIds(task, mine), listNewIds(task, reference), new Map(reference)];
   const listPeers = (id: string): string[] => own.filter((each) => directoryOf(each) === directoryOf(id));
   const addCopy = (id: string, name: string, fields: object): void => {
@@ -77,7 +73,7 @@ export function divideRoles(task: DiagnosedTask, mine: ObjectIndex, reference: O
       findMostSimilar(roles, (each) => mine.get(each)?.rules, [rule]),
     );
     const bindings = wanted.filter((each) => reference.get(each)?.roleRef?.name === parseObjectId(id).name);
-    if (parts.size < 2 || [id, ...bindings].some((each) => hasRequiredName(task, each))) continue;
+    if (parts.size < 2 || [id, ...bindings].some((each) => hasRequiredName(task, solved, each))) continue;
     for (const each of [id, ...bindings]) divided.delete(each);
     for (const [role = id, rules] of parts) {
       const { name } = parseObjectId(role);
@@ -92,13 +88,18 @@ export function divideRoles(task: DiagnosedTask, mine: ObjectIndex, reference: O
 }
 
 /** Pairs each new object of the reference whose name the task leaves open with the user's most similar one. */
-export function pairObjects(task: DiagnosedTask, mine: ObjectIndex, reference: ObjectIndex): Map<string, string> {
+export function pairObjects(
+  task: DiagnosedTask,
+  mine: ObjectIndex,
+  reference: ObjectIndex,
+  solved: ClusterState,
+): Map<string, string> {
   const own = listNewIds(task, mine).filter((id) => !reference.has(id) && !id.startsWith('Namespace/'));
   const pairs = new Map<string, string>();
   for (const id of listNewIds(task, reference).filter((each) => !mine.has(each))) {
     const peers = own.filter((each) => directoryOf(each) === directoryOf(id) && !pairs.has(each));
     const twin = findMostSimilar(peers, (each) => toWritten(mine.get(each)), toWritten(reference.get(id)));
-    if (twin && !hasRequiredName(task, id)) pairs.set(twin, id);
+    if (twin && !hasRequiredName(task, solved, id)) pairs.set(twin, id);
   }
   return pairs;
 }

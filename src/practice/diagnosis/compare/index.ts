@@ -26,7 +26,7 @@ export function listStateDifferences(task: DiagnosedTask, mine: ClusterState, re
   const isDraft = ({ host = '', subject }: Place): boolean =>
     findFile(reference, { host, subject }) !== undefined && isDraftFile(task, host, subject, reference);
   return [
-    ...compareObjects(task, objectsOf(mine), objectsOf(reference)).filter((each) => !isEncrypted(each)),
+    ...compareObjects(task, objectsOf(mine), reference).filter((each) => !isEncrypted(each)),
     ...allMachines(mine)
       .flatMap((host) => compareHosts(task, host, findHost(reference, host.name) ?? host))
       .filter((each) => !isDraft(each)),

@@ -1,5 +1,6 @@
 // Compares the objects of two states. Where the task leaves a name open, the user's choice is no difference.
 import { deepEqual } from '#lib/json.ts';
+import type { ClusterState } from '#cluster/index.ts';
 import type { DiagnosedTask } from '../types.ts';
 import type { Difference } from './difference.ts';
 import { adoptVolumeNames, divideRoles, pairObjects, rename } from './freeNames.ts';
@@ -25,9 +26,9 @@ function pairVolumes(given: ReadonlySet<string>, mine: ObjectIndex, reference: O
   });
 }
 
-export function compareObjects(task: DiagnosedTask, mine: ObjectIndex, solved: ObjectIndex): Difference[] {
+export function compareObjects(task: DiagnosedTask, mine: ObjectIndex, solved: ClusterState): Difference[] {
   const reference = divideRoles(task, mine, solved);
-  const pairs = pairObjects(task, mine, reference);
+  const pairs = pairObjects(task, mine, reference, solved);
   const given = new Set([...objectsOf(task.start).values()].map(({ metadata }) => metadata.name));
   // A name that another object keeps may refer to that one, unless the reference also has a kind.
   const kept = new Set([...given, ...[...mine.values()].map(({ metadata }) => metadata.name)]);

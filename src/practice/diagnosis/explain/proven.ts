@@ -71,6 +71,7 @@ function rankOf({ task, work }: BlameContext, { necessary, edit, origin, isRecre
     origin.kind !== 'misplaced',
     isRecreation || isRestart(edit),
     isAnswerFile(task, edit),
+    !isMistake(origin),
   ];
   return [
     origin.step && origin.kind !== 'reconfigured' ? work.steps.indexOf(origin.step) : work.steps.length,
