@@ -45,9 +45,11 @@ export function prepareLab(lab: Pick<Lab, 'prepare' | 'files'>, world: LabCluste
 
 /** Does not let the cluster settle. */
 export function runSetupSteps(lines: readonly string[], world: LabCluster, files: Lab['files']): void {
+  // Only a setup gets these names. In a check, `~/NAME` would seem to read the user's copy.
+  const inHome = Object.fromEntries(Object.entries(files).map(([name, text]) => [`~/${name}`, text]));
   for (const [index, line] of lines.entries()) {
     try {
-      runSetupStep(line, world, files);
+      runSetupStep(line, world, { ...inHome, ...files });
     } catch (error) {
       throw error instanceof PreparationError ? Object.assign(error, { index }) : error;
     }

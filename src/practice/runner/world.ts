@@ -8,6 +8,7 @@ import { bastionOf, workHostOf, selectedReleaseOf } from '#cluster/state.ts';
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
 import type { LabCommandResult, LabCluster } from '../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { resolveShellPath } from '#linux/shell/patterns.ts';
 import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
 import { EndlessWait, runToCompletion } from '../terminal/scripts/driver.ts';
 import type { ProgramClock } from '../terminal/scripts/process.ts';
@@ -95,22 +96,27 @@ function settle(cluster: Cluster, limit: Instant): void {
 const notFoundError = (operation: string, path: string): Error =>
   Object.assign(new Error(`${operation} ${path}: no such file or directory`), { code: 'ENOENT' });
 
-/** A read-only file system with these files. */
+/** A read-only file system with these files. Relative paths start at the root. */
 function createReadOnlyFiles(files: Readonly<Record<string, string>>): KubectlFileSystem {
-  const read = (path: string): string => {
-    const text = files[path.replace(/^\.\//, '')];
-    if (text === undefined) throw notFoundError('open', path);
-    return text;
+  const resolve = (path: string): string => resolveShellPath('/', path);
+  const texts = new Map(Object.entries(files).map(([name, text]) => [resolve(name), text]));
+  const readDir = (path: string): string[] => {
+    const prefix = resolve(path).replace(/\/?$/, '/');
+    const below = [...texts.keys()].filter((name) => name.startsWith(prefix));
+    return [...new Set(below.flatMap((name) => name.slice(prefix.length).split('/', 1)))];
   };
   return {
-    readFile: read,
-    stat: (path) => {
-      const within = Object.keys(files).some((name) => name.startsWith(`${path}/`));
-      if (!within && files[path] === undefined) throw notFoundError('stat', path);
-      return { directory: within, size: files[path]?.length ?? 0, mode: 0o644 };
+    readFile: (path) => {
+      const text = texts.get(resolve(path));
+      if (text === undefined) throw notFoundError('open', path);
+      return text;
     },
-    readDir: (path) =>
-      Object.keys(files).flatMap((name) => (name.startsWith(`${path}/`) ? [name.slice(path.length + 1)] : [])),
+    stat: (path) => {
+      const text = texts.get(resolve(path));
+      if (text === undefined && readDir(path).length === 0) throw notFoundError('stat', path);
+      return { directory: text === undefined, size: text?.length ?? 0, mode: 0o644 };
+    },
+    readDir,
     writeFile: (path) => {
       throw notFoundError('open', path);
     },

@@ -67,3 +67,21 @@ solution: kubectl create namespace later`);
     { path: ['checks', 2], message },
   ]);
 });
+
+it.each([
+  'apply -f ~/app/map.yaml',
+  'apply -f ./app/map.yaml',
+  'apply -f ~/app/',
+  'apply -k ~/overlay',
+  'apply -k overlay',
+  'create configmap map --from-file=key=~/app/map.yaml',
+])('reads the files of the lab in the setup step "kubectl %s"', (command) => {
+  const lab = load(`${start}  - {kind: unchanged, resource: configmaps, namespace: default, name: map}
+files:
+  app/map.yaml: &map "apiVersion: v1\\nkind: ConfigMap\\nmetadata: {name: map}"
+  overlay/kustomization.yaml: "resources: [base]"
+  overlay/base/kustomization.yaml: "resources: [map.yaml]"
+  overlay/base/map.yaml: *map
+prepare: [kubectl ${command}]`);
+  expect(inspectLabTargets(lab, initialClusterState)).toEqual([]);
+});
