@@ -1,12 +1,13 @@
 // Tests full frames of a course and a scenario at 80x24, without function keys.
-import { dirname } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readScenarioOrCourse } from '#app/content/scenarios.ts';
 import { entryPoints } from '#app/ui/screens/home/entryPoints.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
-import { bakery, writeScenario } from '../../practice/labs/scenarios/fixture.ts';
+import { bakery, writeDirectory, writeScenario } from '../../practice/labs/scenarios/fixture.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
 /** The shell is a fake that repeats each line, so only the scenario's scripts change the cluster. */
@@ -52,4 +53,21 @@ it('names what is missing before it starts, and what failed afterward', async ()
   expect(frame()).toMatchSnapshot('preflight');
   await type('\r');
   expect(frame()).toMatchSnapshot('setup error');
+});
+
+it('continues a lab file only while it is unchanged', async () => {
+  const text = 'task: Write one.\nchecks: [{kind: file, path: ~/a, conditions: [{that: "true", expect: it}]}]';
+  const path = join(writeDirectory({ 'own.yaml': text }), 'own.yaml');
+  const { app, frame, type } = await openPlayed(path);
+  const playAgain = async (): Promise<void> => {
+    entryPoints.play(app, readScenarioOrCourse(path));
+    await waitForStableFrame();
+  };
+  await playAgain();
+  expect(frame()).toContain('Continuing where you left off.');
+  writeFileSync(path, text.replace('one', 'two'));
+  await playAgain();
+  expect(frame()).toMatchSnapshot();
+  await type('y');
+  expect(frame()).toContain('Write two.');
 });

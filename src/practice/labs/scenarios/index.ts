@@ -1,6 +1,7 @@
 // Loads what `cka-lab play` opens: a Killercoda scenario or a lab in our own format, from an untrusted directory or file.
 import { printable } from '#lib/formats/printable.ts';
 import type { Json } from '#lib/json.ts';
+import { fnv32 } from '#lib/sim/index.ts';
 import { type Lab, LabError, type LabFiles, loadOwnLab, playedLabPrefix } from '../index.ts';
 import { holdsFile } from './course.ts';
 import { readLabFiles, type ScenarioDirectory, ScenarioError } from './directory.ts';
@@ -51,6 +52,7 @@ function toUntrustedLab(lab: Lab, path: string, warnings: readonly string[], cou
   const safe: Lab = { ...toPrintable(shown), id: playedLabPrefix + slug, files, ...(hostFiles && { hostFiles }) };
   const source = {
     directory: path,
+    checksum: fnv32(JSON.stringify(safe)),
     ...(course === undefined ? {} : { course }),
     warnings: [...new Set(warnings)].slice(0, 50).map(printable),
     missing: findMissingRequirements(safe),

@@ -45,8 +45,10 @@ export interface MissingRequirement {
 }
 
 export interface LabSource {
-  /** The absolute path of the lab's directory. */
+  /** The absolute path of the lab's directory, or of its single file. */
   directory: string;
+  /** A hash of the lab as it was loaded. Releases before 1.4.0 did not save it. */
+  checksum?: number;
   /** The directory of the course from which the lab was opened. */
   course?: string;
   /** The problems that were found while loading, none of which prevents playing. */

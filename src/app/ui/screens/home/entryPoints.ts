@@ -15,11 +15,14 @@ function continueCurrentWork(app: App): void {
   else app.showMessage(app.translate('lab.nothingOpen'));
 }
 
-/** Opens a course, or starts a scenario. A scenario that is in progress is continued. */
+const hasSameSource = ({ source: saved }: Lab, { source: loaded }: Lab): boolean =>
+  saved?.directory === loaded?.directory && (saved?.checksum === undefined || saved.checksum === loaded?.checksum);
+
+/** Opens a course, or starts a scenario. A scenario that is in progress is continued, unless its files have changed. */
 function openPlayed(app: App, subject: Exclude<EntrySubject, string>): void {
   const open = app.session.current();
   if ('course' in subject) app.show(courseScreen(app, subject.course));
-  else if (open?.solved === false && open.lab.source?.directory === subject.lab.source?.directory) {
+  else if (open?.solved === false && hasSameSource(open.lab, subject.lab)) {
     app.work('lab', open.lab.id);
     app.showMessage(app.translate('steps.continued'));
   } else startScenario(app, subject.lab);
