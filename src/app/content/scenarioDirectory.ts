@@ -12,6 +12,7 @@ import {
 } from '#practice/labs/scenarios/directory.ts';
 import { toSingleFileLab } from '#practice/labs/labFiles.ts';
 import type { LabFile } from '#practice/labs/scenarios/index.ts';
+import { detectLabShell } from '../system/callingShell.ts';
 import { errorCode } from '../system/errors.ts';
 
 const maxTotalBytes = 32 * 1024 * 1024;
@@ -116,7 +117,11 @@ export const withoutIndexFile = (path: string): string =>
 /** Reads a lab in a single file, and nothing beside it. Returns undefined if `path` stands for a directory. */
 export function readLabFile(path: string): LabFile | undefined {
   const real = access(path, () => realpathSync(path));
-  if (real === undefined && /\.ya?ml$/i.test(path)) throw new ScenarioError('the file does not exist');
+  if (real === undefined && /\.ya?ml$/i.test(path)) {
+    const place =
+      detectLabShell() === 'simulated' ? ' on your computer (files on the simulated hosts are not read)' : '';
+    throw new ScenarioError(`the file does not exist${place}`);
+  }
   if (real === undefined || withoutIndexFile(path) !== path || statSync(real).isDirectory()) return undefined;
   const text = readText(new DiskScenarioDirectory(dirname(real)), basename(real)) ?? '';
   return { path: real, name: basename(path), texts: toSingleFileLab(text) };

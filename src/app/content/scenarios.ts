@@ -1,5 +1,5 @@
 // Opens the scenarios and courses that the user names.
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { printable } from '#lib/formats/printable.ts';
 import { type Course, type CourseEntry, readCourse } from '#practice/labs/scenarios/course.ts';
 import { type ScenarioDirectory, ScenarioError } from '#practice/labs/scenarios/directory.ts';
@@ -14,7 +14,9 @@ export function withScenarioErrors<Result>(path: string, action: () => Result, v
     return action();
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    throw new SessionError(`Cannot ${verb} ${printable(path)}: ${error.message}.`);
+    const name = `${basename(path)}: `;
+    const reason = error.message.startsWith(name) ? error.message.slice(name.length) : error.message;
+    throw new SessionError(`Cannot ${verb} ${printable(path)}: ${reason}.`);
   }
 }
 

@@ -1,7 +1,7 @@
 // The `cka-lab` program of `cka-lab shell --simulated` and `cka-lab ssh`. It runs the commands of the command line, in
 // this process if it can, because loading the code takes longer than most of them.
 import { spawn } from 'node:child_process';
-import { constants } from 'node:os';
+import { constants, homedir } from 'node:os';
 import { join } from 'node:path';
 import {
   type CommandCall,
@@ -74,7 +74,7 @@ const hostPrograms = ['kubectl', 'helm', 'ssh'];
 const scenarioCommands = 'check hint why solution task skip reset stop start status labs next help --help'.split(' ');
 
 const refusal =
-  'cka-lab: this command is not available on the hosts of a lab that "cka-lab play" has opened.\n' +
+  'cka-lab: this command is not available on the hosts of a lab from a file or a directory.\n' +
   'Run it outside this shell, or run "cka-lab stop" first.\n';
 
 function listFiles({ shell: { machine, cwd } }: CommandCall): string[] {
@@ -125,6 +125,12 @@ async function runInProcess(
   }
 }
 
+/** These commands take the path of a lab on the user's computer, but the shell has expanded `~` to the simulated home. */
+const withRealHome = (args: readonly string[]): readonly string[] =>
+  ['start', 'play', 'lab'].includes(args[0] ?? '')
+    ? args.map((arg) => arg.replace(/^\/home\/candidate(?=\/|$)/, () => homedir()))
+    : args;
+
 /** For the commands that open a screen, wait for something, or use real files. */
 async function runInChildProcess(
   { line, dotfiles }: CliProgramHost,
@@ -136,15 +142,19 @@ async function runInChildProcess(
   const hasTerminal = line.isInteractive && call.input.terminal && call.out.terminal && call.err.terminal;
   const run = (): Promise<number> =>
     new Promise((resolve, reject) => {
-      const child = spawn(process.execPath, [join(packageDirectory(), 'bin', 'cka-lab.js'), ...call.args], {
-        stdio: hasTerminal ? 'inherit' : 'pipe',
-        env: {
-          ...process.env,
-          ...simulatedShellVariables,
-          ...declareTyped(hasTerminal === true && call.shell.atPrompt),
-          ...exportShellSettings(shell, dotfiles),
+      const child = spawn(
+        process.execPath,
+        [join(packageDirectory(), 'bin', 'cka-lab.js'), ...withRealHome(call.args)],
+        {
+          stdio: hasTerminal ? 'inherit' : 'pipe',
+          env: {
+            ...process.env,
+            ...simulatedShellVariables,
+            ...declareTyped(hasTerminal === true && call.shell.atPrompt),
+            ...exportShellSettings(shell, dotfiles),
+          },
         },
-      });
+      );
       // The command may exit before it has read everything.
       child.stdin?.on('error', () => {}).end(toBytes(input));
       child.stdout?.setEncoding('utf8').on('data', (text: string) => write('out', text));

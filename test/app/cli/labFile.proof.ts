@@ -1,5 +1,5 @@
 // A lab in a single file, with the built program.
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openHome } from './typedHome.ts';
@@ -23,10 +23,42 @@ it('starts a file from Windows as an untrusted lab, and reads nothing beside it'
   `);
   type('cka-lab start note.yaml');
   expect(type('cka-lab shell --simulated', 'cka-lab start note.yaml\n')).toMatchInlineSnapshot(`
-    "cka-lab: this command is not available on the hosts of a lab that "cka-lab play" has opened.
+    "cka-lab: this command is not available on the hosts of a lab from a file or a directory.
     Run it outside this shell, or run "cka-lab stop" first.
     "
   `);
   expect(type('cka-lab ssh base bash -s', type('cka-lab solution --script'))).toBe('done');
   expect(JSON.parse(type('cka-lab check --json')).points).toBe(100);
+});
+
+it.runIf(process.platform !== 'win32').each(['shell', 'shell --simulated'])(
+  'starts ~/FILE in %s, and then no longer needs the file',
+  (shell) => {
+    const { home, type } = openHome();
+    const path = join(home, 'my note.yml');
+    writeFileSync(path, lab);
+    expect(type(`cka-lab ${shell}`, "cka-lab start ~/'my note.yml' > /dev/null\n")).toBe('');
+    rmSync(path);
+    type('cka-lab reset');
+    expect(JSON.parse(type(`cka-lab ${shell}`, 'cp note.txt answer.txt\ncka-lab check --json\n')).points).toBe(100);
+  },
+);
+
+it('explains why a file cannot be started', () => {
+  const { home, type } = openHome();
+  writeFileSync(join(home, 'pod.yaml'), 'kind: Pod');
+  writeFileSync(join(home, 'beside.yaml'), `${lab}prepare: [kubectl apply -f pod.yaml]`);
+  const script = 'touch simulated.yaml; for name in pod beside simulated; do cka-lab start $name.yaml; done\n';
+  expect(type('cka-lab shell --simulated', script)).toMatchInlineSnapshot(`
+    "cka-lab: Cannot start pod.yaml: the file is not a lab, which needs the keys "task" and "checks".
+    cka-lab: The lab's setup step "kubectl apply -f pod.yaml" failed: error: the path "pod.yaml" does not exist
+    cka-lab: Cannot start simulated.yaml: the file does not exist on your computer (files on the simulated hosts are not read).
+    "
+  `);
+});
+
+it('suggests a command that a shell accepts', () => {
+  const { home, type } = openHome();
+  writeFileSync(join(home, 'note(1).yaml'), lab);
+  expect(type('cka-lab lab validate note(1).yaml')).toMatch(/ lab test ['"]note\(1\)\.yaml['"]`/);
 });

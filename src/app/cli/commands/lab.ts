@@ -138,7 +138,7 @@ function validate(path: string): void {
     formatCount(tasks.flatMap(({ wrong = {} }) => Object.keys(wrong)).length, 'wrong answer'),
   ];
   writeOut(
-    `${path}: ${counts.join(', ')}, no errors. Run ${substituteInvocation('`cka-lab lab test')} ${/\s/.test(path) ? quoteShellArgument(path) : path}\` to test its grading.\n`,
+    `${path}: ${counts.join(', ')}, no errors. Run ${substituteInvocation('`cka-lab lab test')} ${quoteShellArgument(path)}\` to test its grading.\n`,
   );
 }
 

@@ -9,6 +9,7 @@ import {
   formatIncidentId,
   type IncidentOptions,
   maxIncidentSeed,
+  PreparationError,
 } from '#practice/labs/index.ts';
 import {
   type OpenLab,
@@ -122,7 +123,11 @@ export function startWithoutApp(session: Session, lab: Lab, json = false): void 
   if (!json && preflight.length > 0) writeOut(joinLines([...preflight.map((line) => theme.warning(line)), '']));
   const before = session.current();
   if (before && !before.solved && !confirmDiscard(before)) return;
-  session.play(lab);
+  try {
+    session.play(lab);
+  } catch (error) {
+    throw error instanceof PreparationError ? new SessionError(`The lab's setup step ${error.message}`) : error;
+  }
   session.leaveIntro();
   if (json) writeOut(taskJson(session.opened()));
   else printStartedLab(session, before);

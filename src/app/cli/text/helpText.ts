@@ -39,6 +39,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab dispute 12 --undo': 'Restore the result of attempt 12',
   },
   play: {
+    'cka-lab play quota.yaml': 'Play a lab from one file',
     'cka-lab play scenarios/rbac': 'Play a scenario in the app',
     'cka-lab play scenarios': 'Choose a scenario of a course',
     'cka-lab play scenarios 3 --no-app': 'Play its third scenario in your own terminal',
