@@ -4,6 +4,7 @@ import { createHostCommands } from '#node/commands/index.ts';
 import { packagesProviding } from '#node/commands/packages/debian.ts';
 import { tools } from '#linux/shell/index.ts';
 import { baselineRelease, currentRelease, previousRelease, type Release } from '#releases/index.ts';
+import { nextMinor } from '../../versions.ts';
 import { rootShell } from './rootShell.ts';
 
 const versions = "apt-cache madison kubeadm | awk '{print $3}' | xargs";
@@ -67,4 +68,25 @@ it('only prints the removal in a simulation', async () => {
     expect(await run(`apt-get remove ${flag} jq | tail -n 1; apt-get ${flag} purge jq | tail -n 1; which jq`)).toBe(
       'Remv jq [1.6-2.1+deb12u2]\nPurg jq [1.6-2.1+deb12u2]\n/usr/bin/jq\n',
     );
+});
+
+it('reports the repository of the next minor version as a limit of the lab, but not a typo', async () => {
+  const run = await rootShell('standard', 'node01');
+  const script = [nextMinor, '1.73'].map((minor) => `${useRepository(minor)}; apt-get update; echo $?`).join('; ');
+  expect((await run(script)).replaceAll(nextMinor, 'NEXT')).toMatchInlineSnapshot(`
+    "Err:1 https://pkgs.k8s.io/core:/stable:/vNEXT/deb  InRelease
+      403  Forbidden
+    Reading package lists... Done
+    E: Failed to fetch https://pkgs.k8s.io/core:/stable:/vNEXT/deb/InRelease  403  Forbidden
+    E: The repository 'https://pkgs.k8s.io/core:/stable:/vNEXT/deb  InRelease' is not signed.
+    cka-lab: the repository https://pkgs.k8s.io/core:/stable:/vNEXT/deb is not simulated. This is a limit of the lab. The lab serves pkgs.k8s.io/core:/stable: for v1.35, v1.36 and v1.37.
+    100
+    Err:1 https://pkgs.k8s.io/core:/stable:/v1.73/deb  InRelease
+      403  Forbidden
+    Reading package lists... Done
+    E: Failed to fetch https://pkgs.k8s.io/core:/stable:/v1.73/deb/InRelease  403  Forbidden
+    E: The repository 'https://pkgs.k8s.io/core:/stable:/v1.73/deb  InRelease' is not signed.
+    100
+    "
+  `);
 });

@@ -185,3 +185,13 @@ it('a custom exam does not count as an attempt at the full exam', () => {
   session.exam.finish();
   expect(session.exam.offers().at(-1)).toMatchObject({ id: 'random', attempts: 0 });
 });
+
+it('falls back to a known lab if no new one fits in the time limit', () => {
+  store.changeProgress((draft) => void draft.attempts.push(attempt('st-0', now - minute, 100)));
+  const { tasks, duration, notes } = session.exam.start('random', { domain: ['storage'], minutes: 5 });
+  expect([tasks.map(({ lab }) => lab.id), duration / minute, notes]).toEqual([
+    ['st-0'],
+    5,
+    ["The available labs fill only 4 of the exam's 5 minutes."],
+  ]);
+});

@@ -1,0 +1,34 @@
+// Scripts that are piped to the simulated bash of the built program.
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { openHome } from './typedHome.ts';
+
+/** Node.js 20 warns about the eleventh listener of a signal. This gives later versions the same limit. */
+const limitListeners = `import { setMaxListeners } from 'node:events';
+globalThis.AbortController = class extends AbortController {
+  constructor() { super(); setMaxListeners(10, this.signal); }
+};`;
+
+it('runs eleven commands in child processes without a warning about listeners', () => {
+  vi.stubEnv('NODE_OPTIONS', `--import=data:text/javascript,${encodeURIComponent(limitListeners)}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const script = `${'cka-lab clock advance 1s > /dev/null\n'.repeat(11)}echo $?\n`;
+  expect(openHome().type('cka-lab shell --simulated', script)).toBe('0\n');
+});
+
+it('reviews each command of a piped solution', () => {
+  const { type } = openHome();
+  type('cka-lab start gen-rbac-1-1');
+  type('cka-lab ssh base bash -s', type('cka-lab solution --script'));
+  const commands: { line: string; points: number }[] = JSON.parse(type('cka-lab review --json')).commands;
+  expect(commands.map(({ line, points }) => `${points} ${line}`).join('\n')).toMatchInlineSnapshot(`
+    "0 ssh base bash -s
+    0 kubectl get rolebindings -A -o wide | grep -wE 'NAME|finance'
+    0 kubectl get clusterrolebindings -o wide | grep -wE 'NAME|finance'
+    0 kubectl describe clusterrole alder
+    0 kubectl delete clusterrolebinding alder
+    100 kubectl create rolebinding alder -n lagoon --clusterrole=alder --group=finance
+    100 kubectl get rolebindings -n lagoon -o wide
+    100 kubectl auth can-i --list -n lagoon --as=member --as-group=finance
+    100 kubectl auth can-i list services -n default --as=member --as-group=finance || true"
+  `);
+});
