@@ -30,7 +30,7 @@ const excerpts: LabFiles = Object.fromEntries(
 
 it('the example matches a newly generated lab', () => {
   const parts = Object.entries(excerpts).filter(([path]) => path !== 'wl-oven.yaml');
-  expect(parts.map(([path]) => path)).toEqual(['solution.sh', 'wrong/pod-address.yaml']);
+  expect(parts.map(([path]) => path)).toEqual(['wrong/pod-address.yaml']);
   for (const [path, text] of parts) expect(folder[path]).toContain(text);
 });
 
