@@ -122,7 +122,7 @@ function tryClone(folder: string, env: Environment): void {
   type('npm run check', { cwd: folder, env, shows: /No fixes applied/ });
 }
 
-const installSections = { 'README.md': 'Install', 'docs/guide.md': 'Other ways to install' };
+const installSections = { 'README.md': 'Run, test and install', 'docs/guide.md': 'Other ways to install' };
 
 /** The install commands of the README and the guide, without their comments. */
 function readInstallCommands(folder: string): string[] {
@@ -131,7 +131,9 @@ function readInstallCommands(folder: string): string[] {
       .split(/^## /m)
       .find((text) => text.split(/\r?\n/, 1)[0] === title);
     if (section === undefined) throw new Error(`${path} has no section "${title}"`);
-    return [...section.matchAll(/^ {4}(\S.*?)(?: +#.*)?$/gm)].map(([, command = '']) => command);
+    const commands = [...section.matchAll(/^ {4}((?:npx|npm install) .*?)(?: +#.*)?$/gm)];
+    if (commands.length === 0) throw new Error(`${path} has no install command in "${title}"`);
+    return commands.map(([, command = '']) => command);
   });
 }
 

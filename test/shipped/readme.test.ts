@@ -24,7 +24,7 @@ it('prints what the transcript of the README shows', () => {
   const env = { ...process.env, CKA_LAB_HOME: home, HOME: home, NO_COLOR: '1', LANG: 'en_US.UTF-8' };
   const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
   const [, ...steps] = /```console(.*?)```/s.exec(readme)?.[1]?.split('\n$ cka-lab ') ?? [];
-  expect(steps).not.toEqual([]);
+  expect(steps.at(-1)).toContain('100 of 100 points: solved');
   for (const step of steps) {
     const [line = '', ...shown] = step.split(/\r?\n/);
     const args = [join(shippedPackageDir, 'bin', 'cka-lab.js'), ...line.split(' ')];
