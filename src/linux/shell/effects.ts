@@ -1,7 +1,7 @@
 // Reports the programs that a shell runs, and the files that they access, to the log of the user's command line.
 import { type EffectLog, ErrorOutput } from '#lib/effects.ts';
 import type { ShellFileSystem } from './machine.ts';
-import { type InputSource, type OutputSink, Pipe } from './streams.ts';
+import type { InputSource, OutputSink } from './streams.ts';
 import type { ShellProgram } from './tasks.ts';
 import type { ShellMachine } from './types.ts';
 
@@ -25,7 +25,7 @@ export function* logProgram(
     terminal: err.terminal,
     path: err.path,
   });
-  effects.endProgram({ argv, host: hostname, status }, output, input instanceof Pipe ? out.path : undefined);
+  effects.endProgram({ argv, host: hostname, status }, output, input.isPipe ? out.path : undefined);
   return status;
 }
 

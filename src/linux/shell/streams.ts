@@ -29,6 +29,7 @@ export interface InputSource {
   isSilent?: boolean;
   /** The input is a regular file, so its size is known in advance. */
   isFile?: boolean;
+  isPipe?: boolean;
   /** Runs each command of a shell that reads its script from this input. */
   runCommand?: ((text: string, shell: ReadingShell, program: ShellProgram<number>) => ShellProgram<number>) | undefined;
 }
@@ -88,6 +89,7 @@ export class Pipe implements InputSource, OutputSink {
   get out(): InputSource {
     return {
       terminal: false,
+      isPipe: true,
       read: () => this.read(),
       unread: (text) => this.unread(text),
       close: () => {
