@@ -17,16 +17,17 @@ evidence:
 investigation: |
   # Read the log of the network plugin
   # New Pods get their network from Flannel, whose Pod on this node is crashing. Flannel's network must contain the Pod
-  # CIDR of every node.
+  # CIDR of every node. After an API outage, the log may show only that outage until the container restarts.
   kubectl get pods -A -L app
   #> ^kube-flannel +(\S+) +(\d/\d) .* (flannel)$
   kubectl logs -n kube-flannel -l app=flannel -c kube-flannel --tail=3
-  #> does not contain|doesn't contain
+  #> does not contain|doesn't contain|Failed to create SubnetManager
 
-  # Look up the Pod network of the cluster
+  # Compare the cluster's Pod network with Flannel's
   kubectl describe configmap kubeadm-config -n kube-system
   #> podSubnet
-  kubectl get configmaps -n kube-flannel
+  kubectl describe configmaps -n kube-flannel
+  #> ^Name: +kube-flannel-cfg|"Network"
 repair: |
   # Correct Flannel's network
   # Flannel reads it at startup, so recreate the failing Pod.

@@ -36,6 +36,8 @@ const request: ObservationSteps = {
 
 const requestToReadyPods: ObservationSteps = {
   ...request,
+  // During a rollout, the faulty Pods still get some of the requests.
+  verify: lines('until kubectl rollout status deployment -n __NS__ > /dev/null 2>&1; do sleep 5; done', request.verify),
   trace: lines(
     '# List the Deployments',
     '# Each tier has ready Pods, so follow the request.',
