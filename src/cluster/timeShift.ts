@@ -32,7 +32,8 @@ export const isNearOrigin = (createdAt: Instant, at: number): boolean =>
 /** Shifts every timestamp in a JSON string forward by `span`, both formatted dates and epoch milliseconds. */
 export function shiftTimestamps(text: string, createdAt: Instant, span: number): string {
   const isInWindow = (at: number): boolean => isNearOrigin(createdAt, at);
-  const dayLater = (day: string): string => new Date(Date.parse(`${day}T12:00:00Z`) + span).toISOString().slice(0, 10);
+  const dayLater = (day: string): string =>
+    new Date(Date.parse(day) + (createdAt % (24 * hour)) + span).toISOString().slice(0, 10);
   const shift = (at: number): string => new Date(at + span).toISOString().slice(0, 19);
   const shiftDate = memoizeByText((time: string) => {
     const at = Date.parse(`${time}Z`);
