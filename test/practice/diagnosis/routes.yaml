@@ -437,3 +437,57 @@ a new ConfigMap that is corrected without a restart:
     kubectl -n comet patch deploy profiles -p "spec: {template: {spec: {volumes: [{name: c, configMap: {name: profiles-config}}], containers: [{name: $name, envFrom: [{configMapRef: {name: profiles-config}}], volumeMounts: [{name: c, mountPath: /etc/profiles, readOnly: true}]}]}}}"
     kubectl -n comet rollout status deploy profiles
     kubectl -n comet patch cm profiles-config -p 'data: {REGION: willow}'
+
+two Roles with names of the user's choice, bound to a user instead of the ServiceAccount:
+  lab: gen-rbac-2-644
+  script: |
+    kubectl -n indigo create sa collector
+    kubectl -n indigo create role a --verb=create,delete --resource=svc
+    kubectl -n indigo create role b --verb=get,patch --resource=secret --resource-name=ledger
+    kubectl -n indigo create rolebinding a --role a --user collector
+    kubectl -n indigo create rolebinding b --role b --user collector
+
+valid requests of the user's choice that the init container lacks:
+  lab: wl-requests-share-node
+  values: {ns: bindery, app: folio, replicas: 3}
+  script: |
+    kubectl -n bindery scale deploy folio --replicas=0
+    kubectl -n bindery set resources deploy folio -c press --requests=cpu=420m,memory=920Mi
+    kubectl -n bindery scale deploy folio --replicas=3
+
+a forgotten sudo in a command substitution:
+  lab: ts-kubelet-cert-inspect
+  values: {node: node01}
+  script: |
+    ssh node01 'echo client-issuer=$(openssl x509 -noout -issuer -in /var/lib/kubelet/pki/kubelet-client-current.pem) > kubelet-certs.txt'
+    ssh node01 'echo client-usage=TLS Web Client Authentication >> kubelet-certs.txt'
+    ssh node01 'echo server-issuer=$(sudo openssl x509 -noout -issuer -in /var/lib/kubelet/pki/kubelet.crt) >> kubelet-certs.txt'
+    ssh node01 'echo server-usage=TLS Web Server Authentication >> kubelet-certs.txt'
+
+a missing verb in one of two Roles:
+  lab: gen-rbac-2-644
+  script: |
+    kubectl -n indigo create sa collector
+    kubectl -n indigo set sa deploy tickets collector
+    kubectl -n indigo create role a --verb=create --resource=svc
+    kubectl -n indigo create role b --verb=get,patch --resource=secret --resource-name=ledger
+    kubectl -n indigo create rolebinding a --role a --serviceaccount indigo:collector
+    kubectl -n indigo create rolebinding b --role b --serviceaccount indigo:collector
+
+two bindings to the same one of two Roles:
+  lab: gen-rbac-2-644
+  script: |
+    kubectl -n indigo create sa collector
+    kubectl -n indigo set sa deploy tickets collector
+    kubectl -n indigo create role a --verb=create,delete --resource=svc
+    kubectl -n indigo create role b --verb=get,patch --resource=secret --resource-name=ledger
+    kubectl -n indigo create rolebinding a --role a --serviceaccount indigo:collector
+    kubectl -n indigo create rolebinding b --role a --serviceaccount indigo:collector
+
+a wrong value that passes through a pipeline:
+  lab: ca-helm-render-copy
+  script: relabeled.sh
+
+a wrong name that only a later part of a check reads:
+  lab: sn-gateway-basic
+  script: route-name.sh
