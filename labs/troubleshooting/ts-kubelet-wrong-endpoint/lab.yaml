@@ -69,6 +69,8 @@ checks:
     weight: 20
     host: controlplane
     path: /etc/kubernetes/manifests/kube-apiserver.yaml
+exemptions:
+  - {proof: findings, scripts: [port-moved-back.sh], reason: Naming the port would give away the cause.}
 explanation: |
   `active (running)` shows only that the process exists: a kubelet that cannot reach the API server keeps retrying.
   Replacing its kubeconfig with `admin.conf` also makes the node `Ready`, but gives the kubelet cluster-admin
