@@ -10,7 +10,7 @@ import type { DiagnosedTask } from '../types.ts';
 import { isReleaseRecord, type ObjectIndex, objectsOf, parseObjectId, toWritten } from './objects.ts';
 import { measureSimilarity, pairEntries } from './values.ts';
 
-const kindsWithObjects = ['object', 'converge', 'probe', 'output'];
+const kindsWithObjects = ['object', 'converge', 'probe', 'output', 'script'];
 
 /** Whether a check looks for this object by its name. One that fails early has not read all of its objects. */
 function hasRequiredName(task: DiagnosedTask, solved: ClusterState, id: string): boolean {
