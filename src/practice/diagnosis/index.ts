@@ -37,6 +37,11 @@ export interface DiagnosisOptions {
 
 type Failures = readonly [CheckResult, ...CheckResult[]];
 
+function typeCommands(verifier: Verifier, context: BlameContext, results: Failures): TypedRepair | undefined {
+  const repair = tryWithinBudget(() => new RepairSearch(verifier, context, results).withCommands());
+  return repair && typeProvenRepair(verifier, context, repair);
+}
+
 function explainFailures(
   verifier: Verifier,
   context: BlameContext,
@@ -52,6 +57,9 @@ function explainFailures(
   const search = new RepairSearch(verifier, context, results);
   const repair = tryWithinBudget(() => search.find());
   if (isQuick && !repair?.proof.necessary.length && !verifier.mayContinue()) return observeHarm(context, results);
+  // Narrowing down a large manifest can spend the budget before the solution's commands are tried.
+  if (!repair && verifier.hasStoppedEarly)
+    return { ...observe(context, results), typeRepair: () => typeCommands(createTypist(verifier), context, results) };
   if (!repair) return observe(context, results);
   if (repair.proof.edits.length + repair.commands.length === 0) {
     const where = nameRequirement(results[0].title);
@@ -65,14 +73,12 @@ function explainFailures(
   }
   const statement = explainRepair(verifier, { ...context, comparison: repair.comparison }, repair);
   // A user cannot type every edit, such as that of a certificate.
-  const typeCommands = (): TypedRepair | undefined => {
-    const other = repair.commands.length === 0 ? tryWithinBudget(() => search.withCommands()) : undefined;
-    return other && typeProvenRepair(verifier, context, other);
-  };
+  const typeRepair = () =>
+    statement.typeRepair?.() ?? (repair.commands.length === 0 ? typeCommands(verifier, context, results) : undefined);
   const what = statement.subjects?.length
     ? statement.what
     : statement.what.toSpliced(1, 0, describeFinding(results[0]));
-  return { ...statement, what, typeRepair: () => statement.typeRepair?.() ?? typeCommands() };
+  return { ...statement, what, typeRepair };
 }
 
 function explainWithSolution(

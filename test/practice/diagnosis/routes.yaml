@@ -491,3 +491,7 @@ a wrong value that passes through a pipeline:
 a wrong name that only a later part of a check reads:
   lab: sn-gateway-basic
   script: route-name.sh
+
+a missing manifest that is too large to narrow down:
+  lab: gen-cluster-1-153325
+  script: ssh n1 kubectl create service nodeport bookings --tcp=80
