@@ -7,17 +7,15 @@ import { isRunning, findRunningInstance } from './profiles/programs.ts';
 import { identityRenewIntervalMs } from './apiServers.ts';
 import { listLeaderKeys, leaderRenewInterval } from './election/candidates.ts';
 
+export const hasConnectedKubelet = (nodeName: string, hosts: readonly HostState[]): boolean =>
+  hosts.some((host) => nodeNameOf(host) === nodeName && isRunning('kubelet', [host]) && !host.apiError);
+
 /** Returns a Lease's renewal interval in milliseconds, or undefined if its holder is not renewing it. */
 export function leaseRenewInterval(
   { metadata: { name, namespace, labels = {} }, spec }: LeaseIdentity,
   hosts: readonly HostState[],
 ): number | undefined {
-  if (namespace === 'kube-node-lease') {
-    const isAlive =
-      isServing(hosts) &&
-      hosts.some((host) => nodeNameOf(host) === name && isRunning('kubelet', [host]) && !host.apiError);
-    return isAlive ? 10_000 : undefined;
-  }
+  if (namespace === 'kube-node-lease') return isServing(hosts) && hasConnectedKubelet(name, hosts) ? 10_000 : undefined;
   if (name.startsWith('apiserver-') && namespace === 'kube-system')
     return hosts.some((host) => host.apiServer && host.name === labels['kubernetes.io/hostname'])
       ? identityRenewIntervalMs

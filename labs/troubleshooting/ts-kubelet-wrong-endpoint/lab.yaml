@@ -45,8 +45,6 @@ checks:
     resource: nodes
     name: __NODE__
     within: 90
-    # A node keeps its last status for about a minute after its kubelet has lost the API server.
-    hold: 90
     conditions:
       - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready

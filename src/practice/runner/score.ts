@@ -1,11 +1,26 @@
 // Grades a lab against the current state of the cluster and the user's files.
 import { runCancelable } from '#lib/sim/index.ts';
-import type { Cluster } from '#cluster/index.ts';
+import { copyClusterState } from '#cluster/copy.ts';
+import { hasConnectedKubelet } from '#cluster/health.ts';
+import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { findRecoveryTime, setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import { givenFilesOf, gradeLab, type Lab, type LabScore, type LabSnapshot, taskHosts } from '../labs/index.ts';
+import { isReady, listStored } from './healthFacts.ts';
 import { createAnswerFileReader } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
+
+/** Long enough for a leader election and the node monitor's grace period. */
+const nodeMonitorLimitMs = 90_000;
+
+/** A Node stays Ready for a while without its kubelet. Waits until the kubelet is back or the Node shows its absence. */
+function waitForNodeMonitor(cluster: Cluster): void {
+  const { state } = cluster;
+  const hasStaleNode = (): boolean =>
+    listStored(state, 'Node').some((node) => isReady(node) && !hasConnectedKubelet(node.metadata.name, state.hosts));
+  const limit = cluster.now + nodeMonitorLimitMs;
+  while (cluster.now < limit && cluster.transport && hasStaleNode()) cluster.advance(cluster.now + 5000);
+}
 
 /** `directory` reads a file in the working directory. */
 export function scoreLab(
@@ -23,11 +38,13 @@ export function scoreLab(
     hosts.filter(({ name }) => names.includes(name)),
   );
   return runCancelable(() => {
-    const world = createLabWorld(cluster, { isGrader: true }).fork();
+    const copy = new Cluster(copyClusterState(cluster.state), false);
+    const world = createLabWorld(copy, { isGrader: true });
     // A correct edit counts even if the API server is still restarting. The checks' own restarts are quick.
     const recoveredAt = findRecoveryTime(world.hosts, world.now);
     if (recoveredAt > world.now) world.advance(recoveredAt);
     setSlowApiServer(world.hosts, false);
+    waitForNodeMonitor(copy);
     return gradeLab(lab, world, before, reader);
   });
 }

@@ -39,3 +39,20 @@ it.each([
   runScript(run.cluster, runs.lab.solution.replace('- operator: Exists', `${toleration}\n      $&`));
   expect(run.listFailures().map(({ id }) => id)).toEqual(failed);
 });
+
+it.each([
+  ['systemctl stop kubelet', false],
+  ['sed -i s,:6443,:6444, /etc/kubernetes/kubelet.conf; sudo systemctl restart kubelet', false],
+  ['sed -i s,^kind:,kind, /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet', false],
+  ['systemctl restart kubelet', true],
+  ['reboot', true],
+])('gives the same verdict at once and after the node has reacted to `%s`', (command, passed) => {
+  const runs = createRunsOf('ts-apiserver-bad-plugin', 0);
+  const run = runs.fork();
+  runScript(run.cluster, runs.lab.solution);
+  runScript(run.cluster, `sleep 60\nssh controlplane 'sudo ${command}'`);
+  const later = runs.fork(run.cluster.state);
+  later.cluster.advance(later.cluster.now + 120_000);
+  const { points } = later.grade();
+  expect(run.grade()).toMatchObject({ passed, points });
+});
