@@ -1,4 +1,5 @@
 // Grades a lab against the current state of the cluster and the user's files.
+import type { Json } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import { hasConnectedKubelet } from '#cluster/health.ts';
@@ -6,7 +7,7 @@ import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { findRecoveryTime, setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import { givenFilesOf, gradeLab, type Lab, type LabScore, type LabSnapshot, taskHosts } from '../labs/index.ts';
-import { isReady, listStored } from './healthFacts.ts';
+import { isReady } from './healthFacts.ts';
 import { createAnswerFileReader } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
 
@@ -16,8 +17,12 @@ const nodeMonitorLimitMs = 90_000;
 /** A Node stays Ready for a while without its kubelet. Waits until the kubelet is back or the Node shows its absence. */
 function waitForNodeMonitor(cluster: Cluster): void {
   const { state } = cluster;
+  // Values are decoded on first use, so test the key first.
   const hasStaleNode = (): boolean =>
-    listStored(state, 'Node').some((node) => isReady(node) && !hasConnectedKubelet(node.metadata.name, state.hosts));
+    Object.keys(state.etcd.keys).some((key) => {
+      const node: Json = key.startsWith('/registry/minions/') ? state.etcd.keys[key]?.value : undefined;
+      return isReady(node) && !hasConnectedKubelet(node.metadata.name, state.hosts);
+    });
   const limit = cluster.now + nodeMonitorLimitMs;
   while (cluster.now < limit && cluster.transport && hasStaleNode()) cluster.advance(cluster.now + 5000);
 }
