@@ -46,10 +46,16 @@ const isOnUserPath = (path: string): boolean =>
     .some((directory) => !/node_modules[/\\]\.bin$/.test(directory) && existsSync(join(directory, 'cka-lab')));
 
 export function detectInvocation(
-  { env, script, cwd }: InvocationContext = { env: process.env, script: process.argv[1] ?? '', cwd: process.cwd() },
+  { env, script: running, cwd }: InvocationContext = {
+    env: process.env,
+    script: process.argv[1] ?? '',
+    cwd: process.cwd(),
+  },
 ): string {
   // `cka-lab shell` has put it on the PATH.
   if (env.CKA_LAB_SHELL) return 'cka-lab';
+  // The entry point of kubectl prints such messages too.
+  const script = running.replace(/kubectl\.js$/, 'cka-lab.js');
   const directory = script.replaceAll('\\', '/').replace(/\/[^/]*$/, '');
   const npxCache = /^.*\/_npx\/[^/]+/.exec(directory)?.[0];
   if (npxCache !== undefined) return npxCommand(npxCache) ?? `node ${quoteShellArgument(script)}`;

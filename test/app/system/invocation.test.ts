@@ -22,6 +22,7 @@ it.each([
   ['installed for all', { env: {}, script: '/usr/bin/cka-lab' }, 'cka-lab'],
   ['in a shell of the lab', { env: { CKA_LAB_SHELL: 'my-lab' }, script: '/opt/cka-lab/bin/cka-lab.js' }, 'cka-lab'],
   ['in a checkout', { env: {}, script: '/home/ada/cka-lab/bin/cka-lab.js' }, 'node bin/cka-lab.js'],
+  ['from kubectl in a checkout', { env: {}, script: '/home/ada/cka-lab/bin/kubectl.js' }, 'node bin/cka-lab.js'],
   [
     'from elsewhere',
     { env: {}, script: '/srv/my labs/bin/cka-lab.js' },
