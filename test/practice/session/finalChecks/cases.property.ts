@@ -1,6 +1,7 @@
 // Every saved answer of a generated task still makes a fair final check.
 import { expect } from 'vitest';
 import { readFinalCheckCases } from '#practice/families/finalChecks/cases.ts';
+import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { toTaskId } from '../../../tasks/catalog.ts';
 import { FinalCheckJudge } from './eligibility.ts';
 import { pick, type Property } from '../../../explore/property.ts';
@@ -19,7 +20,7 @@ export const finalChecks: Property = {
   listSeeds: (goal) => [...listCasesOf(goal).keys()],
   run(goal, seed) {
     const { id, scripts } = pick(listCasesOf(goal), seed);
-    const judge = new FinalCheckJudge(id);
+    const judge = new FinalCheckJudge(id, maxDiagnosisWork.patient);
     for (const name of scripts)
       expect(judge.findObjection(name), `${name}: run \`npx tsx scripts/finalChecks.ts ${id}\``).toBeUndefined();
   },

@@ -83,7 +83,11 @@ export class FinalCheckJudge {
   private verification: VerifyingCommand[] | undefined;
   private reference: ScriptRun | undefined;
 
-  constructor(id: string) {
+  /** By default, a repair must be found with a fraction of the work that a hint may take. */
+  constructor(
+    id: string,
+    private readonly maxWork = maxDiagnosisWork.quick,
+  ) {
     const options = parseGeneratedId(id);
     if (!options) throw new Error(`${id} is not a generated task`);
     const template = generateTask(options);
@@ -140,7 +144,7 @@ export class FinalCheckJudge {
     const { outcome, diagnoses, commandCount } = followHints(
       { ...this.task, lab: { ...lab, wrong: {} } },
       { steps: [], state },
-      { maxWork: maxDiagnosisWork.quick, solution: this.reference },
+      { maxWork: this.maxWork, solution: this.reference },
     );
     if (outcome !== 'solved') return `has no repair (${outcome})`;
     if (commandCount === 0) return 'passes without a repair';
