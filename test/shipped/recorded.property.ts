@@ -6,6 +6,14 @@ import type { Property } from '../explore/property.ts';
 
 const sessions = topics.clients.flatMap(sessionsOf);
 
+/** A recording that builds its own kubeconfig gets the notice about real clusters, which `shellSafety.proof.ts` tests. */
+class ReplayingUser extends ShippedUser {
+  override type(line: string, input?: string) {
+    const result = super.type(line, input);
+    return { ...result, stderr: result.stderr.replace(/^cka-lab: KUBECONFIG names .*\n/gm, '') };
+  }
+}
+
 export const builtRecordings: Property = {
   name: 'built-recordings',
   seconds: 15,
@@ -18,6 +26,6 @@ export const builtRecordings: Property = {
     template.type(
       `cka-lab cluster new --profile ${profileOf(session)}; cka-lab clock advance 1h; cka-lab clock advance 1h`,
     );
-    expectRecorded(session, await replay(session, (files) => new ShippedUser(template, files)));
+    expectRecorded(session, await replay(session, (files) => new ReplayingUser(template, files)));
   },
 };
