@@ -1,6 +1,7 @@
 // The built kubectl agrees with the recordings. A process per command is 50 times slower than running in-process.
 import { onTestFinished } from 'vitest';
 import { recordingStartTime, expectRecorded, profileOf, replay, sessionsOf, topics } from '../recorded/recordings.ts';
+import { commandTime } from '../recorded/user.ts';
 import { ShippedUser } from './user.ts';
 import type { Property } from '../explore/property.ts';
 
@@ -9,6 +10,7 @@ const sessions = topics.clients.flatMap(sessionsOf);
 /** A recording that builds its own kubeconfig gets the notice about real clusters, which `shellSafety.proof.ts` tests. */
 class ReplayingUser extends ShippedUser {
   override type(line: string, input?: string) {
+    this.commandTime = commandTime(line);
     const result = super.type(line, input);
     return { ...result, stderr: result.stderr.replace(/^cka-lab: KUBECONFIG names .*\n/gm, '') };
   }

@@ -8,13 +8,13 @@ import type { UserCommandResult } from '../recorded/user.ts';
 import { node, programs } from './package.ts';
 
 const preload = pathToFileURL(join(import.meta.dirname, 'clock.mjs')).href;
-/** Approximate duration of a real command in milliseconds. */
-const commandTime = 150;
 
 export class ShippedUser {
   private readonly home = mkdtempSync(join(tmpdir(), 'shipped-'));
   readonly cwd = join(this.home, 'work');
   private readonly env: NodeJS.ProcessEnv;
+  /** Approximate duration of a real command in milliseconds. */
+  protected commandTime = 150;
 
   /** Copies another user's clock and clusters, or starts empty at the given time. */
   constructor(before: ShippedUser | number, files: Readonly<Record<string, string>> = {}) {
@@ -57,7 +57,7 @@ export class ShippedUser {
   }
 
   private spawn(program: string, args: readonly string[], input: string): UserCommandResult {
-    this.wait(commandTime / 1000);
+    this.wait(this.commandTime / 1000);
     const { stdout, stderr, status } = spawnSync(program, args, {
       cwd: this.cwd,
       env: this.env,
