@@ -12,7 +12,8 @@ class ReplayingUser extends ShippedUser {
   override type(line: string, input?: string) {
     this.commandTime = commandTime(line);
     const result = super.type(line, input);
-    return { ...result, stderr: result.stderr.replace(/^cka-lab: KUBECONFIG names .*\n/gm, '') };
+    const notice = /^cka-lab: KUBECONFIG names .*\n/gm;
+    return { ...result, stdout: result.stdout.replace(notice, ''), stderr: result.stderr.replace(notice, '') };
   }
 }
 
